@@ -484,7 +484,8 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
   /**
    * Removes the agents that were last seen at least {@code maxAge} ago and are dead, deregistered
    * or not held by any process. An agent is kept if its process may still be running or its entry
-   * cannot be read.
+   * cannot be read. The exception is a {@link SynchronizedAgent} whose execution has failed, which
+   * is removed even if its process is still running.
    *
    * @return the number of agents removed
    * @throws InvalidRequestException if {@code maxAge} is negative

@@ -1,6 +1,7 @@
 package io.agentsync;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.SyncPointJournals;
@@ -8,6 +9,7 @@ import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.Journal;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.Space;
+import io.agentsync.model.AgentStatus;
 import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.Delivery;
 import io.agentsync.model.SyncOptions;
@@ -17,6 +19,7 @@ import io.agentsync.model.text.Scope;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -137,6 +140,48 @@ class BoundedStoreTest {
   }
 
   @Test
+  void aFailedExecutionLeavesNothingBehind() throws Exception {
+    failExecution();
+
+    expire();
+
+    assertThat(store.files()).isEmpty();
+  }
+
+  @Test
+  void aRecentlyFailedExecutionStays() {
+    failExecution();
+
+    assertThat(service.registry().cleanupStaleAgents(MINUTE)).isZero();
+  }
+
+  @Test
+  void aFailedAgentStaysOnceItIsRegisteredAgain() {
+    failExecution();
+    service.registry().registerAgent("failing", "worker", List.of());
+
+    assertThat(service.registry().cleanupStaleAgents(Duration.ZERO)).isZero();
+  }
+
+  @Test
+  void aRunningAgentThatReportsAnErrorStays() {
+    service.registry().registerAgent("a", "worker", List.of());
+    service.registry().updateAgentStatus("a", AgentStatus.ERROR, "the download failed: retrying");
+
+    assertThat(service.registry().cleanupStaleAgents(Duration.ZERO)).isZero();
+  }
+
+  @Test
+  void anAgentThatIsRemovedAndExecutedAgainUsesUpNoHeartbeatSlots() {
+    for (int day = 0; day < 5; day++) {
+      failExecution();
+      assertThat(service.registry().cleanupStaleAgents(Duration.ZERO)).isOne();
+    }
+
+    assertThat(service.gathers().handle.session().agents().reserveSlot()).isLessThan(2);
+  }
+
+  @Test
   void aCallInFlightKeepsItsTombstone() throws Exception {
     AtomicBoolean first = new AtomicBoolean(true);
     AgentSynchronizer slow =
@@ -217,6 +262,22 @@ class BoundedStoreTest {
 
     service.cleanup(EVERYTHING, Duration.ZERO);
     assertThat(store.store.list(AgentJournals.SPACE)).isEmpty();
+  }
+
+  private void failExecution() {
+    SynchronizedAgent agent =
+        new SynchronizedAgent("failing", service) {
+          @Override
+          protected boolean validateConfig() {
+            return true;
+          }
+
+          @Override
+          protected Map<String, Object> run() {
+            throw new IllegalStateException("no luck");
+          }
+        };
+    assertThatIllegalStateException().isThrownBy(agent::execute);
   }
 
   private SyncResult meet() throws InterruptedException {

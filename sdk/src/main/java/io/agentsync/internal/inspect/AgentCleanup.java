@@ -18,6 +18,7 @@ import io.agentsync.internal.view.StoreView;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.JournalStore.StoreLock;
+import io.agentsync.model.AgentStatus;
 import io.agentsync.model.CleanupReport.Kind;
 import io.agentsync.model.Moment;
 import io.agentsync.model.StoreException;
@@ -29,16 +30,22 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * Removes agents that have not been seen for long. An agent stays while its session may be alive or
- * its process runs, however old it is (R-4), and while an open gather awaits its result (G-6).
+ * its process runs, however old it is (R-4), and while an open gather awaits its result (G-6). A
+ * failed execution does not wait for its session to end.
  */
 public final class AgentCleanup {
 
   /** Bounds the number of agents whose state is in memory at the same time. */
   private static final int AT_ONCE = 2_000;
+
+  /** The start of the action that {@code AgentExecution} records when a stage has thrown. */
+  private static final Pattern FAILED_STAGE =
+      Pattern.compile("((validateConfig|setup|run|cleanup)\\(\\)|deregistration) failed: ");
 
   private final JournalStore store;
   private final StoreView current;
@@ -228,7 +235,20 @@ public final class AgentCleanup {
     }
     SignsOfLife session = signs.of(name.id(), newest);
     boolean mayLive = session.life().map(life -> life != SessionLife.DEAD).orElse(false);
-    return !mayLive && !session.provenAlive() && old(session.lastSeen(newest));
+    boolean ended = isFailedExecution(agent) || (!mayLive && !session.provenAlive());
+    return ended && old(session.lastSeen(newest));
+  }
+
+  /** The status alone proves nothing, because a running agent may report ERROR. */
+  private static boolean isFailedExecution(AgentState agent) {
+    return agent
+        .registration()
+        .filter(it -> it.status() == AgentStatus.ERROR && it.session().isPresent())
+        // The next execution registers first, and replaces the status afterward.
+        .filter(it -> !agent.last().equals(Optional.of(it.op())))
+        .flatMap(Registration::action)
+        .filter(it -> FAILED_STAGE.matcher(it).lookingAt())
+        .isPresent();
   }
 
   private boolean old(Moment lastSeen) {
@@ -238,13 +258,19 @@ public final class AgentCleanup {
   private String reason(AgentState agent) {
     Optional<Moment> deregistered = agent.deregistered().map(Deregister::at);
     Optional<Moment> heartbeat = agent.newest().map(Registration::lastSeen);
-    String why =
-        deregistered.isPresent()
-            ? "it was deregistered"
-            : agent.newest().flatMap(Registration::session).isPresent()
-                ? "its process is no longer running"
-                : "it is not tied to a process";
     return "%s; last seen at %s"
-        .formatted(why, deregistered.or(() -> heartbeat).orElse(now).wall());
+        .formatted(why(agent), deregistered.or(() -> heartbeat).orElse(now).wall());
+  }
+
+  private static String why(AgentState agent) {
+    if (agent.deregistered().isPresent()) {
+      return "it was deregistered";
+    }
+    if (isFailedExecution(agent)) {
+      return "its execution failed";
+    }
+    return session(agent).isPresent()
+        ? "its process is no longer running"
+        : "it is not tied to a process";
   }
 }

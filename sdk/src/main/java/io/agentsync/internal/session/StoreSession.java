@@ -452,6 +452,7 @@ public final class StoreSession {
    */
   public Set<JournalName> releaseUnused() {
     delivered.doubt();
+    agents.forgetRemoved();
     // Before the journals, because a worker stops working only after it has used its journal.
     Set<JournalName> held = new HashSet<>(gatherDeadlines.undelivered());
     held.addAll(agents.inUse());

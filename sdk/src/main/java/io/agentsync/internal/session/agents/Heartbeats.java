@@ -168,6 +168,13 @@ final class Heartbeats {
     }
   }
 
+  /** Does the same, unless the agent has been registered again. */
+  Optional<Registration> release(JournalName agent, Registration ended) {
+    synchronized (agents) {
+      return held(agent).filter(ended::equals).flatMap(same -> release(agent));
+    }
+  }
+
   Optional<Registration> held(JournalName agent) {
     synchronized (agents) {
       return Optional.ofNullable(agents.get(agent)).map(held -> held.registration);

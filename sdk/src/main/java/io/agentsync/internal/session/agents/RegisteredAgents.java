@@ -144,6 +144,7 @@ public final class RegisteredAgents {
   public Registration hold(
       JournalName agent, Optional<AgentProcess> process, UnaryOperator<Profile> profile) {
     moveToPresentSession();
+    Optional<Registration> earlier = heartbeats.held(agent);
     int slot = slots.take();
     boolean used = false;
     try {
@@ -151,6 +152,10 @@ public final class RegisteredAgents {
       Registration made =
           run(agent, RegisterAgent.of(agent.id(), location(agent), holder, process, profile));
       used = made.slot().filter(taken -> taken == slot).isPresent();
+      if (used) {
+        // A registration that continues keeps its slot.
+        earlier.ifPresent(ended -> forget(agent, ended));
+      }
       beginHolding(agent, made);
       return made;
     } finally {
@@ -170,6 +175,26 @@ public final class RegisteredAgents {
     Set<JournalName> names = new HashSet<>(transactions.values());
     names.addAll(heartbeats.heldAgents());
     return names;
+  }
+
+  /** Stops holding the agents that a cleanup has removed from the registry. */
+  public void forgetRemoved() {
+    Set<JournalName> idle = new HashSet<>(heartbeats.heldAgents());
+    idle.removeIf(agent -> agent.space().inJob() || executed.contains(agent));
+    if (!idle.isEmpty()) {
+      store.list(AgentJournals.SPACE).forEach(idle::remove);
+    }
+    for (JournalName agent : idle) {
+      // A journal is also missing from the list while it is being rotated.
+      heartbeats
+          .held(agent)
+          .filter(held -> registration(agent).isEmpty())
+          .ifPresent(ended -> forget(agent, ended));
+    }
+  }
+
+  private void forget(JournalName agent, Registration ended) {
+    heartbeats.release(agent, ended).flatMap(Registration::slot).ifPresent(slots::free);
   }
 
   /** Reserves a note slot that no agent's heartbeats will use. */
@@ -405,7 +430,6 @@ public final class RegisteredAgents {
     return update(agent, UpdateAgent.propose(proposal)).isPresent();
   }
 
-  /** Returns the registration before the update, or empty if there is none. */
   /** Sets the status ERROR, and returns whether the agent is registered. */
   public boolean fail(JournalName agent, String error, ErrorDetail detail) {
     return update(agent, UpdateAgent.failed(error, detail)).isPresent();
@@ -419,6 +443,7 @@ public final class RegisteredAgents {
     arrivals.beginStep(agent, false);
   }
 
+  /** Returns the registration before the update, or empty if there is none. */
   private Optional<Registration> update(JournalName agent, UpdateAgent update) {
     moveToPresentSession();
     Optional<Registration> updated = run(agent, update);
