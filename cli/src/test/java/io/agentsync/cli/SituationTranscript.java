@@ -179,7 +179,7 @@ final class SituationTranscript {
     String host = Machine.hostName();
     return output
         // A long message may end in the middle of the path.
-        .replaceAll("/tmp/t[\\d/]*\\d", "STORE")
+        .replaceAll("(/private)?/tmp/t[\\d/]*\\d", "STORE")
         .replaceAll(
             "(?i)(by |check with |extended: |actor=|name=)"
                 + Pattern.quote(System.getProperty("user.name"))

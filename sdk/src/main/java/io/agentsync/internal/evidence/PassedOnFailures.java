@@ -5,7 +5,6 @@ import io.agentsync.internal.diagnosis.reason.LastSign;
 import io.agentsync.internal.diagnosis.rules.FailedBlockRules;
 import io.agentsync.internal.diagnosis.rules.JournalCauses;
 import io.agentsync.internal.diagnosis.rules.Sightings.Sighting;
-import io.agentsync.internal.diagnosis.text.ExitCodes;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.view.CombinedStore;
 import io.agentsync.internal.view.StoreView;
@@ -14,6 +13,7 @@ import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Space;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.TimeSource;
+import io.agentsync.model.text.ExitCodes;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Map;
@@ -43,7 +43,7 @@ public final class PassedOnFailures {
 
   /** Searches for the last wait of a command, and returns it if it has only just failed. */
   public Optional<Failure> beforeExit(int code) {
-    if (code == 0 || ExitCodes.signal(code).isPresent()) {
+    if (code == 0 || ExitCodes.isSignal(code)) {
       return Optional.empty();
     }
     return new Surroundings(view, time)

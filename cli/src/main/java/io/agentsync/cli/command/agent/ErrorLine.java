@@ -1,5 +1,6 @@
 package io.agentsync.cli.command.agent;
 
+import io.agentsync.model.text.ExitCodes;
 import io.agentsync.model.text.FreeText;
 import java.util.List;
 import java.util.Optional;
@@ -120,7 +121,7 @@ final class ErrorLine {
     if (STOPPED.contains(exitCode)) {
       return error.filter(any -> errorIsCertain && linesAfterError == 0);
     }
-    if (ExecWorker.isSignal(exitCode)) {
+    if (ExitCodes.isSignal(exitCode)) {
       return error.filter(any -> errorIsCertain);
     }
     return exitCode == 0 ? error : error.map(this::withLastLine).or(() -> lastLine);

@@ -18,6 +18,7 @@ import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Names;
 import io.agentsync.model.report.Stop;
+import io.agentsync.model.text.ExitCodes;
 import java.io.File;
 import java.io.IOException;
 import java.time.Duration;
@@ -188,7 +189,7 @@ public final class ExecCommand extends Subcommand<Integer> {
       stderr.commandStarted(process, detail -> registry.recordStderr(process, detail));
       Optional<AgentInfo> first = registration(registry);
       Optional<Stop> stop = await(process, job, () -> sendHeartbeat(registry, first));
-      stderr.commandEnded(stop.isPresent() || ExecWorker.isSignal(process.exitValue()));
+      stderr.commandEnded(stop.isPresent() || ExitCodes.isSignal(process.exitValue()));
       result.commandEnded();
       if (stop.isPresent()) {
         ExitCode stored =

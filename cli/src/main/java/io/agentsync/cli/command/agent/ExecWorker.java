@@ -14,6 +14,7 @@ import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Delivery;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.WorkerFailure;
+import io.agentsync.model.text.ExitCodes;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -22,11 +23,6 @@ import java.util.function.Function;
 
 /** Speaks for a command that {@code exec --deliver-to} runs as a worker of a gather (G-6). */
 final class ExecWorker {
-
-  /** The JDK, like a shell, reports a death by a signal as this plus the signal's number. */
-  private static final int SIGNAL_BASE = 128;
-
-  private static final int LAST_SIGNAL = 31;
 
   private static final String NO_RESULT = "exited with code 0 but has no result: ";
 
@@ -226,22 +222,14 @@ final class ExecWorker {
     return DeliverCommand.codeOf(delivery);
   }
 
-  static boolean isSignal(int exitCode) {
-    return exitCode > SIGNAL_BASE && exitCode <= SIGNAL_BASE + LAST_SIGNAL;
-  }
-
   private static String describe(int exitCode) {
-    int signal = exitCode - SIGNAL_BASE;
     return "exited with code "
         + exitCode
         + switch (exitCode) {
           case 124 -> " (usually from timeout)";
           case 126 -> " (the command could not be run)";
           case 127 -> " (command not found)";
-          case 130 -> " (killed by SIGINT)";
-          case 137 -> " (killed by SIGKILL, possibly for lack of memory)";
-          case 143 -> " (killed by SIGTERM)";
-          default -> isSignal(exitCode) ? " (killed by signal " + signal + ")" : "";
+          default -> ExitCodes.signal(exitCode).map(" (%s)"::formatted).orElse("");
         };
   }
 

@@ -17,6 +17,7 @@ import io.agentsync.internal.diagnosis.reason.EndedAgent.ResultTooLarge;
 import io.agentsync.internal.diagnosis.reason.ErrorClue;
 import io.agentsync.internal.diagnosis.reason.LastSign;
 import io.agentsync.internal.syncpoint.CauseFacts;
+import io.agentsync.model.text.ExitCodes;
 import io.agentsync.model.text.Phrases;
 import java.time.Instant;
 import java.util.Optional;
@@ -155,7 +156,7 @@ public record EndedAgentText(CauseText text) implements EndedAgent.Visitor<Wordi
 
   /** Returns a command's error line for the headline, unless a signal has ended the command. */
   private static String printed(Death death) {
-    return death instanceof Exited exited && ExitCodes.signal(exited.code()).isEmpty()
+    return death instanceof Exited exited && !ExitCodes.isSignal(exited.code())
         ? error(" (%s)", exited.error())
         : "";
   }

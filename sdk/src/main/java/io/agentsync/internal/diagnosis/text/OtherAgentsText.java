@@ -14,6 +14,7 @@ import io.agentsync.internal.diagnosis.reason.UnknownAgent.UnnamedWorkers;
 import io.agentsync.internal.diagnosis.reason.Work;
 import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.model.text.CauseTraits;
+import io.agentsync.model.text.ExitCodes;
 import io.agentsync.model.text.Phrases;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.agentsync.internal.diagnosis.text;
+package io.agentsync.model.text;
 
 import java.util.Map;
 import java.util.Optional;
@@ -30,12 +30,16 @@ public final class ExitCodes {
 
   private ExitCodes() {}
 
+  public static boolean isSignal(long code) {
+    return code > SIGNAL_BASE && code <= SIGNAL_BASE + LAST_SIGNAL;
+  }
+
   /** Returns a phrase such as {@code killed by SIGTERM}; empty for an ordinary exit code. */
   public static Optional<String> signal(long code) {
-    long signal = code - SIGNAL_BASE;
-    if (signal < 1 || signal > LAST_SIGNAL) {
+    if (!isSignal(code)) {
       return Optional.empty();
     }
+    long signal = code - SIGNAL_BASE;
     return Optional.of(
         "killed by "
             + NAMES.getOrDefault(signal, "signal " + signal)
@@ -43,7 +47,7 @@ public final class ExitCodes {
   }
 
   /** The kernel and container runtimes use SIGKILL when memory runs out. */
-  static boolean mayMeanOutOfMemory(long code) {
+  public static boolean mayMeanOutOfMemory(long code) {
     return code == SIGNAL_BASE + SIGKILL;
   }
 }
