@@ -74,7 +74,7 @@ class GlobalOptionsTest {
         "--color always",
         "--color=never",
         "--no-input",
-        "--run nightly -o plain",
+        "--run nightly",
         "-h",
         "-V"
       })

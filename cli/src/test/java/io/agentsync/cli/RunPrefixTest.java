@@ -101,6 +101,17 @@ class RunPrefixTest {
     assertThat(ran.err()).contains("abc-1?");
   }
 
+  @ParameterizedTest
+  @CsvSource({"list,0", "stats,0", "registry,0", "diagnose,3", "jobs,3"})
+  void anUnknownRunIsNamed_butFailsOnlyAVerdict(String command, int code) {
+    given("run", "nightly");
+
+    Tool.Ran ran = run(command + " --run nigthly");
+
+    assertThat(ran.code()).isEqualTo(code);
+    assertThat(ran.err()).contains("There is no run");
+  }
+
   @Test
   void aNameFromTheEnvironmentIsNoPrefix() {
     given("run", "abc-1");

@@ -1,7 +1,9 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.cli.invocation.AbbreviatedId;
 import io.agentsync.cli.invocation.CommandException;
+import io.agentsync.cli.invocation.EmptyReport;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.GenerationId;
 import io.agentsync.cli.invocation.GlobalOptions;
@@ -78,13 +80,13 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
           "--fix cannot ask for confirmation without an interactive terminal; add --yes to run the repair without asking");
     }
     try (AgentSynchronizer synchronizer =
-        fix ? call.openExactly() : id.isPresent() ? call.openToWatch() : call.openForReport()) {
+        fix ? call.openExactly() : id.isPresent() ? call.openForReport() : call.openForVerdict()) {
       return id.isPresent() ? one(synchronizer, id.get()) : all(synchronizer);
     }
   }
 
   private ExitCode one(AgentSynchronizer synchronizer, GenerationId wanted) {
-    String syncId = call.fullId(synchronizer, wanted.syncId());
+    String syncId = AbbreviatedId.expand(call, synchronizer, wanted.syncId());
     try {
       WaitDiagnosis diagnosis =
           call.ask(synchronizer, syncId, () -> synchronizer.admin().reports().diagnose(syncId));
@@ -147,7 +149,7 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
             call.verbose());
     call.print(report);
     if (inOrder.isEmpty()) {
-      call.printNote(call.noSyncPoints(synchronizer));
+      call.printNote(new EmptyReport(call, synchronizer).noSyncPoints());
     }
     Set<Problem> problems = new LinkedHashSet<>();
     inOrder.forEach(diagnosis -> problems.addAll(diagnosis.problems()));

@@ -3,6 +3,7 @@ package io.agentsync.cli.command;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.html.TimelinePage;
 import io.agentsync.cli.html.WaterfallPage;
+import io.agentsync.cli.invocation.AbbreviatedId;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Format;
@@ -92,8 +93,8 @@ final class ExplainCommand extends Subcommand<ExitCode> {
             () ->
                 CommandException.usage(
                     "explain needs the ID of a sync point, --job or --run; use -o html for a report on all sync points"));
-    try (AgentSynchronizer synchronizer = call.openToWatch()) {
-      String syncId = call.fullId(synchronizer, wanted.syncId());
+    try (AgentSynchronizer synchronizer = call.openForReport()) {
+      String syncId = AbbreviatedId.expand(call, synchronizer, wanted.syncId());
       Story all =
           call.ask(synchronizer, syncId, () -> synchronizer.admin().reports().story(syncId));
       StoryReport report =
@@ -141,7 +142,7 @@ final class ExplainCommand extends Subcommand<ExitCode> {
           "-o html always shows every generation; use %s instead of %s"
               .formatted(id.orElseThrow().syncId(), id.orElseThrow()));
     }
-    try (AgentSynchronizer synchronizer = call.openToWatch()) {
+    try (AgentSynchronizer synchronizer = call.openForReport()) {
       Optional<String> syncId = id.map(GenerationId::syncId);
       syncId.ifPresent(one -> call.ask(synchronizer, one, () -> synchronizer.admin().story(one)));
       WaitHistory timeline = synchronizer.admin().reports().timeline(syncId);

@@ -63,7 +63,7 @@ final class JobsCommand extends Subcommand<ExitCode> {
     if (all && !outcomes.isEmpty()) {
       throw CommandException.usage("jobs accepts --outcome or --all, but not both");
     }
-    try (AgentSynchronizer synchronizer = call.openForReport()) {
+    try (AgentSynchronizer synchronizer = call.openForVerdict()) {
       boolean named = call.scope().run().isPresent();
       Instant now = call.now();
       // A job that the user has named is shown however old it is.

@@ -2,6 +2,7 @@ package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.invocation.CommandException;
+import io.agentsync.cli.invocation.EmptyReport;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.Subcommand;
@@ -98,7 +99,7 @@ final class ListCommand extends Subcommand<ExitCode> {
       return new ListFooter(call, list)
           .print(
               survey.points().isEmpty()
-                  ? call.noSyncPoints(synchronizer)
+                  ? new EmptyReport(call, synchronizer).noSyncPoints()
                   : "No matching sync points in " + list.store(),
               List.of());
     }

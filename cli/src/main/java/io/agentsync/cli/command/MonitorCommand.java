@@ -96,7 +96,7 @@ final class MonitorCommand extends Subcommand<ExitCode> {
     if (duration.filter(Duration::isZero).isPresent()) {
       throw CommandException.usage("--monitor-duration must be greater than zero");
     }
-    try (AgentSynchronizer synchronizer = call.openToWatch();
+    try (AgentSynchronizer synchronizer = call.openForReport();
         PollingThread polling =
             PollingThread.start(
                 new StorePoller(

@@ -2,6 +2,7 @@ package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.help.ToolVersion;
+import io.agentsync.cli.invocation.EmptyReport;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.GlobalOptions;
 import io.agentsync.cli.invocation.Invocation;
@@ -62,7 +63,8 @@ final class OverviewCommand extends Subcommand<ExitCode> {
               points,
               call);
       call.print(new OverviewReport(stats, list, progress));
-      return new ListFooter(call, list).print(call.noSyncPoints(synchronizer), stats.problems());
+      return new ListFooter(call, list)
+          .print(new EmptyReport(call, synchronizer).noSyncPoints(), stats.problems());
     }
   }
 }

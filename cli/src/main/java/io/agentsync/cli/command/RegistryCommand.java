@@ -3,6 +3,7 @@ package io.agentsync.cli.command;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.admin.HealthCheck;
 import io.agentsync.cli.invocation.DurationConverter;
+import io.agentsync.cli.invocation.EmptyReport;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.Subcommand;
@@ -66,7 +67,7 @@ final class RegistryCommand extends Subcommand<ExitCode> {
 
   @Override
   public ExitCode call() {
-    try (AgentSynchronizer synchronizer = call.openToWatch()) {
+    try (AgentSynchronizer synchronizer = call.openForReport()) {
       Roster survey = synchronizer.admin().reports().agents();
       boolean inRun = call.scope().run().isPresent() && !call.scope().isJob();
       // Reading all waits is slow, and says nothing new about a running agent of a job.
@@ -78,10 +79,6 @@ final class RegistryCommand extends Subcommand<ExitCode> {
               ? synchronizer.admin().reports().survey().points()
               : List.of();
       List<AgentEntry> own = AgentPlaces.in(waits).select(survey.agents(), call.scope());
-      if (inRun && own.isEmpty()) {
-        // A run may have agents before its first wait. Without any, it may be unknown.
-        call.openForReport().close();
-      }
       List<AgentEntry> shown = own.stream().filter(it -> wanted(it.info())).toList();
       ProgressMark progress = new ProgressReader(synchronizer.admin(), call.now()).ofAgents(shown);
       Set<ScopedName> past = PastAgents.among(shown, waits);
@@ -96,15 +93,8 @@ final class RegistryCommand extends Subcommand<ExitCode> {
               past,
               ScopeLabels.of(waits, own, call.style())));
       if (shown.isEmpty()) {
-        call.printNote(
-            "No %sagents in %s%s"
-                .formatted(
-                    own.isEmpty() ? "" : "matching ",
-                    call.scope()
-                        .run()
-                        .map(name -> call.scope().noun() + " " + name + " of ")
-                        .orElse(""),
-                    synchronizer.location()));
+        EmptyReport empty = new EmptyReport(call, synchronizer);
+        call.printNote(own.isEmpty() ? empty.noAgents() : empty.noMatchingAgents());
       }
       if (own.size() < survey.agents().size()) {
         call.printNote(

@@ -5,6 +5,7 @@ import io.agentsync.admin.HealthCheck;
 import io.agentsync.admin.HealthReports;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.DurationConverter;
+import io.agentsync.cli.invocation.EmptyReport;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Format;
 import io.agentsync.cli.invocation.Invocation;
@@ -128,6 +129,9 @@ final class StatsCommand extends Subcommand<Object> {
         printUnhealthy(synchronizer.location(), unhealthy);
       } else {
         call.print(report);
+      }
+      if (points.isEmpty()) {
+        new EmptyReport(call, synchronizer).unknownRun().ifPresent(call::printNote);
       }
       ExitCode code = call.printProblems(report.problems());
       return code == ExitCode.DONE && !unhealthy.isEmpty() ? ExitCode.FINDINGS : code;

@@ -10,7 +10,6 @@ import io.agentsync.cli.render.SyncReport;
 import io.agentsync.cli.text.JsonFields;
 import io.agentsync.cli.text.ScopeOption;
 import io.agentsync.cli.text.TextStyle;
-import io.agentsync.cli.text.TextWidth;
 import io.agentsync.journal.DatabaseUrl;
 import io.agentsync.journal.Location;
 import io.agentsync.model.Cause;
@@ -18,7 +17,6 @@ import io.agentsync.model.Moment;
 import io.agentsync.model.Names;
 import io.agentsync.model.Problem;
 import io.agentsync.model.StoreException;
-import io.agentsync.model.SyncStatus;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.UnknownSyncPointException;
 import io.agentsync.model.text.Passwords;
@@ -28,7 +26,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.nio.charset.Charset;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Collection;
@@ -36,11 +33,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One run of the tool: opens the store, and prints results in the requested format. */
@@ -48,9 +42,6 @@ public final class Invocation {
 
   /** The environment variable that gives a command its agent ID. */
   public static final String AGENT_VARIABLE = "AGENT_SYNC_AGENT";
-
-  /** The name of the store in all examples. */
-  private static final String USUAL_NAME = "shared-state";
 
   private final Console console;
   private final GlobalOptions options;
@@ -216,17 +207,19 @@ public final class Invocation {
 
   /**
    * Opens an existing store for a report. If the report is for people, {@code --job} and {@code
-   * --run} may be a unique prefix, and an unknown name is an error. From then on, {@link #scope}
-   * has the full name. Formats for programs and names from the environment are treated as in {@link
-   * #openExactly}.
+   * --run} may be a unique prefix, and {@link #scope} has the full name from then on. Formats for
+   * programs and names from the environment are treated as in {@link #openExactly}. An unknown job
+   * is an error, whereas an unknown run may not have begun yet, and counts as empty.
    */
   public AgentSynchronizer openForReport() {
-    return openResolved(this::requireKnown);
+    return openResolved(this::requireJob);
   }
 
-  /** Like {@link #openForReport}, but also accepts a run that has not begun. */
-  public AgentSynchronizer openToWatch() {
-    return openResolved(this::requireJob);
+  /**
+   * Like {@link #openForReport}, for a report in which a mistyped run must not pass for healthy.
+   */
+  public AgentSynchronizer openForVerdict() {
+    return openResolved(this::requireKnown);
   }
 
   private AgentSynchronizer openResolved(Consumer<AgentSynchronizer> ifUnknown) {
@@ -286,30 +279,6 @@ public final class Invocation {
     }
   }
 
-  /** Says that a store or run has no sync points, and where there may be some. */
-  public String noSyncPoints(AgentSynchronizer synchronizer) {
-    if (synchronizer.run().isPresent()) {
-      if (!synchronizer.admin().stories().exists(scope())) {
-        return new TypedRun(this, synchronizer, scope()).unknown();
-      }
-      if (synchronizer.admin().stories().hasArchivedWaits(scope())) {
-        return inCommands(
-            "This %s has been cleaned up. To see its history, run `sync-diag explain%s`"
-                .formatted(scope().noun(), ScopeOption.of(scope())));
-      }
-    }
-    String run = synchronizer.run().map(name -> scope().noun() + " " + name + " of ").orElse("");
-    boolean here =
-        !storeLocation().given()
-            && Stream.of("syncpoints", "gathers")
-                .anyMatch(kind -> Files.isDirectory(directory().resolve(USUAL_NAME).resolve(kind)));
-    return "No sync points in %s%s%s"
-        .formatted(
-            run,
-            synchronizer.location(),
-            here ? ". To use the store in this directory, add --store " + USUAL_NAME : "");
-  }
-
   /**
    * Opens the store for a coding agent, which by default is the repository's store even if it does
    * not exist yet. From then on, suggested commands name the store, because people may run them in
@@ -367,29 +336,6 @@ public final class Invocation {
     } catch (UnknownSyncPointException e) {
       throw new UnknownSyncPoint(this, synchronizer, syncId).forArrival();
     }
-  }
-
-  /** Expands an ID that a table has abbreviated. Returns any other text unchanged. */
-  public String fullId(AgentSynchronizer synchronizer, String typed) {
-    if (!typed.contains(TextWidth.GAP)) {
-      return typed;
-    }
-    Set<String> ids =
-        synchronizer.admin().survey().syncPoints().stream()
-            .map(SyncStatus::syncId)
-            .collect(Collectors.toSet());
-    List<String> fitting = ids.stream().filter(id -> TextWidth.shortens(typed, id)).toList();
-    if (ids.contains(typed) || fitting.isEmpty()) {
-      return typed;
-    }
-    if (fitting.size() > 1) {
-      throw new CommandException(
-          ExitCode.UNKNOWN,
-          inCommands(
-              "%s matches %d sync points; run `sync-diag list -o plain` to see their full IDs"
-                  .formatted(typed, fitting.size())));
-    }
-    return fitting.get(0);
   }
 
   /** Returns the agent that the user named, by option or by variable. */
@@ -585,7 +531,7 @@ public final class Invocation {
     return options.location(console);
   }
 
-  private StoreLocation storeLocation() {
+  StoreLocation storeLocation() {
     return find(options.store, console.directory());
   }
 
