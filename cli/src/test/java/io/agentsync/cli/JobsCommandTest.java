@@ -3,6 +3,7 @@ package io.agentsync.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.agentsync.Agent;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.SynchronizerBuilder;
 import io.agentsync.model.Durability;
@@ -335,5 +336,29 @@ class JobsCommandTest {
                 assertThat(run("jobs").out()).contains("turbines)");
               });
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"job", "run"})
+  void aGatherWhoseLeadHasDiedIsNotListedAsReady(String kind) {
+    try (AgentSynchronizer sync = open(kind, ID)) {
+      sync.registry().registerAgent("lead", "", List.of());
+      sync.gathers().deliver("findings", "solar", 1);
+    }
+
+    assertThat(run("list").out()).contains("· UNCOLLECTED").doesNotContain("READY");
+  }
+
+  @Test
+  void amongManyJobs_anAbandonedGatherIsNotShownAsACurrentWait() {
+    for (int i = 0; i < 11; i++) {
+      gather("job", id(i), 2);
+    }
+    try (AgentSynchronizer sync = open("job", ID);
+        Agent lead = sync.agent("lead").join()) {
+      lead.gather("findings", String.class).from("tides").awaitAsync().cancel(true);
+    }
+
+    assertThat(run("list").out()).contains("1 ABANDONED").doesNotContain("◐");
   }
 }

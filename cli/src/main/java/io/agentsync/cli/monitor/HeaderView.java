@@ -121,7 +121,8 @@ record HeaderView(
   /** Returns the line below the header: empty, unless some causes did not fit. */
   private String furtherCauses() {
     int hidden = state.causes().size() - causesShown();
-    long past = Math.min(hidden, state.causes().stream().filter(it -> it.cause().over()).count());
+    BusyStore store = new BusyStore(state.points());
+    long past = Math.min(hidden, state.causes().stream().filter(store::isPast).count());
     String ofPast = past == hidden ? " in the past" : ", " + past + " of them in the past";
     return hidden <= 0
         ? ""
@@ -140,9 +141,9 @@ record HeaderView(
         controls.page() == ViewControls.Page.LIST && size.rows() >= MIN_ROWS_FOR_EVIDENCE;
     int spare = shown ? size.rows() / ROWS_PER_EVIDENCE_LINE : 0;
     boolean crowded = state.points().size() > size.rows() / 3;
-    List<Explanation> causes =
-        new ArrayList<>(new BusyStore(state.points()).currentFirst(state.causes()));
-    causes.sort(Comparator.comparing(it -> it.cause().over()));
+    BusyStore store = new BusyStore(state.points());
+    List<Explanation> causes = new ArrayList<>(store.currentFirst(state.causes()));
+    causes.sort(Comparator.comparing(store::isPast));
     for (Explanation found : causes.stream().limit(causesShown()).toList()) {
       Cause cause = found.cause();
       lines.add(

@@ -1,12 +1,16 @@
 package io.agentsync.cli.render;
 
+import io.agentsync.model.Cause;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.WaitStatus;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -25,11 +29,26 @@ public final class BusyStore {
 
   private final boolean busy;
   private final List<WaitStatus> all;
+  private final Set<ScopedName> calledOff = new HashSet<>();
 
   /** Judges a store by its sync points. */
   public BusyStore(List<WaitStatus> points) {
     all = points;
     busy = points.stream().filter(point -> !point.status().open()).count() > MOST_LISTED;
+    for (WaitStatus point : points) {
+      if (point.calledOff()) {
+        calledOff.add(point.name());
+      }
+    }
+  }
+
+  /** Returns whether a cause is over, or only explains a wait that no agent needs any more. */
+  public boolean isPast(Explanation found) {
+    Cause cause = found.cause();
+    return cause.over()
+        || (!cause.urgent()
+            && cause.syncIds().stream()
+                .allMatch(id -> calledOff.contains(new ScopedName(id, found.scope()))));
   }
 
   /** Returns whether there are too many jobs and runs to explain each one. */
@@ -72,8 +91,8 @@ public final class BusyStore {
         Comparator.comparing((Explanation it) -> it.cause().urgent())
             .thenComparing(it -> it.cause().since().orElse(Instant.MIN));
     return Stream.concat(
-            causes.stream().filter(it -> !it.cause().over()),
-            causes.stream().filter(it -> it.cause().over()).sorted(byEnd.reversed()))
+            causes.stream().filter(it -> !isPast(it)),
+            causes.stream().filter(this::isPast).sorted(byEnd.reversed()))
         .toList();
   }
 }

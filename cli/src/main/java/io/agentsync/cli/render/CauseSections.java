@@ -74,7 +74,7 @@ final class CauseSections {
   /** Returns the headlines of the causes that follow those that are shown in full. */
   List<String> after(int full) {
     List<Explanation> rest = sorted.subList(full, sorted.size());
-    int current = (int) rest.stream().filter(it -> !it.cause().over()).count();
+    int current = (int) rest.stream().filter(it -> !store.isPast(it)).count();
     if (manyRuns) {
       return byReason(rest, current, MOST_CAUSES);
     }
@@ -84,10 +84,10 @@ final class CauseSections {
 
   private List<String> byReason(List<Explanation> causes, int mostCurrent, int mostPast) {
     List<String> lines = new ArrayList<>();
-    List<List<Explanation>> current = grouped(causes, it -> !it.over());
+    List<List<Explanation>> current = grouped(causes, it -> !store.isPast(it));
     current.stream().limit(mostCurrent).forEach(same -> lines.add(line(same)));
     lines.addAll(CauseLines.others(current.size() - mostCurrent, style));
-    List<List<Explanation>> past = grouped(causes, it -> it.over() && it.urgent());
+    List<List<Explanation>> past = grouped(causes, it -> it.cause().over() && it.cause().urgent());
     if (!past.isEmpty()) {
       String some =
           past.size() > mostPast
@@ -100,10 +100,10 @@ final class CauseSections {
   }
 
   private static List<List<Explanation>> grouped(
-      List<Explanation> causes, Predicate<Cause> wanted) {
+      List<Explanation> causes, Predicate<Explanation> wanted) {
     Map<Object, List<Explanation>> groups = new LinkedHashMap<>();
     for (Explanation found : causes) {
-      if (wanted.test(found.cause())) {
+      if (wanted.test(found)) {
         Object key =
             found.scope().run().isEmpty()
                 ? found

@@ -18,7 +18,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -129,17 +128,14 @@ public record ListReport(
 
   /** Returns rows for all open sync points and the latest failures, and sums up the others. */
   private List<String> summary(List<WaitStatus> sorted, TextStyle style) {
-    Set<ScopedName> failed = new HashSet<>();
-    causes.stream()
-        .filter(Explanation::isFailure)
-        .forEach(it -> failed.add(new ScopedName(it.cause().syncId(), it.scope())));
+    WaitingFor waits = new WaitingFor(points, causes);
     List<WaitStatus> shown = new ArrayList<>();
     List<WaitStatus> others = new ArrayList<>();
     int failures = 0;
     for (WaitStatus point : sorted) {
       // A gather stays open after its lead has failed or left, but it is over all the same.
       boolean over =
-          point.calledOff() || (point.countsAs(SyncState.READY) && failed.contains(point.name()));
+          point.calledOff() || SyncPointMark.of(point, waits, now) == SyncPointMark.UNCOLLECTED;
       boolean hasRow =
           point.status().open()
               ? !over
@@ -154,7 +150,7 @@ public record ListReport(
     for (SyncPointMark mark :
         List.of(
             SyncPointMark.ERROR,
-            SyncPointMark.READY,
+            SyncPointMark.UNCOLLECTED,
             SyncPointMark.CANCELED,
             SyncPointMark.ABANDONED,
             SyncPointMark.COMPLETED)) {
@@ -162,17 +158,15 @@ public record ListReport(
           others.stream()
               .filter(
                   point ->
-                      (point.partial() ? SyncPointMark.COMPLETED : SyncPointMark.of(point, now))
+                      (point.partial()
+                              ? SyncPointMark.COMPLETED
+                              : SyncPointMark.of(point, waits, now))
                           == mark)
               .toList();
       if (!rest.isEmpty()) {
 
         String number =
-            new StateCounts(rest)
-                    .words(
-                        new WaitingFor(rest, List.of()),
-                        now,
-                        mark == SyncPointMark.ERROR ? " older " : " ")
+            new StateCounts(rest).words(waits, now, mark == SyncPointMark.ERROR ? " older " : " ")
                 + "  ";
         int room = style.width().orElse(SUMMARY_WIDTH) - number.length() - 2;
         lines.addAll(

@@ -25,6 +25,7 @@ public record StateCounts(List<WaitStatus> points) {
           SyncPointMark.SYNCING,
           SyncPointMark.READY,
           SyncPointMark.ERROR,
+          SyncPointMark.UNCOLLECTED,
           SyncPointMark.COMPLETED,
           SyncPointMark.PARTIAL,
           SyncPointMark.CANCELED,

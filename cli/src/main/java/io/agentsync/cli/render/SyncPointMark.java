@@ -21,6 +21,8 @@ public enum SyncPointMark {
   PARTIAL("✓", "+", Tone.GOOD),
   CANCELED("○", "-", Tone.MUTED),
   ABANDONED("○", "-", Tone.MUTED),
+  /** A gather that is still open, although its lead has died or failed before collecting it. */
+  UNCOLLECTED("·", ".", Tone.BAD),
   /** A failure that is over, which must not look like something that is wrong now. */
   ERROR("·", ".", Tone.BAD);
 
@@ -54,6 +56,9 @@ public enum SyncPointMark {
       return DEADLOCK;
     }
     SyncPointMark mark = of(point, now);
+    if (mark == READY && waits.failed(point)) {
+      return UNCOLLECTED;
+    }
     return mark == SYNCING && waits.blocked(point) ? BLOCKED : mark;
   }
 
@@ -73,7 +78,7 @@ public enum SyncPointMark {
 
   /** Returns the color among other waits, where only what is wrong now is red. */
   Tone toneInList() {
-    return this == ERROR ? Tone.PLAIN : tone;
+    return this == ERROR || this == UNCOLLECTED ? Tone.PLAIN : tone;
   }
 
   String painted(SyncStatus point, TextStyle style) {
@@ -96,13 +101,10 @@ public enum SyncPointMark {
 
   /** Returns the state as one word, such as {@code TIMED_OUT}. */
   public String word(SyncStatus point) {
-    return this == OVERDUE
-            || this == DEADLOCK
-            || this == BLOCKED
-            || this == PARTIAL
-            || this == CANCELED
-            || this == ABANDONED
-        ? name()
-        : point.outcome().map(Enum::name).orElse(point.state().name());
+    return switch (this) {
+      case OVERDUE, DEADLOCK, BLOCKED, PARTIAL, CANCELED, ABANDONED, UNCOLLECTED -> name();
+      case READY, SYNCING, COMPLETED, ERROR ->
+          point.outcome().map(Enum::name).orElse(point.state().name());
+    };
   }
 }

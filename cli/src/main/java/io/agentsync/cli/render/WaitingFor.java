@@ -37,6 +37,7 @@ public final class WaitingFor {
   private final Map<ScopedName, Cause> worst = new HashMap<>();
   private final Map<ScopedName, String> reasons = new HashMap<>();
   private final Set<ScopedName> blocked = new HashSet<>();
+  private final Set<ScopedName> failed = new HashSet<>();
   private final Set<ScopedName> culprits = new HashSet<>();
 
   /**
@@ -52,6 +53,9 @@ public final class WaitingFor {
       if (cause.severity() == Severity.ERROR && !cause.over()) {
         cause.syncIds().forEach(id -> blocked.add(new ScopedName(id, found.scope())));
         cause.agents().forEach(id -> culprits.add(new ScopedName(id, found.scope())));
+      }
+      if (found.isFailure()) {
+        cause.syncIds().forEach(id -> failed.add(new ScopedName(id, found.scope())));
       }
       String label = cause.over() ? "" : CauseTraits.of(cause.kind()).label(cause.urgent());
       if (!label.isEmpty()) {
@@ -77,6 +81,11 @@ public final class WaitingFor {
   /** Returns whether an error holds up a sync point, directly or through other waiting agents. */
   boolean blocked(WaitStatus point) {
     return blocked.contains(point.name());
+  }
+
+  /** Returns whether a gather counts as a failure that is over. */
+  boolean failed(WaitStatus point) {
+    return GatherPhrases.awaitsCollection(point) && failed.contains(point.name());
   }
 
   /** Moves the sync points that need attention to the front, the worst first. */
