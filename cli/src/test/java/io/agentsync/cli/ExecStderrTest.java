@@ -2,13 +2,16 @@ package io.agentsync.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.Tool.Ran;
+import io.agentsync.model.ErrorDetail;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -101,6 +104,29 @@ class ExecStderrTest {
   void theLeadLearnsWhichProgramIsMissing() {
     run("exec w --job j --deliver-to f no-such-program");
     assertThat(failure()).contains("no-such-program");
+  }
+
+  @Test
+  void theListOfJobsGivesTheErrorOfACommandThatNoAgentWaitedFor() {
+    run("exec w --job j sh -c", "echo Error: no quota >&2; exit 1");
+
+    assertThat(run("jobs").out()).contains("Error: no quota");
+  }
+
+  @Test
+  void aTimeoutGivesTheErrorOfACommandThatIsStillRunning() throws Exception {
+    try (AgentSynchronizer sync =
+        AgentSynchronizer.builder().store(directory.resolve("store")).job("j").build()) {
+      Process command = sync.registry().startAgent("w", "", new ProcessBuilder("sleep", "120"));
+      try {
+        sync.registry().recordStderr(command, ErrorDetail.ofStderr("429", Optional.of("HTTP 429")));
+
+        assertThat(run("sync p --job j --agent lead --with w --timeout 1ms --json").out())
+            .contains("last error on standard error: HTTP 429");
+      } finally {
+        command.destroyForcibly().waitFor();
+      }
+    }
   }
 
   @Test

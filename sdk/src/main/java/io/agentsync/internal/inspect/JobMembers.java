@@ -156,7 +156,9 @@ final class JobMembers {
   private static Optional<Failure> failure(Registration agent, Liveness liveness) {
     String action = agent.action().map(it -> " (" + it + ")").orElse("");
     if (agent.status() == AgentStatus.ERROR && liveness != Liveness.ALIVE) {
-      return Optional.of(new Failure("has failed" + action, agent.action().orElse("")));
+      Optional<String> error = agent.detail().errorLine().or(agent::action);
+      return Optional.of(
+          new Failure("has failed" + error.map(" (%s)"::formatted).orElse(""), error.orElse("")));
     }
     return liveness == Liveness.DEAD
         ? Optional.of(new Failure("died" + action, ""))
