@@ -69,6 +69,29 @@ class ProgressTest {
   }
 
   @Test
+  void aSynchronizedAgentReportsProgress() throws Exception {
+    try (AgentSynchronizer off = AgentSynchronizer.builder().store(store).sampling(false).build()) {
+      new SynchronizedAgent("a", off) {
+        @Override
+        protected boolean validateConfig() {
+          return true;
+        }
+
+        @Override
+        protected Map<String, Object> run() throws Exception {
+          Instant began = activity("a").lastProgress();
+          await(
+              () -> {
+                reportAgentProgress();
+                return activity("a").lastProgress().isAfter(began);
+              });
+          return Map.of();
+        }
+      }.execute();
+    }
+  }
+
+  @Test
   void aWorkerOfAFanOutReportsProgress() throws Exception {
     try (AgentSynchronizer off = AgentSynchronizer.builder().store(store).sampling(false).build();
         SyncJob job = off.job()) {
