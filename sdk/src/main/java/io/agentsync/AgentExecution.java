@@ -237,9 +237,8 @@ final class AgentExecution {
       // A service would otherwise hold the agent forever. The failure stays on record (JOB-7).
       held.deregister(Optional.of(Failures.ofBlock(failure, synchronizer.run())));
     } else {
-      // A cleanup recognizes a failed execution by these words.
       String action = "%s failed: %s".formatted(stage.label, Throwables.withRoot(failure));
-      held.fail(FreeText.toStore(action, Failures.LONGEST_TEXT), Failures.detail(failure));
+      held.fail(FreeText.toStore(action, Failures.LONGEST_TEXT), Failures.ofExecution(failure));
     }
   }
 

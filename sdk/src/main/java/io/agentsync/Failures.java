@@ -8,6 +8,7 @@ import io.agentsync.model.SyncResult;
 import io.agentsync.model.text.FreeText;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.Throwables;
+import java.util.List;
 import java.util.Optional;
 
 /** Classifies and describes the exceptions that an agent's own code throws. */
@@ -56,6 +57,17 @@ final class Failures {
     return find(SyncFailedException.class, thrown).isPresent()
         ? ErrorDetail.NONE
         : ErrorDetail.ofException(thrown, UserFrames.of(thrown));
+  }
+
+  /**
+   * Like {@link #detail}, but always has the class, which tells a cleanup that the execution is
+   * over (R-4).
+   */
+  static ErrorDetail ofExecution(Throwable thrown) {
+    ErrorDetail detail = detail(thrown);
+    return detail.isEmpty()
+        ? ErrorDetail.stored("", "", false, SyncFailedException.class.getName(), List.of())
+        : detail;
   }
 
   private static String summary(SyncResult failed) {

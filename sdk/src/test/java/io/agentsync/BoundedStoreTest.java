@@ -1,7 +1,7 @@
 package io.agentsync;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.SyncPointJournals;
@@ -149,6 +149,15 @@ class BoundedStoreTest {
   }
 
   @Test
+  void anExecutionWhoseWaitFailedIsStaleToo() {
+    var wait = service.agent("a").with("b").join().at("p").meetAsync();
+    service.abortSync("p", "no luck");
+    failExecution(() -> wait.join().orThrow());
+
+    assertThat(service.registry().cleanupStaleAgents(Duration.ZERO)).isOne();
+  }
+
+  @Test
   void aRecentlyFailedExecutionStays() {
     failExecution();
 
@@ -265,6 +274,13 @@ class BoundedStoreTest {
   }
 
   private void failExecution() {
+    failExecution(
+        () -> {
+          throw new IllegalStateException("no luck");
+        });
+  }
+
+  private void failExecution(Runnable work) {
     SynchronizedAgent agent =
         new SynchronizedAgent("failing", service) {
           @Override
@@ -274,10 +290,11 @@ class BoundedStoreTest {
 
           @Override
           protected Map<String, Object> run() {
-            throw new IllegalStateException("no luck");
+            work.run();
+            return Map.of();
           }
         };
-    assertThatIllegalStateException().isThrownBy(agent::execute);
+    assertThatThrownBy(agent::execute).hasMessageContaining("no luck");
   }
 
   private SyncResult meet() throws InterruptedException {

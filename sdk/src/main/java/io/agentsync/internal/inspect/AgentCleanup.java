@@ -30,7 +30,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -42,10 +41,6 @@ public final class AgentCleanup {
 
   /** Bounds the number of agents whose state is in memory at the same time. */
   private static final int AT_ONCE = 2_000;
-
-  /** The start of the action that {@code AgentExecution} records when a stage has thrown. */
-  private static final Pattern FAILED_STAGE =
-      Pattern.compile("((validateConfig|setup|run|cleanup)\\(\\)|deregistration) failed: ");
 
   private final JournalStore store;
   private final StoreView current;
@@ -239,15 +234,14 @@ public final class AgentCleanup {
     return ended && old(session.lastSeen(newest));
   }
 
-  /** The status alone proves nothing, because a running agent may report ERROR. */
+  /** A running agent may report ERROR too, but only a failed execution records an exception. */
   private static boolean isFailedExecution(AgentState agent) {
     return agent
         .registration()
         .filter(it -> it.status() == AgentStatus.ERROR && it.session().isPresent())
         // The next execution registers first, and replaces the status afterward.
         .filter(it -> !agent.last().equals(Optional.of(it.op())))
-        .flatMap(Registration::action)
-        .filter(it -> FAILED_STAGE.matcher(it).lookingAt())
+        .flatMap(it -> it.detail().rootException())
         .isPresent();
   }
 
