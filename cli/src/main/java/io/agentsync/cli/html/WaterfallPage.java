@@ -83,7 +83,7 @@ public final class WaterfallPage {
             its.forEach(
                 it ->
                     alike
-                        .computeIfAbsent(StoryWords.likeness(it), any -> new ArrayList<>())
+                        .computeIfAbsent(words.reasonKey(it), any -> new ArrayList<>())
                         .add(Map.entry(agent, it))));
     alike.values().forEach(it -> notes.add(error(it)));
     for (Wait wait : story.waits()) {

@@ -205,7 +205,7 @@ final class JobStoryText {
       Object key =
           verbose || work.fault().isEmpty()
               ? groups.size()
-              : work.retried() + StoryWords.likeness(work.fault().get());
+              : work.retried() + words.reasonKey(work.fault().get());
       groups.computeIfAbsent(key, any -> new ArrayList<>()).add(work);
     }
     List<List<Work>> shown = groups.values().stream().limit(most).toList();

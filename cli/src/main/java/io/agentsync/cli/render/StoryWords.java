@@ -10,6 +10,7 @@ import io.agentsync.model.report.JobStory.Repair;
 import io.agentsync.model.report.JobStory.Span;
 import io.agentsync.model.report.JobStory.Wait;
 import io.agentsync.model.report.JobStory.Work;
+import io.agentsync.model.report.SameReason;
 import io.agentsync.model.text.Phrases;
 import java.time.Duration;
 import java.time.Instant;
@@ -178,7 +179,7 @@ public record StoryWords(JobStory story) {
   /**
    * Returns what the errors with one reason have in common, whatever IDs their messages contain.
    */
-  public static String likeness(Fault fault) {
-    return error(fault).replaceAll("[0-9a-f-]{8,}|\\d{4,}", "#") + fault.detail().brief().frames();
+  public String reasonKey(Fault fault) {
+    return SameReason.ofError(error(fault), story.scope()) + fault.detail().brief().frames();
   }
 }
