@@ -52,7 +52,7 @@ class CurrentHealthTest {
   void anEarlierSuccessDoesNotEndAFailure(Unit unit) throws Exception {
     service.next(unit).succeeds();
     service.next(unit).fails("HTTP 429");
-    service.after(Duration.ofHours(72));
+    service.after(Duration.ofDays(3));
     assertThat(service.run("stats -o nagios").code()).isEqualTo(2);
   }
 
@@ -91,7 +91,7 @@ class CurrentHealthTest {
     assertThat(mail()).isEmpty();
     service.next(unit).fails("HTTP 429");
     service.next(unit).succeeds();
-    service.after(Duration.ofHours(72));
+    service.after(Duration.ofDays(3));
     assertThat(mail()).contains("HTTP 429");
     assertThat(mail()).isEmpty();
   }
@@ -201,7 +201,7 @@ class CurrentHealthTest {
   @EnumSource
   void g15_theFailureOutlastsTheRemovalOfStaleAgents(Unit unit) throws Exception {
     service.next(unit).losesItsLead();
-    service.after(Duration.ofHours(48));
+    service.after(Duration.ofDays(2));
     service.run("cleanup --older-than=7d --stale-agents");
     assertThat(service.run("stats -o nagios").code()).isEqualTo(2);
   }

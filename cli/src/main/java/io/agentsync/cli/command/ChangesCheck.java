@@ -182,7 +182,7 @@ final class ChangesCheck {
       boolean newFailure = reasons.isNewFailure(each);
       boolean over = each.endedAt().isPresent();
       // The state file of an older version knows only places.
-      boolean isNew = over && state.isPresent() ? newFailure : newHere;
+      boolean isNew = (over && state.isPresent()) ? newFailure : newHere;
       Known earlier = before.get(problem.place());
       boolean reported = earlier != null && !earlier.message().isEmpty();
       boolean relapse = earlier != null && reported && earlier.ended();
