@@ -361,4 +361,22 @@ class JobsCommandTest {
 
     assertThat(run("list").out()).contains("1 ABANDONED").doesNotContain("◐");
   }
+
+  @Test
+  void theMessageOfAWrappedExceptionFitsIntoItsLine() {
+    try (AgentSynchronizer sync = open("job", ID)) {
+      assertThatThrownBy(
+              () ->
+                  sync.agent("wind")
+                      .run(
+                          me -> {
+                            throw new IllegalStateException(
+                                new UnsupportedOperationException(
+                                    "this model cannot call tools in parallel"));
+                          }))
+          .isInstanceOf(IllegalStateException.class);
+    }
+
+    assertThat(run("jobs").out()).contains("wind: this model cannot call tools in parallel");
+  }
 }

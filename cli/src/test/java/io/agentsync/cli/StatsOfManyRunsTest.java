@@ -51,6 +51,13 @@ class StatsOfManyRunsTest {
   }
 
   @Test
+  void aLongPackageNameDoesNotDisplaceTheMessage() {
+    windFails("job", "1", "averylongpackage.".repeat(6) + "RateLimitException:throttled");
+
+    assertThat(run("stats").out()).contains(" RateLimitException:throttled");
+  }
+
+  @Test
   void aPartialGatherIsNoSuccessForPeople() {
     windFails("run", "one", "expired");
     assertThat(run("stats").out()).containsPattern("PARTIAL +ERROR +SUCCESS\n1 +0 +0 +0 +1 +0 +0%");

@@ -1,5 +1,6 @@
 package io.agentsync.cli.monitor;
 
+import io.agentsync.cli.render.BriefErrors;
 import io.agentsync.cli.render.BusyStore;
 import io.agentsync.cli.render.CauseLines;
 import io.agentsync.cli.render.ScopeLabels;
@@ -149,7 +150,8 @@ record HeaderView(
       lines.add(
           line(
               cause.over() ? Tone.PLAIN : Tone.of(cause.severity()),
-              CauseLines.headline(found, labels.scopes(), now, plain())));
+              BriefErrors.withoutPackages(
+                  CauseLines.headline(found, labels.scopes(), now, plain()))));
       if (!cause.over() && spare > 0) {
         List<String> evidence = evidence(found, spare);
         lines.addAll(evidence);

@@ -7,11 +7,12 @@ import io.agentsync.model.text.Scope;
 import java.util.regex.Pattern;
 
 /** Makes room for the message of an exception where there is only one line for it. */
-final class BriefErrors {
+public final class BriefErrors {
   private static final Pattern PACKAGE =
       Pattern.compile("\\b(?:[a-z]\\w*\\.){1,12}(?=(?:[A-Z][\\w$]*)?(?:Exception|Error)\\b)");
 
-  private static final Pattern CLASS = Pattern.compile("^[\\w$]*(?:Exception|Error): (?=\\S)");
+  private static final Pattern CLASS =
+      Pattern.compile("^(?:[\\w$]*(?:Exception|Error): (?=\\S)){1,5}");
 
   private BriefErrors() {}
 
@@ -30,7 +31,8 @@ final class BriefErrors {
     return TextWidth.withoutEnd(text, Math.max(1, columns));
   }
 
-  private static String withoutPackages(String text) {
+  /** Returns a text in one line, with the simple names of its exceptions. */
+  public static String withoutPackages(String text) {
     return PACKAGE.matcher(inOneLine(text)).replaceAll("");
   }
 

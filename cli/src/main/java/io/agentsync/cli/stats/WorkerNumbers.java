@@ -1,6 +1,7 @@
 package io.agentsync.cli.stats;
 
 import io.agentsync.cli.render.AgentLabels;
+import io.agentsync.cli.render.BriefErrors;
 import io.agentsync.cli.text.JsonFields;
 import io.agentsync.cli.text.PlainLine;
 import io.agentsync.cli.text.Table;
@@ -36,7 +37,8 @@ record WorkerNumbers(List<AgentFigures.Task> tasks) {
           Table.cell(
               worker.withError()
                   + (style.unicode() ? " × " : " x ")
-                  + TextWidth.withoutEnd(worker.error(), LONGEST_ERROR)));
+                  + TextWidth.withoutEnd(
+                      BriefErrors.withoutPackages(worker.error()), LONGEST_ERROR)));
     }
     List<String> lines = new ArrayList<>(List.of(""));
     lines.addAll(table.wrapped(style));
