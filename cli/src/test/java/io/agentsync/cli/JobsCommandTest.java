@@ -90,6 +90,13 @@ class JobsCommandTest {
     }
   }
 
+  private void leadDies(String kind) {
+    try (AgentSynchronizer sync = open(kind, ID)) {
+      sync.registry().registerAgent("lead", "", List.of());
+      sync.gathers().deliver("findings", "solar", 1);
+    }
+  }
+
   private JsonNode onlyJob(String options) {
     JsonNode answer = run("jobs --json" + options).json();
     new AnswerSchema("jobs").assertDescribes(answer);
@@ -142,10 +149,7 @@ class JobsCommandTest {
   @ParameterizedTest
   @ValueSource(strings = {"job", "run"})
   void aCleanupChangesNeitherTheEndNorTheOutcomeOfAJobWithADeadLead(String kind) {
-    try (AgentSynchronizer sync = open(kind, ID)) {
-      sync.registry().registerAgent("lead", "", List.of());
-      sync.gathers().deliver("findings", "solar", 1);
-    }
+    leadDies(kind);
     time.advance(Duration.ofDays(8));
     run(
         "cleanup --older-than=7d --state=completed,error --stale-agents --uncollected-older-than=7d");
@@ -303,10 +307,7 @@ class JobsCommandTest {
   @ParameterizedTest
   @ValueSource(strings = {"job", "run"})
   void theStoryHasTheSameOutcomeIfTheLeadHasDied(String kind) {
-    try (AgentSynchronizer sync = open(kind, ID)) {
-      sync.registry().registerAgent("lead", "", List.of());
-      sync.gathers().deliver("findings", "solar", 1);
-    }
+    leadDies(kind);
     assertTheStoryAgreesUntilAfterACleanup(kind);
   }
 
@@ -378,5 +379,13 @@ class JobsCommandTest {
     }
 
     assertThat(run("jobs").out()).contains("wind: this model cannot call tools in parallel");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"job", "run"})
+  void theDeadLeadOfAnUncollectedGatherIsAFailureThatIsOver(String kind) {
+    leadDies(kind);
+
+    assertThat(run("registry").out()).contains("DEAD").doesNotContain("✗");
   }
 }

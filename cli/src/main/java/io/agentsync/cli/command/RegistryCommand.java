@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -81,7 +82,11 @@ final class RegistryCommand extends Subcommand<ExitCode> {
       List<AgentEntry> own = AgentPlaces.in(waits).select(survey.agents(), call.scope());
       List<AgentEntry> shown = own.stream().filter(it -> wanted(it.info())).toList();
       ProgressMark progress = new ProgressReader(synchronizer.admin(), call.now()).ofAgents(shown);
-      Set<ScopedName> past = PastAgents.among(shown, waits);
+      Set<ScopedName> past =
+          shown.stream()
+              .map(AgentEntry::name)
+              .filter(PastAgents.among(own, waits)::contains)
+              .collect(Collectors.toSet());
       call.print(
           new RegistryReport(
               synchronizer.location(),

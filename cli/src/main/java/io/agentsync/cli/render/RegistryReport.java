@@ -164,7 +164,8 @@ public record RegistryReport(
     }
     List<String> lines =
         new ArrayList<>(
-            style.wrap(style.paint(Tone.MUTED, "Ended, with no open wait in their job or run:")));
+            style.wrap(
+                style.paint(Tone.MUTED, "Ended, with no agent waiting in their job or run:")));
     lines.addAll(rows);
     if (rows.size() < past.size()) {
       lines.addAll(
