@@ -164,7 +164,7 @@ class MonitorTerminalTest {
     awaitShown("late  generation 1  · TIMED_OUT");
     tmux("send-keys", "Escape");
     tmux("resize-window", "-x", "20", "-y", "5");
-    awaitShown("▸✗ late      1/2");
+    awaitShown("▸· late      1/2");
     tmux("resize-window", "-x", "300", "-y", "80");
     awaitShown("arrows select");
     tmux("send-keys", "q");
