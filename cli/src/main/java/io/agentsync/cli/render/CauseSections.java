@@ -87,7 +87,7 @@ final class CauseSections {
     List<List<Explanation>> current = grouped(causes, it -> !store.isPast(it));
     current.stream().limit(mostCurrent).forEach(same -> lines.add(line(same)));
     lines.addAll(CauseLines.others(current.size() - mostCurrent, style));
-    List<List<Explanation>> past = grouped(causes, it -> it.cause().over() && it.cause().urgent());
+    List<List<Explanation>> past = grouped(causes, Explanation::isFailure);
     if (!past.isEmpty()) {
       String some =
           past.size() > mostPast

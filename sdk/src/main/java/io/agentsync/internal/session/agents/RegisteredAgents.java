@@ -153,7 +153,7 @@ public final class RegisteredAgents {
           run(agent, RegisterAgent.of(agent.id(), location(agent), holder, process, profile));
       used = made.slot().filter(taken -> taken == slot).isPresent();
       if (used) {
-        // A registration that continues keeps its slot.
+        // Only a new registration takes a new slot, so the earlier one has ended.
         earlier.ifPresent(ended -> forget(agent, ended));
       }
       beginHolding(agent, made);
