@@ -68,7 +68,9 @@
     <archunit.version>1.5.0</archunit.version>
     <assertj.version>3.27.7</assertj.version>
     <curator.version>5.9.0</curator.version>
-    <jackson.version>3.1.8</jackson.version>
+    <jackson.version>3.1.10</jackson.version>
+    <!-- The latest available patch release of the TOML and YAML modules. -->
+    <jackson-dataformats.version>3.1.9</jackson-dataformats.version>
     <jedis.version>8.0.2</jedis.version>
     <jline.version>4.5.0</jline.version>
     <json-schema-validator.version>3.0.9</json-schema-validator.version>
@@ -76,14 +78,14 @@
     <junit.version>5.14.4</junit.version>
     <langchain4j.version>1.24.0</langchain4j.version>
     <!-- ZooKeeper depends on an older version that has known vulnerabilities. -->
-    <netty.version>4.1.140.Final</netty.version>
+    <netty.version>4.1.142.Final</netty.version>
     <picocli.version>4.7.7</picocli.version>
-    <slf4j.version>2.0.18</slf4j.version>
+    <slf4j.version>2.0.20</slf4j.version>
     <!-- The starter is compiled with the oldest Spring Boot that it supports, and tested with versions 3 and 4. -->
     <spring-boot.version>3.2.12</spring-boot.version>
     <spring-boot-4.version>4.2.0</spring-boot-4.version>
     <postgresql.version>42.7.15</postgresql.version>
-    <zookeeper.version>3.9.6</zookeeper.version>
+    <zookeeper.version>3.9.7</zookeeper.version>
 
     <!-- The last Error Prone and google-java-format that run on Java 17. -->
     <errorprone.version>2.42.0</errorprone.version>
@@ -240,6 +242,16 @@
         <groupId>org.slf4j</groupId>
         <artifactId>slf4j-simple</artifactId>
         <version>${slf4j.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>tools.jackson.dataformat</groupId>
+        <artifactId>jackson-dataformat-toml</artifactId>
+        <version>${jackson-dataformats.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>tools.jackson.dataformat</groupId>
+        <artifactId>jackson-dataformat-yaml</artifactId>
+        <version>${jackson-dataformats.version}</version>
       </dependency>
     </dependencies>
   </dependencyManagement>
