@@ -19,6 +19,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What {@code stats --check --changes} prints, and so what cron mails. */
 class ChangesTest {
@@ -114,10 +116,65 @@ class ChangesTest {
     }
   }
 
-  @Test
-  void ofAStoreThatDoesNotExistYetNothingIsTold() {
-    assertThat(check()).isEqualTo(NOTHING);
+  @ParameterizedTest
+  @CsvSource({"--quiet, 0", "--run=nightly, 0", "--job=nightly, 4"})
+  void aMissingStoreIsReportedOnce(String option, int code) {
+    String[] check = Tool.plus(CHECK, option);
+    Ran first = tool.run(check);
+    assertThat(first.code()).isEqualTo(code);
+    assertThat(first.out()).contains("New: no store at " + store, "AGENT_SYNC_STORE");
+    assertThat(tool.run(check)).isEqualTo(new Ran(code, "", ""));
+    assertThat(tool.at(Instant.now().plus(Duration.ofDays(40))).run(check))
+        .isEqualTo(new Ran(code, "", ""));
     assertThat(store).doesNotExist();
+  }
+
+  @Test
+  void aMissingStoreThatAppearsIsResolved() {
+    check();
+    tool.run("register", "a");
+    assertThat(check())
+        .isEqualTo(new Ran(0, "Store: " + store + "\nResolved: store: did not exist\n", ""));
+    assertThat(check()).isEqualTo(NOTHING);
+  }
+
+  @Test
+  void aStoreThatAppearsAndDisappearsIsReportedAgain() throws IOException {
+    check();
+    tool.run("register", "a");
+    check();
+    Files.move(store, directory.resolve("away"));
+    Ran gone = check();
+    assertThat(gone.code()).isEqualTo(4);
+    assertThat(gone.out()).contains("New: no store at " + store);
+  }
+
+  @Test
+  void aStoreThatWasUnreadableAndIsThenMissingIsReportedAgain() throws IOException {
+    Files.writeString(store, "a file");
+    assertThat(check().code()).isEqualTo(4);
+    Files.delete(store);
+    assertThat(check().out()).contains("New: no store at " + store);
+  }
+
+  @Test
+  void aMistypedJobIsStillAnErrorOnceTheStoreExists() {
+    String[] check = Tool.plus(CHECK, "--job", "nigthly");
+    tool.run(check);
+    tool.run("register", "a", "--job", "nightly");
+    assertThat(tool.run(check).code()).isEqualTo(3);
+  }
+
+  @Test
+  void aFailureThatIsRetriedBeforeTheStoreIsFirstReadIsReported() {
+    check();
+    String[] gather = {"gather", "g", "--agent", "lead", "--from", "w", "--job", "j"};
+    tool.run("deliver", "g", "--agent", "w", "--fail", "no quota", "--job", "j");
+    tool.run(gather);
+    tool.run("reopen", "--job", "j");
+    tool.run("deliver", "g", "--agent", "w", "--job", "j");
+    tool.run(gather);
+    assertThat(check().out()).contains("no quota", "since retried or cleaned up");
   }
 
   @Test

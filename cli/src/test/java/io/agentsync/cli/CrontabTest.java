@@ -78,7 +78,8 @@ class CrontabTest {
   }
 
   @Test
-  void aMissingStoreCausesNoMail() throws Exception {
+  void aMissingStoreCausesOneMail() throws Exception {
+    assertThat(mails()).singleElement().asString().contains("no store at " + store);
     assertThat(mails()).isEmpty();
     assertThat(store).doesNotExist();
   }

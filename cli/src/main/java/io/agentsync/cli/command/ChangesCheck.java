@@ -42,6 +42,7 @@ import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.ShellWord;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -79,6 +80,11 @@ final class ChangesCheck {
   /** The key under which a completely unreadable store is remembered. */
   private static final String STORE = "store";
 
+  /** The key under which a store is remembered that no agent has created yet. */
+  private static final String NO_STORE_YET = "store: missing";
+
+  private static final Set<String> WHOLE_STORE = Set.of(STORE, NO_STORE_YET);
+
   /** Separates the place of a sync point from its topic; no name contains it. */
   private static final String TOPIC = ": ";
 
@@ -98,6 +104,10 @@ final class ChangesCheck {
   private final Set<String> named = new HashSet<>();
   private final Set<String> pastCommands = new LinkedHashSet<>();
   private final Map<String, Known> before;
+
+  /** Whether an earlier check has been able to read the store. */
+  private final boolean checkedBefore;
+
   private Optional<State> state;
 
   private ChangesCheck(Invocation call, HealthCheck health, ProblemMemory memory) {
@@ -105,6 +115,10 @@ final class ChangesCheck {
     this.health = health;
     this.before = memory.read();
     this.state = memory.readReasons();
+    // The state file of an older version has no reasons, even after a successful check.
+    this.checkedBefore =
+        state.isPresent()
+            || (memory.exists() && Collections.disjoint(before.keySet(), WHOLE_STORE));
     this.known = new KnownProblems(DELAYS, before);
   }
 
@@ -119,24 +133,7 @@ final class ChangesCheck {
     List<Object> key = List.of(call.location(), scope, health.warnAfter(), health.failAfter());
     try (ProblemMemory memory = ProblemMemory.open(call, key)) {
       ChangesCheck check = new ChangesCheck(call, health, memory);
-      ExitCode code;
-      try (AgentSynchronizer synchronizer = call.open()) {
-        // A job that has been checked before may have been deleted by a cleanup.
-        if (!memory.exists()) {
-          call.requireJob(synchronizer);
-        }
-        code = check.compare(synchronizer.admin(), forgetAfter);
-      } catch (CommandException | StoreException e) {
-        if (e instanceof CommandException && !memory.exists()) {
-          if (call.scope().isJob()) {
-            throw e;
-          }
-
-          // No agent has created the store yet.
-          return ExitCode.DONE;
-        }
-        code = check.nothingIsReadable(String.valueOf(e.getMessage()));
-      }
+      ExitCode code = check.read(forgetAfter);
       check.print();
       // Save last: if the process is killed first, the next check repeats the report.
       memory.save(check.places(), check.state);
@@ -144,9 +141,32 @@ final class ChangesCheck {
     }
   }
 
-  private ExitCode nothingIsReadable(String reason) {
+  private ExitCode read(Duration forgetAfter) {
+    try (AgentSynchronizer synchronizer = call.open()) {
+      // A job that has been checked before may have been deleted by a cleanup.
+      if (!checkedBefore) {
+        call.requireJob(synchronizer);
+      }
+      return compare(synchronizer.admin(), forgetAfter);
+    } catch (CommandException e) {
+      if (e.code() != ExitCode.STORE) {
+        throw e;
+      }
+      return checkedBefore ? nothingIsReadable(e) : noStoreYet(e);
+    } catch (StoreException e) {
+      return nothingIsReadable(e);
+    }
+  }
+
+  /** The location may be a typo, but the first agent may also just not have started. */
+  private ExitCode noStoreYet(CommandException failure) {
+    unreadable(NO_STORE_YET, "did not exist", String.valueOf(failure.getMessage()));
+    return call.scope().isJob() ? ExitCode.STORE : ExitCode.DONE;
+  }
+
+  private ExitCode nothingIsReadable(RuntimeException failure) {
     known.keep(place -> true, health.now());
-    unreadable(STORE, "could not be read", reason);
+    unreadable(STORE, "could not be read", String.valueOf(failure.getMessage()));
     return ExitCode.STORE;
   }
 
@@ -196,10 +216,11 @@ final class ChangesCheck {
       }
     }
     Set<Incident> gone = new HashSet<>(vanished);
+    boolean knowsNoPlace = WHOLE_STORE.containsAll(before.keySet());
     for (Incident each : vanished) {
       // A first check does not go through the past of a sync point that is used again and again.
       if (reasons.isNewFailure(each)
-          && (state.isPresent() || (before.isEmpty() && each.run().run().isPresent()))) {
+          && (state.isPresent() || (knowsNoPlace && each.run().run().isPresent()))) {
         fresh.add(each);
       }
     }

@@ -89,7 +89,8 @@ final class StatsCommand extends Subcommand<Object> {
       names = "--changes",
       description =
           "Print only the problems that have appeared or been resolved since the last check"
-              + " with this option, and each reason only once in 12 hours. Implies --check.")
+              + " with this option, and each reason only once in 12 hours. A missing store is"
+              + " reported once. Implies --check.")
   boolean changes;
 
   StatsCommand(Invocation call) {
