@@ -11,15 +11,25 @@ import java.sql.Statement;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A database that commit 595563b0 wrote opens whole, and its gathers continue. */
+/** A database that a released commit wrote opens whole, and its gathers and jobs continue. */
 class ReleasedDatabaseGathersTest {
 
-  private static final Path RECORDED = Path.of("src/test/resources/stores/595563b0");
+  private static final Path RECORDED = Path.of("src/test/resources/stores");
 
   @TempDir private Path directory;
 
   @Test
   void gathersAndSamplesMeanWhatTheyMeantToTheRelease() throws Exception {
+    assertSameFacts("595563b0", "SampleGathers");
+  }
+
+  @Test
+  void jobsMeanWhatTheyMeantToTheRelease_andContinueWithoutRepeatingAWorker() throws Exception {
+    assertSameFacts("900d35e5", "SampleJobs");
+  }
+
+  private void assertSameFacts(String release, String program) throws Exception {
+    Path recorded = RECORDED.resolve(release);
     TestServer server = TestServer.shared();
     String database = TestServer.newName();
     server.sql("CREATE DATABASE %s OWNER agents".formatted(database));
@@ -27,14 +37,14 @@ class ReleasedDatabaseGathersTest {
     try (Connection connection =
             DriverManager.getConnection("jdbc:postgresql://" + address, "agents", "");
         Statement statement = connection.createStatement()) {
-      statement.execute(Files.readString(RECORDED.resolve("dump.sql")));
+      statement.execute(Files.readString(recorded.resolve("dump.sql")));
     }
 
-    assertThat(describe("postgresql://agents@" + address))
-        .isEqualToNormalizingNewlines(Files.readString(RECORDED.resolve("facts.txt")));
+    assertThat(describe(program, "postgresql://agents@" + address))
+        .isEqualToNormalizingNewlines(Files.readString(recorded.resolve("facts.txt")));
   }
 
-  private String describe(String location) throws Exception {
+  private String describe(String program, String location) throws Exception {
     Path facts = directory.resolve("facts.txt");
     Process reader =
         new ProcessBuilder(
@@ -43,7 +53,7 @@ class ReleasedDatabaseGathersTest {
                 "-Dfile.encoding=UTF-8",
                 "-cp",
                 System.getProperty("java.class.path"),
-                "../sdk/src/test/java/io/agentsync/use/SampleGathers.java",
+                "../sdk/src/test/java/io/agentsync/use/%s.java".formatted(program),
                 "describe",
                 location,
                 facts.toString())

@@ -68,6 +68,15 @@ class ReleasedStoreTest {
     }
   }
 
+  @Test
+  void jobsMeanWhatTheyMeantToTheRelease_andContinueWithoutRepeatingAWorker() throws Exception {
+    try (AgentSynchronizer sync = AgentSynchronizer.open(copy("900d35e5-jobs"))) {
+      assertThat(SampleJobs.describeAndContinue(sync))
+          .containsExactlyElementsOf(
+              Files.readAllLines(RECORDED.resolve("900d35e5-jobs/facts.txt")));
+    }
+  }
+
   private Path copy(String release) throws IOException {
     Path source = RECORDED.resolve(release).resolve("store");
     try (Stream<Path> files = Files.walk(source)) {

@@ -3,6 +3,7 @@ package io.agentsync.zookeeper;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.apache.curator.test.InstanceSpec;
@@ -10,29 +11,43 @@ import org.apache.curator.test.TestingServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A namespace that commit 595563b0 wrote opens whole, and its gathers continue. */
+/** A namespace that a released commit wrote opens whole, and its gathers and jobs continue. */
 class ReleasedEnsembleTest {
 
-  private static final Path RECORDED = Path.of("src/test/resources/stores/595563b0");
+  private static final Path RECORDED = Path.of("src/test/resources/stores");
 
   @TempDir private Path directory;
 
   @Test
   void gathersAndSamplesMeanWhatTheyMeantToTheRelease() throws Exception {
+    assertSameFacts("595563b0", "SampleGathers");
+  }
+
+  @Test
+  void jobsMeanWhatTheyMeantToTheRelease_andContinueWithoutRepeatingAWorker() throws Exception {
+    assertSameFacts("900d35e5", "SampleJobs");
+  }
+
+  private void assertSameFacts(String release, String program) throws Exception {
+    Path recorded = RECORDED.resolve(release);
     // Unlike a copy of the znodes, a snapshot keeps the versions that give a journal its length.
     InstanceSpec spec = TestCluster.server(-1, 2000);
     Path data = Files.createDirectories(spec.getDataDirectory().toPath().resolve("version-2"));
-    Files.copy(RECORDED.resolve("snapshot.a1"), data.resolve("snapshot.a1"));
+    try (DirectoryStream<Path> snapshots = Files.newDirectoryStream(recorded, "snapshot.*")) {
+      for (Path snapshot : snapshots) {
+        Files.copy(snapshot, data.resolve(snapshot.getFileName()));
+      }
+    }
 
     try (TestingServer server = new TestingServer(spec, true)) {
       String location =
           "zookeeper://%s/agents?connect-timeout=30s".formatted(server.getConnectString());
-      assertThat(describe(location))
-          .isEqualToNormalizingNewlines(Files.readString(RECORDED.resolve("facts.txt")));
+      assertThat(describe(program, location))
+          .isEqualToNormalizingNewlines(Files.readString(recorded.resolve("facts.txt")));
     }
   }
 
-  private String describe(String location) throws Exception {
+  private String describe(String program, String location) throws Exception {
     Path facts = directory.resolve("facts.txt");
     Process reader =
         new ProcessBuilder(
@@ -41,7 +56,7 @@ class ReleasedEnsembleTest {
                 "-Dfile.encoding=UTF-8",
                 "-cp",
                 System.getProperty("java.class.path"),
-                "../sdk/src/test/java/io/agentsync/use/SampleGathers.java",
+                "../sdk/src/test/java/io/agentsync/use/%s.java".formatted(program),
                 "describe",
                 location,
                 facts.toString())
