@@ -348,6 +348,8 @@
             <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Djava.awt.headless=true ${argLine}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <useModulePath>false</useModulePath>
+            <!-- The tests must not use the developer's store, job or run. -->
+            <excludedEnvironmentVariables>AGENT_SYNC_STORE,AGENT_SYNC_JOB,AGENT_SYNC_RUN,AGENT_SYNC_AGENT,AGENT_SYNC_SAMPLING</excludedEnvironmentVariables>
             <environmentVariables>
               <!-- Prevents sync-diag from creating a class archive in the background during tests. -->
               <XDG_CACHE_HOME>/dev/null</XDG_CACHE_HOME>
@@ -600,7 +602,7 @@
                     <alwaysFail>
                       <level>WARN</level>
                       <!-- scripts/check shows the lines that begin with "check-STEP: skipped". -->
-                      <message>check-modules: skipped the linters, the formatter and Javadoc, which are untested on Java ${java.version}. To run them, set JAVA_HOME to a JDK from 17 to 25.</message>
+                      <message>check-lint: skipped the linters, the formatter and Javadoc, which are untested on Java ${java.version}. To run them, set JAVA_HOME to a JDK from 17 to 25.</message>
                     </alwaysFail>
                   </rules>
                 </configuration>

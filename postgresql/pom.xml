@@ -131,6 +131,19 @@
 
   <profiles>
     <profile>
+      <!-- The quick check needs this module's classes, but runs no server. -->
+      <id>without-tests</id>
+      <activation>
+        <property>
+          <name>skipServerTests</name>
+        </property>
+      </activation>
+      <properties>
+        <maven.test.skip>true</maven.test.skip>
+        <skipTests>true</skipTests>
+      </properties>
+    </profile>
+    <profile>
       <id>arm</id>
       <activation>
         <os>

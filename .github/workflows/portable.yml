@@ -1,5 +1,5 @@
 # Runs the portable tests on the real systems. scripts/check-windows runs the same tests under Wine.
-# On macOS, also runs the two commands of the README.
+# Also runs the linters and, on macOS, the two commands of the README.
 name: Portable tests
 
 on: [push, pull_request]
@@ -42,6 +42,20 @@ jobs:
           "-Dmaven.main.skip" "-Dsurefire.failIfNoSpecifiedTests=false"
           "-Djunit.jupiter.tempdir.cleanup.mode.default=never"
           "-Dtest=${{ env.TESTS }}${{ runner.os != 'Windows' && ',Portable*Test' || '' }}"
+
+  lint:
+    runs-on: ubuntu-latest
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - run: scripts/check lint --strict
 
   readme-on-macos:
     runs-on: macos-latest

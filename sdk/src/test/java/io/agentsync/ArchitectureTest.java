@@ -16,6 +16,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import io.agentsync.internal.syncpoint.CauseFacts;
@@ -33,6 +34,7 @@ import java.util.stream.Stream;
 
 /** Holds the dependencies between the packages of the SDK, and what none of them may use. */
 @AnalyzeClasses(packages = "io.agentsync", importOptions = ImportOption.DoNotIncludeTests.class)
+@ArchTag("ci")
 class ArchitectureTest {
 
   private static final String MODEL = "io.agentsync.model..";

@@ -27,6 +27,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A service that never restarts releases the tombstones that it no longer needs (J-7). */
 @Timeout(120)
+@Tag("ci")
 class BoundedStoreTest {
 
   private static final Duration MINUTE = Duration.ofMinutes(1);

@@ -15,11 +15,13 @@ import java.util.concurrent.ExecutionException;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The real error of an agent reaches the agents that wait for it. */
 @Timeout(60)
+@Tag("ci")
 class ErrorDetailsTest {
   private static final String FRAME = "com.acme.Research.call(Source.java:7)";
 

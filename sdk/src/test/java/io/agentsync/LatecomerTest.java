@@ -6,9 +6,11 @@ import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.SyncOptions;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An agent that misses a generation is blamed for the wait that it then has alone. */
+@Tag("ci")
 class LatecomerTest extends BlameTestBase {
 
   private void bComesThreeSecondsLate(String... team) {

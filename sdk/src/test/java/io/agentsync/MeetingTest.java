@@ -31,12 +31,14 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The rules as callers meet them where it matters that the store is a directory. */
 @Timeout(60)
+@Tag("ci")
 class MeetingTest {
 
   private static final Set<String> AB = Set.of("a", "b");

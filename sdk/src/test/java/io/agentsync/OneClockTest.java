@@ -24,11 +24,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Times mean the same on machines whose wall clocks are an hour off, in opposite directions. */
+@Tag("ci")
 class OneClockTest {
 
   private static final Set<String> TEAM = Set.of("a", "b");

@@ -36,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The registry among real processes. */
 @Timeout(120)
+@Tag("ci")
 class RegistryProcessesTest {
 
   private static final int PROCESSES = 4;

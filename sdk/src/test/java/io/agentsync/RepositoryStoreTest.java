@@ -1,5 +1,6 @@
 package io.agentsync;
 
+import static io.agentsync.Installed.assumeInstalled;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -11,10 +12,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The store of a Git repository, in repositories that git has made. */
+@Tag("ci")
 class RepositoryStoreTest {
 
   private static final Map<String, String> ENVIRONMENT = Map.of("XDG_STATE_HOME", "/state");
@@ -26,6 +29,7 @@ class RepositoryStoreTest {
 
   @BeforeEach
   void createRepository() throws Exception {
+    assumeInstalled("git");
     directory = temporary.toRealPath();
     project = repository("project");
   }

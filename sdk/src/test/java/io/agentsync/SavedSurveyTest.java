@@ -21,10 +21,12 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A survey with the file of an earlier process finds the same as one that reads everything. */
+@Tag("ci")
 class SavedSurveyTest {
 
   private static final int MANY = 1_000;

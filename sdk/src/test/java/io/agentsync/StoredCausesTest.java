@@ -21,12 +21,14 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The cause of a wait reaches its agents, and stays what it was (SP-21). */
 @Timeout(120)
+@Tag("ci")
 class StoredCausesTest {
 
   private static final Duration TIMEOUT = Duration.ofMinutes(10);
@@ -58,8 +60,6 @@ class StoredCausesTest {
 
   private SyncResult timeOut() {
     CompletableFuture<SyncResult> result = waitForB();
-    // Nothing is stored if a loaded machine takes too long to load this code.
-    sync.causes();
     time.advance(TIMEOUT);
     return result.join();
   }

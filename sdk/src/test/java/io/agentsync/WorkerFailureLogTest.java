@@ -7,9 +7,11 @@ import io.agentsync.internal.session.PrintedWarnings;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Needs a process of its own, because the tests have no logger. */
+@Tag("ci")
 class WorkerFailureLogTest {
   static final class Program {
     private Program() {}

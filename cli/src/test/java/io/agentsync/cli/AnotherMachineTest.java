@@ -28,6 +28,7 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * The tool says the same on a machine that shares neither a clock nor processes with the agents.
  */
+@Tag("ci")
 class AnotherMachineTest {
 
   private static final List<String> APART =

@@ -13,6 +13,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import io.agentsync.cli.text.JsonText;
@@ -25,6 +26,7 @@ import java.util.stream.Stream;
 
 /** The boundaries between the packages of the tool. */
 @AnalyzeClasses(packages = "io.agentsync", importOptions = DoNotIncludeTests.class)
+@ArchTag("ci")
 class ArchitectureTest {
 
   private static final DescribedPredicate<JavaClass> OF_THE_SDK =

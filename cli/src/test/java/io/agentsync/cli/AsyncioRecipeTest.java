@@ -1,5 +1,6 @@
 package io.agentsync.cli;
 
+import static io.agentsync.cli.Installed.assumeInstalled;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
@@ -7,11 +8,14 @@ import io.agentsync.SyncJob;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks what the manual says about its asyncio code, beyond what the transcripts show. */
+@Tag("ci")
 class AsyncioRecipeTest {
 
   /** Runs a call until the file "cancel" appears, and then cancels it. */
@@ -36,6 +40,11 @@ class AsyncioRecipeTest {
 
   @TempDir Path directory;
   private ReadersShell shell;
+
+  @BeforeAll
+  static void needsPython() {
+    assumeInstalled("python3");
+  }
 
   @BeforeEach
   void saveTheRecipes() throws IOException {

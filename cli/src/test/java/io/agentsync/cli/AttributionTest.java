@@ -27,6 +27,7 @@ import tools.jackson.databind.json.JsonMapper;
  * end. {@code -Dagentsync.seeds=N} tries more teams.
  */
 @NeedsProc
+@Tag("ci")
 class AttributionTest {
 
   private static final List<String> COMMANDS =

@@ -9,8 +9,9 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs {@code scripts/check} with programs that replay the output of Maven and of its steps. */
 class CheckScriptTest {
@@ -44,8 +45,8 @@ class CheckScriptTest {
     assertThat(check(0, "-Dtest=a b").replaceAll("(took|time:) (\\d+m)?\\d+s", "$1 5s"))
         .isEqualTo(
             """
-            Skipping slow tests, packages, clients, Windows, release and speed (--all runs them)
-            Checking modules
+            Running the quick tests. For the others, see: scripts/check --help
+            Checking quick
               Java 17.0.15 in /opt/jdk
               sdk
               any-other
@@ -95,8 +96,7 @@ class CheckScriptTest {
 
     assertThat(check(1, "--all"))
         .contains(failure)
-        .endsWith(
-            "\nFAILED at modules; no further steps were run: 7 passed, 0 failed, 2 skipped\n");
+        .endsWith("\nFAILED at lint; no further steps were run: 7 passed, 0 failed, 2 skipped\n");
   }
 
   @Test
@@ -147,33 +147,53 @@ class CheckScriptTest {
   }
 
   @Test
-  void aStrictCheckFailsIfABackgroundStepIsSkipped() throws Exception {
-    letAllStepsPass();
-    replay("scripts/check-windows", "check-windows: skipped because Wine is missing\n", 0);
+  void theQuickCheckRunsNoLinter_andDeletesNoClasses() throws Exception {
+    replay("bin/mvn", PASSING, 0);
+    program("sdk/target/classes/A.class", "");
 
-    assertThat(check(1, "--all", "--strict")).contains("FAILED at windows");
+    check(0);
+
+    assertThat(root.resolve("bin/mvn.arguments")).content().contains("-DskipChecks");
+    assertThat(root.resolve("sdk/target/classes/A.class")).exists();
   }
 
   @Test
-  @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-  void aFailureOfTheClientsStopsTheStepThatRunsBesideThem() throws Exception {
-    letAllStepsPass();
-    program(
-        "scripts/check-packages",
-        """
-        #!/bin/sh
-        trap ': >stopped; exit' TERM
-        sleep 60 &
-        : >started
-        wait
-        """);
-    program(
-        "scripts/check-clients", "#!/bin/sh\nuntil [ -f started ]; do sleep 0.05; done; exit 5\n");
+  void theLintersReuseNoClasses() throws Exception {
+    replay("bin/mvn", "", 0);
+    program("sdk/target/classes/A.class", "");
 
-    assertThat(check(5, "--all")).contains("FAILED at clients");
-    while (!Files.exists(root.resolve("stopped"))) {
-      Thread.sleep(10);
-    }
+    check(0, "lint");
+
+    assertThat(root.resolve("sdk/target/classes/A.class")).doesNotExist();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "--ci, lint tests isolated packages",
+    "--all, lint tests isolated packages slow torture clients windows release speed",
+    "slow windows, slow windows",
+    "windows, build windows",
+    "tests -pl sdk, tests"
+  })
+  void theArgumentsSelectTheGroups(String arguments, String groups) throws Exception {
+    letAllStepsPass();
+
+    assertThat(check(0, arguments.split(" ")).lines().filter(it -> it.startsWith("Checking ")))
+        .map(line -> line.substring("Checking ".length()))
+        .containsExactly(groups.split(" "));
+  }
+
+  @Test
+  void anUnknownGroupIsRefused() throws Exception {
+    assertThat(check(2, "wine")).contains("no group named \"wine\"", " windows ");
+  }
+
+  @Test
+  void noStepSeesTheCallersStoreOrJob() throws Exception {
+    letAllStepsPass();
+    program("scripts/check-packages", "#!/bin/sh\n! env | grep -E '^AGENT_SYNC_(STORE|JOB)='\n");
+
+    assertThat(check(0, "packages")).contains("Checking packages");
   }
 
   @Test
@@ -188,7 +208,7 @@ class CheckScriptTest {
 
   private void letAllStepsPass() throws IOException {
     replay("bin/verify", PASSING, 0);
-    program("bin/mvn", "#!/bin/sh\ncase $* in *verify*) exec verify ;; esac\n");
+    program("bin/mvn", "#!/bin/sh\ncase $* in *=slow,isolated*) exec verify ;; esac\n");
     for (String step : List.of("check-packages", "check-clients", "check-windows", "release")) {
       replay("scripts/" + step, "", 0);
     }
@@ -215,6 +235,8 @@ class CheckScriptTest {
     builder.command().addAll(List.of(arguments));
     builder.environment().put("PATH", root.resolve("bin") + ":" + System.getenv("PATH"));
     builder.environment().put("LC_ALL", "C");
+    builder.environment().put("AGENT_SYNC_STORE", "mine");
+    builder.environment().put("AGENT_SYNC_JOB", "mine");
     Process process = builder.redirectErrorStream(true).start();
     String output = new String(process.getInputStream().readAllBytes(), UTF_8);
     assertThat(process.waitFor()).as(output).isEqualTo(code);

@@ -9,12 +9,14 @@ import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Which failures of a service still count, and which are mailed. */
+@Tag("ci")
 class CurrentHealthTest {
   private static final String CLEANUP =
       "cleanup -q --state=completed,error --stale-agents --uncollected-older-than=1h";

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Workers in real processes, for which a limit on the size of files stands for a full disk. */
 @EnabledOnOs(OS.LINUX)
 @Timeout(120)
+@Tag("ci")
 class DeliveryOutageTest {
 
   private static final String RESULT = "x".repeat(100_000);

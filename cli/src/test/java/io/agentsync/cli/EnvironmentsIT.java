@@ -1,5 +1,6 @@
 package io.agentsync.cli;
 
+import static io.agentsync.cli.Installed.assumeInstalled;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -27,6 +28,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 @EnabledOnOs(OS.LINUX)
 @Timeout(180)
+@Tag("ci")
 class EnvironmentsIT {
 
   private static final Path RESOURCES = Path.of("src", "test", "resources", "environments");
@@ -66,6 +68,7 @@ class EnvironmentsIT {
   @ParameterizedTest
   @MethodSource("usual")
   void allKindsOfAgentsMeet_andStdoutIsData(Environment environment) throws Exception {
+    assumeInstalled("python3");
     Path place = install(environment);
 
     assertThat(meet(environment, place)).as("stderr").isEmpty();

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -18,6 +19,7 @@ import tools.jackson.databind.JsonNode;
 
 /** What {@code exec --deliver-to} delivers for a real command. */
 @EnabledOnOs(OS.LINUX)
+@Tag("ci")
 class ExecDeliveryTest {
 
   @TempDir Path directory;

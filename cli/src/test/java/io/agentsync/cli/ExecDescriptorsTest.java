@@ -6,6 +6,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What a command under {@code exec} gets of its caller's file descriptors above 2. */
 @DisabledOnOs(OS.WINDOWS)
 @Timeout(60)
+@Tag("ci")
 class ExecDescriptorsTest {
 
   @TempDir Path directory;

@@ -8,6 +8,7 @@ import io.agentsync.model.Liveness;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** There is a moment between the end of a command and the record that {@code exec} writes. */
 @EnabledOnOs(OS.LINUX)
 @Timeout(120)
+@Tag("ci")
 class ExecExitTest {
 
   @TempDir private Path store;

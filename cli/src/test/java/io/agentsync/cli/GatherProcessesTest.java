@@ -25,7 +25,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Leads and workers in processes of their own. */
-@Tag("slow")
+@Tag("ci")
 @EnabledOnOs(OS.LINUX)
 class GatherProcessesTest {
 

@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -38,6 +39,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** The hook for clients of coding agents, called by a shell that is agent c as a client is. */
 @EnabledOnOs(OS.LINUX)
+@Tag("ci")
 class HookScriptTest {
 
   private static final Path SCRIPT =

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * With a tiny journal limit, every subcommand and read API reports the same sync points, outcomes
  * and causes as with the normal limit (J-8), wherever a rotation has stopped.
  */
+@Tag("ci")
 class InvisibleRotationTest {
 
   @Test

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Shell scripts that run the job j, with real commands under exec. */
-@Tag("slow")
+@Tag("ci")
 @EnabledOnOs(OS.LINUX)
 class JobProcessesTest {
 

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +20,7 @@ import tools.jackson.databind.JsonNode;
 
 /** What the reading subcommands say about jobs. */
 @NeedsProc
+@Tag("ci")
 class JobReportsTest {
 
   @TempDir(factory = ShortPath.class)

@@ -30,6 +30,7 @@ import tools.jackson.databind.JsonNode;
 
 /** What an operator sees of many jobs or runs, on a terminal with 80 columns. */
 @Timeout(60)
+@Tag("ci")
 class JobsCommandTest {
   private static final String ID = "7d1c0b52-7bca-419a-b8b3-e6c16407e118";
   private static final SyncOptions AN_HOUR =

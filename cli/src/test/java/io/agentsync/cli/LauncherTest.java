@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The launcher in a checkout, with a fake Maven that only logs its calls. */
+@Tag("ci")
 class LauncherTest {
 
   /** Takes so long that the other calls start meanwhile. */

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** Servers for coding agents in real processes. */
+@Tag("ci")
 class McpProcessesTest {
 
   private static final List<String> CLIENTS =

@@ -1,5 +1,6 @@
 package io.agentsync.cli;
 
+import static io.agentsync.cli.Installed.assumeInstalled;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
@@ -24,13 +25,14 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Scripts take part without the library, by the published format of journals. */
+@Tag("ci")
 class OtherLanguagesTest {
 
   private static final Path PARTICIPANTS = Path.of("..", "shared-state", "participants");
@@ -47,7 +49,7 @@ class OtherLanguagesTest {
 
   @Test
   void shellPythonAndJavaCompleteGenerationsTogether() throws Exception {
-    Assumptions.assumeTrue(canRun("bash") && canRun("python3"), "needs bash and python3");
+    assumeInstalled("bash", "python3");
     try (AgentSynchronizer synchronizer = AgentSynchronizer.open(store)) {
       for (int round = 1; round <= 3; round++) {
         Process shell = start("bash", "arrive.sh", "shell");
@@ -72,7 +74,7 @@ class OtherLanguagesTest {
   @NeedsProc
   void sp11_scriptsWriteTheClockThatAllProcessesShare(
       String interpreter, String script, String clock) throws Exception {
-    Assumptions.assumeTrue(canRun(interpreter) && canRun(clock), "needs " + clock);
+    assumeInstalled(interpreter, clock);
     Moment before = SystemTime.INSTANCE.now();
     try (AgentSynchronizer synchronizer = AgentSynchronizer.open(store);
         JournalStore journals = new DirectoryEngine().open(store.toString(), Durability.PROCESS)) {
@@ -92,7 +94,7 @@ class OtherLanguagesTest {
 
   @Test
   void sp11_pythonReadsJavasClockEvenIfItsOwnStartsAtZero() throws Exception {
-    Assumptions.assumeTrue(canRun("python3"), "needs python3");
+    assumeInstalled("python3");
     String script =
         """
         import runpy, sys, time
@@ -108,7 +110,7 @@ class OtherLanguagesTest {
 
   @Test
   void aPythonScriptGetsTheFailureToo() throws Exception {
-    Assumptions.assumeTrue(canRun("bash") && canRun("python3"), "needs bash and python3");
+    assumeInstalled("bash", "python3");
     try (AgentSynchronizer synchronizer = AgentSynchronizer.open(store)) {
       synchronizer.createSyncPoint("build", ALL);
       Process shell = start("bash", "arrive.sh", "shell");
@@ -139,7 +141,7 @@ class OtherLanguagesTest {
           """)
   void aScriptRefusesWhatWouldBeAnInvalidRecord(
       String point, String agent, String agents, String seconds) throws Exception {
-    Assumptions.assumeTrue(canRun("bash") && canRun("python3"), "needs bash and python3");
+    assumeInstalled("bash", "python3");
     for (String script : List.of("arrive.sh", "arrive.py")) {
       assertEnded(run(script, store.toString(), point, agent, agents, seconds), 2, ": Invalid ");
       assertEnded(run(script, "file:/srv/a", "build", "a", "b"), 2, "not a directory");
@@ -156,7 +158,7 @@ class OtherLanguagesTest {
     "arrive.py, a."
   })
   void aScriptUsesTheJournalThatAllProcessesUse(String script, String point) throws Exception {
-    Assumptions.assumeTrue(canRun("bash") && canRun("python3"), "needs bash and python3");
+    assumeInstalled("bash", "python3");
     try (AgentSynchronizer synchronizer = AgentSynchronizer.open(store)) {
       Process arrival = run(script, store.toString(), point, "a+b", "java");
 
@@ -172,7 +174,7 @@ class OtherLanguagesTest {
 
   @Test
   void theRecordsOfShellsThatWriteAtTheSameTimeStayWhole() throws Exception {
-    Assumptions.assumeTrue(canRun("bash"), "needs bash");
+    assumeInstalled("bash");
     String appends =
         """
         journal=$1
@@ -199,19 +201,6 @@ class OtherLanguagesTest {
     while (synchronizer.getSyncStatus("build").arrived().size() < count) {
       assertThat(System.nanoTime()).isLessThan(deadline);
       LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
-    }
-  }
-
-  private static boolean canRun(String program) throws InterruptedException {
-    try {
-      return new ProcessBuilder(program, "--version")
-              .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-              .redirectErrorStream(true)
-              .start()
-              .waitFor()
-          == 0;
-    } catch (IOException absent) {
-      return false;
     }
   }
 

@@ -1,7 +1,6 @@
 package io.agentsync.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.agentsync.Agent;
 import io.agentsync.AgentSynchronizer;
@@ -31,6 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs the samples in the manual. CONTRIBUTING.md describes the kinds of samples. */
+@Tag("ci")
 class PageExamplesTest {
 
   private static final String SNIPPET_CLASS =
@@ -50,7 +50,7 @@ class PageExamplesTest {
       }
       """;
 
-  private static final List<String> OPTIONAL_PROGRAMS = List.of("node", "parallel");
+  private static final List<String> OPTIONAL_PROGRAMS = List.of("node", "parallel", "python3");
 
   @TempDir Path directory;
 
@@ -95,7 +95,6 @@ class PageExamplesTest {
     }
   }
 
-  @Tag("slow")
   @ParameterizedTest
   @MethodSource("pagesWithTranscripts")
   void commandsPrintWhatThePageShows(Page page) throws Exception {
@@ -105,7 +104,9 @@ class PageExamplesTest {
           shell.save(block.fileName().get(), block.text());
         } else if (block.language().equals("console")) {
           for (TranscriptStep step : TranscriptStep.in(block)) {
-            assumeInstalled(step.command().split(" ", 2)[0], shell);
+            OPTIONAL_PROGRAMS.stream()
+                .filter(List.of(step.command().split(" "))::contains)
+                .forEach(Installed::assumeInstalled);
             step.checkIn(shell);
           }
         }
@@ -113,7 +114,6 @@ class PageExamplesTest {
     }
   }
 
-  @Tag("slow")
   @Test
   void aJavaAgentThatUsesTheToolsJarLogsWhyItIsWaiting() throws Exception {
     try (ReadersShell shell = new ReadersShell(directory)) {
@@ -131,14 +131,6 @@ class PageExamplesTest {
     List<String> opening = Page.of("README.md").blocks("text").get(0).lines();
     assertThat(Page.of("docs/getting-started.md").blocks("console"))
         .anySatisfy(block -> assertThat(block.lines()).containsSubsequence(opening));
-  }
-
-  private static void assumeInstalled(String program, ReadersShell shell) throws IOException {
-    if (OPTIONAL_PROGRAMS.contains(program)) {
-      assumeTrue(
-          shell.run(program + " --version >/dev/null 2>&1 || echo missing").isEmpty(),
-          "needs " + program);
-    }
   }
 
   private static Stream<Named<Page.Block>> javaBlocks() {

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The tool in real processes that use the code for macOS, even on Linux. */
 @DisabledOnOs(OS.WINDOWS)
+@Tag("ci")
 class PortablePlatformTest {
 
   @TempDir Path directory;

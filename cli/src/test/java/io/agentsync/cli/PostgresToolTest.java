@@ -12,6 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The tool on a store in PostgreSQL. */
+@Tag("ci")
 class PostgresToolTest {
 
   @Test

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the README's {@code Worker} as three processes. It needs no shell, so it runs anywhere. */
-@Tag("slow")
+@Tag("ci")
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
 class ReadmeWorkersTest {
 

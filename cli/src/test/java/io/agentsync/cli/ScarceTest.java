@@ -16,12 +16,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The tool without disk space, permissions, file descriptors or a reader of its output. */
 @Timeout(120)
+@Tag("ci")
 class ScarceTest {
 
   @TempDir Path directory;

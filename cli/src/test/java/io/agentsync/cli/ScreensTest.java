@@ -26,11 +26,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The screens in all sizes, as {@code scripts/screens} has written them. */
+@Tag("ci")
 class ScreensTest {
 
   private static final Path KEPT = Page.ROOT.resolve("cli/src/test/resources/screens");

@@ -6,12 +6,14 @@ import io.agentsync.cli.Tool.Ran;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Both spellings of each subcommand have the same output, byte for byte. */
+@Tag("ci")
 class SpellingTest {
 
   @TempDir Path directory;

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code scripts/demo}, the first command in the README. */
-@Tag("slow")
+@Tag("ci")
 @Tag("isolated")
 class DemoTest {
 

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** How long a delivery is retried. Each attempt takes five minutes of injected time. */
 @Timeout(60)
+@Tag("ci")
 class DeliveryRetriesTest implements DeliveryRetries.Target {
 
   private final StoreException down = new StoreUnreachableException("db", "is down", null);

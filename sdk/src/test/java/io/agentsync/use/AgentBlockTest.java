@@ -16,12 +16,14 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An agent that runs as a block, and what the others learn if the block throws. */
 @Timeout(60)
+@Tag("ci")
 class AgentBlockTest {
 
   private static final String ERROR = "java.io.IOException: disk full";

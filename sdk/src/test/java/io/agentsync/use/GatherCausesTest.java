@@ -43,6 +43,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Why a lead is waiting, and why each of its workers has no result. */
 @Timeout(40)
+@Tag("ci")
 class GatherCausesTest {
 
   private static final Duration LONG = Duration.ofHours(1);

@@ -36,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A lead and its workers, as a program uses them. */
 @Timeout(60)
+@Tag("ci")
 class GatherTest {
 
   record Finding(String topic, int sources) {}

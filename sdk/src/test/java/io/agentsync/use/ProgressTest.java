@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Agents of every style report their steps, and are sampled when they make no progress. */
 @Timeout(60)
+@Tag("ci")
 class ProgressTest {
 
   private static final Duration MINUTE = Duration.ofMinutes(1);

@@ -5,7 +5,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("slow")
+@Tag("ci")
 @Tag("isolated")
 class DirectoryTortureTest implements TortureContract {
 

@@ -4,7 +4,9 @@ import io.agentsync.journal.Engines;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.Durability;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 
+@Tag("ci")
 class MemoryStoreContractTest implements JournalStoreContract {
 
   private final String location = "memory://" + UUID.randomUUID();

@@ -1,7 +1,9 @@
 package io.agentsync.testkit;
 
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 
+@Tag("ci")
 class MemorySynchronizerTest implements SynchronizerContract {
 
   private final String location = "memory://" + UUID.randomUUID();

@@ -6,7 +6,7 @@ import io.agentsync.model.Durability;
 import io.agentsync.testkit.JournalStoreContract;
 import org.junit.jupiter.api.Tag;
 
-@Tag("slow")
+@Tag("ci")
 class ZooKeeperStoreContractTest implements JournalStoreContract {
 
   private final String location = TestEnsemble.freshLocation();

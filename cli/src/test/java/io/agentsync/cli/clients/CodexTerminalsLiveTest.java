@@ -7,12 +7,14 @@ import io.agentsync.cli.clients.ScriptedModel.Job;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Liveness;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Terminals of Codex are different agents, although they share one server. */
 @EnabledIfSystemProperty(named = LiveProject.PROGRAMS, matches = ".+")
+@Tag("slow")
 class CodexTerminalsLiveTest {
 
   @RegisterExtension final LiveProject project = new LiveProject();

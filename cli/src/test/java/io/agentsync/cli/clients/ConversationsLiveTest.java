@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Agents in real clients wait for each other, keep their names, and end. */
 @EnabledIfSystemProperty(named = LiveProject.PROGRAMS, matches = ".+")
+@Tag("slow")
 class ConversationsLiveTest {
 
   @RegisterExtension final LiveProject project = new LiveProject();

@@ -7,6 +7,7 @@ import io.agentsync.cli.clients.ScriptedModel.Job;
 import io.agentsync.model.text.ShellWord;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** A real client works on, whatever is missing, broken or slow on our side. */
 @EnabledIfSystemProperty(named = LiveProject.PROGRAMS, matches = ".+")
+@Tag("slow")
 class NeverInTheWayLiveTest {
 
   @RegisterExtension final LiveProject project = new LiveProject();

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** What a real client asks a person, and what others learn of it. */
 @EnabledIfSystemProperty(named = LiveProject.PROGRAMS, matches = ".+")
+@Tag("slow")
 class PromptsLiveTest {
 
   private static final String IDLE = "an answer or the next task; idle since its turn ended";

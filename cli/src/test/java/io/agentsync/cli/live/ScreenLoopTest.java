@@ -33,9 +33,11 @@ import org.jline.utils.ScreenTerminal;
 import org.jline.utils.ScreenTerminal.VirtualTerminal;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The loop on an emulated terminal. */
+@Tag("ci")
 class ScreenLoopTest {
 
   private static final MonitorLimits NONE = new MonitorLimits(Optional.empty(), Optional.empty());

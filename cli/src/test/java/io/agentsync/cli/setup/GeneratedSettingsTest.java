@@ -10,11 +10,13 @@ import java.util.Random;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** Generates settings and edits of users. Each value of a user is a numbered secret. */
+@Tag("ci")
 class GeneratedSettingsTest {
 
   private static final int SEEDS = 60;

@@ -1,5 +1,6 @@
 package io.agentsync.cli.setup;
 
+import static io.agentsync.cli.Installed.assumeInstalled;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.InputStream;
@@ -27,6 +28,7 @@ class HookCommandTest {
         "ln -sf /bin/sh sh; PATH=$PWD",
       })
   void everyCommandOfEveryClientSucceedsSilently_whateverIsGone(String trouble) throws Exception {
+    assumeInstalled("git");
     for (Client client : Client.values()) {
       ClientFiles files = ClientFiles.ofProject(client, root);
       try (InputStream script = HookCommand.class.getResourceAsStream(HookCommand.SCRIPT)) {
@@ -58,6 +60,7 @@ class HookCommandTest {
 
   @Test
   void aWorktreeOfCodexFindsTheScriptOfTheMainCheckout() throws Exception {
+    assumeInstalled("git");
     ClientFiles files = ClientFiles.ofProject(Client.CODEX, root.resolve("the main"));
     TestProject.write(files.script(), "echo $1");
     String worktree =

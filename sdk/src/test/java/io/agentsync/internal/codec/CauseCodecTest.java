@@ -17,11 +17,13 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The cause in a record that ends a generation. */
+@Tag("ci")
 class CauseCodecTest {
 
   private static final Moment THEN = new Moment(Instant.EPOCH, Optional.empty(), 0);

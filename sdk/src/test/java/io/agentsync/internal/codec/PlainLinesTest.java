@@ -10,12 +10,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The fast codec for plain lines gives the same results as the JSON library (J-5). */
+@Tag("ci")
 class PlainLinesTest {
 
   private static final String PIECES = "{}[]\":,\\ \t0123456789-+.eEtruefalsnul\u0001\u007fé";

@@ -27,10 +27,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** How the notifiers of the directory engine use sockets and file watches. */
+@Tag("ci")
 class NotifiersTest {
 
   private static final JournalName POINT = Space.of("syncpoints").journal("point");

@@ -23,11 +23,13 @@ import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Agents move on while a store is read. No alarm comes from that, and no real one gets lost. */
+@Tag("ci")
 class ConfirmedCausesTest {
 
   private static final Space SPACE = Space.of("syncpoints");

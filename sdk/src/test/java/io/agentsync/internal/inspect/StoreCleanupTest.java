@@ -29,11 +29,13 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** When a cleanup removes tombstones while other processes begin and remove (J-7, W-3). */
+@Tag("ci")
 class StoreCleanupTest {
 
   private static final Duration LATER = Duration.ofSeconds(1);

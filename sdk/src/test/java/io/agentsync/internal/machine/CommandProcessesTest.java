@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Stops real scripts, which print the IDs of the processes in question. */
 @EnabledOnOs(OS.LINUX)
+@Tag("ci")
 class CommandProcessesTest {
 
   private static final Duration AMPLE = Duration.ofMinutes(1);

@@ -1,5 +1,6 @@
 package io.agentsync.internal.machine;
 
+import static io.agentsync.Installed.assumeInstalled;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.SynchronizedAgentRegistry;
@@ -19,6 +20,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What {@code /proc} reveals about real processes, and about kernels that hide parts of it. */
 @NeedsProc
+@Tag("ci")
 class LinuxProbeTest {
 
   @TempDir Path directory;
@@ -53,6 +56,7 @@ class LinuxProbeTest {
   }
 
   private Process python(String script) throws IOException {
+    assumeInstalled("python3");
     return start("python3", "-uc", script);
   }
 

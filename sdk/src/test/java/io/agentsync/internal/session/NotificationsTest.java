@@ -12,10 +12,12 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The thread that ends the waits of all agents at their deadline, unless one of them does that. */
+@Tag("ci")
 class NotificationsTest {
 
   private final ScriptedStore store = new ScriptedStore();

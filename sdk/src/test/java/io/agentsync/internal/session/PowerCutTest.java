@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * A power failure never undoes a delivered outcome, whichever write the disk refuses (W-2). Each
  * case plays the same generations again, with the next sync as the first that is refused.
  */
+@Tag("ci")
 class PowerCutTest {
 
   private static final int GENERATIONS = 5;

@@ -33,6 +33,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -41,6 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * GroupCommit}. The poll once a second would hide a lost wake-up, so it is turned off here, and a
  * lost wake-up leaves an agent blocked.
  */
+@Tag("ci")
 class WakeUpStressTest {
 
   private static final int ROUNDS = 300;

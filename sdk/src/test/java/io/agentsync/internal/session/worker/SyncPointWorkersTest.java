@@ -12,10 +12,12 @@ import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A process has only so many descriptors. */
+@Tag("ci")
 class SyncPointWorkersTest {
 
   private static final Path OPEN = Path.of("/proc/self/fd");

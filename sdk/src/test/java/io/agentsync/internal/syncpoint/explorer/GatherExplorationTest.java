@@ -36,11 +36,11 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Visits every order of deliveries, deaths, restarts, deadlines and cleanups in small gathers, and
  * checks the {@link GatherInvariants}. The last tests break a rule, to show that it is needed.
  */
+@Tag("ci")
 class GatherExplorationTest {
 
   private boolean inRun = true;
 
-  @Tag("slow")
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void g07_aWorkerAndALeadThatAreKilledAndRestarted(boolean run) {
@@ -48,13 +48,11 @@ class GatherExplorationTest {
     assertThat(explore(2, Set.of(DEADLINE, CLEANUP), worker("a"), lead(1, "a"))).isEmpty();
   }
 
-  @Tag("slow")
   @Test
   void g05_twoWorkersAndALead_oneOfWhichIsKilled() {
     assertThat(explore(1, Set.of(DEADLINE), worker("a"), worker("b"), lead(1, "a", "b"))).isEmpty();
   }
 
-  @Tag("slow")
   @Test
   void g05_aWorkerThatFailsAndThenSucceeds() {
     Caller retrying = Caller.of("a", failure("a"), result("a"));
@@ -62,21 +60,18 @@ class GatherExplorationTest {
         .isEmpty();
   }
 
-  @Tag("slow")
   @Test
   void g06_aStartedWorkerThatDiesAndIsRestarted() {
     assertThat(explore(1, Set.of(LOSS, DEADLINE, CLEANUP), startedWorker("a"), lead(1, "a")))
         .isEmpty();
   }
 
-  @Tag("slow")
   @Test
   void g03_moreWorkersThanPlaces() {
     Caller lead = Caller.of("lead", gather("lead", Set.of(), 2, 2));
     assertThat(explore(0, Set.of(DEADLINE), worker("a"), worker("b"), worker("c"), lead)).isEmpty();
   }
 
-  @Tag("slow")
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void g03_twoLeadsThatAgreeOrNot_andMayGiveUp(boolean agree) {

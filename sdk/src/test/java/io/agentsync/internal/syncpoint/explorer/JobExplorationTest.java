@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
  * Visits every order of retries, reopening, canceling, early ends and cleanups in small jobs, and
  * checks the {@link JobInvariants}. The last tests break a rule, to show that it is needed.
  */
-@Tag("slow")
+@Tag("ci")
 class JobExplorationTest {
   private static final Scope JOB = Scope.ofJob("job");
   private static final EndRules RETRIES =

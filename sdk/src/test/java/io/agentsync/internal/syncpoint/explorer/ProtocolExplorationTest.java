@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Explores every order of steps of a few agents: all invariants hold in all states. */
-@Tag("slow")
+@Tag("ci")
 class ProtocolExplorationTest {
 
   static void holds(Scenario scenario) {

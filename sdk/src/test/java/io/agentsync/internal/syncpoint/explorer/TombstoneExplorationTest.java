@@ -9,6 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Deletes a tombstone while processes that have used the name may be suspended at any step. */
+@Tag("ci")
 class TombstoneExplorationTest {
 
   private static final Part PRUNE = Part.once(Part.Kind.PRUNE);
@@ -32,7 +33,6 @@ class TombstoneExplorationTest {
   }
 
   @Test
-  @Tag("slow")
   void j07_lateAgentsAgreeAfterAReleasedTombstoneIsDeleted() {
     holds(twoProcessesOfOneAgent().finely());
   }

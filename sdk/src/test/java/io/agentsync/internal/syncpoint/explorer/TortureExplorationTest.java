@@ -20,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Larger scenarios: more rounds, more agents and finer steps. */
+@Tag("ci")
 class TortureExplorationTest {
 
   static Stream<Scenario> scenarios() {
@@ -46,7 +47,7 @@ class TortureExplorationTest {
         Scenario.of("holder of a blank", oldStories(Part.joining("c", 2))).finely());
   }
 
-  @Tag("slow")
+  @Tag("ci")
   @ParameterizedTest
   @MethodSource("scenarios")
   void everyInvariantHoldsInTheNearestStates(Scenario scenario) {
