@@ -61,8 +61,6 @@ abstract class BlameTestBase {
 
   /** Lets the wait time out, and returns the cause of that. */
   Cause causeOfTimeout() {
-    // Nothing is stored if a loaded machine takes too long to load the diagnosis.
-    sync.causes();
     time.advance(
         Duration.between(time.now().wall(), sync.getSyncStatus("p").deadline().orElseThrow()));
     // Every operation ends an overdue generation first.

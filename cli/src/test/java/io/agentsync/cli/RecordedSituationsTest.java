@@ -6,10 +6,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,13 +19,12 @@ import org.junit.jupiter.api.io.TempDir;
  * selects some of them by name.
  */
 @NeedsProc
-@Tag("slow")
+@Tag("ci")
 class RecordedSituationsTest {
 
   private static final boolean WRITE = Boolean.getBoolean("agentsync.situations.write");
   private static final Path RECORDED = Path.of("src/test/resources/situations");
   private static final Path ACTUAL = Path.of("target/situations");
-  private static final int MOST_ATTEMPTS = Integer.getInteger("agentsync.situations.attempts", 3);
 
   @TempDir(factory = ShortPath.class)
   private Path directory;
@@ -57,24 +54,10 @@ class RecordedSituationsTest {
         .isEmpty();
   }
 
-  /**
-   * Repeats a situation whose answers have changed, and records them only when they come twice. A
-   * wait ends without its cause if finding that takes half a second of real time, which can happen
-   * on a busy machine.
-   */
   private String answers(Situation situation) {
     try {
-      String recorded = recorded(fileOf(situation));
-      Set<String> seen = new HashSet<>();
-      String answers;
-      int attempts = 0;
-      do {
-        Path store = Files.createTempDirectory(directory, "");
-        answers = "=== " + situation.title() + "\n" + SituationTranscript.of(situation, store);
-      } while (!recorded.contains(answers)
-          && (seen.add(answers) || !WRITE)
-          && ++attempts < MOST_ATTEMPTS);
-      return answers;
+      Path store = Files.createTempDirectory(directory, "");
+      return "=== " + situation.title() + "\n" + SituationTranscript.of(situation, store);
     } catch (Exception | AssertionError e) {
       throw new AssertionError("cannot make the situation: " + situation.title(), e);
     }

@@ -157,10 +157,7 @@ final class RotatedStore implements AutoCloseable {
     in.arrive(id, agent, Set.copyOf(List.of(agent, other)), options);
   }
 
-  /**
-   * Writes the timeout without a cause, so that readers have to find it. A process stores the cause
-   * only if it finds it within half a second, which depends on the machine.
-   */
+  /** Writes the timeout without a cause, so that readers have to find it. */
   private void timeOut(String id, int after, String missing) {
     arrive(sync, id, "a", missing, after, Duration.ofMinutes(1));
     time.advance(Duration.ofMinutes(2));

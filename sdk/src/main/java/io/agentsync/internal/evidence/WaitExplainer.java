@@ -78,6 +78,9 @@ public final class WaitExplainer {
   /** Bounds how long the search for a cause can delay the end of a wait. */
   private static final Duration MAX_WAIT = Duration.ofMillis(500);
 
+  /** The additional wait if the clock stands still. */
+  private static final Duration MAX_WAIT_IN_TESTS = Duration.ofSeconds(20);
+
   /** The minimum head start, so that the cause is ready at the deadline even in a small store. */
   private static final Duration LEAD = Duration.ofMillis(250);
 
@@ -212,12 +215,19 @@ public final class WaitExplainer {
       return Optional.empty();
     }
     CompletableFuture<Answer> answer = askAboutEnd(wait, end, Duration.ZERO);
-    if (!Threads.await(MAX_WAIT.toNanos(), answer)) {
+    if (!awaitBriefly(answer)) {
       // Back off, so that a slow store blocks the workers for at most a tenth of the time.
       mayBlockFrom = System.nanoTime() + 10 * MAX_WAIT.toNanos();
       return Optional.empty();
     }
     return answer.isCompletedExceptionally() ? Optional.empty() : Optional.of(answer.join());
+  }
+
+  /** Waits longer under a test's clock, so that the cause does not depend on the machine's load. */
+  private boolean awaitBriefly(CompletableFuture<Answer> answer) {
+    Moment start = time.now();
+    return Threads.await(MAX_WAIT.toNanos(), answer)
+        || (time.now().equals(start) && Threads.await(MAX_WAIT_IN_TESTS.toNanos(), answer));
   }
 
   /**
