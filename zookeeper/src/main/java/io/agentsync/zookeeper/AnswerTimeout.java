@@ -77,6 +77,10 @@ final class AnswerTimeout {
     traffic.outageStart.compareAndSet(0, since == 0 ? 1 : since);
   }
 
+  boolean isInOutage() {
+    return traffic.outageStart.get() != 0;
+  }
+
   /** Gives all requests more time until {@link #transferEnded}, because they may have to queue. */
   void transferBegan() {
     traffic.transfers.incrementAndGet();

@@ -41,7 +41,7 @@ final class ArchivedJournals {
 
   ArchivedJournals(Znodes znodes, ZnodePaths paths, CurrentJournals journals) {
     this.client = znodes.client();
-    this.znodes = znodes;
+    this.znodes = znodes.underLocks();
     this.paths = paths;
     this.journals = journals;
   }
@@ -131,7 +131,7 @@ final class ArchivedJournals {
             znodes.creation(paths.history(name) + "/", removal, CreateMode.PERSISTENT_SEQUENTIAL),
             Op.delete(paths.currentJournal(name), -1));
     try {
-      client.call(ZnodeRequest.transaction(changes).after(missingParents(name, before)));
+      client.call(znodes.transaction(changes).after(missingParents(name, before)));
       return true;
     } catch (BadVersionException | NodeExistsException e) {
       return false;
@@ -205,7 +205,8 @@ final class ArchivedJournals {
 
   /** Returns the paths of the journal's records. */
   private List<String> markAsPruned(String journal) {
-    ZnodeRequest<Stat> mark = ZnodeRequest.write(journal, State.PRUNED.data());
+    ZnodeRequest<?> mark =
+        znodes.transaction(List.of(Op.setData(journal, State.PRUNED.data(), -1)));
     try {
       return Znodes.pathsBelow(journal, client.call(ZnodeRequest.children(journal).after(mark)));
     } catch (NoNodeException e) {

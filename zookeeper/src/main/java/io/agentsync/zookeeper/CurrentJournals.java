@@ -107,7 +107,7 @@ final class CurrentJournals {
                 paths.journals(journal.name()),
                 paths.currentJournal(journal.name())));
       }
-      if (!znodes.deleteAtomically(all)) {
+      if (!znodes.underLocks().deleteAtomically(all)) {
         some.forEach(journal -> left.add(journal.name()));
       }
     }

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
@@ -19,11 +20,14 @@ import org.jspecify.annotations.Nullable;
 /** Sends a store's requests to its ensemble and waits for the responses. */
 final class EnsembleClient implements AutoCloseable {
 
+  private static final Duration TO_CLOSE = Duration.ofMillis(500);
+
   private final EnsembleLocation location;
   private final ClientSettings settings;
   private final EnsembleConnection connection;
   private final AnswerTimeout timeout;
   private final LeaderTime readings;
+  private final HeldLocks locks;
 
   EnsembleClient(EnsembleLocation location, ClientSettings settings) {
     this.location = location;
@@ -31,6 +35,7 @@ final class EnsembleClient implements AutoCloseable {
     this.connection = new EnsembleConnection(location, settings);
     this.timeout = new AnswerTimeout(location.connectTimeout());
     this.readings = new LeaderTime(connection::stateChanges);
+    this.locks = new HeldLocks();
     connection.addListener(timeout::answered);
   }
 
@@ -40,6 +45,7 @@ final class EnsembleClient implements AutoCloseable {
     this.connection = other.connection;
     this.timeout = timeout;
     this.readings = other.readings;
+    this.locks = other.locks;
   }
 
   /**
@@ -69,6 +75,10 @@ final class EnsembleClient implements AutoCloseable {
 
   LeaderTime readings() {
     return readings;
+  }
+
+  HeldLocks locks() {
+    return locks;
   }
 
   /** Returns a request that sends several others without waiting for the responses in between. */
@@ -240,12 +250,24 @@ final class EnsembleClient implements AutoCloseable {
 
   /** Returns the error for a request about one znode that the ensemble has refused. */
   StoreException failure(String path, KeeperException cause) {
+    if (cause instanceof HeldLocks.LostException) {
+      return new StoreUnreachableException(
+          location.toString(),
+          "the ZooKeeper session expired, which released a lock that this operation needs. Try again",
+          null);
+    }
     return new StoreException(addressOf(path), reason(cause), cause);
   }
 
   @Override
   public void close() {
-    connection.close();
+    if (timeout.isInOutage()) {
+      // ZooKeeper's client waits for a server that hangs until the connection times out.
+      Executor newThread = work -> Threads.daemon("agent-sync-disconnect", work).start();
+      Threads.await(TO_CLOSE.toNanos(), CompletableFuture.runAsync(connection::close, newThread));
+    } else {
+      connection.close();
+    }
   }
 
   private <T> T answered(T answer) {

@@ -34,7 +34,7 @@ final class ZnodePruning {
 
   ZnodePruning(Znodes znodes, ZnodePaths paths, ArchivedJournals archive) {
     this.client = znodes.client();
-    this.znodes = znodes;
+    this.znodes = znodes.underLocks();
     this.paths = paths;
     this.archive = archive;
   }
@@ -116,19 +116,16 @@ final class ZnodePruning {
 
   /** Returns the time of the ensemble's clock, which only a change shows. */
   Instant now() {
-    return writeLocks(znodes.read(paths.locks()).map(Znode::data).orElse(new byte[0]));
-  }
-
-  void notePruning(Instant now) {
-    writeLocks(Long.toString(now.toEpochMilli()).getBytes(StandardCharsets.UTF_8));
-  }
-
-  private Instant writeLocks(byte[] data) {
+    byte[] data = znodes.read(paths.locks()).map(Znode::data).orElse(new byte[0]);
     try {
       return Instant.ofEpochMilli(client.call(ZnodeRequest.write(paths.locks(), data)).getMtime());
     } catch (KeeperException e) {
       throw client.failure(paths.locks(), e);
     }
+  }
+
+  void notePruning(Instant now) {
+    znodes.write(paths.locks(), Long.toString(now.toEpochMilli()).getBytes(StandardCharsets.UTF_8));
   }
 
   /**

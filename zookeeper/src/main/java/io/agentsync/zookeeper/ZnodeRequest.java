@@ -202,14 +202,6 @@ interface ZnodeRequest<T> {
     };
   }
 
-  static ZnodeRequest<String> delete(String path) {
-    return client -> {
-      Answer<String> answer = new Answer<>();
-      client.delete(path, -1, (code, node, context) -> answer.complete(code, node, path), null);
-      return answer;
-    };
-  }
-
   /** Does all changes in one transaction, or none. */
   static ZnodeRequest<List<OpResult>> transaction(List<Op> changes) {
     return client -> {

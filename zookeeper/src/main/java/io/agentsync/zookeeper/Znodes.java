@@ -18,8 +18,14 @@ import org.apache.zookeeper.OpResult;
 /**
  * Reads, creates and deletes znodes. Every operation is idempotent, so it can be retried after a
  * lost response.
+ *
+ * @param guarded whether writes and deletions depend on the caller's {@link HeldLocks}
  */
-record Znodes(EnsembleClient client) {
+record Znodes(EnsembleClient client, boolean guarded) {
+
+  Znodes(EnsembleClient client) {
+    this(client, false);
+  }
 
   /** How many record znodes one request reads at most. */
   static final int MAX_READS = 128;
@@ -39,7 +45,17 @@ record Znodes(EnsembleClient client) {
 
   /** See {@link EnsembleClient#withSharedTimeout}. */
   Znodes withSharedTimeout() {
-    return new Znodes(client.withSharedTimeout());
+    return new Znodes(client.withSharedTimeout(), guarded);
+  }
+
+  /** Returns a view for removals, whose changes fail if the calling thread has lost a lock. */
+  Znodes underLocks() {
+    return new Znodes(client, true);
+  }
+
+  /** Returns a request that does all changes or none. */
+  ZnodeRequest<?> transaction(List<Op> changes) {
+    return guarded ? client.locks().guard(changes) : ZnodeRequest.transaction(changes);
   }
 
   /** Returns a znode; empty if it does not exist. */
@@ -129,7 +145,7 @@ record Znodes(EnsembleClient client) {
   /** Replaces the data of a znode; returns false if it does not exist. */
   boolean write(String path, byte[] data) {
     try {
-      client.call(ZnodeRequest.write(path, data));
+      client.call(transaction(List.of(Op.setData(path, data, -1))));
       return true;
     } catch (NoNodeException e) {
       return false;
@@ -141,7 +157,7 @@ record Znodes(EnsembleClient client) {
   /** Deletes a znode unless it has children; returns whether it is gone. */
   boolean delete(String path) {
     try {
-      client.call(ZnodeRequest.delete(path));
+      client.call(transaction(List.of(Op.delete(path, -1))));
       return true;
     } catch (NoNodeException e) {
       return true;
@@ -178,8 +194,7 @@ record Znodes(EnsembleClient client) {
       return false;
     }
     try {
-      client.call(
-          ZnodeRequest.transaction(paths.stream().map(path -> Op.delete(path, -1)).toList()));
+      client.call(transaction(paths.stream().map(path -> Op.delete(path, -1)).toList()));
       return true;
     } catch (NoNodeException | NotEmptyException e) {
       return false;

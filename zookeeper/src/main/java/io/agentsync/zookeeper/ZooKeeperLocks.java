@@ -89,7 +89,7 @@ final class ZooKeeperLocks {
       return false;
     }
     if (index == 0) {
-      return keepsOwn(lock + "/" + queue.get(0));
+      return keepsOwn(token, lock + "/" + queue.get(0));
     }
     if (deadline - System.nanoTime() <= 0) {
       throw busy(lock, queue.get(0));
@@ -102,9 +102,10 @@ final class ZooKeeperLocks {
    * Returns whether the present ZooKeeper session owns a znode of this process. One of an earlier
    * session, which the ensemble has not ended yet, would soon be gone, so it is deleted.
    */
-  private boolean keepsOwn(String znode) {
+  private boolean keepsOwn(String token, String znode) {
     long owner = znodes.read(znode).map(found -> found.stat().getEphemeralOwner()).orElse(0L);
     if (owner == client.sessionId()) {
+      client.locks().add(token, znode);
       return true;
     }
     znodes.delete(znode);
@@ -149,6 +150,7 @@ final class ZooKeeperLocks {
 
   private void release(String purpose, String token) {
     String lock = paths.lock(purpose);
+    client.locks().remove(token);
     unreleased.put(token, purpose);
     try {
       Znodes tidying = znodes.withSharedTimeout();

@@ -199,12 +199,12 @@ final class ZooKeeperStore implements JournalStore, StoreCheckup {
 
   @Override
   public void deleteTombstone(JournalName name) {
-    znodes.delete(paths.tombstone(name));
+    znodes.underLocks().delete(paths.tombstone(name));
   }
 
   @Override
   public void deleteTombstones(Collection<JournalName> names) {
-    znodes.deleteEach(names.stream().map(paths::tombstone).toList());
+    znodes.underLocks().deleteEach(names.stream().map(paths::tombstone).toList());
   }
 
   @Override
@@ -251,7 +251,7 @@ final class ZooKeeperStore implements JournalStore, StoreCheckup {
   @Override
   public void deleteSession(String session) {
     if (probe(session) == Life.DEAD) {
-      znodes.deleteRecursively(paths.session(session));
+      znodes.underLocks().deleteRecursively(paths.session(session));
     }
   }
 
