@@ -168,6 +168,9 @@ public final class Agent implements AutoCloseable {
    * Reports what the agent is doing. The text appears in the registry and in diagnoses, and each
    * call counts as progress.
    *
+   * <p>This never fails because of the store. If the store is unreachable or full, the call takes
+   * about a second at most, and the latest action is written when the store is back.
+   *
    * @param action a short description, truncated after 4,000 characters; null is treated as empty
    */
   public void doing(@Nullable String action) {
@@ -206,7 +209,8 @@ public final class Agent implements AutoCloseable {
 
   /**
    * Withdraws any arrivals that are still waiting and deregisters the agent. A closed agent can no
-   * longer arrive or report an action. Closing it again has no effect.
+   * longer arrive or report an action. Closing it again has no effect. If the store is failing, the
+   * name is released when the store is back.
    */
   @Override
   public void close() {

@@ -3,6 +3,7 @@ package io.agentsync;
 import io.agentsync.internal.registry.Assignment;
 import io.agentsync.internal.registry.Profile;
 import io.agentsync.internal.session.AgentLease;
+import io.agentsync.internal.session.context.Ticker;
 import io.agentsync.internal.thread.Threads;
 import io.agentsync.model.AgentConflictException;
 import io.agentsync.model.AgentInfo;
@@ -21,6 +22,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -36,7 +38,11 @@ final class FanOutTeam implements Need {
   /** Bounds the wait for workers that are in the middle of a write. */
   private static final Duration TO_DELIVER = Duration.ofSeconds(10);
 
+  /** How often a wait for the workers checks whether the store has begun to fail. */
+  private static final long STEP_NANOS = Duration.ofMillis(50).toNanos();
+
   private final Optional<Executor> executor;
+  private final BooleanSupplier storeIsFailing;
   private final List<FanOutWorker> workers;
   private final AgentLease lead;
   private final WorkerStarts starts;
@@ -60,6 +66,7 @@ final class FanOutTeam implements Need {
       Map<String, FanOutWorker.Task> tasks,
       Optional<Executor> executor) {
     this.executor = executor;
+    this.storeIsFailing = () -> isFailing(synchronizer.gathers(), gatherId);
     this.starts = new WorkerStarts(synchronizer.gathers(), gatherId, this, tasks.size());
     List<String> names = List.copyOf(tasks.keySet());
     List<AgentLease> leases =
@@ -78,6 +85,14 @@ final class FanOutTeam implements Need {
                         Objects.requireNonNull(tasks.get(names.get(i)))))
             .toList();
     this.watcher = synchronizer.admin().job().watch(Optional.of(gatherId), why -> stop());
+  }
+
+  private static boolean isFailing(Gathers gathers, String gatherId) {
+    return gathers
+        .handle
+        .present()
+        .filter(it -> it.isFailingAt(gathers.name(gatherId)))
+        .isPresent();
   }
 
   /** Returns the lease of the lead, followed by the leases of the workers. */
@@ -102,14 +117,9 @@ final class FanOutTeam implements Need {
     } catch (AgentConflictException e) {
       throw e.ofFanOut(gatherId, synchronizer.run().orElseThrow());
     }
-    try {
-      AgentLease.updateAll(
-          leases.stream().skip(1L + threads).toList(), AgentStatus.INACTIVE, "queued");
-      return leases;
-    } catch (RuntimeException e) {
-      Failures.inSpiteOf(e, () -> AgentLease.closeAll(leases));
-      throw e;
-    }
+    AgentLease.updateAll(
+        leases.stream().skip(1L + threads).toList(), AgentStatus.INACTIVE, "queued");
+    return leases;
   }
 
   @Override
@@ -227,6 +237,12 @@ final class FanOutTeam implements Need {
       stop();
       watcher.close();
       awaitWrites();
+      if (storeIsFailing.getAsBoolean()) {
+        // Each withdrawal would wait for the store.
+        Threads.daemon("agent-sync-fan-out", () -> WorkerReleases.withdrawWaits(workers)).start();
+      } else {
+        WorkerReleases.withdrawWaits(workers);
+      }
       releases.release(workers, Optional.of(lead));
       ended = true;
     }
@@ -234,13 +250,22 @@ final class FanOutTeam implements Need {
 
   /** Waits for the workers that are starting or delivering. */
   void awaitWrites() {
-    Threads.await(TO_DELIVER.toNanos(), done(it -> !it.isInBlock()));
+    await(it -> !it.isInBlock(), Ticker.SYSTEM.nanos() + TO_DELIVER.toNanos());
   }
 
-  /** Returns a future that completes when the matching workers are done. */
-  CompletableFuture<?> done(Predicate<FanOutWorker> which) {
-    return CompletableFuture.allOf(
-        workers.stream().filter(which).map(it -> it.done).toArray(CompletableFuture<?>[]::new));
+  /**
+   * Waits until the matching workers are done, but not while the store is failing. They then keep
+   * retrying their deliveries in the background (SP-12).
+   *
+   * @param end when to give up, by {@link Ticker#SYSTEM}
+   */
+  void await(Predicate<FanOutWorker> which, long end) {
+    CompletableFuture<?> done =
+        CompletableFuture.allOf(
+            workers.stream().filter(which).map(it -> it.done).toArray(CompletableFuture<?>[]::new));
+    while (!done.isDone() && end - Ticker.SYSTEM.nanos() > 0 && !storeIsFailing.getAsBoolean()) {
+      Threads.await(STEP_NANOS, done);
+    }
   }
 
   /** Returns whether there is nothing left to stop or to wait for. */

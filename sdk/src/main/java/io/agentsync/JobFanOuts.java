@@ -1,9 +1,9 @@
 package io.agentsync;
 
 import io.agentsync.admin.Courier;
+import io.agentsync.internal.session.context.Ticker;
 import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.internal.syncpoint.LeadOperation.Request;
-import io.agentsync.internal.thread.Threads;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.GatherStatus;
 import java.time.Duration;
@@ -11,7 +11,6 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -93,12 +92,8 @@ final class JobFanOuts {
       view.close();
     } finally {
       teams.forEach(FanOutTeam::end);
-      Threads.await(
-          TO_UNWIND.toNanos(),
-          CompletableFuture.allOf(
-              teams.stream()
-                  .map(team -> team.done(it -> !it.isOnCurrentThread()))
-                  .toArray(CompletableFuture<?>[]::new)));
+      long end = Ticker.SYSTEM.nanos() + TO_UNWIND.toNanos();
+      teams.forEach(team -> team.await(it -> !it.isOnCurrentThread(), end));
       teams.forEach(FanOutTeam::awaitWrites);
       teams.clear();
     }

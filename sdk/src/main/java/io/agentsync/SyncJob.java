@@ -156,7 +156,9 @@ public final class SyncJob implements AutoCloseable {
 
   /**
    * Stops the workers of this object's fan-outs, withdraws its waits and deregisters its agents. It
-   * gives the interrupted workers up to a second to return.
+   * gives the interrupted workers up to a second to return. If the store is failing, results are
+   * delivered and names are released in the background when it is back, as long as the synchronizer
+   * that opened the job stays open.
    *
    * <p>Closing is not canceling: it ends no gather and discards no result. A worker that is inside
    * {@link Agent.Builder#deliver} keeps running, and so do the agents of other processes.

@@ -313,7 +313,7 @@ public abstract class SynchronizedAgent {
    * @return the value that {@link #run} returned
    * @throws AgentConflictException if another agent is using the name
    * @throws AgentSyncException if this instance is already executing, {@link #validateConfig}
-   *     returns false, or the store fails
+   *     returns false, or the store fails while the agent is being registered
    * @throws Exception if one of the stages throws it
    */
   public Map<String, Object> execute() throws Exception {

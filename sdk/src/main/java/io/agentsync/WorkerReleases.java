@@ -3,7 +3,6 @@ package io.agentsync;
 import io.agentsync.internal.registry.AgentFailure;
 import io.agentsync.internal.session.AgentLease;
 import io.agentsync.internal.thread.Threads;
-import io.agentsync.model.AgentSyncException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,15 +14,11 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Deregisters the agents of a fan-out. Workers that finish at about the same time share a write.
  */
 final class WorkerReleases {
-
-  private static final Logger LOG = LoggerFactory.getLogger(WorkerReleases.class);
 
   /** This delays only the registry. The worker has delivered by then. */
   private static final long DELAY_MILLIS = 250;
@@ -46,13 +41,17 @@ final class WorkerReleases {
     scheduled.set(false);
     List<FanOutWorker> batch = new ArrayList<>();
     finished.drainTo(batch);
+    withdrawWaits(batch);
     release(batch, Optional.empty());
   }
 
-  /** Returns once the names are free. A failure of the store must not cost the lead its outcome. */
-  void release(List<FanOutWorker> workers, Optional<AgentLease> lead) {
-    // Withdrawing a wait can run the caller's code, so it comes before the lock.
+  /** This can run the caller's code, so it is not part of {@link #release}, which has a lock. */
+  static void withdrawWaits(List<FanOutWorker> workers) {
     workers.forEach(it -> it.joined.waits.close());
+  }
+
+  /** Returns once the names are free, unless the store is failing. */
+  void release(List<FanOutWorker> workers, Optional<AgentLease> lead) {
     Map<AgentLease, Optional<AgentFailure>> leases = new LinkedHashMap<>();
     writing.lock();
     try {
@@ -66,10 +65,6 @@ final class WorkerReleases {
         leases.put(lead.get(), Optional.empty());
       }
       AgentLease.deregisterAll(leases);
-    } catch (AgentSyncException e) {
-      LOG.warn(
-          "The agents of a fan-out could not be deregistered, so they will be reported as DEAD when this process ends.",
-          e);
     } finally {
       leases.keySet().forEach(AgentLease::close);
       writing.unlock();

@@ -452,6 +452,12 @@ public interface JournalStore extends AutoCloseable {
     void note(SortedMap<Integer, byte[]> notes);
 
     /**
+     * Sets a listener to call whenever the engine has found this session's data deleted, and has
+     * restored it. The journals may have been deleted too. The listener does not block.
+     */
+    default void whenRestored(Runnable listener) {}
+
+    /**
      * Ends the session and records that it has ended. Until {@link JournalStore#deleteSession} is
      * called, the session is reported as {@link Life#DEAD} rather than {@link Life#UNKNOWN}, and
      * its notes remain readable. Does nothing if the session has already ended.

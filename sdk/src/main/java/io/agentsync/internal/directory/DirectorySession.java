@@ -41,6 +41,7 @@ final class DirectorySession implements Session {
   private Object lockKey;
   private boolean over;
   private long checkedVersion;
+  private volatile Runnable onRestored = () -> {};
 
   private DirectorySession(
       String id, SessionFiles files, SessionDescription properties, FileChannel lock) {
@@ -100,6 +101,11 @@ final class DirectorySession implements Session {
     }
   }
 
+  @Override
+  public void whenRestored(Runnable listener) {
+    onRestored = listener;
+  }
+
   /**
    * Restores files of this session that have been deleted: without them other processes cannot tell
    * that it is alive. Does nothing if the whole store has been deleted.
@@ -137,6 +143,7 @@ final class DirectorySession implements Session {
               + " files in {} by hand; use sync-diag cleanup.",
           files.lock(id),
           files.directory());
+      onRestored.run();
     }
   }
 

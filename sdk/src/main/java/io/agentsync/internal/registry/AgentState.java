@@ -120,6 +120,12 @@ public final class AgentState implements JournalState<AgentRecord> {
     return number + 1;
   }
 
+  /** Returns false if the journal that had a registration was deleted, rather than archived. */
+  public boolean continues(Registration earlier) {
+    return fate(earlier.op()) == Fate.COUNTED
+        || head().orElse(Head.FIRST).after() >= earlier.number();
+  }
+
   Fate fate(String op) {
     return fates.getOrDefault(op, Fate.UNSEEN);
   }

@@ -120,6 +120,19 @@ public record UpdateAgent(
     return new UpdateAgent(factory, Optional.empty(), Optional.empty(), "", Optional.empty());
   }
 
+  /** Returns this operation with a fixed time, for a record that may be written much later. */
+  public UpdateAgent datedAt(Moment time) {
+    RecordFactory dated = (id, current, now) -> factory.record(id, current, time);
+    return new UpdateAgent(dated, holder, about, op, record);
+  }
+
+  /** Returns a registration with the status that this operation would give it. */
+  public Registration appliedTo(Registration before, Moment now) {
+    return factory.record(op, before, now) instanceof StatusChange change
+        ? before.after(change)
+        : before;
+  }
+
   /** Returns this operation, restricted to an agent that the session holds. */
   public UpdateAgent ifHeldBy(String session) {
     return new UpdateAgent(factory, Optional.of(session), about, op, record);

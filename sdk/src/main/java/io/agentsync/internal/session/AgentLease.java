@@ -8,9 +8,7 @@ import io.agentsync.internal.session.OngoingWork.Withdrawable;
 import io.agentsync.internal.session.agents.RegisteredAgents;
 import io.agentsync.journal.JournalName;
 import io.agentsync.model.AgentStatus;
-import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.ErrorDetail;
-import io.agentsync.model.StoreUnreachableException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -22,20 +20,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps an agent registered for one execution in this process. If the execution is withdrawn, the
- * agent is deregistered.
+ * agent is deregistered. If the store fails, updates and deregistrations return normally, and are
+ * written when it is back (R-7).
  */
 public final class AgentLease implements Withdrawable, AutoCloseable {
-
-  private static final Logger LOG = LoggerFactory.getLogger(AgentLease.class);
-
-  private static final String NOT_DEREGISTERED =
-      "Agent {} was stopped but could not be deregistered, so it will be reported as DEAD.";
 
   private final RegisteredAgents agents;
   private final OngoingWork work;
@@ -114,15 +105,6 @@ public final class AgentLease implements Withdrawable, AutoCloseable {
     }
   }
 
-  /** Deregisters agents of one session together, and closes their leases. */
-  public static void closeAll(Collection<AgentLease> leases) {
-    try {
-      deregisterAll(leases.stream().collect(Collectors.toMap(it -> it, it -> Optional.empty())));
-    } finally {
-      leases.forEach(AgentLease::close);
-    }
-  }
-
   /** Follows the agent's progress, and samples the calling thread unless sampling is turned off. */
   public void beginSampling() {
     if (registered) {
@@ -173,7 +155,9 @@ public final class AgentLease implements Withdrawable, AutoCloseable {
 
   /** Like the other form, with the time that the action is expected to take. */
   public void update(AgentStatus status, String action, Optional<Duration> expected) {
-    agents.updateIfHeld(agent, status, action, expected);
+    if (registered) {
+      agents.updateIfHeld(agent, status, action, expected);
+    }
   }
 
   /** Ends the registration, if this process still holds it. */
@@ -201,24 +185,9 @@ public final class AgentLease implements Withdrawable, AutoCloseable {
 
   @Override
   public void withdraw() {
-    withdrawAfterOthers(false);
-  }
-
-  @Override
-  public boolean withdrawAfterOthers(boolean storeIsDown) {
     withdrawn = true;
-    if (storeIsDown) {
-      LOG.warn(NOT_DEREGISTERED, label());
-      return true;
-    }
-    try {
-      recordStop();
-      deregister();
-      return false;
-    } catch (AgentSyncException e) {
-      LOG.warn(NOT_DEREGISTERED, label(), e);
-      return e instanceof StoreUnreachableException;
-    }
+    recordStop();
+    deregister();
   }
 
   /** Allows the next execution. The agent has no automatic heartbeats anymore. */
@@ -226,9 +195,5 @@ public final class AgentLease implements Withdrawable, AutoCloseable {
   public void close() {
     work.end(this);
     agents.endLease(agent);
-  }
-
-  private String label() {
-    return agent.id() + agent.space().run().map(job -> " of job " + job).orElse("");
   }
 }

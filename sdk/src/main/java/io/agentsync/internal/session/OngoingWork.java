@@ -37,17 +37,6 @@ final class OngoingWork {
 
     /** Withdraws, and returns when the outcome is known. */
     void withdraw();
-
-    /**
-     * Withdraws as one of many, so that they do not each wait for a store that is down.
-     *
-     * @param storeIsDown whether an earlier withdrawal could not reach the store
-     * @return whether the store is known to be down
-     */
-    default boolean withdrawAfterOthers(boolean storeIsDown) {
-      withdraw();
-      return storeIsDown;
-    }
   }
 
   private final Ticker ticker;
@@ -170,9 +159,6 @@ final class OngoingWork {
             .toList();
     // All begin before one is waited for: each may have to wait for a store that does not answer.
     withdrawn.forEach(Withdrawable::beginWithdrawal);
-    boolean storeIsDown = false;
-    for (Withdrawable work : withdrawn) {
-      storeIsDown = work.withdrawAfterOthers(storeIsDown);
-    }
+    withdrawn.forEach(Withdrawable::withdraw);
   }
 }

@@ -135,6 +135,7 @@ public final class StoreSession {
 
     this.activityLog = new ActivityLog(context.store(), time);
     this.agents = new RegisteredAgents(store, context, notifications, activityLog);
+    agents.restoreWithSession(jobs::enter);
     lives.recognizeOwn(agents::isHeld);
     this.gatherDeadlines =
         new GatherDeadlines(
@@ -197,6 +198,12 @@ public final class StoreSession {
   /** Returns the deadlines of the gathers that this process is working for. */
   public GatherDeadlines gatherDeadlines() {
     return gatherDeadlines;
+  }
+
+  /** Returns whether the store has failed at a sync point in the last few seconds. */
+  public boolean isFailingAt(JournalName point) {
+    SyncPointWorker worker = workers.all().get(point);
+    return worker != null && worker.hasJustFailed();
   }
 
   /** Lets the waits of an owner continue for a grace period after the JVM has begun to exit. */

@@ -92,6 +92,7 @@ final class AgentBatches {
    * @return the agents whose records are known to have counted
    */
   Set<JournalName> update(
+      JournalStore through,
       Map<JournalName, UpdateAgent> updates,
       Function<JournalName, Optional<Registration>> held,
       Moment now,
@@ -114,7 +115,7 @@ final class AgentBatches {
       if (lines.isEmpty()) {
         return Set.of();
       }
-      Map<Journal, Journal.AppendResult> results = store.appendAll(lines);
+      Map<Journal, Journal.AppendResult> results = through.appendAll(lines);
       Set<JournalName> counted = new HashSet<>();
       for (Pending one : pending) {
         Journal journal = one.target().journal();

@@ -89,6 +89,16 @@ public final class AgentTransaction {
     }
   }
 
+  /** Returns the agent's state. After a removal, that is what its tombstone has kept. */
+  AgentState read() {
+    try {
+      journal.readOn();
+      return journal.state();
+    } finally {
+      journal.close();
+    }
+  }
+
   /**
    * Removes the agent if it is wanted.
    *

@@ -10,7 +10,6 @@ import io.agentsync.internal.machine.ProcessTable;
 import io.agentsync.internal.machine.SystemTime;
 import io.agentsync.internal.registry.ActivitySample;
 import io.agentsync.internal.registry.AgentFailure;
-import io.agentsync.internal.registry.AgentOperation;
 import io.agentsync.internal.registry.AgentProcess;
 import io.agentsync.internal.registry.AgentRecord;
 import io.agentsync.internal.registry.AgentRecord.Register;
@@ -23,6 +22,8 @@ import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.registry.SignsOfLife.ProcessLife;
 import io.agentsync.internal.registry.UpdateAgent;
 import io.agentsync.internal.sampling.SampledAgents;
+import io.agentsync.internal.session.agents.PendingWrites.Kind;
+import io.agentsync.internal.session.agents.PendingWrites.Write;
 import io.agentsync.internal.session.context.OperationIds;
 import io.agentsync.internal.session.context.Peers;
 import io.agentsync.internal.session.context.SessionContext;
@@ -36,6 +37,7 @@ import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.Moment;
 import io.agentsync.model.Proposal;
+import io.agentsync.model.StoreException;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.text.FreeText;
 import io.agentsync.model.text.Throwables;
@@ -52,9 +54,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -70,6 +72,9 @@ import org.slf4j.LoggerFactory;
  * dies (R-1, R-2). {@link Heartbeats} writes the heartbeats of held agents. If the engine replaces
  * an expired session, this class registers the agents again under the new one.
  *
+ * <p>The methods that end in {@code IfHeld} and return nothing never throw because of the store:
+ * {@link PendingWrites} retries them.
+ *
  * <p>An agent is identified by the name of its journal, which includes its job (JOB-1).
  */
 public final class RegisteredAgents {
@@ -84,16 +89,18 @@ public final class RegisteredAgents {
   private final Session session;
   private final TimeSource time;
   private final OperationIds ids;
-  private final long longestJournal;
   private final JournalReader<AgentRecord, AgentState> reader;
   private final Peers peers;
   private final AgentBatches batches;
+  private final ScheduledExecutorService background = Threads.scheduler("agent-sync-retries");
+  private final PendingWrites pending;
+  private final OwnRegistrations own;
   private final SlotPool slots = new SlotPool();
   private final Heartbeats heartbeats;
   private final ActivityLog activityLog;
   private final SampledAgents sampled;
   private final Set<JournalName> executed = ConcurrentHashMap.newKeySet();
-  private final Map<AgentTransaction, JournalName> transactions = new ConcurrentHashMap<>();
+  private final AgentTransactions transactions;
   private final ReentrantLock moving = new ReentrantLock();
   private volatile String heldBy;
 
@@ -112,7 +119,7 @@ public final class RegisteredAgents {
     }
   }
 
-  /** Creates the registry of a session. Changes go through {@code store}, with its full timeout. */
+  /** Creates the registry of a session, given the store with its full timeout. */
   public RegisteredAgents(
       JournalStore store, SessionContext context, Peers peers, ActivityLog activityLog) {
     this.store = store;
@@ -120,7 +127,7 @@ public final class RegisteredAgents {
     this.heldBy = session.id();
     this.time = context.time();
     this.ids = context.ids();
-    this.longestJournal = context.limits().longestAgentJournal();
+    this.transactions = new AgentTransactions(store, context);
     this.peers = peers;
     this.batches = new AgentBatches(store);
     this.reader = new JournalReader<>(AgentJournals.KIND, store);
@@ -129,6 +136,13 @@ public final class RegisteredAgents {
             session, time, Threads.scheduler("agent-sync-heartbeats"), this::moveToPresentSession);
     this.activityLog = activityLog;
     this.sampled = new SampledAgents(time, this::write);
+    HeldAgentWriter writer =
+        new HeldAgentWriter(
+            context, batches, transactions, heartbeats, this::presentHolder, this::release);
+    this.pending = new PendingWrites(store, context, background, writer);
+    this.own =
+        new OwnRegistrations(
+            store, time, background, transactions, pending, this::sampleAgain, this::release);
   }
 
   /**
@@ -143,14 +157,15 @@ public final class RegisteredAgents {
   /** Registers an agent as held by this session. The children of {@code process} may take over. */
   public Registration hold(
       JournalName agent, Optional<AgentProcess> process, UnaryOperator<Profile> profile) {
-    moveToPresentSession();
+    prepare(List.of(agent));
     Optional<Registration> earlier = heartbeats.held(agent);
     int slot = slots.take();
     boolean used = false;
     try {
       Optional<Holder> holder = Optional.of(new Holder(session.id(), slot));
       Registration made =
-          run(agent, RegisterAgent.of(agent.id(), location(agent), holder, process, profile));
+          transactions.run(
+              agent, RegisterAgent.of(agent.id(), location(agent), holder, process, profile));
       used = made.slot().filter(taken -> taken == slot).isPresent();
       if (used) {
         // Only a new registration takes a new slot, so the earlier one has ended.
@@ -172,7 +187,7 @@ public final class RegisteredAgents {
 
   /** Returns the agents that this session holds, or is changing at the moment. */
   public Set<JournalName> inUse() {
-    Set<JournalName> names = new HashSet<>(transactions.values());
+    Set<JournalName> names = new HashSet<>(transactions.agents());
     names.addAll(heartbeats.heldAgents());
     return names;
   }
@@ -188,13 +203,19 @@ public final class RegisteredAgents {
       // A journal is also missing from the list while it is being rotated.
       heartbeats
           .held(agent)
-          .filter(held -> registration(agent).isEmpty())
+          .filter(held -> registration(agent).isEmpty() && !own.isDeleted(agent))
           .ifPresent(ended -> forget(agent, ended));
     }
   }
 
   private void forget(JournalName agent, Registration ended) {
-    heartbeats.release(agent, ended).flatMap(Registration::slot).ifPresent(slots::free);
+    heartbeats
+        .release(agent, ended)
+        .ifPresent(
+            released -> {
+              own.remove(agent);
+              released.slot().ifPresent(slots::free);
+            });
   }
 
   /** Reserves a note slot that no agent's heartbeats will use. */
@@ -205,8 +226,7 @@ public final class RegisteredAgents {
   /** Registers an agent that no process holds: each process may speak for it. */
   public Registration registerUnattended(JournalName agent, Profile profile) {
     arrivals.addUnheld(agent);
-    return run(
-        agent, RegisterAgent.of(agent.id(), location(agent), Optional.empty(), any -> profile));
+    return register(agent, Optional.empty(), any -> profile);
   }
 
   /**
@@ -223,8 +243,13 @@ public final class RegisteredAgents {
         .isPresent()) {
       arrivals.addUnheld(agent);
     }
-    return run(
-        agent, RegisterAgent.of(agent.id(), location(agent), Optional.empty(), process, profile));
+    pending.settle(List.of(agent));
+    Registration made =
+        transactions.run(
+            agent,
+            RegisterAgent.of(agent.id(), location(agent), Optional.empty(), process, profile));
+    own.add(agent, made);
+    return made;
   }
 
   /**
@@ -296,6 +321,7 @@ public final class RegisteredAgents {
       Map<JournalName, UnaryOperator<Profile>> profiles) {
     List<JournalName> reserved = new ArrayList<>();
     Map<JournalName, Registration> made = new ConcurrentHashMap<>();
+    List<JournalName> unconfirmed = new ArrayList<>();
     try {
       for (JournalName agent : profiles.keySet()) {
         if (!executed.add(agent)) {
@@ -303,6 +329,8 @@ public final class RegisteredAgents {
         }
         reserved.add(agent);
       }
+      prepare(reserved);
+      reserved.stream().filter(agent -> !isHeld(agent)).forEach(unconfirmed::add);
       made.putAll(holdNew(profiles));
       batches.forEachExcept(
           profiles,
@@ -311,14 +339,14 @@ public final class RegisteredAgents {
       reserved.forEach(this::sendHeartbeats);
       return made;
     } catch (RuntimeException | Error e) {
+      Set<JournalName> undone = new HashSet<>(made.keySet());
+      if (e instanceof StoreException) {
+        // A request that has failed may still have taken effect.
+        undone.addAll(unconfirmed);
+      }
       try {
         deregisterAllIfHeld(
-            made.keySet().stream().collect(Collectors.toMap(it -> it, it -> Optional.empty())));
-      } catch (AgentSyncException further) {
-        LOG.warn(
-            "The agents {} could not be deregistered after a failed registration.",
-            made.keySet(),
-            further);
+            undone.stream().collect(Collectors.toMap(it -> it, it -> Optional.empty())));
       } finally {
         reserved.forEach(executed::remove);
       }
@@ -329,7 +357,6 @@ public final class RegisteredAgents {
   /** Registers the agents that are new in their jobs with one request, if the engine can. */
   private Map<JournalName, Registration> holdNew(
       Map<JournalName, UnaryOperator<Profile>> profiles) {
-    moveToPresentSession();
     Map<JournalName, Register> records = new HashMap<>();
     try {
       profiles.forEach(
@@ -353,6 +380,7 @@ public final class RegisteredAgents {
   private void beginHolding(JournalName agent, Registration made) {
     peers.listenForAgents(heartbeats::doubt);
     heartbeats.hold(agent, made);
+    own.add(agent, made);
   }
 
   /** Samples an agent that the calling thread has just registered as held by this session. */
@@ -437,16 +465,16 @@ public final class RegisteredAgents {
 
   /** Does the same, unless another process has taken the agent over. */
   public void failIfHeld(JournalName agent, String error, ErrorDetail detail) {
-    moveToPresentSession();
-    run(agent, UpdateAgent.failed(error, detail).ifHeldBy(session.id()));
+    report(List.of(agent), Kind.REPORT, UpdateAgent.failed(error, detail));
     sampled.reported(agent);
     arrivals.beginStep(agent, false);
   }
 
   /** Returns the registration before the update, or empty if there is none. */
   private Optional<Registration> update(JournalName agent, UpdateAgent update) {
-    moveToPresentSession();
-    Optional<Registration> updated = run(agent, update);
+    prepare(List.of(agent));
+    Optional<Registration> updated = transactions.run(agent, update);
+    own.update(agent, update);
     if (updated.filter(this::isMine).isPresent()) {
       heartbeats.record(agent, () -> true);
     }
@@ -456,8 +484,7 @@ public final class RegisteredAgents {
   /** Updates an agent, if this session holds it. */
   public void updateIfHeld(
       JournalName agent, AgentStatus status, String action, Optional<Duration> expected) {
-    moveToPresentSession();
-    run(agent, UpdateAgent.status(status, Optional.of(action), expected).ifHeldBy(session.id()));
+    report(List.of(agent), Kind.REPORT, UpdateAgent.status(status, Optional.of(action), expected));
     sampled.reported(agent);
     arrivals.beginStep(agent, expected.isPresent());
   }
@@ -477,7 +504,7 @@ public final class RegisteredAgents {
 
   /** Records a heartbeat of an agent, also of another session; returns whether it is registered. */
   public boolean heartbeat(JournalName agent) {
-    return heartbeatIfHeld(agent) || run(agent, UpdateAgent.beat()).isPresent();
+    return heartbeatIfHeld(agent) || transactions.run(agent, UpdateAgent.beat()).isPresent();
   }
 
   /** Sends automatic heartbeats for an agent that this session holds, until it sends one itself. */
@@ -491,10 +518,11 @@ public final class RegisteredAgents {
   }
 
   private boolean deregister(JournalName agent, Optional<AgentFailure> failure) {
-    moveToPresentSession();
+    prepare(List.of(agent));
     arrivals.forget(agent);
-    Optional<Registration> ended = run(agent, UpdateAgent.deregister(failure));
-    if (ended.filter(this::isMine).isPresent()) {
+    Optional<Registration> ended = transactions.run(agent, UpdateAgent.deregister(failure));
+    own.remove(agent);
+    if (ended.isEmpty() || isMine(ended.get())) {
       release(agent);
     } else {
       ended
@@ -511,34 +539,38 @@ public final class RegisteredAgents {
 
   /** Does the same for many agents together. */
   public void deregisterAllIfHeld(Map<JournalName, Optional<AgentFailure>> failures) {
-    Map<JournalName, UpdateAgent> updates = new HashMap<>();
-    failures.forEach((agent, failure) -> updates.put(agent, UpdateAgent.deregister(failure)));
-    runAllIfHeld(updates, this::release);
+    Map<JournalName, Write> writes = new HashMap<>();
+    failures.forEach(
+        (agent, failure) ->
+            writes.put(agent, new Write(Kind.DEREGISTRATION, UpdateAgent.deregister(failure))));
+    pending.write(writes);
   }
 
   /** Gives a status to many agents that this session holds, and that have not begun to work. */
   public void updateAllIfHeld(Collection<JournalName> agents, AgentStatus status, String action) {
-    UpdateAgent update = UpdateAgent.status(status, Optional.of(action));
-    runAllIfHeld(
-        agents.stream().collect(Collectors.toMap(it -> it, it -> update)),
-        sampled::registeredAgain);
+    report(agents, Kind.ASSIGNMENT, UpdateAgent.status(status, Optional.of(action)));
+    agents.forEach(sampled::registeredAgain);
   }
 
-  private void runAllIfHeld(
-      Map<JournalName, UpdateAgent> updates, Consumer<JournalName> afterward) {
-    if (updates.isEmpty()) {
-      return;
-    }
+  private void report(Collection<JournalName> agents, Kind kind, UpdateAgent update) {
+    Write write = new Write(kind, update.datedAt(time.now()));
+    agents.forEach(agent -> own.update(agent, update));
+    pending.write(agents.stream().collect(Collectors.toMap(it -> it, it -> write)));
+  }
+
+  /** Comes before each change that is not one of the {@link PendingWrites}. */
+  private void prepare(Collection<JournalName> agents) {
     moveToPresentSession();
-    Set<JournalName> done = batches.update(updates, heartbeats::held, time.now(), ids);
-    done.forEach(afterward);
-    batches.forEachExcept(
-        updates,
-        done,
-        (agent, update) -> {
-          run(agent, update.ifHeldBy(session.id()));
-          afterward.accept(agent);
-        });
+    pending.settle(agents);
+  }
+
+  /**
+   * Registers this session's agents again whenever the store has been deleted under them (R-8).
+   *
+   * @param enterJob makes a job current
+   */
+  public void restoreWithSession(Consumer<String> enterJob) {
+    session.whenRestored(() -> own.restoreSoon(enterJob));
   }
 
   /**
@@ -547,7 +579,7 @@ public final class RegisteredAgents {
    * @return whether this call did
    */
   public boolean remove(JournalName agent, Predicate<AgentState> wanted) {
-    return inTransaction(agent, it -> it.remove(wanted, REMOVAL_TIMEOUT));
+    return transactions.in(store, agent, it -> it.remove(wanted, REMOVAL_TIMEOUT));
   }
 
   /** Notes that an agent waits at a sync point, so that its heartbeats can report it. */
@@ -571,14 +603,26 @@ public final class RegisteredAgents {
   }
 
   /**
-   * Writes the last heartbeats, and stops.
+   * Writes what is pending and the last heartbeats, and stops.
    *
    * @return whether this session still holds an agent
    */
   public boolean stop() {
     sampled.close();
+    Threads.stop(background);
+    pending.close();
     heartbeats.stop();
     return !heartbeats.heldAgents().isEmpty();
+  }
+
+  private void sampleAgain(JournalName agent) {
+    sampled.registeredAgain(agent);
+    activityLog.forget(agent);
+  }
+
+  private String presentHolder() {
+    moveToPresentSession();
+    return heldBy;
   }
 
   /** Registers the agents again after the session has expired and another one has begun. */
@@ -611,11 +655,11 @@ public final class RegisteredAgents {
       Optional<Holder> holder = held.slot().map(slot -> new Holder(present, slot));
       heartbeats.hold(
           agent,
-          run(
+          transactions.run(
               agent,
               RegisterAgent.of(
                   agent.id(), location(agent), holder, held.process(), any -> held.profile())));
-      run(agent, UpdateAgent.repeat(held));
+      transactions.run(agent, UpdateAgent.repeat(held));
       sampled.registeredAgain(agent);
     } catch (AgentConflictException e) {
       LOG.warn(
@@ -629,7 +673,7 @@ public final class RegisteredAgents {
 
   private boolean isStillHeld(JournalName agent) {
     boolean held = registration(agent).filter(this::isMine).isPresent();
-    if (!held) {
+    if (!held && !own.isDeleted(agent)) {
       release(agent);
     }
     return held;
@@ -645,6 +689,7 @@ public final class RegisteredAgents {
 
   private void release(JournalName agent) {
     batches.forget(agent);
+    own.remove(agent);
     arrivals.forget(agent);
     stopSampling(agent);
     heartbeats.release(agent).flatMap(Registration::slot).ifPresent(slots::free);
@@ -656,19 +701,5 @@ public final class RegisteredAgents {
 
   private static boolean holds(String session, Registration registration) {
     return registration.session().filter(session::equals).isPresent();
-  }
-
-  private <T> T run(JournalName agent, AgentOperation<T> operation) {
-    return inTransaction(agent, it -> it.run(operation));
-  }
-
-  private <T> T inTransaction(JournalName agent, Function<AgentTransaction, T> work) {
-    AgentTransaction transaction = new AgentTransaction(store, agent, time, ids, longestJournal);
-    transactions.put(transaction, agent);
-    try {
-      return work.apply(transaction);
-    } finally {
-      transactions.remove(transaction);
-    }
   }
 }

@@ -54,7 +54,7 @@ final class CallLimits {
   private static final long RESERVE = Duration.ofMillis(1_200).toNanos();
 
   /** A failed turn is retried within a second, and takes about another second to fail. */
-  private static final long OUTAGE_NEWS = Duration.ofSeconds(3).toNanos();
+  static final long OUTAGE_NEWS = Duration.ofSeconds(3).toNanos();
 
   /** Keeps a canceled call within 2 s, even if its withdrawal cannot be written. */
   private static final long LAST_APPEND = Duration.ofMillis(600).toNanos();
@@ -225,6 +225,7 @@ final class CallLimits {
       threads.execute(worker::poll);
     } else if (limit.expire(now)) {
       StoreException failure = recent == null ? tooSlow(limit, now) : recent;
+      worker.noteFailure();
       threads.execute(() -> end(call, limit, failure));
     }
   }

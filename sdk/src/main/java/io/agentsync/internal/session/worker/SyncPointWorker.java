@@ -22,6 +22,8 @@ import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.Moment;
 import io.agentsync.model.NotDurableException;
+import io.agentsync.model.StoreBusyException;
+import io.agentsync.model.StoreException;
 import io.agentsync.model.TimeSource;
 import java.time.Duration;
 import java.util.List;
@@ -98,6 +100,7 @@ public final class SyncPointWorker {
   private volatile boolean awaited;
   private final AtomicBoolean notified = new AtomicBoolean();
   private volatile boolean checkCurrent;
+  private volatile OptionalLong failedAt = OptionalLong.empty();
 
   // The rest belongs to the thread that has its turn.
   /** When the journal was last read or appended to. Any thread may read this. */
@@ -337,8 +340,21 @@ public final class SyncPointWorker {
     } catch (RuntimeException | Error e) {
       justRead = false;
       checkCurrent = true;
+      if (e instanceof StoreException && !(e instanceof StoreBusyException)) {
+        noteFailure();
+      }
       outage.failed(e, longWait, time.now());
     }
+  }
+
+  void noteFailure() {
+    failedAt = OptionalLong.of(ticker.nanos());
+  }
+
+  /** Returns whether the store has failed here so recently that a write is likely to wait. */
+  public boolean hasJustFailed() {
+    OptionalLong last = failedAt;
+    return last.isPresent() && ticker.nanos() - last.getAsLong() < CallLimits.OUTAGE_NEWS;
   }
 
   /**
