@@ -132,6 +132,20 @@ class ChangesTest {
   }
 
   @Test
+  void aDirectoryWithoutAStoreIsReportedOnce() throws IOException {
+    Files.createDirectory(store);
+    Ran first = check();
+    assertThat(first.code()).isZero();
+    assertThat(first.out()).contains("New: no store at " + store);
+    assertThat(check()).isEqualTo(NOTHING);
+  }
+
+  @Test
+  void aMissingDefaultStoreCountsAsEmpty() {
+    assertThat(Tool.in(Map.of("XDG_STATE_HOME", state.toString())).run(CHECK)).isEqualTo(NOTHING);
+  }
+
+  @Test
   void aMissingStoreThatAppearsIsResolved() {
     check();
     tool.run("register", "a");

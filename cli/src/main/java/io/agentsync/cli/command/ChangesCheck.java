@@ -14,6 +14,7 @@ import io.agentsync.admin.ReportedReasons.Reported;
 import io.agentsync.admin.ReportedReasons.State;
 import io.agentsync.admin.StoreAdmin;
 import io.agentsync.cli.invocation.CommandException;
+import io.agentsync.cli.invocation.EmptyReport;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.OutputException;
@@ -147,21 +148,24 @@ final class ChangesCheck {
       if (!checkedBefore) {
         call.requireJob(synchronizer);
       }
-      return compare(synchronizer.admin(), forgetAfter);
+      return compare(synchronizer, forgetAfter);
     } catch (CommandException e) {
       if (e.code() != ExitCode.STORE) {
         throw e;
       }
-      return checkedBefore ? nothingIsReadable(e) : noStoreYet(e);
+      if (checkedBefore) {
+        return nothingIsReadable(e);
+      }
+      noStoreYet(String.valueOf(e.getMessage()));
+      return call.scope().isJob() ? ExitCode.STORE : ExitCode.DONE;
     } catch (StoreException e) {
       return nothingIsReadable(e);
     }
   }
 
   /** The location may be a typo, but the first agent may also just not have started. */
-  private ExitCode noStoreYet(CommandException failure) {
-    unreadable(NO_STORE_YET, "did not exist", String.valueOf(failure.getMessage()));
-    return call.scope().isJob() ? ExitCode.STORE : ExitCode.DONE;
+  private void noStoreYet(String sentence) {
+    unreadable(NO_STORE_YET, "did not exist", sentence);
   }
 
   private ExitCode nothingIsReadable(RuntimeException failure) {
@@ -170,11 +174,16 @@ final class ChangesCheck {
     return ExitCode.STORE;
   }
 
-  private ExitCode compare(StoreAdmin admin, Duration forgetAfter) {
+  private ExitCode compare(AgentSynchronizer synchronizer, Duration forgetAfter) {
+    StoreAdmin admin = synchronizer.admin();
     Diagnoses diagnosis = admin.reports().diagnoseAll();
     Roster agents = admin.reports().agents();
     Set<Problem> problems = new LinkedHashSet<>(diagnosis.problems());
     problems.addAll(agents.problems());
+    // A script may have written journals by hand, without a store around them.
+    if (diagnosis.points().isEmpty() && agents.agents().isEmpty() && problems.isEmpty()) {
+      new EmptyReport(call, synchronizer).noStore().ifPresent(this::noStoreYet);
+    }
     HealthReports reports = HealthReports.of(admin);
     List<Incident> present = reports.incidents(health, diagnosis, agents);
     boolean healthy = reports.current(present, diagnosis, forgetAfter).isEmpty();

@@ -21,6 +21,13 @@ public record EmptyReport(Invocation call, AgentSynchronizer synchronizer) {
         : Optional.empty();
   }
 
+  /** Returns a note if the user named a directory or database in which no store was created. */
+  public Optional<String> noStore() {
+    return call.storeLocation().given() && !synchronizer.registry().storeExists()
+        ? Optional.of(call.noStore(synchronizer))
+        : Optional.empty();
+  }
+
   public String noSyncPoints() {
     Scope scope = call.scope();
     if (scope.run().isPresent() && synchronizer.admin().stories().hasArchivedWaits(scope)) {

@@ -125,6 +125,10 @@ public final class Invocation {
     return options.job.isPresent();
   }
 
+  boolean hasScopeOption() {
+    return options.job.isPresent() || options.run.isPresent();
+  }
+
   public Format format() {
     return options.format();
   }
@@ -163,17 +167,19 @@ public final class Invocation {
 
   /** Fails if the user named a location that does not exist. */
   public void requireStore(AgentSynchronizer synchronizer) {
-    if (!storeLocation().given() || synchronizer.admin().locationExists()) {
-      return;
+    if (storeLocation().given() && !synchronizer.admin().locationExists()) {
+      throw new CommandException(ExitCode.STORE, noStore(synchronizer));
     }
+  }
+
+  /** Says that there is no store at the location that the user named. */
+  String noStore(AgentSynchronizer synchronizer) {
     String named =
         options.store.isPresent()
             ? "--store"
             : "the environment variable " + StoreLocation.VARIABLE;
-    throw new CommandException(
-        ExitCode.STORE,
-        "no store at %s (set by %s). Check the location, or start an agent to create the store."
-            .formatted(synchronizer.location(), named));
+    return "no store at %s (set by %s). Check the location, or start an agent to create the store."
+        .formatted(synchronizer.location(), named);
   }
 
   /** Fails if the user named a job that no agent has used. */
@@ -223,9 +229,7 @@ public final class Invocation {
   }
 
   private AgentSynchronizer openResolved(Consumer<AgentSynchronizer> ifUnknown) {
-    if ((options.job.isEmpty() && options.run.isEmpty())
-        || scope().run().isEmpty()
-        || !(forPeople() || format() == Format.HTML)) {
+    if (!hasScopeOption() || scope().run().isEmpty() || !(forPeople() || format() == Format.HTML)) {
       return openExactly();
     }
     AgentSynchronizer synchronizer = open();
@@ -363,7 +367,7 @@ public final class Invocation {
 
   /** Returns the option or variable that named the job or run. */
   String runNamedBy() {
-    return options.run.isPresent() || options.job.isPresent()
+    return hasScopeOption()
         ? "--" + scope().noun()
         : "the environment variable " + (scope().isJob() ? RunName.JOB_VARIABLE : RunName.VARIABLE);
   }
