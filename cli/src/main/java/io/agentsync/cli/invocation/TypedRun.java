@@ -52,10 +52,14 @@ record TypedRun(Invocation call, AgentSynchronizer synchronizer, Scope typed) {
               .formatted(start, meant.noun(), ScopeOption.of(meant));
     }
     List<String> near = synchronizer.admin().stories().similarTo(typed);
+    if (!near.isEmpty()) {
+      return start + NearNames.question(near);
+    }
+    // While the variable is set, the list would show only this job or run.
+    String first = call.hasScopeOption() ? "" : "unset %s and ".formatted(call.runNamedBy());
     return start
-        + (near.isEmpty()
-            ? call.inCommands(". Check the name and the store, or run `sync-diag jobs`.")
-            : NearNames.question(near));
+        + call.inCommands(
+            ". Check the name and the store, or %srun `sync-diag jobs`.".formatted(first));
   }
 
   private String candidates(List<Scope> found) {
