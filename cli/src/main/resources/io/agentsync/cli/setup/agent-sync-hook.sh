@@ -123,7 +123,11 @@ secrets='
       "|" START "-[-_.a-z0-9]*" SECRET_NAME QUOTE "*[ \t]" \
       "|_[a-z]*" SECRET "[ \t]" \
       "|bearer[ \t]|authorization:[ \t]*[a-z]+[ \t])[ \t]*$"
-    KNOWN_TOKEN = "^(gh[pousr]_|github_pat_|glpat-|xox[a-z]-|sk[-_][a-zA-Z0-9]+[-_]?[a-zA-Z0-9][a-zA-Z0-9]|AKIA|AIza|eyJ)"
+    KNOWN_TOKEN = "^(gh[pousr]_|github_pat_|glpat-|xox[a-z]-|sk[-_][a-zA-Z0-9]+[-_]?[a-zA-Z0-9][a-zA-Z0-9]|AKIA|AIza|eyJ|AQ[.]|ABSK|bedrock-api-key-|ya29[.])"
+    # What stands before the secret part of a webhook URL.
+    WEBHOOK = "(hooks[.]slack[.]com/[a-z]+/|/api/(v[0-9]+/)?webhooks/[0-9]+/|office[.]com/webhook(b2)?/" \
+      "|/hooks/catch/[0-9]+/|/bot[0-9]+:)$"
+    ANY_WEBHOOK = "https?://(hooks?[.][^ \t]*|[^ \t]*/((web)?hooks?|with/key))/$"
   }
 
   # Returns a text of the event as text() does, but without secrets. Every text that is stored goes
@@ -198,6 +202,8 @@ secrets='
     before = substr(" " line, i > 80 ? i - 79 : 1, i > 80 ? 80 : i)
     rest = substr(line, i, 200)
     if (before ~ /[^-a-zA-Z0-9_]$/ && rest ~ KNOWN_TOKEN) return 1
+    if (before ~ WEBHOOK) return 1
+    if (before ~ ANY_WEBHOOK && match(rest, /^[-_a-zA-Z0-9]+/) && RLENGTH >= 20) return 1
     if (before ~ (START "-p[ \t]*$") && line ~ /mysql|mariadb|mongo|sshpass|login/) return 1
     if (before !~ /[ \t:=]$/) return 0
     if (before ~ (START "-a[ \t]+$") && line ~ /redis-cli/) return 1

@@ -3,6 +3,7 @@ package io.agentsync.model.text;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.net.URLEncoder;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
@@ -31,7 +32,21 @@ public final class Secrets {
 
   /** Variables that only say where a secret is, or whose it is. */
   private static final Pattern HARMLESS_VARIABLE =
-      Pattern.compile("(?i)(?:^(?:old)?pwd|_(?:file|path|dir|sock|host|name|user|askpass))$");
+      Pattern.compile(
+          "(?i)(?:^(?:old)?pwd|_(?:file(?:name|path)?|path|dir(?:ectory)?|folder|sock|host|name|user|askpass))$");
+
+  /**
+   * The path of a file, which may be missing. A slash alone does not make a path, because Base64
+   * has slashes too. It takes a usual beginning or a usual extension.
+   */
+  private static final Pattern PATH =
+      Pattern.compile(
+          "(?=(?:[A-Za-z]:)?[\\p{L}\\w ./\\\\~@-]++\\z)(?:"
+              + "(?:~/|\\.\\.?/|[A-Za-z]:\\\\|/(?:app|data|dev|etc|home|media|mnt|opt|private|root|run|secrets?|srv|tmp|Users|usr|var|workspaces?)/).+"
+              + "|.+\\.(?:cfg|conf|crt|der|env|ini|jks|json|key|keytab|p8|p12|pem|pfx|properties|toml|txt|ya?ml))");
+
+  /** A value such as {@code postgres}, which is also a part of longer words. */
+  private static final Pattern PLAIN_WORD = Pattern.compile("[A-Za-z][a-z]{1,15}|[A-Z]{1,16}");
 
   /** A quote, which is escaped if JSON has been quoted within JSON. */
   private static final String QUOTE = "\\\\{0,3}[\"']";
@@ -43,16 +58,22 @@ public final class Secrets {
           + Passwords.PASSWORD_WORDS
           + "|passphrase|secret|(?<! )token|(?:api|access|account|private|secret|subscription)[-_ ]?key)";
 
-  /** The start of a word, which may follow an escaped line break, a color code or a URL escape. */
-  private static final String WORD_START =
-      "(?:(?<![A-Za-z0-9])|(?<=\\\\[nt]|[\\[;]\\d{1,3}m|%\\p{XDigit}{2}))";
+  /** A word may directly follow an escaped line break, a color code or a URL escape. */
+  private static final String AFTER_ESCAPE = "(?<=\\\\[nt]|[\\[;]\\d{1,3}m|%\\p{XDigit}{2})";
+
+  private static final String WORD_START = "(?:(?<![A-Za-z0-9])|" + AFTER_ESCAPE + ")";
+
+  /** Tells the rest of a key from lowercase words that happen to follow its prefix. */
+  private static final String NOT_WORDS = "(?=[\\w-]{0,40}(?:[A-Z\\d]|[a-z]{16}))";
 
   private static final List<String> KEY_FORMATS =
       List.of(
-          "sk-(?:(?:proj|ant|or|svcacct|admin|live|test)-|(?=[\\w-]{0,40}(?:[A-Z\\d]|[a-z]{16})))[\\w-]{12,}+",
+          "sk-(?:(?:proj|ant|or|svcacct|admin|live|test)-|" + NOT_WORDS + ")[\\w-]{12,}+",
           "(?:[sr]k_(?:live|test)_|gh[pousr]_|github_pat_|lsv2_|whsec_)\\w{16,}+",
           "(?:hf_|gsk_|npm_|r8_|xai-|pplx-)[A-Za-z\\d]{20,}+",
-          "(?:glpat-|xox[a-z]-|tvly-|nvapi-|AIza|ya29\\.)[\\w-]{16,}+",
+          "(?:glpat-|xox[a-z]-|tvly-|nvapi-|AIza)[\\w-]{16,}+",
+          "(?:ya29\\.|AQ\\." + NOT_WORDS + ")[\\w.-]{16,}+",
+          "(?:ABSK|bedrock-api-key-)" + NOT_WORDS + "[A-Za-z\\d+/%]{16}[\\w+/%=-]*+",
           "(?:AKIA|ASIA)[A-Z\\d]{16,}+",
           "eyJ[\\w-]{8}[\\w.-]{10,}+");
 
@@ -77,6 +98,18 @@ public final class Secrets {
           Pattern.compile(
               "(?i)[?&;][\\w-]{0,40}(?:%s|key|auth|sig|signature|credential)=([^\\s&\"'<>)]++)"
                   .formatted(Passwords.SECRET_WORDS)),
+          // The webhooks of Slack, Discord, Zapier and Telegram. Some errors quote only the path.
+          Pattern.compile(
+              "/(?:(?:services|workflows|triggers)/[TE][A-Z\\d]{2,20}+/(?:[A-Z\\d]{3,20}+/){1,2}+"
+                  + "|api/(?:v\\d{1,2}/)?webhooks/\\d{1,20}+/|hooks/catch/\\d{1,20}+/|bot\\d{5,20}+:)"
+                  + "([\\w-]{5,}+)"),
+          // Other webhooks, such as https://host/hooks/abc, from the first part that is like a
+          // token
+          Pattern.compile(
+              "(?:https?://|url: (?=/))(?:hooks?\\.[\\w.-]{1,100}+|[^\\s\"'?]{0,200}?/(?:(?:web)?hooks?|webhookb2|with/key))"
+                  + "(?:/[\\w-]{1,40}+){0,4}?/("
+                  + NOT_WORDS
+                  + "[\\w@-]{20}[\\w@/-]*+)(?!\\.\\w)"),
           // "api_key": "abc"
           Pattern.compile("(?i)%s%s%s([^\"'\\\\\n]{4,}+)".formatted(LABEL, SEPARATOR, QUOTE)),
           // password=abc, but not api_key=os.getenv("KEY") in a traceback
@@ -95,11 +128,14 @@ public final class Secrets {
   private static final Secrets OF_THIS_PROCESS = new Secrets(System.getenv());
 
   private final Set<String> values = new HashSet<>();
+  private final List<Pattern> words = new ArrayList<>();
 
   Secrets(Map<String, String> environment) {
     environment.forEach(
         (name, value) -> {
-          if (SECRET_VARIABLE.matcher(name).find() && !HARMLESS_VARIABLE.matcher(name).find()) {
+          if (SECRET_VARIABLE.matcher(name).find()
+              && !HARMLESS_VARIABLE.matcher(name).find()
+              && !PATH.matcher(value).matches()) {
             add(value);
             // A variable may hold several keys, and an error may quote a single line.
             Pattern.compile("[,\n]").splitAsStream(value).forEach(this::add);
@@ -109,7 +145,14 @@ public final class Secrets {
 
   private void add(String value) {
     String secret = value.strip();
-    if (secret.length() >= SHORTEST_VALUE) {
+    if (secret.length() < SHORTEST_VALUE) {
+      return;
+    }
+    if (PLAIN_WORD.matcher(secret).matches()) {
+      // MySQL's client takes its password directly after -p.
+      words.add(
+          Pattern.compile("(?:(?<!\\w)|(?<=-p)|%s)%s(?!\\w)".formatted(AFTER_ESCAPE, secret)));
+    } else {
       values.add(secret);
       values.add(URLEncoder.encode(secret, UTF_8));
       values.add(secret.replace("\\", "\\\\").replace("\"", "\\\""));
@@ -143,11 +186,19 @@ public final class Secrets {
         secret.set(at, at + value.length());
       }
     }
+    for (Pattern word : words) {
+      word.matcher(text).results().forEach(match -> secret.set(match.start(), match.end()));
+    }
     for (Pattern form : FORMS) {
       Matcher match = form.matcher(text);
       while (match.find()) {
         boolean endsSentence = text.charAt(match.end(1) - 1) == '.';
-        secret.set(match.start(1), match.end(1) - (endsSentence ? 1 : 0));
+        int end = match.end(1) - (endsSentence ? 1 : 0);
+        String found = text.substring(match.start(1), end);
+        // As in "cannot read the private key /etc/tls/web1.pem"
+        if (!(found.contains("/") && PATH.matcher(found).matches())) {
+          secret.set(match.start(1), end);
+        }
       }
     }
     return secret;

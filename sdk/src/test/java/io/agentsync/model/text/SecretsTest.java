@@ -26,6 +26,20 @@ class SecretsTest {
         "{\"api_key\": \"***\", \"model\": \"small\"}",
         "{\\\"access_token\\\":\\\"***\\\"}",
         "host=db password=*** user=me",
+        "404 for url: https://hooks.slack.com/services/T0123ABCD/B0123ABCD/***",
+        "Max retries exceeded with url: /services/T0123ABCD/B0123ABCD/*** (Caused by a timeout)",
+        "POST https://hooks.slack.com/workflows/T0123ABCD/A0123ABCD/123456789012345678/***.",
+        "POST https://hooks.slack.com/triggers/E0123ABCD/1234567890/*** failed",
+        "POST https://discord.com/api/webhooks/123456789012345678/***?wait=true failed",
+        "POST /api/v10/webhooks/123456789012345678/***/slack failed",
+        "POST https://acme.webhook.office.com/webhookb2/*** failed",
+        "POST https://chat.googleapis.com/v1/spaces/AAAA/messages?key=***&token=*** failed",
+        "POST https://api.telegram.org/bot123456789:***/sendMessage failed",
+        "POST https://hooks.zapier.com/hooks/catch/123456/*** failed",
+        "POST https://chat.example.com/hooks/*** failed",
+        "Max retries exceeded with url: /open-apis/bot/v2/hook/*** (Caused by a timeout)",
+        "POST https://hook.eu1.make.com/*** failed",
+        "POST https://maker.ifttt.com/trigger/done/with/key/*** failed",
         "x-api-key: ***",
         "deploy --token *** failed",
         "Incorrect API key provided: ***. Check your account.",
@@ -37,7 +51,22 @@ class SecretsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"sk-", "sk-ant-api03-", "ghp_", "hf_", "xoxb-", "AIza", "AKIA", "eyJ"})
+  @ValueSource(
+      strings = {
+        "sk-",
+        "sk-ant-api03-",
+        "ghp_",
+        "hf_",
+        "xoxb-",
+        "AIza",
+        "AKIA",
+        "eyJ",
+        "AQ.",
+        "ABSK",
+        "bedrock-api-key-",
+        "ya29.",
+        "ya29.c."
+      })
   void aWellKnownKeyNeedsNoLabel(String prefix) {
     assertThat(PATTERNS.maskIn("refused " + prefix + KEY + ".")).isEqualTo("refused ***.");
   }
@@ -46,6 +75,24 @@ class SecretsTest {
   @ValueSource(strings = {"\033[31m", "line\\n", "q%3D", "KEY_"})
   void aKeyIsFoundDirectlyAfterAnEscape(String before) {
     assertThat(PATTERNS.maskIn(before + "sk-" + KEY)).isEqualTo(before + "***");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ABSK", "bedrock-api-key-"})
+  void aKeyInBase64IsMaskedToItsEnd(String prefix) {
+    assertThat(PATTERNS.maskIn("b'%sQm/k+%s/x+y==\\n'".formatted(prefix, KEY)))
+        .isEqualTo("b'***\\n'");
+  }
+
+  @Test
+  void allPartsOfATeamsWebhookAreMasked() {
+    String id = "7d1c0b52-8ea1-65a8-4946-585492dc1012";
+
+    assertThat(
+            PATTERNS.maskIn(
+                "https://outlook.office.com/webhook/%1$s@%1$s/IncomingWebhook/%2$s/%1$s/V2%2$s failed"
+                    .formatted(id, KEY)))
+        .isEqualTo("https://outlook.office.com/webhook/*** failed");
   }
 
   @Test
@@ -66,6 +113,16 @@ class SecretsTest {
         "Use Bearer authentication, with a bearer token.",
         "password authentication failed for user \"me\"",
         "task-7d1c0b52-8ea1-65a8-4946-585492dc1012 failed",
+        "See FAQ.Troubleshooting_And_More and AQ.dequeue_next_message",
+        "the secret bedrock-api-key-production-eu does not exist",
+        "See https://docs.github.com/en/webhooks/using-webhooks/handling-webhook-deliveries",
+        "See https://api.slack.com/messaging/webhooks for more",
+        "GET https://api.github.com/repos/a/b/hooks/12345678/deliveries returned 404",
+        "at http://localhost:3000/src/hooks/useSyncExternalStoreShim.js:3:9",
+        "cannot run /app/hooks/BeforeEveryDeployment2",
+        "GET https://example.com/services/Translation/v2/languages returned 500",
+        "Cannot read the private key /etc/tls/web1.pem.",
+        "no such file: private_key=~/.ssh/id_ed25519",
         "sk-learn-model-trainer died",
         "GET http://localhost:8080/@scope/name returned 404",
         "at file:///C:/app/node_modules/@scope/name/index.js:3:9"
@@ -81,9 +138,79 @@ class SecretsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"PWD", "OLDPWD", "SSH_AUTH_SOCK", "TOKEN_FILE", "TOKENIZER", "AUTHOR"})
+  @ValueSource(
+      strings = {
+        "PWD",
+        "OLDPWD",
+        "SSH_AUTH_SOCK",
+        "TOKEN_FILE",
+        "KEY_FILENAME",
+        "CREDENTIALS_DIRECTORY",
+        "TOKENIZER",
+        "AUTHOR"
+      })
   void theValueOfAnotherVariableIsKept(String name) {
     assertThat(new Secrets(Map.of(name, "elephant")).maskIn("elephant")).isEqualTo("elephant");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "/keys/account.json",
+        "account.json",
+        "certs/server.key",
+        "/run/secrets/gcp",
+        "/Users/Jörg M/.ssh/id_rsa",
+        "~/.ssh/id_rsa",
+        "../keys/deploy",
+        "C:\\keys\\deploy"
+      })
+  void aPathInASecretVariableIsKept(String path) {
+    Secrets secrets = new Secrets(Map.of("GOOGLE_APPLICATION_CREDENTIALS", path, "SSH_KEY", path));
+
+    assertThat(secrets.maskIn("cannot open " + path)).isEqualTo("cannot open " + path);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "/MadeUp42/K7MDENG/bPxRfiCY",
+        "/made/up/password",
+        "made/up+42/key=",
+        "/var/made+up==",
+        "https://example.com/madeup42.json",
+        "{\"file\": \"/etc/made-up.json\"}"
+      })
+  void aSecretWithSlashesIsMasked(String value) {
+    assertThat(new Secrets(Map.of("SECRET", value)).maskIn("bad " + value)).isEqualTo("bad ***");
+  }
+
+  @Test
+  void aLabeledSecretThatStartsWithASlashIsMasked() {
+    assertThat(PATTERNS.maskIn("secret=/made/up42")).isEqualTo("secret=***");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "org.postgresql.Driver",
+        "libpostgres",
+        "postgres_data",
+        "login with '***' failed.",
+        "mysql -p***",
+        "one\\n***",
+        "me%3A***%40db"
+      })
+  void aPlainWordIsMaskedOnlyAsAWholeWord(String masked) {
+    Secrets secrets = new Secrets(Map.of("PGPASSWORD", "postgres"));
+
+    assertThat(secrets.maskIn(masked.replace("***", "postgres"))).isEqualTo(masked);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"postgres1", "mAdEuPkEy", "correcthorsebatterystaple"})
+  void anyOtherValueIsAlsoMaskedInsideAWord(String value) {
+    assertThat(new Secrets(Map.of("TOKEN", value)).maskIn("a" + value + "z")).isEqualTo("a***z");
   }
 
   @Test
@@ -100,9 +227,9 @@ class SecretsTest {
 
   @Test
   void overlappingSecretsAreMaskedWhole() {
-    Secrets secrets = new Secrets(Map.of("A_KEY", "abcdefgh", "B_KEY", "efghijkl"));
+    Secrets secrets = new Secrets(Map.of("A_KEY", "abcd1234", "B_KEY", "1234ijkl"));
 
-    assertThat(secrets.maskIn("(abcdefghijkl)")).isEqualTo("(***)");
+    assertThat(secrets.maskIn("(abcd1234ijkl)")).isEqualTo("(***)");
   }
 
   @Test
@@ -111,7 +238,16 @@ class SecretsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"Bearer ", "?key=", "sk-", "-----BEGIN PRIVATE KEY-----"})
+  @ValueSource(
+      strings = {
+        "Bearer ",
+        "?key=",
+        "sk-",
+        "ABSK",
+        "https://h/hooks/",
+        "secret=/",
+        "-----BEGIN PRIVATE KEY-----"
+      })
   void aVeryLongSecretDoesNotOverflowTheStack(String start) {
     assertThat(PATTERNS.maskIn(start + KEY.repeat(5_000))).endsWith("***");
   }
