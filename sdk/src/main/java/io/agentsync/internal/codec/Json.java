@@ -198,8 +198,8 @@ final class Json {
     return new DamagedRecordException("has the field \"" + name + "\" twice");
   }
 
-  private static @Nullable Object value(JsonParser parser, boolean exact)
-      throws DamagedRecordException {
+  /** Reads the value that begins at the parser's current token. */
+  static @Nullable Object value(JsonParser parser, boolean exact) throws DamagedRecordException {
     return switch (parser.currentToken()) {
       case START_OBJECT -> object(parser, exact, null);
       case START_ARRAY -> array(parser, exact);

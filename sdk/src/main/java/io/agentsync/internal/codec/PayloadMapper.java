@@ -4,8 +4,6 @@ import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.text.Payloads;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Constructor;
-import java.lang.reflect.Field;
-import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -33,7 +31,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
@@ -55,14 +52,16 @@ final class PayloadMapper {
   private static final class Lazy {
     static final JsonMapper MAPPER =
         JsonMapper.builder(Json.Library.FACTORY)
-            .addModule(new SimpleModule().setSerializerModifier(new RefusalOfHiddenFields()))
+            .addModule(new SimpleModule().setSerializerModifier(new HiddenFieldsCheck()))
             .addModule(PayloadNumbers.module())
+            .addModule(Jackson2Module.create())
+            .addHandler(new SkippedFields())
             .disable(DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
             .build();
   }
 
-  /** Refuses objects of which nothing would arrive. */
-  private static final class RefusalOfHiddenFields extends ValueSerializerModifier {
+  /** Refuses objects of which nothing would arrive, and warns if only a part would. */
+  private static final class HiddenFieldsCheck extends ValueSerializerModifier {
     private static final long serialVersionUID = 1L;
 
     @Override
@@ -75,20 +74,15 @@ final class PayloadMapper {
       if (visible.isEmpty() && type.isSynthetic()) {
         throw new UnwritableValueException("a lambda is not a value. Call it, and pass its result");
       }
-      if (visible.isEmpty() && described.get().findAnyGetter() == null && hasFields(type)) {
+      if (visible.isEmpty()
+          && described.get().findAnyGetter() == null
+          && LostFields.fieldsOf(type).findAny().isPresent()) {
         throw new UnwritableValueException(
             "%s has no getters, so its fields would be lost. Add getters, or use a record"
                 .formatted(type.getName()));
       }
+      LostFields.warnAbout(config, described.get(), visible);
       return visible;
-    }
-
-    private static boolean hasFields(Class<?> type) {
-      return Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
-          .flatMap(each -> Arrays.stream(each.getDeclaredFields()))
-          .filter(field -> !field.isSynthetic())
-          .map(Field::getModifiers)
-          .anyMatch(field -> !Modifier.isStatic(field) && !Modifier.isTransient(field));
     }
   }
 
@@ -99,7 +93,11 @@ final class PayloadMapper {
     if (!isThere()) {
       throw tooOld(value.getClass());
     }
-    Lazy.MAPPER.writeValue(out, value);
+    try {
+      Lazy.MAPPER.writeValue(out, value);
+    } catch (NoSuchFieldError olderAnnotations) {
+      throw tooOld(value.getClass());
+    }
   }
 
   /** Converts a payload that was read from a journal. */
@@ -112,9 +110,7 @@ final class PayloadMapper {
   static Object convert(Type type, Object payload, String what) {
     try {
       UnrelatedObjects.refuseWithin(type, payload, () -> Lazy.MAPPER);
-      return isThere()
-          ? Lazy.MAPPER.convertValue(payload, Lazy.MAPPER.constructType(type))
-          : Objects.requireNonNull(ValueReader.read(type, payload));
+      return convertWithOrWithoutMapper(type, payload);
     } catch (UnsupportedOperationException e) {
       throw tooOld(type);
     } catch (JacksonException | IllegalArgumentException | DateTimeException e) {
@@ -123,6 +119,17 @@ final class PayloadMapper {
               .formatted(what, type.getTypeName(), PayloadErrors.ofReading(e, payload)),
           e);
     }
+  }
+
+  private static Object convertWithOrWithoutMapper(Type type, Object payload) {
+    try {
+      if (isThere()) {
+        return SkippedFields.convert(Lazy.MAPPER, payload, type);
+      }
+    } catch (NoSuchFieldError olderAnnotations) {
+      // Some versions are recent enough to create the mapper, but lack a constant that it uses.
+    }
+    return Objects.requireNonNull(ValueReader.read(type, payload));
   }
 
   private static boolean isThere() {
@@ -185,6 +192,9 @@ final class PayloadMapper {
       }
       if (!(type instanceof Class<?> simple)) {
         throw new UnsupportedOperationException(type.getTypeName());
+      }
+      if (Jackson2Trees.isNode(simple)) {
+        return Jackson2Trees.toNode(simple, value);
       }
       if (value == null && !simple.isPrimitive()) {
         return null;

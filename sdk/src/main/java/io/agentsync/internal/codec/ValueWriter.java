@@ -88,6 +88,8 @@ class ValueWriter {
       writeArray(value);
     } else if (value instanceof Record record && PlainTypes.contain(record.getClass())) {
       writeRecord(record);
+    } else if (Jackson2Trees.isNode(value.getClass())) {
+      write(Jackson2Trees.unwrap(value));
     } else {
       Object simplified = JdkValues.simplified(value);
       if (simplified == null) {

@@ -1,10 +1,13 @@
 package io.agentsync.internal.codec;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -34,6 +37,20 @@ class WithoutMapperTest {
             refusal ->
                 assertThat(refusal)
                     .contains(PayloadTest.Bean.class.getName(), "jackson-annotations 2.21"));
+  }
+
+  /** With version 2.18 or earlier, the mapper can be created, but fails when it meets a map. */
+  @Test
+  void aRecordIsReadBesideAnnotationsThatLackAConstant(@TempDir Path classes) throws Exception {
+    String shape = "com/fasterxml/jackson/annotation/JsonFormat$Shape.class";
+    Files.createDirectories(classes.resolve(shape).getParent());
+    try (InputStream current = ClassLoader.getSystemResourceAsStream(shape)) {
+      String older = new String(current.readAllBytes(), ISO_8859_1).replace("POJO", "GONE");
+      Files.writeString(classes.resolve(shape), older, ISO_8859_1);
+    }
+
+    assertThat(run(classes + File.pathSeparator + System.getProperty("java.class.path")))
+        .startsWith("registered 1", "met", "true");
   }
 
   private List<String> run(String classPath) throws IOException, InterruptedException {
