@@ -54,4 +54,40 @@ class ExecExitTest {
     assertThat(exec.exitValue()).isZero();
     assertThat(seen).doesNotContain(Liveness.DEAD);
   }
+
+  /** Stands in for an {@code exec} that gets no CPU time after its command has ended. */
+  static final class SlowExec {
+    private SlowExec() {}
+
+    public static void main(String[] args) throws Exception {
+      try (AgentSynchronizer sync = AgentSynchronizer.open(Path.of(args[0]))) {
+        System.out.println(
+            sync.registry().startAgent("a", "", new ProcessBuilder("true")).waitFor());
+        System.in.readAllBytes();
+      }
+    }
+  }
+
+  @Test
+  void sp22_aCommandIsDeadOnlyOnceItsExecCannotRecordTheExit() throws Exception {
+    Process exec =
+        new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-cp",
+                System.getProperty("java.class.path"),
+                SlowExec.class.getName(),
+                store.toString(),
+                "sync-diag",
+                "exec")
+            .start();
+    try (AgentSynchronizer sync = AgentSynchronizer.open(store)) {
+      assertThat(exec.inputReader().readLine()).isEqualTo("0");
+      assertThat(sync.registry().getAgent("a").map(AgentInfo::liveness)).contains(Liveness.ALIVE);
+
+      exec.destroyForcibly().waitFor();
+      assertThat(sync.registry().getAgent("a").map(AgentInfo::liveness)).contains(Liveness.DEAD);
+    } finally {
+      exec.destroyForcibly();
+    }
+  }
 }

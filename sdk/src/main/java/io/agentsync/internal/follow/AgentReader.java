@@ -1,12 +1,9 @@
 package io.agentsync.internal.follow;
 
-import io.agentsync.internal.machine.ProcessTable;
-import io.agentsync.internal.registry.AgentProcess;
 import io.agentsync.internal.registry.AgentRecord;
 import io.agentsync.internal.registry.AgentState;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.registry.SignsOfLife;
-import io.agentsync.internal.registry.SignsOfLife.ProcessLife;
 import io.agentsync.internal.thread.Threads;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.journal.JournalName;
@@ -35,7 +32,10 @@ import org.jspecify.annotations.Nullable;
 /** Reads the registry without changing it. */
 public final class AgentReader {
 
-  /** How long {@code sync-diag exec} may take to record the end of its command. */
+  /** An agent that has changed since it was judged may have ended just after that change. */
+  private static final int MOST_CONFIRMATIONS = 3;
+
+  /** How long a reader waits for {@code sync-diag exec} to record the end of its command. */
   private static final Duration TIME_TO_RECORD_EXIT = Duration.ofSeconds(1);
 
   private static final Duration PAUSE = Duration.ofMillis(20);
@@ -226,25 +226,68 @@ public final class AgentReader {
   /** Does the same for the agents of any registries. */
   public Map<JournalName, AgentInfo> infosByName(
       Map<JournalName, Registration> standing, SignsOfLifeReader statuses) {
+    return confirmed(standing, statuses, MOST_CONFIRMATIONS);
+  }
+
+  private Map<JournalName, AgentInfo> confirmed(
+      Map<JournalName, Registration> standing, SignsOfLifeReader statuses, int rounds) {
     Map<JournalName, AgentInfo> found = judge(standing, statuses);
     Map<JournalName, Registration> doubtful = new TreeMap<>(standing);
     doubtful.keySet().removeIf(agent -> !isAlarming(found.get(agent)));
-    if (doubtful.isEmpty()) {
+    if (doubtful.isEmpty() || rounds == 0) {
       return found;
     }
-    StoreView afterwards = store.fresh().prefetch(doubtful.keySet());
+    Map<JournalName, AgentState> states = readAgain(doubtful.keySet());
+    Map<JournalName, PendingExit> exits = new TreeMap<>();
+    states.forEach(
+        (agent, state) -> {
+          if (Objects.requireNonNull(found.get(agent)).liveness() == Liveness.DEAD) {
+            PendingExit.of(Objects.requireNonNull(doubtful.get(agent)), state)
+                .ifPresent(exit -> exits.put(agent, exit));
+          }
+        });
+    awaitRecords(exits, doubtful, states);
     Map<JournalName, Registration> changed = new TreeMap<>();
     doubtful.forEach(
         (agent, held) -> {
-          boolean dead = Objects.requireNonNull(found.get(agent)).liveness() == Liveness.DEAD;
-          Optional<Registration> current = readAgain(afterwards, agent, held, dead);
-          if (!current.equals(Optional.of(held))) {
+          AgentState state = states.get(agent);
+          PendingExit exit = exits.get(agent);
+          if (state != null && !state.registration().equals(Optional.of(held))) {
             found.remove(agent);
-            current.ifPresent(next -> changed.put(agent, next));
+            state.registration().ifPresent(next -> changed.put(agent, next));
+          } else if (exit != null && exit.ofOwnCommand()) {
+            judge(agent.id(), held.as(exit.starter()), statuses)
+                .ifPresent(it -> found.put(agent, it));
           }
         });
-    found.putAll(judge(changed, new SignsOfLifeReader(store.fresh())));
+    found.putAll(confirmed(changed, new SignsOfLifeReader(store.fresh()), rounds - 1));
     return found;
+  }
+
+  /**
+   * Updates the states until each {@code exec} has recorded its command's exit or has ended, and
+   * leaves in {@code exits} the ones that have done neither in time.
+   */
+  private void awaitRecords(
+      Map<JournalName, PendingExit> exits,
+      Map<JournalName, Registration> standing,
+      Map<JournalName, AgentState> states) {
+    for (long left = TIME_TO_RECORD_EXIT.dividedBy(PAUSE); left > 0 && !exits.isEmpty(); left--) {
+      List<JournalName> agents = List.copyOf(exits.keySet());
+      // An exec ends after it has written its record, so the journal has to be read last.
+      exits.values().removeIf(exit -> !exit.isExecRunning());
+      if (!exits.isEmpty()) {
+        Threads.pause(PAUSE.toNanos());
+      }
+      readAgain(agents)
+          .forEach(
+              (agent, state) -> {
+                states.put(agent, state);
+                if (!state.registration().equals(Optional.ofNullable(standing.get(agent)))) {
+                  exits.remove(agent);
+                }
+              });
+    }
   }
 
   private static boolean showsFailure(AgentState agent) {
@@ -263,21 +306,17 @@ public final class AgentReader {
         && (agent.liveness() == Liveness.DEAD || agent.liveness() == Liveness.SUSPECT);
   }
 
-  private Optional<Registration> readAgain(
-      StoreView from, JournalName agent, Registration standing, boolean dead) {
-    try {
-      AgentState state = state(from, agent);
-      for (long left = TIME_TO_RECORD_EXIT.dividedBy(PAUSE);
-          left > 0 && dead && isExitUnrecorded(standing, state);
-          left--) {
-        Threads.pause(PAUSE.toNanos());
-        state = state(store.fresh().prefetch(List.of(agent)), agent);
+  private Map<JournalName, AgentState> readAgain(Collection<JournalName> agents) {
+    StoreView afterwards = store.fresh().prefetch(agents);
+    Map<JournalName, AgentState> states = new TreeMap<>();
+    for (JournalName agent : agents) {
+      try {
+        states.put(agent, state(afterwards, agent));
+      } catch (StoreException unreadable) {
+        // The next read reports that.
       }
-      return state.registration();
-    } catch (StoreException unreadable) {
-      // The next read reports that.
-      return Optional.of(standing);
     }
+    return states;
   }
 
   private static AgentState state(StoreView from, JournalName agent) {
@@ -291,23 +330,6 @@ public final class AgentReader {
 
   private List<JournalName> journals(Collection<String> agents) {
     return agents.stream().map(AgentJournals.in(scope)::journal).toList();
-  }
-
-  /**
-   * Returns whether a dead agent was started by a {@code sync-diag exec} that is still running, and
-   * so is about to record whether the command succeeded.
-   */
-  private static boolean isExitUnrecorded(Registration dead, AgentState state) {
-    return dead.status() != AgentStatus.ERROR
-        && state.registration().equals(Optional.of(dead))
-        && state.changes().stream()
-            .flatMap(change -> change.registration().flatMap(Registration::process).stream())
-            .filter(AgentProcess::starter)
-            .reduce((earlier, later) -> later)
-            .filter(starter -> ProcessTable.life(starter) == ProcessLife.RUNNING)
-            .map(starter -> ProcessTable.arguments(starter.pid()))
-            .filter(words -> words.contains("exec") || words.contains("--exec"))
-            .isPresent();
   }
 
   private Map<JournalName, AgentInfo> judge(

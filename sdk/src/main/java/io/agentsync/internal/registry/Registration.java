@@ -172,6 +172,25 @@ public record Registration(
     return after(new StatusChange(op, op, status, none, none, proposal, lastSeen));
   }
 
+  /** Returns this registration with another process standing in for the agent. */
+  public Registration as(AgentProcess standIn) {
+    return new Registration(
+        op,
+        number,
+        session,
+        slot,
+        Optional.of(standIn),
+        profile,
+        since,
+        status,
+        action,
+        need,
+        proposal,
+        lastSeen,
+        progress,
+        detail);
+  }
+
   Registration seenAt(Moment at) {
     return new Registration(
         op, number, session, slot, process, profile, since, status, action, need, proposal, at,
