@@ -91,6 +91,21 @@ class ExecEvidenceTest {
   }
 
   @Test
+  @Tag("slow")
+  @NeedsProc
+  void aChildThatReadsFromItsParentIsNotBlamedOnStandardInput() throws IOException {
+    String script =
+        "import socket, subprocess; mine, its = socket.socketpair(); subprocess.run('cat', stdin=its)";
+    Process exec =
+        new ProcessBuilder(Tool.command(store, "exec", "a", "--", "python3", "-c", script)).start();
+    started.add(exec.toHandle());
+
+    await(() -> evidence().filter(it -> it.startsWith("cat")).isPresent());
+    exec.descendants().forEach(started::add);
+    assertThat(evidence().orElseThrow()).endsWith("is waiting for input from another process");
+  }
+
+  @Test
   void r02_anAgentIsAliveWhileAProcessThatItsCommandStartedRuns() throws IOException {
     ProcessHandle survivor = launch(Tool.on(store), 0);
 

@@ -208,6 +208,14 @@ final class LinuxProbe implements ProcessProbe {
         .or(() -> main);
   }
 
+  /** The input is either inherited from this process, or a pipe whose other end is open here. */
+  @Override
+  public boolean hasInputFromHere(ProcessUsage process) {
+    String input = proc.link(process.pid() + "/fd/0");
+    return proc.numbers("self/fd").stream()
+        .anyMatch(descriptor -> proc.link("self/fd/" + descriptor).equals(input));
+  }
+
   @Override
   public Set<String> writesTo(ProcessUsage process, Set<String> pipes) {
     long pid = process.pid();

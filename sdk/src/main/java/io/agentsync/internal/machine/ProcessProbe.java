@@ -38,6 +38,14 @@ public interface ProcessProbe {
   /** Returns what a process is waiting for; empty if it is running or waiting for a child. */
   Optional<Blocking> blocking(ProcessUsage process);
 
+  /**
+   * Returns whether a process has its standard input from this process, and not from the command
+   * that started it. Returns true if that cannot be determined.
+   */
+  default boolean hasInputFromHere(ProcessUsage process) {
+    return true;
+  }
+
   /** Returns which of the given {@link Blocking#pipe pipes} a process has open for writing. */
   Set<String> writesTo(ProcessUsage process, Set<String> pipes);
 

@@ -30,8 +30,6 @@ final class ThreadWaits {
       specific(Wait.PIPE, "writing to a pipe that is full, because nothing is reading from it");
   private static final Blocking FIFO_OPEN =
       specific(Wait.PIPE, "waiting for another process to open a named pipe (FIFO)");
-  private static final Blocking TERMINAL =
-      specific(Wait.STANDARD_INPUT, "waiting for input from the terminal");
   private static final Blocking RECEIVING =
       specific(Wait.NETWORK, "waiting for data from the network");
 
@@ -77,7 +75,7 @@ final class ThreadWaits {
     } else if (call.descriptor() == 0) {
       return Optional.of(standardInput(pid, task));
     } else if (isTerminal(file)) {
-      return Optional.of(TERMINAL);
+      return Optional.of(prompt(pid));
     } else if (file.startsWith("pipe:")) {
       return Optional.of(PIPE_READ.from(file));
     } else if (file.equals(FILE_WATCHER)) {
@@ -100,6 +98,13 @@ final class ThreadWaits {
       return Optional.of(specific(Wait.OTHER, "writing to a terminal that is not taking output"));
     }
     return file.startsWith("pipe:") || isInPipe(task) ? Optional.of(PIPE_FULL) : Optional.empty();
+  }
+
+  /** A password prompt reads from {@code /dev/tty} even if standard input is redirected. */
+  private Blocking prompt(long pid) {
+    return specific(
+        isTerminal(file(pid, 0)) ? Wait.STANDARD_INPUT : Wait.OTHER,
+        "waiting for input from the terminal");
   }
 
   private Blocking standardInput(long pid, String task) {
@@ -194,7 +199,7 @@ final class ThreadWaits {
     } else if (has(function, "sk_wait_data", "tcp_recvmsg", "inet_wait_for_connect")) {
       return Optional.of(RECEIVING);
     } else if (has(function, "tty_read")) {
-      return Optional.of(TERMINAL);
+      return Optional.of(prompt(pid));
     } else if (has(function, "nanosleep")) {
       return Optional.of(SLEEPING);
     } else if (has(function, "futex")) {

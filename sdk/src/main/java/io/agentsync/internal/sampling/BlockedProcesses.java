@@ -25,6 +25,10 @@ final class BlockedProcesses {
   private static final List<Wait> MOST_INFORMATIVE_FIRST =
       List.of(Wait.FILE_LOCK, Wait.NETWORK, Wait.PIPE, Wait.STANDARD_INPUT, Wait.SLEEP, Wait.OTHER);
 
+  /** A helper, such as a tool server, waits for its next request whenever it is idle. */
+  private static final Blocking INTERNAL_INPUT =
+      Blocking.vague(Wait.OTHER, "waiting for input from another process");
+
   private final ProcessTree tree;
   private final Map<ProcessUsage, ProcessUsage> writerByReader = new LinkedHashMap<>();
 
@@ -46,7 +50,8 @@ final class BlockedProcesses {
     List<Blocked> writers = new ArrayList<>();
     List<Blocked> leaves = new ArrayList<>();
     for (ProcessUsage process : tree.processes()) {
-      Blocking wait = tree.waitOf(process).orElse(null);
+      Blocking wait =
+          tree.readsInternalInput(process) ? INTERNAL_INPUT : tree.waitOf(process).orElse(null);
       if (wait == null || writerByReader.containsKey(process)) {
         continue;
       }

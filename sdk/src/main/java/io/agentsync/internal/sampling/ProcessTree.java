@@ -109,6 +109,14 @@ final class ProcessTree {
     return Optional.ofNullable(waits.get(process.pid()));
   }
 
+  /**
+   * Returns whether a process is waiting for a standard input that the command itself has set up.
+   */
+  boolean readsInternalInput(ProcessUsage process) {
+    return waitOf(process).filter(wait -> wait.on() == Wait.STANDARD_INPUT).isPresent()
+        && !probe.hasInputFromHere(process);
+  }
+
   /** Returns the process that the given one is reading from, if it is part of this tree. */
   Optional<ProcessUsage> writerFor(ProcessUsage reader) {
     List<ProcessUsage> others =
