@@ -1,5 +1,8 @@
 package io.agentsync.cli.command.agent;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
+
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
@@ -8,11 +11,18 @@ import io.agentsync.cli.render.GatherReport;
 import io.agentsync.cli.text.JsonText;
 import io.agentsync.model.text.Payloads;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -20,18 +30,26 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
 /**
  * Writes each result of a gather to a file of its own. A hidden index lists the files with their
- * checksums, so that a later gather can delete outdated results without deleting anyone's own work.
+ * checksums, so that a later gather can replace or delete outdated results without losing anyone's
+ * own work.
  */
 final class ResultsDirectory {
 
   static final String HELP =
-      "Write each result to DIR/WORKER.txt if it is text, and otherwise to DIR/WORKER.json. Results that an earlier job saved there are deleted.";
+      "Write each result to DIR/WORKER.txt if it is text, and otherwise to DIR/WORKER.json. Results that an earlier job saved there are deleted. Any other file that is in the way is renamed to NAME.bak.";
 
   private static final String INDEX = ".agent-sync-results";
+  private static final String LOCK = INDEX + ".lock";
+
+  /** More than any result takes, even if every character is escaped. A larger file is not read. */
+  private static final int LARGEST_RESULT = 16 * TextSource.LONGEST;
+
   private static final int LONGEST_STEM = 180;
   private static final Pattern WINDOWS_DEVICE =
       Pattern.compile("(?i)(con|prn|aux|nul|com\\d|lpt\\d)(\\..*)?");
@@ -41,6 +59,19 @@ final class ResultsDirectory {
   private record Saved(String file, String checksum, String job, String gather) {
     String line() {
       return String.join("\t", file, checksum, job, gather) + "\n";
+    }
+  }
+
+  @SuppressWarnings("ArrayRecordComponent") // Results are never compared.
+  private record Result(String file, byte[] content) {
+    static Result of(String stem, Object value) {
+      // Only JSON can hold half of a surrogate pair.
+      boolean text =
+          value instanceof String it && StandardCharsets.UTF_8.newEncoder().canEncode(it);
+      return new Result(
+          stem + (text ? ".txt" : ".json"),
+          (text ? value.toString() : JsonText.write(value) + "\n")
+              .getBytes(StandardCharsets.UTF_8));
     }
   }
 
@@ -79,45 +110,86 @@ final class ResultsDirectory {
    * @throws CommandException if a file cannot be written
    */
   Map<String, String> save(GatherReport report) {
-    String job = call.scope().run().orElse("");
-    String gather = report.outcome().syncId();
+    try (FileChannel lock = FileChannel.open(directory.resolve(LOCK), CREATE, WRITE)) {
+      FileLock unused = lock.lock();
+      return saveAll(report);
+    } catch (IOException | OverlappingFileLockException e) {
+      // Without the lock, the worst that another process can cause is a needless backup.
+      return saveAll(report);
+    }
+  }
+
+  private Map<String, String> saveAll(GatherReport report) {
     Set<String> workers = new HashSet<>(report.status().succeeded());
     workers.addAll(report.status().failures().keySet());
     workers.addAll(report.status().point().missing());
     Set<String> ownNames = new HashSet<>();
     Map<String, String> files = new TreeMap<>();
-    Map<String, Saved> index = new TreeMap<>();
+    List<Result> results = new ArrayList<>();
     for (String worker : workers) {
       String stem = stem(worker, workers);
       ownNames.addAll(List.of(stem + ".txt", stem + ".json"));
-      Object result = report.outcome().payloads().get(worker);
-      if (result != null) {
-        Saved saved = write(stem, Payloads.parse(result), job, gather);
-        index.put(saved.file(), saved);
-        files.put(worker, given.resolve(saved.file()).toString());
+      Object payload = report.outcome().payloads().get(worker);
+      if (payload != null) {
+        Result result = Result.of(stem, Payloads.parse(payload));
+        results.add(result);
+        files.put(worker, given.resolve(result.file()).toString());
       }
     }
-    Set<String> outdated = new TreeSet<>(ownNames);
     try {
-      for (Saved old : readIndex()) {
-        if (old.job().equals(job)
-            && !old.gather().equals(gather)
-            && !ownNames.contains(old.file())) {
-          index.put(old.file(), old);
-        } else if (!isAmong(old.file(), index.keySet())) {
-          deleteIfUnchanged(old);
-          outdated.add(old.file());
-        }
-      }
+      replace(results, ownNames, call.scope().run().orElse(""), report.outcome().syncId());
     } catch (IOException e) {
       throw new CommandException(
           ExitCode.STORE,
-          "cannot delete the earlier results in %s: %s".formatted(given, OutputFile.reason(e)));
+          "cannot replace the earlier files in %s: %s".formatted(given, OutputFile.reason(e)));
     }
-    OutputFile.replace(
-        directory.resolve(INDEX),
-        index.values().stream().map(it -> it.line().getBytes(StandardCharsets.UTF_8)).toList());
-    outdated.removeAll(index.keySet());
+    return files;
+  }
+
+  /**
+   * Writes the results, and deletes the outdated ones.
+   *
+   * @param ownNames every name that a result of this gather could have
+   */
+  private void replace(List<Result> results, Set<String> ownNames, String job, String gather)
+      throws IOException {
+    List<Saved> earlier = readIndex();
+    Set<String> names = results.stream().map(Result::file).collect(Collectors.toSet());
+    Set<Saved> index = new LinkedHashSet<>();
+    List<Result> toWrite = new ArrayList<>();
+    Set<String> foreign = new HashSet<>();
+    for (Result result : results) {
+      if (isForeign(result.file(), earlier)) {
+        // A user's file that already holds the result stays the user's, so it is never deleted.
+        if (hasChecksum(result.file(), checksum(result.content()))) {
+          continue;
+        }
+        foreign.add(result.file());
+      }
+      toWrite.add(result);
+      index.add(new Saved(result.file(), checksum(result.content()), job, gather));
+    }
+    // With this index, a retry recognizes every file even if this call stops halfway.
+    writeIndex(Stream.concat(earlier.stream(), index.stream()).distinct().toList());
+    for (Result result : toWrite) {
+      Path file = directory.resolve(result.file());
+      OutputFile.replace(
+          foreign.contains(result.file()) ? moveAside(file) : file, List.of(result.content()));
+    }
+    Set<String> outdated = new TreeSet<>(ownNames);
+    for (Saved old : earlier) {
+      if (old.job().equals(job) && !old.gather().equals(gather) && !ownNames.contains(old.file())) {
+        index.add(old);
+      } else if (!isAmong(old.file(), names)) {
+        if (hasChecksum(old.file(), old.checksum())) {
+          Files.deleteIfExists(directory.resolve(old.file()));
+        }
+        outdated.add(old.file());
+      }
+    }
+    writeIndex(index);
+    outdated.removeAll(names);
+    index.forEach(kept -> outdated.remove(kept.file()));
     outdated.stream()
         .filter(file -> Files.exists(directory.resolve(file)))
         .forEach(
@@ -125,17 +197,37 @@ final class ResultsDirectory {
                 call.printError(
                     "warning: %s is not a result of this gather. It was not deleted, because another program wrote it."
                         .formatted(given.resolve(file))));
-    return files;
   }
 
-  private Saved write(String stem, Object result, String job, String gather) {
-    // Only JSON can hold half of a surrogate pair.
-    boolean text = result instanceof String it && StandardCharsets.UTF_8.newEncoder().canEncode(it);
-    byte[] content =
-        (text ? result.toString() : JsonText.write(result) + "\n").getBytes(StandardCharsets.UTF_8);
-    String file = stem + (text ? ".txt" : ".json");
-    OutputFile.replace(directory.resolve(file), List.of(content));
-    return new Saved(file, checksum(content), job, gather);
+  /** Returns whether a name is taken by a file that is not an unedited result. */
+  private boolean isForeign(String name, List<Saved> earlier) {
+    return Files.isRegularFile(directory.resolve(name))
+        && earlier.stream()
+            .noneMatch(
+                old -> old.file().equalsIgnoreCase(name) && hasChecksum(name, old.checksum()));
+  }
+
+  /** Renames a file, or the target of a link, and returns the path that is now free. */
+  private Path moveAside(Path file) throws IOException {
+    Path real = file.toRealPath();
+    for (int number = 1; ; number++) {
+      Path backup = real.resolveSibling(real.getFileName() + ".bak" + (number == 1 ? "" : number));
+      try {
+        Files.move(real, backup);
+        call.printError(
+            "warning: %s was written or changed by another program, so it was renamed to %s to make room for the result."
+                .formatted(real, backup));
+        return real;
+      } catch (FileAlreadyExistsException taken) {
+        // An earlier backup is never replaced.
+      }
+    }
+  }
+
+  private void writeIndex(Collection<Saved> entries) {
+    OutputFile.replace(
+        directory.resolve(INDEX),
+        entries.stream().map(it -> it.line().getBytes(StandardCharsets.UTF_8)).toList());
   }
 
   /** Returns a name that is valid and distinct on every file system, even one that ignores case. */
@@ -177,10 +269,15 @@ final class ResultsDirectory {
     }
   }
 
-  private void deleteIfUnchanged(Saved old) throws IOException {
-    Path file = directory.resolve(old.file());
-    if (Files.isRegularFile(file) && checksum(Files.readAllBytes(file)).equals(old.checksum())) {
-      Files.deleteIfExists(file);
+  private boolean hasChecksum(String name, String checksum) {
+    Path file = directory.resolve(name);
+    try {
+      return Files.isRegularFile(file)
+          && Files.size(file) <= LARGEST_RESULT
+          && checksum(Files.readAllBytes(file)).equals(checksum);
+    } catch (IOException e) {
+      // A file that cannot be read cannot be shown to be a result.
+      return false;
     }
   }
 
