@@ -17,6 +17,7 @@ import io.agentsync.model.Names;
 import io.agentsync.model.ResultType;
 import io.agentsync.model.WorkerFailure;
 import java.io.IOException;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -78,6 +79,21 @@ public final class Gathers {
       ProcessBuilder command,
       Consumer<Delivery> started)
       throws IOException {
+    return supervise(gatherId, worker, role, List.of(), command, started);
+  }
+
+  /**
+   * Like the other form, with capabilities. Unless there are none, they replace the capabilities of
+   * an earlier registration.
+   */
+  public Process supervise(
+      String gatherId,
+      String worker,
+      String role,
+      Collection<String> capabilities,
+      ProcessBuilder command,
+      Consumer<Delivery> started)
+      throws IOException {
     Courier courier = courier(gatherId, worker);
     Arguments.require("started", started);
     Runnable start = () -> started.accept(courier.startSupervised());
@@ -86,7 +102,7 @@ public final class Gathers {
         .commands
         .supervise(
             worker,
-            SynchronizedAgentRegistry.profile(role, List.of(), Map.of())
+            SynchronizedAgentRegistry.profile(role, capabilities, Map.of())
                 .assigned(Optional.of(new Assignment(synchronizer.run(), Optional.of(gatherId)))),
             Arguments.require("command", command),
             start);

@@ -29,6 +29,7 @@ import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.Durability;
 import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.InvalidRequestException;
+import io.agentsync.model.Liveness;
 import io.agentsync.model.Names;
 import io.agentsync.model.Proposal;
 import io.agentsync.model.RegistryStats;
@@ -49,6 +50,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -121,7 +123,10 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
     return find(Optional.empty(), Optional.empty());
   }
 
-  /** Opens the registry of the store in a directory. */
+  /**
+   * Opens the registry of the store in a directory. The registry is part of that store, not a file
+   * of its own, so give the synchronizer and {@code sync-diag --store} the same directory.
+   */
   public static SynchronizedAgentRegistry open(Path directory) {
     return open(Location.ofChecked(Arguments.require("directory", directory), System.getenv()));
   }
@@ -180,9 +185,9 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
    * Registers an agent that this process holds until the agent is deregistered. The library sends
    * heartbeats for the agent until you first call {@link #heartbeat} for it.
    *
-   * <p>Registering the agent again in the same process updates its entry and keeps its status. An
-   * existing registration is taken over if its process has died or if no process holds it, as after
-   * {@link #registerUnattended}.
+   * <p>Registering the agent again in the same process replaces its role, capabilities and
+   * metadata, and keeps its status. An existing registration is taken over if its process has died
+   * or if no process holds it, as after {@link #registerUnattended}.
    *
    * @param role a description of the agent's job, which may be empty
    * @param capabilities the agent's capabilities, none of which may be blank
@@ -213,7 +218,8 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
   /**
    * Registers an agent that no process holds, such as a shell script. Its liveness depends on its
    * heartbeats alone: it becomes {@code SUSPECT} one minute after the last heartbeat, and is never
-   * {@code DEAD}. Any process can update the agent by registering it again.
+   * {@code DEAD}. Any process can register it again, which replaces its role, capabilities and
+   * metadata.
    */
   public AgentInfo registerUnattended(
       String agentId, String role, Collection<String> capabilities, Map<String, String> metadata) {
@@ -241,8 +247,19 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
    */
   public Process startAgent(String agentId, String role, ProcessBuilder command)
       throws IOException {
+    return startAgent(agentId, role, List.of(), command);
+  }
+
+  /**
+   * Like {@link #startAgent(String, String, ProcessBuilder)}, with capabilities. Unless there are
+   * none, they replace the capabilities of an earlier registration.
+   */
+  public Process startAgent(
+      String agentId, String role, Collection<String> capabilities, ProcessBuilder command)
+      throws IOException {
     Names.require("agent ID", agentId);
-    Profile profile = profile(role, List.of(), Map.of()).assigned(Optional.of(Assignment.in(run)));
+    Profile profile =
+        profile(role, capabilities, Map.of()).assigned(Optional.of(Assignment.in(run)));
     Arguments.require("command", command);
     return commands.start(agentId, profile, command);
   }
@@ -460,16 +477,34 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
 
   /**
    * Returns the sorted IDs of the {@linkplain AgentInfo#active active} agents that have the given
-   * capability.
+   * capability. That includes agents that have been silent for a long time, as long as they are not
+   * proven dead. To leave those out, use {@link #getAgentsWithSyncCapability(String, Liveness)}.
    *
    * @throws StoreException if any entry cannot be read
    */
   public List<String> getAgentsWithSyncCapability(String capability) {
-    Arguments.require("capability", capability);
-    return agents().stream()
-        .filter(agent -> agent.active() && agent.syncCapabilities().contains(capability))
+    return activeWith(capability).map(AgentInfo::agentId).toList();
+  }
+
+  /**
+   * Returns the sorted IDs of the {@linkplain AgentInfo#active active} agents that have the given
+   * capability and exactly the given liveness, which is usually {@link Liveness#ALIVE}. A dead
+   * agent is never active; use {@link #agents} to find those.
+   *
+   * @throws StoreException if any entry cannot be read
+   */
+  public List<String> getAgentsWithSyncCapability(String capability, Liveness liveness) {
+    Arguments.require("liveness", liveness);
+    return activeWith(capability)
+        .filter(agent -> agent.liveness() == liveness)
         .map(AgentInfo::agentId)
         .toList();
+  }
+
+  private Stream<AgentInfo> activeWith(String capability) {
+    Arguments.require("capability", capability);
+    return agents().stream()
+        .filter(agent -> agent.active() && agent.syncCapabilities().contains(capability));
   }
 
   /**

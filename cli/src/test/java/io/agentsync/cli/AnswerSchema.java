@@ -26,6 +26,7 @@ record AnswerSchema(String name) {
   /** The fields that only gathers and jobs have. */
   private static final Set<String> OPTIONAL =
       Set.of(
+          "dropped",
           "errorDetails",
           "gather",
           "job",

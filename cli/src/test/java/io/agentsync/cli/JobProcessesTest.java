@@ -211,7 +211,7 @@ class JobProcessesTest {
   @Test
   void job06_aWorkerWhoseGatherHasEndedDoesNotStart() throws Exception {
     run("gather g --agent lead --from a --timeout 1ms");
-    assertExit(0, start("sync-diag exec a --deliver-to g touch ran"));
+    assertExit(1, start("sync-diag exec a --deliver-to g touch ran"));
     assertThat(directory.resolve("ran")).doesNotExist();
     assertThat(text("log")).contains("reopen g --job j");
   }

@@ -92,6 +92,10 @@ class SpellingTest {
       points.synchronizer().registry().registerUnattended("x", "", List.of("review"));
       Tool tool = Tool.on(directory).at(Instant.now());
       Ran asWord = tool.run(word.split(" "));
+      if (word.startsWith("register x")) {
+        // The output depends on the registration that is replaced.
+        points.synchronizer().registry().registerUnattended("x", "", List.of("review"));
+      }
       Ran asFlag = tool.run(flag.split(" "));
       assertThat(asFlag.code()).isEqualTo(asWord.code());
       assertThat(asFlag.out()).isEqualTo(asWord.out());

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.cli.Tool.Ran;
 import java.io.ByteArrayInputStream;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -121,6 +122,29 @@ class TextResultsTest {
   }
 
   @Test
+  void theKeptOutputIsBounded() {
+    Ran ran = exec("--stdout", "yes | head -c 20000000");
+    assertThat(ran.err()).contains("only the beginning", "16.0 MiB");
+    assertThat(temporary.toFile().listFiles())
+        .singleElement()
+        .extracting(File::length)
+        .isEqualTo(16L << 20);
+  }
+
+  @Test
+  void anErrorOnStandardOutputReachesTheLeadMasked() {
+    exec("--stdout --keep-stderr", "echo bad key sk-ant-api03-$(printf %040d 7); exit 1");
+    assertThat(gathered().at("/failures/w/message").asString()).contains("bad key");
+    assertThat(gathered().toString()).doesNotContain("00000007");
+  }
+
+  @Test
+  void standardOutputIsNotStoredWithoutStandardError() {
+    exec("--stdout --job j --no-keep-stderr", "echo no quota; exit 1");
+    assertThat(gather("--from w --job j --json").out()).contains("code 1").doesNotContain("quota");
+  }
+
+  @Test
   void lateOutputIsKept() {
     gathered();
     assertThat(keptBy(exec("--stdout", "echo late"))).hasContent("late");
@@ -191,6 +215,57 @@ class TextResultsTest {
     assertThat(gather("--job two --from a --results-dir out").err())
         .contains("c.json is not a result of this gather");
     assertThat(saved()).containsExactly("c.json");
+  }
+
+  private Ran saveInJob(String job, String result) {
+    run("deliver f --agent a --job " + job + " --payload", result);
+    return gather("--from a --results-dir out --job " + job);
+  }
+
+  private Path usersFile(String name, String text) throws IOException {
+    return Files.writeString(Files.createDirectories(directory.resolve("out")).resolve(name), text);
+  }
+
+  @Test
+  void aUsersFileIsKeptUnderAnotherName() throws IOException {
+    usersFile("a.txt", "notes");
+    usersFile("a.txt.bak", "older notes");
+    assertThat(saveInJob("one", "\"result\"").err()).contains("warning", "a.txt.bak2");
+    assertThat(directory.resolve("out/a.txt")).hasContent("result");
+    assertThat(directory.resolve("out/a.txt.bak")).hasContent("older notes");
+    assertThat(directory.resolve("out/a.txt.bak2")).hasContent("notes");
+  }
+
+  @Test
+  void waitKeepsAResultThatWasEdited() throws IOException {
+    saveInJob("one", "1");
+    usersFile("a.json", "2");
+    run("wait f --job one --results-dir out");
+    assertThat(directory.resolve("out/a.json.bak")).hasContent("2");
+  }
+
+  @Test
+  void theTargetOfALinkIsKept() throws IOException {
+    Files.createSymbolicLink(directory.resolve("out/a.json"), usersFile("notes", "mine"));
+    saveInJob("one", "1");
+    assertThat(directory.resolve("out/a.json")).isSymbolicLink().hasContent("1");
+    assertThat(directory.resolve("out/notes.bak")).hasContent("mine");
+  }
+
+  @Test
+  void earlierResultsAreReplacedWithoutABackup() {
+    saveInJob("one", "1");
+    saveInJob("two", "2");
+    saveInJob("two", "2");
+    assertThat(saved()).containsExactly("a.json");
+  }
+
+  @Test
+  void aUsersFileThatEqualsTheResultIsNotDeletedLater() throws IOException {
+    Path own = usersFile("a.txt", "notes");
+    saveInJob("one", "\"notes\"");
+    gather("--job two --from a --results-dir out");
+    assertThat(own).hasContent("notes");
   }
 
   @Test

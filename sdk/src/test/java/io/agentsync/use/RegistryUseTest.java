@@ -3,11 +3,13 @@ package io.agentsync.use;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.agentsync.AgentSynchronizer;
 import io.agentsync.SynchronizedAgentRegistry;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Liveness;
+import io.agentsync.model.ManualTime;
 import io.agentsync.model.Proposal;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -84,6 +86,21 @@ class RegistryUseTest {
       assertThat(registry.getAgentsWithSyncCapability("x")).containsExactly("ACTIVE", "SYNCING");
       assertThat(registry.getAgentsWithSyncCapability("y")).isEmpty();
       assertThat(registry.getRegistryStats().total()).isEqualTo(5);
+    }
+  }
+
+  @Test
+  void aLookupCanLeaveOutSilentAgents() {
+    ManualTime time = new ManualTime();
+    try (AgentSynchronizer sync = AgentSynchronizer.builder().store(directory).time(time).build()) {
+      SynchronizedAgentRegistry registry = sync.registry();
+      registry.registerUnattended("silent", "", List.of("x"));
+      time.advance(Duration.ofHours(20));
+      registry.registerUnattended("fresh", "", List.of("x"));
+
+      assertThat(registry.getAgentsWithSyncCapability("x", Liveness.ALIVE))
+          .containsExactly("fresh");
+      assertThat(registry.getAgentsWithSyncCapability("x")).containsExactly("fresh", "silent");
     }
   }
 

@@ -14,6 +14,7 @@ import io.agentsync.cli.render.RegistryReport;
 import io.agentsync.cli.render.ScopeLabels;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
+import io.agentsync.model.Liveness;
 import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.AgentPlaces;
 import io.agentsync.model.report.PastAgents;
@@ -54,6 +55,13 @@ final class RegistryCommand extends Subcommand<ExitCode> {
       paramLabel = "STATUS",
       description = "Show only agents with one of these statuses: ${COMPLETION-CANDIDATES}.")
   Set<AgentStatus> statuses = Set.of();
+
+  @Option(
+      names = "--liveness",
+      split = ",",
+      paramLabel = "LIVENESS",
+      description = "Show only agents whose liveness is one of these: ${COMPLETION-CANDIDATES}.")
+  Set<Liveness> liveness = Set.of();
 
   @Option(
       names = "--stale-after",
@@ -132,6 +140,7 @@ final class RegistryCommand extends Subcommand<ExitCode> {
 
   private boolean wanted(AgentInfo agent) {
     return (statuses.isEmpty() || statuses.contains(agent.status()))
+        && (liveness.isEmpty() || liveness.contains(agent.liveness()))
         && capability.map(agent.syncCapabilities()::contains).orElse(true);
   }
 }

@@ -12,6 +12,9 @@ import org.jline.utils.Signals;
 /** Handles the signals that would end this process, until it is closed. */
 public final class SignalHandlers implements AutoCloseable {
 
+  /** The signals that are passed on to a command. */
+  public static final List<String> FORWARDED = List.of("TERM", "INT", "HUP");
+
   private final Map<String, Object> before = new LinkedHashMap<>();
 
   /**
@@ -23,17 +26,17 @@ public final class SignalHandlers implements AutoCloseable {
     signals.forEach(name -> before.put(name, Signals.register(name, () -> handler.accept(name))));
   }
 
-  /** Passes signals on to a command; those from before its start reach it then. */
-  public static SignalHandlers forwardingTo(CompletableFuture<Process> command) {
-    return forwardingTo(command, () -> {});
-  }
-
-  /** Like the other form, and runs {@code first} at each signal. */
-  public static SignalHandlers forwardingTo(CompletableFuture<Process> command, Runnable first) {
+  /**
+   * Passes signals on to a command; those from before its start reach it then.
+   *
+   * @param first receives the name of each signal before the command does
+   */
+  public static SignalHandlers forwardingTo(
+      CompletableFuture<Process> command, Consumer<String> first) {
     return new SignalHandlers(
-        List.of("TERM", "INT", "HUP"),
+        FORWARDED,
         name -> {
-          first.run();
+          first.accept(name);
           send(name, command.join());
         });
   }

@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param sentence what has changed
  * @param agent the agent as it is now; empty if it is no longer registered
  * @param activity its progress, if it is registered
+ * @param dropped what an earlier registration had, and this one does not
  */
 public record AgentReport(
     String store,
@@ -22,12 +23,13 @@ public record AgentReport(
     String agentId,
     String sentence,
     Optional<AgentInfo> agent,
-    Optional<AgentActivity> activity)
+    Optional<AgentActivity> activity,
+    Optional<DroppedDetails> dropped)
     implements Report {
 
   @Override
   public List<String> table(TextStyle style) {
-    return style.briefly(store, sentence);
+    return style.briefly(store, sentence + dropped.map(it -> ". " + it.sentence()).orElse(""));
   }
 
   @Override
@@ -40,13 +42,17 @@ public record AgentReport(
 
   @Override
   public JsonFields json() {
-    return JsonFields.ofStore(store)
-        .put("action", action)
-        .put("agentId", agentId)
-        .put(
-            "agent",
-            agent.map(
-                known ->
-                    ModelFields.json(known).put("activity", activity.map(ActivityFields::json))));
+    JsonFields fields =
+        JsonFields.ofStore(store)
+            .put("action", action)
+            .put("agentId", agentId)
+            .put(
+                "agent",
+                agent.map(
+                    known ->
+                        ModelFields.json(known)
+                            .put("activity", activity.map(ActivityFields::json))));
+    dropped.ifPresent(it -> fields.put("dropped", it.json()));
+    return fields;
   }
 }

@@ -3,6 +3,7 @@ package io.agentsync.cli.render;
 import io.agentsync.cli.text.JsonFields;
 import io.agentsync.model.Delivery;
 import io.agentsync.model.GatherStatus;
+import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.report.Cancellation;
 import java.util.Optional;
 
@@ -37,12 +38,34 @@ public record JobReceipt(
 
   /** Says why a late worker's command was not run. */
   public String notStarted() {
-    String text = "%s The command of %s was not run.".formatted(reason(), delivery.worker());
-    boolean failed =
-        gather.flatMap(it -> it.point().outcome()).filter(it -> !it.success()).isPresent();
-    return failed && canCount()
+    String reason =
+        canCount() && gather.filter(this::failedWithoutWorker).isPresent()
+            ? "The gather \"%s\" has failed without a result from %s."
+                .formatted(delivery.gatherId(), delivery.worker())
+            : reason();
+    String text = "%s The command of %s was not run.".formatted(reason, delivery.worker());
+    return gather.filter(JobReceipt::hasFailed).isPresent() && canCount()
         ? text + " For a new attempt, first run: " + JobText.reopen(job, delivery.gatherId())
         : text;
+  }
+
+  /**
+   * Returns whether the gather has failed, and this worker had failed, died or not finished in it.
+   * Also true if the gather cannot be read.
+   */
+  public boolean workerMayHaveFailed() {
+    return gather.map(this::failedWithoutWorker).orElse(true);
+  }
+
+  private boolean failedWithoutWorker(GatherStatus status) {
+    WorkerFailure failure = status.failures().get(delivery.worker());
+    // A lead that only counts its workers may have been waiting for any name.
+    return hasFailed(status)
+        && (failure == null ? status.unnamed() > 0 : failure.kind() != WorkerFailure.Kind.EXCUSED);
+  }
+
+  private static boolean hasFailed(GatherStatus status) {
+    return status.point().outcome().filter(it -> !it.success()).isPresent();
   }
 
   /**

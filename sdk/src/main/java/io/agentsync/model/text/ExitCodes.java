@@ -34,15 +34,19 @@ public final class ExitCodes {
     return code > SIGNAL_BASE && code <= SIGNAL_BASE + LAST_SIGNAL;
   }
 
+  /** Returns a name such as {@code SIGTERM}; empty for an ordinary exit code or a rare signal. */
+  public static Optional<String> signalName(long code) {
+    return Optional.ofNullable(NAMES.get(code - SIGNAL_BASE));
+  }
+
   /** Returns a phrase such as {@code killed by SIGTERM}; empty for an ordinary exit code. */
   public static Optional<String> signal(long code) {
     if (!isSignal(code)) {
       return Optional.empty();
     }
-    long signal = code - SIGNAL_BASE;
     return Optional.of(
         "killed by "
-            + NAMES.getOrDefault(signal, "signal " + signal)
+            + signalName(code).orElse("signal " + (code - SIGNAL_BASE))
             + (mayMeanOutOfMemory(code) ? ", possibly for lack of memory" : ""));
   }
 

@@ -27,7 +27,15 @@ interface CommandResult extends AutoCloseable {
 
   default void commandStarted() {}
 
+  /** Notes that exec has received a signal, such as {@code INT}. Any thread may call this. */
+  default void signaled(String signal) {}
+
   default void commandEnded() throws InterruptedException {}
+
+  /** Returns the end of the standard output, with secrets masked, if that was captured. */
+  default String endOfOutput() {
+    return "";
+  }
 
   /**
    * Returns the result.

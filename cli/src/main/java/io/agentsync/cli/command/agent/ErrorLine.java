@@ -1,7 +1,9 @@
 package io.agentsync.cli.command.agent;
 
+import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.text.ExitCodes;
 import io.agentsync.model.text.FreeText;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -9,9 +11,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Chooses the line of a command's standard error that says why the command failed. That is the last
- * error that can be recognized, unless the command evidently continued after it. Otherwise it is
- * the last line, if the command chose to fail and that line is no warning or progress report.
+ * Chooses what in a command's output says why the command failed. That is the error of the last
+ * stack trace, or else the last few error lines, unless the command evidently continued after them.
+ * Otherwise it is the last few lines, if the command chose to fail and they are not warnings or
+ * progress reports.
  */
 final class ErrorLine {
 
@@ -28,9 +31,15 @@ final class ErrorLine {
   /** The exit codes of {@code timeout}, SIGHUP, SIGINT and SIGTERM. */
   private static final Set<Integer> STOPPED = Set.of(124, 129, 130, 143);
 
+  /** The frames of a stack trace that a JSON log has put into a string. */
+  private static final Pattern QUOTED_FRAMES = Pattern.compile("\\\\n(?: ++|\\\\t)at [^\"]*+");
+
+  private static final Pattern LOG_LEVEL = Pattern.compile("\\b(?:ERROR|FATAL|CRITICAL|SEVERE)\\b");
+
   private static final Pattern ERROR =
       Pattern.compile(
-          "\\b(?:ERROR|FATAL|CRITICAL|SEVERE)\\b|(?i:\\b(?:error|fatal)(?:\\[\\w++\\])?\"?:|level\\W{1,4}(?:error|fatal))|^curl: \\(\\d++\\)|\\(\\w+Error\\)$"
+          LOG_LEVEL.pattern()
+              + "|(?i:\\b(?:error|fatal)(?:\\[\\w++\\])?\"?:|level\\W{1,4}(?:error|fatal))|^curl: \\(\\d++\\)|\\(\\w+Error\\)$"
               + "|command not found|: not found$|No such file or directory|Permission denied|unbound variable|Segmentation fault");
 
   /**
@@ -48,7 +57,7 @@ final class ErrorLine {
   /** Lines that say nothing, and the output of {@code set -x}. */
   private static final Pattern NOISE =
       Pattern.compile(
-          "^\\P{L}*+$|^Node\\.js v\\d|^\\(Use `node |^\\++ |^Try '.*--help|^note: |^During task with name|^For troubleshooting|"
+          "^\\P{L}*+$|^Node\\.js v\\d|^\\S+:\\d++$|^\\(Use `node |^\\++ |^Try '.*--help|^note: |^During task with name|^For troubleshooting|"
               + "^stack backtrace:|^(?:Terminated|Killed)$");
 
   /** What a launcher says about the failure of its child, which has printed the real error. */
@@ -60,6 +69,9 @@ final class ErrorLine {
   private static final Pattern IGNORED =
       Pattern.compile("Exception ignored |future: <|asyncgen: <");
 
+  /** Node can print the stack of a warning too. */
+  private static final String NODE_WARNING = "(node:";
+
   /** A client that retries often logs these without calling them errors. */
   private static final Pattern TROUBLE =
       Pattern.compile(
@@ -68,14 +80,66 @@ final class ErrorLine {
   /** A running command that has printed this many lines after an error has moved on. */
   private static final int RECENT_LINES = 3;
 
+  /** How many lines are shown if any of them could be the reason. */
+  private static final int FEW = 3;
+
+  /** Leaves room for standard error in what is stored. */
+  private static final int STORED_LINES_OF_OUTPUT = 15;
+
+  private static final String OUTPUT_HEADING = "--- end of standard output ---";
+
   private final List<String> lines;
-  private Optional<String> error = Optional.empty();
-  private Optional<String> lastLine = Optional.empty();
+
+  /** The errors of the last stack trace, and of those shortly before it. */
+  private final List<String> traces = new ArrayList<>();
+
+  /** The recent errors and complaints since the last stack trace. */
+  private final List<String> errors = new ArrayList<>();
+
+  /** The ordinary lines at the end. */
+  private final List<String> lastLines = new ArrayList<>();
+
+  /** The ordinary line before a log line that is the only error, and may just say "giving up". */
+  private List<String> beforeError = List.of();
+
   private boolean errorIsCertain;
   private int linesAfterError;
+  private int linesAfterTrace;
 
-  private ErrorLine(List<String> lines) {
-    this.lines = lines;
+  private ErrorLine(String text) {
+    lines =
+        text.lines()
+            .skip(Math.max(0, text.lines().count() - MOST_LINES))
+            .map(line -> FreeText.truncate(line, LONGEST_LINE))
+            .map(line -> QUOTED_FRAMES.matcher(line).replaceAll(""))
+            .toList();
+    scan();
+  }
+
+  /**
+   * Describes a failed command. Some programs, such as pytest, report errors on standard output, so
+   * its end is used if standard error has no certain error. Both texts are plain and masked.
+   */
+  static ErrorDetail detail(String stderr, String output, int exitCode) {
+    Optional<String> line = of(stderr, exitCode);
+    if (output.isBlank() || !choseToFail(exitCode) || new ErrorLine(stderr).isCertain()) {
+      return ErrorDetail.ofStderr(stderr, line);
+    }
+    ErrorLine printed = new ErrorLine(output);
+    List<String> text =
+        printed.lines.stream().filter(it -> !it.isBlank() && !isBinary(it)).toList();
+    if (text.isEmpty()) {
+      return ErrorDetail.ofStderr(stderr, line);
+    }
+    String reason =
+        printed.traces.isEmpty()
+            ? PrintedError.join(last(FEW, text).stream().map(String::strip).toList())
+            : printed.choose(exitCode).orElseThrow();
+    return ErrorDetail.ofStderr(
+        String.join(
+                "\n", stderr, OUTPUT_HEADING, String.join("\n", last(STORED_LINES_OF_OUTPUT, text)))
+            .strip(),
+        Optional.of(PrintedError.withNote(reason, "standard error: ", line.stream().toList())));
   }
 
   /**
@@ -87,15 +151,7 @@ final class ErrorLine {
     if (exitCode == SIGKILL) {
       return Optional.empty();
     }
-    ErrorLine found =
-        new ErrorLine(
-            stderr
-                .lines()
-                .skip(Math.max(0, stderr.lines().count() - MOST_LINES))
-                .map(line -> FreeText.truncate(line, LONGEST_LINE))
-                .toList());
-    found.scan();
-    return found
+    return new ErrorLine(stderr)
         .choose(exitCode)
         .or(() -> exitCode == TIMEOUT ? ofRunning(stderr) : Optional.empty())
         .filter(it -> !it.isBlank());
@@ -103,52 +159,87 @@ final class ErrorLine {
 
   /** Returns the error at the end of what a command has printed so far. */
   static Optional<String> ofRunning(String stderr) {
-    List<String> lines = stderr.lines().map(it -> FreeText.truncate(it, LONGEST_LINE)).toList();
-    ErrorLine found = new ErrorLine(lines);
-    found.scan();
+    ErrorLine found = new ErrorLine(stderr);
     return found
-        .error
-        .filter(any -> found.errorIsCertain && found.linesAfterError < RECENT_LINES)
+        .certainWithin(RECENT_LINES - 1)
         .or(
             () ->
-                lines.stream()
-                    .skip(Math.max(0, lines.size() - RECENT_LINES))
+                last(RECENT_LINES, found.lines).stream()
                     .filter(TROUBLE.asPredicate())
                     .reduce((earlier, later) -> later));
   }
 
-  private Optional<String> choose(int exitCode) {
-    if (STOPPED.contains(exitCode)) {
-      return error.filter(any -> errorIsCertain && linesAfterError == 0);
-    }
-    if (ExitCodes.isSignal(exitCode)) {
-      return error.filter(any -> errorIsCertain);
-    }
-    return exitCode == 0 ? error : error.map(this::withLastLine).or(() -> lastLine);
+  private static boolean choseToFail(int exitCode) {
+    return exitCode != 0 && exitCode != TIMEOUT && !ExitCodes.isSignal(exitCode);
   }
 
-  /** The command may have handled the error, and then failed with a plain message. */
-  private String withLastLine(String message) {
-    return lastLine
-        .filter(any -> linesAfterError > 0)
-        .map(last -> "%s (last line: %s)".formatted(message, last))
-        .orElse(message);
+  private boolean isCertain() {
+    return errorIsCertain || !traces.isEmpty();
+  }
+
+  private Optional<String> choose(int exitCode) {
+    if (!choseToFail(exitCode)) {
+      return certainWithin(STOPPED.contains(exitCode) ? 0 : MOST_LINES_AFTER)
+          .or(() -> exitCode == 0 ? errorLines() : Optional.empty());
+    }
+    // The command may have handled the error, and then failed with a plain message.
+    List<String> closing = linesAfterError > 0 ? last(1, lastLines) : List.of();
+    if (!traces.isEmpty()) {
+      List<String> later = new ArrayList<>(errors);
+      closing.forEach(line -> remember(later, line));
+      return Optional.of(withLastLines(lastAfterOthers(traces), later));
+    }
+    return errorLines()
+        .map(it -> withLastLines(PrintedError.withNote(it, "after: ", beforeError), closing))
+        .or(() -> lastLines.isEmpty() ? Optional.empty() : Optional.of(lastAfterOthers(lastLines)));
+  }
+
+  /** Returns the certain error, unless more than so many ordinary lines have followed it. */
+  private Optional<String> certainWithin(int mostLinesAfter) {
+    if ((errorIsCertain ? linesAfterError : linesAfterTrace) > mostLinesAfter) {
+      return Optional.empty();
+    }
+    return !traces.isEmpty() && linesAfterTrace <= MOST_LINES_AFTER
+        ? Optional.of(withLastLines(lastAfterOthers(traces), errors))
+        : errorLines().filter(any -> errorIsCertain);
+  }
+
+  private Optional<String> errorLines() {
+    return errors.isEmpty() ? Optional.empty() : Optional.of(PrintedError.join(errors));
+  }
+
+  private static String withLastLines(String message, List<String> later) {
+    return PrintedError.withNote(
+        message, later.size() == 1 ? "last line: " : "last lines: ", later);
+  }
+
+  private static String lastAfterOthers(List<String> found) {
+    int last = found.size() - 1;
+    return PrintedError.withNote(found.get(last), "after: ", found.subList(0, last));
   }
 
   private void scan() {
-    StackTraces traces = new StackTraces(lines);
+    StackTraces reader = new StackTraces(lines);
     int index = 0;
     while (index < lines.size()) {
-      PrintedError trace = traces.at(index).orElse(null);
+      PrintedError trace = reader.at(index).orElse(null);
       if (trace == null) {
         index = readLine(index);
-      } else {
-        // Node can print the stack of a warning too.
-        if (!lines.get(index).startsWith("(node:")) {
-          found(trace.message(), index == 0 || !IGNORED.matcher(lines.get(index - 1)).lookingAt());
-        }
-        index = trace.end();
+        continue;
       }
+      if (index > 0 && IGNORED.matcher(lines.get(index - 1)).lookingAt()) {
+        if (traces.isEmpty()) {
+          found(trace.message(), false);
+        }
+      } else if (!lines.get(index).startsWith(NODE_WARNING)) {
+        if (lines.subList(index, trace.end()).stream().anyMatch(PrintedError::isIndented)) {
+          foundTrace(trace.message());
+        } else {
+          // Without frames, "Error: giving up" is a line like any other.
+          found(trace.message(), true);
+        }
+      }
+      index = trace.end();
     }
   }
 
@@ -156,7 +247,7 @@ final class ErrorLine {
   private int readLine(int index) {
     String line = lines.get(index);
     if (isBinary(line)) {
-      lastLine = Optional.empty();
+      lastLines.clear();
       return index + 1;
     }
     if (NOISE.matcher(line).find() || IGNORED.matcher(line).lookingAt()) {
@@ -172,25 +263,75 @@ final class ErrorLine {
       found(printed.message(), certain);
       return printed.end();
     }
-    lastLine = harmless ? Optional.empty() : Optional.of(line);
+    linesAfterTrace++;
     if (++linesAfterError > MOST_LINES_AFTER) {
-      error = Optional.empty();
-      errorIsCertain = false;
+      forgetErrors();
     }
-    if (!harmless && COMPLAINT.matcher(line).find()) {
-      found(line, false);
+    if (harmless) {
+      lastLines.clear();
+    } else {
+      remember(lastLines, line);
+      if (COMPLAINT.matcher(line).find()) {
+        found(line, false);
+      }
     }
     return index + 1;
   }
 
+  private void foundTrace(String message) {
+    if (linesAfterTrace > MOST_LINES_AFTER) {
+      traces.clear();
+    }
+    if (!ECHO.matcher(message).find()) {
+      remember(traces, message);
+    } else {
+      // The child may have printed the real error, or nothing at all.
+      String text =
+          isCertain()
+              ? withLastLines(
+                  traces.isEmpty() ? PrintedError.join(errors) : lastAfterOthers(traces),
+                  List.of(message))
+              : PrintedError.withNote(message, "after: ", lastLines);
+      traces.clear();
+      traces.add(text);
+    }
+    forgetErrors();
+    lastLines.clear();
+    linesAfterError = 0;
+    linesAfterTrace = 0;
+  }
+
   private void found(String message, boolean certain) {
     if (ECHO.matcher(message).find()) {
-      error = error.or(() -> lastLine).or(() -> Optional.of(message));
+      if (errors.isEmpty() && traces.isEmpty()) {
+        errors.add(lastLines.isEmpty() ? message : lastAfterOthers(lastLines));
+        lastLines.clear();
+      }
     } else if (certain || !errorIsCertain) {
-      error = Optional.of(message);
+      boolean onlyLogged = errors.isEmpty() && LOG_LEVEL.matcher(message).find();
+      beforeError = onlyLogged ? List.copyOf(last(1, lastLines)) : List.of();
+      remember(errors, message);
       errorIsCertain = certain;
       linesAfterError = 0;
     }
+  }
+
+  private void forgetErrors() {
+    errors.clear();
+    errorIsCertain = false;
+  }
+
+  /** Keeps the last few different lines. */
+  private static void remember(List<String> recent, String line) {
+    recent.remove(line);
+    recent.add(line);
+    if (recent.size() > FEW) {
+      recent.remove(0);
+    }
+  }
+
+  private static List<String> last(int count, List<String> all) {
+    return all.subList(Math.max(0, all.size() - count), all.size());
   }
 
   /** A log line's level comes before its text, which may quote an error or a warning. */

@@ -10,6 +10,7 @@ import io.agentsync.cli.invocation.Subcommand;
 import io.agentsync.cli.invocation.SuggestedCommand;
 import io.agentsync.cli.invocation.TypedArguments;
 import io.agentsync.cli.live.SignalHandlers;
+import io.agentsync.cli.render.DroppedDetails;
 import io.agentsync.internal.machine.InheritedDescriptors;
 import io.agentsync.model.AgentConflictException;
 import io.agentsync.model.AgentInfo;
@@ -24,6 +25,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -61,17 +63,19 @@ import picocli.CommandLine.Spec;
         With --deliver-to, the command is a worker of a gather. When it has ended, exec delivers the
         result that --stdout, --text-file or --payload names, or else a success without a result. It
         delivers a failure instead if the exit code is not 0, or if the result is missing, empty,
-        invalid, too large or left over from before the command. Output that is not delivered is
-        kept in a file. If the command succeeds but its result does not count, exec exits as deliver
-        does. The command is not run if the gather already has a result from this agent.
+        invalid, too large or left over from before the command. After SIGINT, SIGTERM or SIGHUP,
+        the output of --stdout is not a result. Output that is not delivered is kept in a file. If the
+        command succeeds but its result does not count, exec exits as deliver does. The command is
+        not run if the gather already has a result from this agent.
 
         If its job is canceled, the command is stopped or not started, and exec exits with 1. The
         command and its descendants get SIGTERM and then SIGKILL, except for well-known daemons such
         as ssh-agent. No failure is recorded, and if the command still writes the file of --payload
         and exits with 0, its result is stored.
 
-        In a job, a worker whose gather has ended is not started either. exec then exits with 0, as
-        it does after a late result, because the lead reports the outcome.
+        In a job, a worker whose gather has ended is not started either. If the gather has failed
+        and this worker had failed, died or not finished in it, exec exits with 1; use `reopen` to
+        try again. Otherwise, exec exits with 0, as it does after a late result.
         """)
 public final class ExecCommand extends Subcommand<Integer> {
 
@@ -103,6 +107,13 @@ public final class ExecCommand extends Subcommand<Integer> {
   String role = "";
 
   @Option(
+      names = "--capability",
+      split = ",",
+      paramLabel = "NAME",
+      description = "Comma-separated list of things that the agent can do.")
+  Set<String> capabilities = Set.of();
+
+  @Option(
       names = "--deliver-to",
       paramLabel = "ID",
       description = "Deliver the command's result or failure to this gather.")
@@ -130,12 +141,13 @@ public final class ExecCommand extends Subcommand<Integer> {
   @Option(
       names = "--keep-stderr",
       description =
-          "Store the end of the command's standard error. This is the default in a job, unless standard error is a terminal and there is no --deliver-to.")
+          "Store the end of the command's standard error and, if that shows no error, of the output of --stdout. This is the default in a job, unless standard error is a terminal and there is no --deliver-to.")
   boolean keepStderr;
 
   @Option(
       names = "--no-keep-stderr",
-      description = "Leave the command's standard error alone, and store none of it.")
+      description =
+          "Leave the command's standard error alone, and store nothing that a failed command has printed.")
   boolean noKeepStderr;
 
   @Option(
@@ -166,9 +178,9 @@ public final class ExecCommand extends Subcommand<Integer> {
     boolean keepsStderr = keepsStderr();
     CompletableFuture<Process> started = new CompletableFuture<>();
     try (CommandResult result = result();
-        ExecStderr stderr = new ExecStderr(call);
+        ExecStderr stderr = new ExecStderr(call, result::endOfOutput);
         AgentSynchronizer synchronizer = call.openOrCreate();
-        SignalHandlers unused = SignalHandlers.forwardingTo(started)) {
+        SignalHandlers unused = SignalHandlers.forwardingTo(started, result::signaled)) {
       SynchronizedAgentRegistry registry = synchronizer.registry();
       Optional<ExecWorker> worker =
           gatherId.map(id -> new ExecWorker(call, synchronizer, id, agent, result, stderr));
@@ -181,13 +193,17 @@ public final class ExecCommand extends Subcommand<Integer> {
       if (keepsStderr) {
         stderr.attachTo(builder);
       }
+      Optional<AgentInfo> earlier =
+          capabilities.isEmpty() ? Optional.empty() : registration(registry);
       Process process =
           worker.isPresent()
-              ? worker.get().start(role, builder)
-              : registry.startAgent(agent, role, builder);
+              ? worker.get().start(role, capabilities, builder)
+              : registry.startAgent(agent, role, capabilities, builder);
       started.complete(process);
       stderr.commandStarted(process, detail -> registry.recordStderr(process, detail));
       Optional<AgentInfo> first = registration(registry);
+      DroppedDetails.between(earlier, first)
+          .ifPresent(it -> call.printError("warning: " + it.sentence()));
       Optional<Stop> stop = await(process, job, () -> sendHeartbeat(registry, first));
       stderr.commandEnded(stop.isPresent() || ExitCodes.isSignal(process.exitValue()));
       result.commandEnded();

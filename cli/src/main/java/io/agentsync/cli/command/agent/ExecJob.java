@@ -42,9 +42,9 @@ final class ExecJob {
   }
 
   /**
-   * Returns the exit code for a command that was stopped or not started. After a cancellation, a
-   * script must not continue as if the work were done. After the end of a gather, the lead reports
-   * the outcome, and a launcher has nothing to retry.
+   * Returns the exit code for a command that was stopped. After a cancellation, a script must not
+   * continue as if the work were done. After the end of a gather, the lead reports the outcome, and
+   * a launcher has nothing to retry.
    */
   static ExitCode codeOf(Stop stop) {
     return switch (stop) {
@@ -59,6 +59,14 @@ final class ExecJob {
       return ExitCode.FINDINGS;
     }
     return codeOf(late.cancellation().isPresent() ? Stop.CANCELED : Stop.GATHER_ENDED);
+  }
+
+  /**
+   * Returns the exit code for a late worker whose command was not run. Running a failed step again
+   * must not turn it into a success.
+   */
+  static ExitCode codeOfSkipped(JobReceipt late) {
+    return late.workerMayHaveFailed() ? ExitCode.FINDINGS : codeOf(late);
   }
 
   /**

@@ -8,8 +8,9 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
-/** Learns the error of the command of {@code exec} from its standard error. */
+/** Learns the error of the command of {@code exec} from what it has printed. */
 final class ExecStderr implements AutoCloseable {
 
   private static final Duration OTHER_WRITERS = Duration.ofMillis(500);
@@ -17,13 +18,20 @@ final class ExecStderr implements AutoCloseable {
   private static final Duration FOREVER = Duration.ofDays(3650);
 
   private final Invocation call;
+  private final Supplier<String> output;
   private final StderrTail tail = new StderrTail();
   private Optional<OutputRelay> relay = Optional.empty();
   private Optional<ErrorDetail> detail = Optional.empty();
   private Duration waitForReader = AFTER_A_STOP;
 
-  ExecStderr(Invocation call) {
+  /**
+   * Prepares to watch one command.
+   *
+   * @param output supplies the end of the standard output, or nothing if that is not captured
+   */
+  ExecStderr(Invocation call, Supplier<String> output) {
     this.call = call;
+    this.output = output;
   }
 
   /** Takes over the standard error of a command that is about to start, if that is possible. */
@@ -79,8 +87,7 @@ final class ExecStderr implements AutoCloseable {
       return ErrorDetail.STDERR_NOT_KEPT;
     }
     if (detail.isEmpty()) {
-      String text = tail.text();
-      detail = Optional.of(ErrorDetail.ofStderr(text, ErrorLine.of(text, exitCode)));
+      detail = Optional.of(ErrorLine.detail(tail.text(), output.get(), exitCode));
     }
     return detail.get();
   }

@@ -18,6 +18,7 @@ import io.agentsync.model.text.ExitCodes;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
@@ -60,15 +61,20 @@ final class ExecWorker {
    * @throws CommandException if the command was not started because its result already counts, or
    *     its job does not need it
    */
-  Process start(String role, ProcessBuilder command) throws IOException, InterruptedException {
+  Process start(String role, Set<String> capabilities, ProcessBuilder command)
+      throws IOException, InterruptedException {
     try {
       result.beforeCommand(command);
-      Process process = gathers.supervise(id, agent, role, command, this::started);
+      Process process = gathers.supervise(id, agent, role, capabilities, command, this::started);
       result.commandStarted();
       signals =
           Optional.of(
               SignalHandlers.forwardingTo(
-                  CompletableFuture.completedFuture(process), courier::stop));
+                  CompletableFuture.completedFuture(process),
+                  name -> {
+                    result.signaled(name);
+                    courier.stop();
+                  }));
       return process;
     } catch (AgentConflictException e) {
       throw call.scope().isJob() && courier.isAssigned() ? stillWorking(e) : e;
@@ -110,7 +116,7 @@ final class ExecWorker {
     Optional<JobReceipt> late = new JobReader(synchronizer).lateReceipt(start);
     if (late.isPresent()) {
       throw new CommandException(
-          ExecJob.codeOf(late.get()), call.inCommands(late.get().notStarted()));
+          ExecJob.codeOfSkipped(late.get()), call.inCommands(late.get().notStarted()));
     }
     startedLate = start.status() == Delivery.Status.LATE;
     if (!start.counts()) {

@@ -1,8 +1,8 @@
 package io.agentsync.cli.command.agent;
 
 import io.agentsync.cli.invocation.Invocation;
+import io.agentsync.internal.machine.Pipes;
 import java.io.Closeable;
-import java.io.File;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -30,30 +30,45 @@ import java.util.stream.Stream;
  * does, so whoever wrote next would die of SIGPIPE. The command therefore writes to a named pipe,
  * which an idle shell holds open too. That standby takes over if this process is killed, or if the
  * command leaves a process behind, and it ends when the last writer has closed the pipe.
+ *
+ * <p>Node does not wait for a full pipe, and {@code process.exit} drops what has not fit, so the
+ * pipe is enlarged. A regular file would always have room, but on Linux, {@code > /dev/stdout}
+ * would erase it, and nothing would show when the last writer has finished.
  */
 final class OutputRelay implements AutoCloseable {
 
   /**
    * The arguments are the pipe, the descriptor to copy it to, the descriptor for reporting that it
-   * is open, and a file to use instead if this process dies. Signals to the process group are
-   * ignored, because the command may answer them with more output.
+   * is open, a file to use instead if this process dies, and that file's limit in blocks. Signals
+   * to the process group are ignored, because the command may answer them with more output.
    */
   private static final String STANDBY =
       """
-      trap '' HUP INT QUIT TERM PIPE USR1 USR2
+      trap '' HUP INT QUIT TERM PIPE USR1 USR2 XFSZ
       mkfifo "$1" 2>/dev/null || exit
       exec 4<>"$1" 3<"$1" 4>&-
       echo >&"$3"
       command exec >&"$2"
       exec 2>/dev/null
-      read -r released || [ -z "$4" ] || command exec >>"$4"
+      read -r released || [ -z "$4" ] || { ulimit -f "$5"; command exec >>"$4"; }
       cat <&3 || exec cat <&3 >/dev/null
       """;
 
+  /**
+   * The kernel may leave half of each page unused, so this is the capacity at which a full pipe
+   * holds more than any result.
+   */
+  private static final int STDOUT_CAPACITY = 2 * TextSource.LONGEST;
+
+  /** No more than necessary, because Linux gives all pipes of a user 64 MiB together. */
+  private static final int STDERR_CAPACITY = StderrTail.SIZE;
+
+  private static final int ULIMIT_BLOCK = 512;
   private static final int CHUNK = 64 * 1024;
   private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
   private final Path pipe;
+  private final int capacity;
   private final Process standby;
 
   /** A writer until the command starts, without which opening the pipe for reading would block. */
@@ -70,11 +85,17 @@ final class OutputRelay implements AutoCloseable {
   private final Object reading = new Object();
   private final CompletableFuture<byte[]> remainder = new CompletableFuture<>();
   private volatile boolean ended;
+  private volatile boolean wasFull;
 
   private OutputRelay(
-      Path pipe, Process standby, Consumer<byte[]> observer, OutputStream destination)
+      Path pipe,
+      int wantedCapacity,
+      Process standby,
+      Consumer<byte[]> observer,
+      OutputStream destination)
       throws IOException {
     this.pipe = pipe;
+    this.capacity = Pipes.enlarge(pipe, wantedCapacity);
     this.standby = standby;
     this.observer = observer;
     this.destination = Channels.newChannel(destination);
@@ -90,7 +111,8 @@ final class OutputRelay implements AutoCloseable {
     try {
       Process standby = standby(pipe, "2", "1", "").redirectError(Redirect.INHERIT).start();
       awaitOpen(standby.getInputStream(), pipe);
-      OutputRelay relay = new OutputRelay(pipe, standby, observer, call.console().err());
+      OutputRelay relay =
+          new OutputRelay(pipe, STDERR_CAPACITY, standby, observer, call.console().err());
       command.redirectError(pipe.toFile());
       return relay;
     } catch (IOException e) {
@@ -112,7 +134,9 @@ final class OutputRelay implements AutoCloseable {
       Process standby =
           standby(pipe, "1", "2", rescue.toString()).redirectOutput(Redirect.INHERIT).start();
       awaitOpen(standby.getErrorStream(), pipe);
-      OutputRelay relay = new OutputRelay(pipe, standby, observer, OutputStream.nullOutputStream());
+      OutputRelay relay =
+          new OutputRelay(
+              pipe, STDOUT_CAPACITY, standby, observer, OutputStream.nullOutputStream());
       command.redirectOutput(pipe.toFile());
       return relay;
     } catch (IOException e) {
@@ -122,21 +146,18 @@ final class OutputRelay implements AutoCloseable {
   }
 
   private static ProcessBuilder standby(Path pipe, String target, String report, String rescue) {
-    ProcessBuilder builder =
-        new ProcessBuilder(
-            "/bin/sh", "-c", STANDBY, "sync-diag-relay", pipe.toString(), target, report, rescue);
-    // With an agent's variables, the standby would count as a process that the agent left running.
-    builder.environment().clear();
-    builder
-        .environment()
-        .put("PATH", "/usr/bin:/bin:" + System.getenv().getOrDefault("PATH", "/bin"));
-    return builder.directory(new File("/"));
+    String blocks = Integer.toString(SpooledText.LARGEST_FILE / ULIMIT_BLOCK);
+    return HelperShell.of(
+        STANDBY, "sync-diag-relay", pipe.toString(), target, report, rescue, blocks);
   }
 
   private static void awaitOpen(InputStream report, Path pipe) throws IOException {
-    if (report.read() != '\n') {
-      throw new IOException(
-          "mkfifo could not create %s; set TMPDIR to a directory on a local disk".formatted(pipe));
+    try (report) {
+      if (report.read() != '\n') {
+        throw new IOException(
+            "mkfifo could not create %s; set TMPDIR to a directory on a local disk"
+                .formatted(pipe));
+      }
     }
   }
 
@@ -165,8 +186,15 @@ final class OutputRelay implements AutoCloseable {
       ended = reader.read(buffer.clear()) < 0;
       byte[] bytes = new byte[buffer.position()];
       buffer.flip().get(bytes);
-      observer.accept(bytes);
+      observe(bytes);
       return bytes;
+    }
+  }
+
+  private void observe(byte[] bytes) {
+    if (bytes.length > 0) {
+      wasFull = bytes.length == capacity;
+      observer.accept(bytes);
     }
   }
 
@@ -198,7 +226,7 @@ final class OutputRelay implements AutoCloseable {
       try {
         byte[] bytes = new byte[lastReader.available()];
         bytes = Arrays.copyOf(bytes, lastReader.readNBytes(bytes, 0, bytes.length));
-        observer.accept(bytes);
+        observe(bytes);
         remainder.complete(bytes);
       } catch (IOException e) {
         // The standby copies what could not be read here.
@@ -207,6 +235,11 @@ final class OutputRelay implements AutoCloseable {
     }
     awaitPassedOn(grace);
     return ended;
+  }
+
+  /** Returns whether the output stopped just where the pipe was full, as it does if it was cut. */
+  boolean endedAtCapacity() {
+    return wasFull;
   }
 
   /** Waits until the destination has taken what was read. */

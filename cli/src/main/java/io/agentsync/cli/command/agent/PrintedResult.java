@@ -1,13 +1,15 @@
 package io.agentsync.cli.command.agent;
 
+import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.Invocation;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
- * The result of {@code exec --stdout}. The output of a stopped command never counts as finished,
- * because half of a text looks no different from a whole one.
+ * The result of {@code exec --stdout}. The output of a command that was stopped or sent a signal is
+ * never a result, because half of a text looks no different from a whole one.
  */
 final class PrintedResult implements CommandResult {
 
@@ -15,8 +17,17 @@ final class PrintedResult implements CommandResult {
 
   private final Invocation call;
   private final String agent;
+  private final StderrTail tail = new StderrTail();
   private Optional<SpooledText> text = Optional.empty();
   private Optional<OutputRelay> relay = Optional.empty();
+  private Optional<SignalWitness> witness = Optional.empty();
+  private volatile Optional<String> signal = Optional.empty();
+
+  /**
+   * Why the output cannot be trusted. A signal after the end of the output does not change this.
+   */
+  private Optional<String> doubt = Optional.empty();
+
   private boolean delivered;
 
   PrintedResult(Invocation call, String agent) {
@@ -28,12 +39,21 @@ final class PrintedResult implements CommandResult {
   public void beforeCommand(ProcessBuilder command) throws IOException {
     SpooledText spool = new SpooledText(call, "its standard output");
     text = Optional.of(spool);
-    relay = Optional.of(OutputRelay.ofStdout(call, command, spool::append, spool.file()));
+    Consumer<byte[]> observer = spool::append;
+    relay =
+        Optional.of(
+            OutputRelay.ofStdout(call, command, observer.andThen(tail::append), spool.file()));
+    witness = Optional.of(new SignalWitness());
   }
 
   @Override
   public void commandStarted() {
     relay.orElseThrow().start();
+  }
+
+  @Override
+  public void signaled(String name) {
+    signal = Optional.of(name);
   }
 
   @Override
@@ -43,11 +63,30 @@ final class PrintedResult implements CommandResult {
           "warning: %s has exited, but a background process still has its standard output open. What that process prints from now on is not part of the result."
               .formatted(agent));
     }
+    doubt = witness.orElseThrow().finish().or(() -> signal).map("exec received SIG"::concat);
+    if (doubt.isEmpty() && relay.orElseThrow().endedAtCapacity()) {
+      doubt =
+          Optional.of(
+              "it exited just when the pipe was full (in Node, set process.exitCode instead of calling process.exit, or use --text-file)");
+    }
+  }
+
+  @Override
+  public String endOfOutput() {
+    return tail.text();
   }
 
   @Override
   public Optional<Object> read() {
-    return Optional.of(text.orElseThrow().read());
+    SpooledText spool = text.orElseThrow();
+    if (doubt.isPresent()) {
+      // After SIGHUP, there may be no terminal on which exec can name the file.
+      throw CommandException.usage(
+          "%s, so its standard output may be incomplete%s"
+              .formatted(
+                  doubt.get(), spool.keptFile().map(it -> "; it is kept in " + it).orElse("")));
+    }
+    return Optional.of(spool.read());
   }
 
   @Override
@@ -62,6 +101,7 @@ final class PrintedResult implements CommandResult {
 
   @Override
   public void close() {
+    witness.ifPresent(SignalWitness::close);
     relay.ifPresent(OutputRelay::close);
     text.ifPresent(it -> it.settle(agent, delivered));
   }

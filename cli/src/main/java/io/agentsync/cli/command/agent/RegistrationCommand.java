@@ -8,6 +8,7 @@ import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.Subcommand;
 import io.agentsync.cli.render.AgentReport;
+import io.agentsync.cli.render.DroppedDetails;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Durations;
@@ -45,6 +46,11 @@ public abstract class RegistrationCommand extends Subcommand<ExitCode> {
     return call.open();
   }
 
+  /** Returns what the change has removed from the registration. */
+  Optional<DroppedDetails> dropped() {
+    return Optional.empty();
+  }
+
   @Override
   public ExitCode call() {
     try (AgentSynchronizer synchronizer = open()) {
@@ -57,8 +63,12 @@ public abstract class RegistrationCommand extends Subcommand<ExitCode> {
               agent,
               sentence,
               registry.getAgent(agent),
-              registry.activity(agent)),
+              registry.activity(agent),
+              dropped()),
           false);
+      if (call.quiet() || !call.forPeople()) {
+        dropped().ifPresent(it -> call.printError("warning: " + it.sentence()));
+      }
       return ExitCode.DONE;
     }
   }
@@ -85,6 +95,9 @@ public abstract class RegistrationCommand extends Subcommand<ExitCode> {
           """
           The registration is not tied to a process, so the agent must show that it is alive by
           running `heartbeat`. To tie an agent to a process, use `exec` instead.
+
+          Registering an agent again replaces its role, capabilities and metadata, so repeat the
+          ones that should stay. The output names any that were dropped.
           """)
   public static final class Register extends RegistrationCommand {
 
@@ -107,6 +120,8 @@ public abstract class RegistrationCommand extends Subcommand<ExitCode> {
         description = "Metadata to store with the agent. Repeat the option for each entry.")
     Map<String, String> metadata = new LinkedHashMap<>();
 
+    private Optional<DroppedDetails> dropped = Optional.empty();
+
     public Register(Invocation call) {
       super(call, "register");
     }
@@ -119,9 +134,15 @@ public abstract class RegistrationCommand extends Subcommand<ExitCode> {
 
     @Override
     Optional<String> change(SynchronizedAgentRegistry registry) {
-      boolean known = registry.getAgent(agent).isPresent();
-      registry.registerUnattended(agent, role, capabilities, metadata);
-      return Optional.of((known ? "Updated " : "Registered ") + agent);
+      Optional<AgentInfo> before = registry.getAgent(agent);
+      AgentInfo after = registry.registerUnattended(agent, role, capabilities, metadata);
+      dropped = DroppedDetails.between(before, Optional.of(after));
+      return Optional.of((before.isPresent() ? "Updated " : "Registered ") + agent);
+    }
+
+    @Override
+    Optional<DroppedDetails> dropped() {
+      return dropped;
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.agentsync.cli.command.agent;
 
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.OutputFile;
+import io.agentsync.model.text.Phrases;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,16 +15,19 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * Text from a stream that cannot be read twice. All of it goes to a private file, which stays
- * unless the text is delivered. As much as can be delivered is also held in memory, in case the
- * disk is full.
+ * Text from a stream that cannot be read twice. It goes to a private file, which stays unless the
+ * text is delivered. As much as can be delivered is also held in memory, in case the disk is full.
  */
 final class SpooledText {
+
+  /** Far more than any result, but endless output must not fill the disk. */
+  static final int LARGEST_FILE = 16 * 1024 * 1024;
 
   private final Invocation call;
   private final String name;
   private final Path file;
   private final ByteArrayOutputStream head = new ByteArrayOutputStream();
+  private int written;
   private Optional<String> writeError = Optional.empty();
 
   /**
@@ -45,7 +49,12 @@ final class SpooledText {
     head.write(bytes, 0, Math.min(bytes.length, TextSource.LONGEST + 1 - head.size()));
     if (writeError.isEmpty()) {
       try {
-        Files.write(file, bytes, StandardOpenOption.APPEND);
+        int count = Math.min(bytes.length, LARGEST_FILE - written);
+        Files.write(file, Arrays.copyOf(bytes, count), StandardOpenOption.APPEND);
+        written += count;
+        if (count < bytes.length) {
+          writeError = Optional.of("at most %s are kept".formatted(Phrases.size(LARGEST_FILE)));
+        }
       } catch (IOException e) {
         writeError =
             Optional.of(e instanceof NoSuchFileException ? "it was deleted" : OutputFile.reason(e));
@@ -65,6 +74,19 @@ final class SpooledText {
     return TextSource.decode(head.toByteArray(), name);
   }
 
+  /** Returns the file, if it will stay with the whole text unless that is delivered. */
+  Optional<Path> keptFile() {
+    return writeError.isEmpty() && !isBlank() ? Optional.of(file) : Optional.empty();
+  }
+
+  private boolean isAllInMemory() {
+    return head.size() <= TextSource.LONGEST;
+  }
+
+  private boolean isBlank() {
+    return isAllInMemory() && head.toString(StandardCharsets.UTF_8).isBlank();
+  }
+
   /** Says how to deliver the text later. */
   String redelivery(Redelivery again) {
     return writeError.isEmpty() ? again.ofTextFile(file) : again.ofPipedText();
@@ -74,12 +96,11 @@ final class SpooledText {
    * Deletes the file if the text was delivered or is blank, and otherwise says where the text is.
    */
   void settle(String worker, boolean delivered) {
-    boolean whole = head.size() <= TextSource.LONGEST;
-    if (delivered || (whole && head.toString(StandardCharsets.UTF_8).isBlank())) {
+    if (delivered || isBlank()) {
       delete();
     } else if (writeError.isEmpty()) {
       call.printError("the output of %s is kept in %s".formatted(worker, file));
-    } else if (whole) {
+    } else if (isAllInMemory()) {
       call.printError(
           "cannot keep the output of %s in %s: %s. Printing it instead."
               .formatted(worker, file, writeError.get()));

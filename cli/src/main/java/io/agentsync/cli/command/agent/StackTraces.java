@@ -25,6 +25,8 @@ final class StackTraces {
   private static final Pattern FRAME = Pattern.compile("\\s++at \\S");
   private static final Pattern CAUSE =
       Pattern.compile("^(?:Caused by: | ++\\[?cause\\]?: (?=[\\w.]*(?:Error|Exception)))");
+  private static final Pattern NESTED =
+      Pattern.compile("^ ++(?:\\w++: )?(?=[\\w.]*(?:Error|Exception)(?: \\[\\w++\\])?: )");
   private static final Pattern GO_PANIC = Pattern.compile("(?:panic|fatal error): ");
   private static final Pattern GO_TRACE =
       Pattern.compile("|\\s.*|goroutine .*|created by .*|\\[signal .*|\\S+\\(.*\\)");
@@ -57,17 +59,23 @@ final class StackTraces {
     return Optional.empty();
   }
 
-  /** Python prints the root cause first, and the exception that ended the program last. */
+  /**
+   * Python prints the root cause first, and the exception that ended the program last. An exception
+   * that was being handled may be the real reason or a harmless one, so the result names both the
+   * root and the last wrapped exception that involves a handler.
+   */
   private PrintedError pythonChain(int first) {
     PrintedError last = python(first);
-    PrintedError root = last;
+    String root = last.message();
+    String inHandler = root;
     for (int link = link(last.end()); link >= 0; link = link(last.end())) {
+      String handled = last.message();
       last = python(link + 2);
       if (line(link).startsWith(WHILE_HANDLING)) {
-        root = last;
+        inHandler = link(last.end()) >= 0 ? last.message() : handled;
       }
     }
-    return last.causedBy(root.message());
+    return last.causedBy(List.of(inHandler, root));
   }
 
   /** Returns the line that chains the next traceback to the one before, or -1. */
@@ -120,10 +128,14 @@ final class StackTraces {
         root = cause.message().substring(cause.message().indexOf(':') + 1).strip();
         end = afterMessage(cause.end());
       } else {
+        // Node prints an error in a property or an array, as in an AggregateError, with its frames.
+        if (isFrame(end + 1) && NESTED.matcher(line(end)).find()) {
+          root = NESTED.matcher(line(end)).replaceFirst("");
+        }
         end++;
       }
     }
-    return new PrintedError(message, end).causedBy(root);
+    return new PrintedError(message, end).causedBy(List.of(root));
   }
 
   /** Skips the rest of a message if frames follow it. */

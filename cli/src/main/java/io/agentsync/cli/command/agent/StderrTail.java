@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 
-/** Holds the end of a command's standard error, in a fixed amount of memory. */
+/** Holds the end of a command's standard error or output, in a fixed amount of memory. */
 final class StderrTail {
 
   /** Far more than is stored, because a long dump of properties may follow the error. */

@@ -77,7 +77,8 @@ public final class WithdrawCommand extends Subcommand<ExitCode> {
                 agent,
                 sentence,
                 synchronizer.registry().getAgent(agent),
-                synchronizer.registry().activity(agent)),
+                synchronizer.registry().activity(agent),
+                Optional.empty()),
             false);
       }
       if (!withdrawn) {

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class ErrorLineTest {
@@ -61,5 +62,35 @@ class ErrorLineTest {
   @Test
   void theEndOfAnEndlessLineIsKept() {
     assertThat(tail("x".repeat(3 * StderrTail.SIZE) + " gave up")).endsWith("x gave up");
+  }
+
+  @Test
+  void aStackTraceOutlastsAnyNumberOfLines() {
+    String stderr = "Error: no quota\n    at f (w.js:1:1)\n" + "INFO closing\n".repeat(50);
+    assertThat(ErrorLine.of(stderr, 1)).contains("Error: no quota");
+  }
+
+  @Test
+  void aRunningCommandIsNotBlamedForAnOldStackTrace() {
+    String stderr = "Error: no quota\n    at f (w.js:1:1)\n" + "INFO working\n".repeat(50);
+    assertThat(ErrorLine.ofRunning(stderr + "ERROR disk full")).contains("ERROR disk full");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      value = {
+        "''; a/b//c/d; 1; b | c | d",
+        "loading; no quota; 1; no quota (standard error: loading)",
+        "''; Error: no quota/    at f (w.js:1:1)/    at g (w.js:2:1); 1; Error: no quota",
+        "error: no key; half an answer; 1; error: no key",
+        "''; half an answer; 143; ''",
+        "''; half an answer; 124; ''",
+        "''; half an answer; 0; ''"
+      })
+  void standardOutputIsUsedIfItMayHoldTheError(
+      String stderr, String output, int code, String expected) {
+    assertThat(ErrorLine.detail(stderr, output.replace('/', '\n'), code).errorLine().orElse(""))
+        .isEqualTo(expected);
   }
 }

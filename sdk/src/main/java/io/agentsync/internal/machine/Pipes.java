@@ -1,0 +1,48 @@
+package io.agentsync.internal.machine;
+
+import java.nio.file.Path;
+import java.util.List;
+
+/** Enlarges the buffers of pipes. Java cannot call {@code fcntl}, so Perl or Python does that. */
+public final class Pipes {
+
+  /** The capacity of a new pipe on Linux, and the largest one on macOS. */
+  private static final int USUAL_CAPACITY = 64 * 1024;
+
+  // In both scripts, 1031 is F_SETPIPE_SZ and 1032 is F_GETPIPE_SZ.
+  private static final String PERL =
+      "open(P, '+<', $ARGV[0]) or die; fcntl(P, 1031, 0 + $ARGV[1]); print fcntl(P, 1032, 0)";
+  private static final String PYTHON =
+      """
+      import fcntl, os, sys
+      pipe = os.open(sys.argv[1], os.O_RDWR)
+      try: fcntl.fcntl(pipe, 1031, int(sys.argv[2]))
+      except OSError: pass
+      print(fcntl.fcntl(pipe, 1032))
+      """;
+
+  private Pipes() {}
+
+  /**
+   * Tries to give a named pipe the wanted capacity, and returns the capacity that it has. The
+   * change lasts as long as some process has the pipe open.
+   */
+  public static int enlarge(Path pipe, int bytes) {
+    if (OperatingSystem.CURRENT != OperatingSystem.LINUX) {
+      return USUAL_CAPACITY;
+    }
+    String file = pipe.toString();
+    String size = Integer.toString(bytes);
+    // With -t and -I, the interpreters ignore the user's PERL5OPT, PYTHONPATH and the like.
+    for (String[] command :
+        List.of(
+            new String[] {"perl", "-t", "-e", PERL, file, size},
+            new String[] {"python3", "-IS", "-c", PYTHON, file, size})) {
+      String capacity = SystemCommand.output(command);
+      if (capacity.matches("\\d{1,9}")) {
+        return Integer.parseInt(capacity);
+      }
+    }
+    return USUAL_CAPACITY;
+  }
+}
