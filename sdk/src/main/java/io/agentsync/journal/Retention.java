@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Decides which archived journals are old enough to delete. An engine creates one instance for each
@@ -14,12 +15,21 @@ import java.util.Optional;
  * clock that jumps forward would make the whole history look old. This class therefore distrusts
  * the clock if it is earlier than the last cleanup, or if there is a gap of more than {@link
  * #LONGEST_GAP} between the timestamps in the store. In that case, no journal is deleted because of
- * its age.
+ * its age, and all ages start over.
+ *
+ * <p>A store that is rarely cleaned up has such a gap every time. So after one gap, further gaps of
+ * up to half a year are trusted, until the store is in regular use again. The engine remembers that
+ * by {@linkplain #recordsCleanup keeping} the time of the last cleanup before the first gap.
  */
 public final class Retention {
 
-  /** The longest gap between timestamps that is trusted. Smaller clock jumps go undetected. */
+  /**
+   * The longest gap between timestamps that is always trusted. Smaller clock jumps go undetected.
+   */
   public static final Duration LONGEST_GAP = Duration.ofDays(10);
+
+  /** The longest gap that is trusted in a store that has had one before. */
+  private static final Duration LONGEST_INTERVAL = Duration.ofDays(190);
 
   /** What to do with an archived journal. */
   public enum Fate {
@@ -34,20 +44,32 @@ public final class Retention {
   private final Duration age;
   private final Instant now;
   private final Optional<String> doubt;
+  private final boolean recordsCleanup;
   private boolean spared;
 
   /**
    * Creates a retention policy for one cleanup, and checks whether the clock can be trusted.
    *
    * @param age the minimum age of a journal to delete. An age of zero does not depend on the clock.
-   * @param last the time of the last cleanup, or of the store's creation if there has been none
+   * @param last the time of the last recorded cleanup, or of the store's creation if there has been
+   *     none
    * @param removals the times at which all the archived journals were archived
    * @param now the current time
    */
   public Retention(Duration age, Instant last, Collection<Instant> removals, Instant now) {
     this.age = age;
     this.now = now;
-    this.doubt = now.isBefore(last) ? Optional.of(warning(last, now)) : gap(last, removals, now);
+    List<Instant> times =
+        Stream.concat(removals.stream().filter(now::isAfter).sorted(), Stream.of(now)).toList();
+    Instant oldest = times.get(0);
+    // All ages count from after this gap, so it can do no harm. It shows that gaps are usual.
+    boolean rare = tooLong(last, oldest, LONGEST_GAP);
+    Instant from = rare && !removals.isEmpty() ? oldest : last;
+    Optional<String> anyGap = gap(from, times, LONGEST_GAP);
+    Optional<String> hugeGap = gap(from, times, LONGEST_INTERVAL);
+    this.doubt = now.isBefore(last) ? Optional.of(warning(last, now)) : rare ? hugeGap : anyGap;
+    boolean staysRare = anyGap.isPresent() || (rare && !tooLong(oldest, now, LONGEST_GAP));
+    this.recordsCleanup = removals.isEmpty() || hugeGap.isPresent() || !staysRare;
   }
 
   /**
@@ -72,6 +94,14 @@ public final class Retention {
   }
 
   /**
+   * Returns whether the engine should record the current time as the time of the last cleanup. If
+   * it always does, history never expires in a store that is rarely used and cleaned up.
+   */
+  public boolean recordsCleanup() {
+    return recordsCleanup;
+  }
+
+  /**
    * Returns a warning if {@link #of} has kept journals that appeared old enough to delete, and an
    * empty list otherwise.
    */
@@ -79,21 +109,21 @@ public final class Retention {
     return spared ? doubt.stream().toList() : List.of();
   }
 
-  private static Optional<String> gap(Instant last, Collection<Instant> removals, Instant now) {
-    Instant before = last;
-    for (Instant removed : removals.stream().filter(now::isAfter).sorted().toList()) {
-      if (removed.isAfter(before)) {
-        if (tooLong(before, removed)) {
-          return Optional.of(warning(before, removed));
+  private static Optional<String> gap(Instant from, List<Instant> times, Duration longest) {
+    Instant before = from;
+    for (Instant time : times) {
+      if (time.isAfter(before)) {
+        if (tooLong(before, time, longest)) {
+          return Optional.of(warning(before, time));
         }
-        before = removed;
+        before = time;
       }
     }
-    return tooLong(before, now) ? Optional.of(warning(before, now)) : Optional.empty();
+    return Optional.empty();
   }
 
-  private static boolean tooLong(Instant from, Instant to) {
-    return Duration.between(from, to).compareTo(LONGEST_GAP) > 0;
+  private static boolean tooLong(Instant from, Instant to, Duration longest) {
+    return Duration.between(from, to).compareTo(longest) > 0;
   }
 
   private static String warning(Instant from, Instant to) {
