@@ -1,5 +1,7 @@
 package io.agentsync;
 
+import io.agentsync.internal.engine.SharedDirectory;
+import io.agentsync.internal.follow.StoreFormats;
 import io.agentsync.internal.machine.PathSyntax;
 import io.agentsync.journal.DatabaseUrl;
 import io.agentsync.journal.Engines;
@@ -142,11 +144,16 @@ public record StoreLocation(String location, boolean given) {
   /** Opens the store, with the given password if there is one. */
   JournalStore open(
       Durability durability, Optional<Supplier<String>> password, Map<String, String> environment) {
-    return password.isPresent()
-        ? Engines.open(location, durability, password.get())
-        : Engines.open(
-            DatabaseUrl.withPasswordOf(environment.getOrDefault(VARIABLE, ""), location),
-            durability);
+    JournalStore store =
+        password.isPresent()
+            ? Engines.open(location, durability, password.get())
+            : Engines.open(
+                DatabaseUrl.withPasswordOf(environment.getOrDefault(VARIABLE, ""), location),
+                durability);
+    if (store instanceof SharedDirectory directory) {
+      directory.recognize(new StoreFormats());
+    }
+    return store;
   }
 
   private static String unnamed(Map<String, String> environment, Path directory) {

@@ -11,15 +11,18 @@ import io.agentsync.model.AgentStatus;
 import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.CleanupReport;
 import io.agentsync.model.Delivery;
+import io.agentsync.model.StoreException;
 import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.text.Scope;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -28,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Moving jobs to the history, and deleting them when they expire (JOB-8). */
@@ -205,6 +209,58 @@ class JobCleanupTest {
 
     clean();
     assertThat(jobs.files()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"14, 7, 42", "40, 8, 40", "100, 10, 100", "14, 0, 56", "40, 0, 80", "100, 0, 200"})
+  void aJobExpiresWithRareCleanups(int every, int jobEvery, int expiresOn) throws Exception {
+    jobs.complete("j");
+    clean();
+    for (int day = 1; day <= expiresOn; day++) {
+      jobs.time.advance(Duration.ofDays(1));
+      if (jobEvery > 0 && day % jobEvery == 0) {
+        jobs.complete("day-" + day);
+      }
+      if (day % every == 0) {
+        clean();
+        assertThat(JobJournals.isKnown(jobs.view, "j"))
+            .as("day %d", day)
+            .isEqualTo(day < expiresOn);
+      }
+    }
+  }
+
+  @Test
+  void jobsAfterAJumpOfTheClockDoNotHideIt() throws Exception {
+    jobs.complete("j");
+    clean();
+    jobs.time.sleep(Duration.ofDays(60));
+    jobs.complete("after");
+
+    assertThat(clean().warnings()).singleElement().asString().contains("clock jumped");
+    clean();
+    assertThat(JobJournals.isKnown(jobs.view, "j")).isTrue();
+  }
+
+  @Test
+  void aJobThatIsDeletedOnAFullDiskStaysCanceledForARunningProcess() throws Exception {
+    AgentSynchronizer worker = jobs.in("j");
+    worker.gathers().start("g", "a");
+    cancelWithOpenGather(jobs, "j");
+    AtomicBoolean full = new AtomicBoolean(true);
+
+    jobs.open(
+            Scope.NONE,
+            call -> {
+              if (call.equals("remove") && full.getAndSet(false)) {
+                throw new StoreException(
+                    "s", "cannot be written", new IOException("No space left"));
+              }
+            })
+        .cleanup(EVERYTHING);
+
+    assertThat(JobJournals.past(jobs.view)).isEmpty();
+    assertThat(worker.gathers().deliver("g", "a", "A").status()).isEqualTo(Delivery.Status.LATE);
   }
 
   @Test

@@ -1,7 +1,6 @@
 package io.agentsync.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.agentsync.cli.Tool.Ran;
 import java.io.IOException;
@@ -49,7 +48,7 @@ class BadJournalsTest {
 
   /** The content of the file, and what the tool reports about it. */
   enum Bad {
-    NULS("\n" + "\0".repeat(4096) + "\n", "record at byte 1 "),
+    NULS("\n" + "\0".repeat(4096) + "\n", "does not start with a valid record"),
     TRUNCATED("\n" + ARRIVAL.substring(0, 40) + "\n", "record at byte 1 "),
     TRAILING_GARBAGE("\n" + ARRIVAL + " x\n", "record at byte 1 "),
     TWO_VALUES("\n" + ARRIVAL + ARRIVAL + "\n", "record at byte 1 "),
@@ -63,8 +62,7 @@ class BadJournalsTest {
     LONG_LINE("\n" + "x".repeat(300 * 1024) + "\n", "record at byte 1 "),
     UNKNOWN_KIND("\n{\"kind\":\"dance\"}\n", "unknown kind"),
     ESCAPES("\n{\"kind\":\"a\u001b]0;x\u0007\u202e\"}\n", "record at byte 1 "),
-    EMPTIED("", "the journal has been emptied"),
-    ZEROED("\0".repeat(4096), "does not start with a valid record"),
+    TEXT("garbage\n", "record at byte 0 "),
     CUT_OFF("\n" + ARRIVAL.substring(0, 40), "does not start with a valid record"),
     NEWER(
         "\n{\"kind\":\"journal\",\"version\":2,\"epoch\":1,\"after\":0}\n" + ARRIVAL + "\n",
@@ -86,9 +84,6 @@ class BadJournalsTest {
     // An agent that has just created the file is about to write to it.
     FileTime before = FileTime.from(Instant.now().minusSeconds(1));
     Files.setLastModifiedTime(journal, before);
-    assumeTrue(
-        bad != Bad.EMPTIED || !Files.getAttribute(journal, "creationTime").equals(before),
-        "this Java does not know when files were created");
     for (String call :
         new String[] {
           "list", "diagnose --all", "diagnose bad", "explain bad", "stats", "list --json"

@@ -275,7 +275,8 @@ class DiagnoseTest {
   void anUnreadableRegistryIsAFinding() throws IOException {
     points.waiting("p");
     tool.run("register", "c", "-q");
-    Files.createDirectories(directory.resolve("agents/broken.jsonl"));
+    Files.writeString(
+        directory.resolve("agents/broken.jsonl"), "\n{\"kind\":\"journal\",\"version\":2}\n");
     Ran ran = tool.run("diagnose", "p");
     assertThat(ran.code()).isEqualTo(1);
     assertThat(ran.out()).contains("[unreadable-registry]").doesNotContain("never registered");

@@ -11,6 +11,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -20,6 +21,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The tool without disk space, permissions, file descriptors or a reader of its output. */
 @Timeout(120)
@@ -59,7 +62,7 @@ class ScarceTest {
   }
 
   @Test
-  void aJournalThatAFullDiskLeftEmptyStillCountsAsNew() throws Exception {
+  void aJournalThatAFullDiskLeftEmptyIsNotDamaged() throws Exception {
     Path disk = tmpfs("size=256k");
     Path journal = disk.resolve("store/syncpoints/q.jsonl");
     try (TestStore points = new TestStore(disk.resolve("store"))) {
@@ -69,8 +72,8 @@ class ScarceTest {
 
       assertThatThrownBy(() -> points.completed("q")).hasMessageContaining("No space left");
     }
-    assertThat(Files.getLastModifiedTime(journal))
-        .isEqualTo(Files.getAttribute(journal, "creationTime"));
+    Files.setLastModifiedTime(journal, FileTime.fromMillis(0));
+    assertThat(Tool.on(disk.resolve("store")).run("list").code()).isZero();
   }
 
   @Test
@@ -91,6 +94,40 @@ class ScarceTest {
     assertThat(ran.code()).isZero();
     assertThat(history).doesNotExist();
     assertThat(store.resolve("syncpoints")).isEmptyDirectory();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void cleanupDeletesTheHistoryOfJobsOnAFullDisk(boolean movedBefore) throws Exception {
+    Path disk = tmpfs("size=512k");
+    Path store = disk.resolve("store");
+    Tool tool = Tool.on(store);
+    for (String job : List.of("completed", "canceled", "failed")) {
+      tool.run(
+          "--job",
+          job,
+          "deliver",
+          "g",
+          "--agent",
+          "a",
+          "--payload",
+          '"' + "x".repeat(50_000) + '"');
+    }
+    tool.run(
+        "--job", "completed", "gather", "g", "--agent", "lead", "--from", "a", "--timeout", "20s");
+    tool.run(
+        "--job", "failed", "gather", "g", "--agent", "lead", "--from", "a,b", "--timeout", "1ms");
+    tool.run("--job", "canceled", "cancel");
+    if (movedBefore) {
+      assertThat(tool.run("cleanup", "--state=completed,error").out()).contains("3 jobs");
+    }
+    fill(disk);
+
+    Ran ran = tool.run("cleanup", "--state=completed,error", "--history-older-than", "0s");
+
+    assertThat(ran.err()).isEmpty();
+    assertThat(ran.out()).contains("3 past jobs");
+    assertThat(store.resolve("runs")).isEmptyDirectory();
   }
 
   @Test

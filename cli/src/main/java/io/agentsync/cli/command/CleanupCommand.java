@@ -111,7 +111,7 @@ final class CleanupCommand extends Subcommand<ExitCode> {
               .map(age -> synchronizer.cleanup(options, age))
               .orElseGet(() -> synchronizer.cleanup(options));
       // Under cron, any output becomes an email. The result of a dry run is always wanted.
-      call.print(new CleanupSummary(synchronizer.location(), cleanup), dryRun);
+      call.print(new CleanupSummary(synchronizer.location(), cleanup, call.verbose()), dryRun);
       cleanup.warnings().forEach(warning -> call.printNote("Warning: " + warning));
       return call.printProblems(cleanup.problems());
     } catch (StoreBusyException e) {

@@ -16,8 +16,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** What a cleanup removed, or would remove. */
-public record CleanupSummary(String store, CleanupReport cleanup) implements Report {
+/**
+ * What a cleanup removed, or would remove.
+ *
+ * @param verbose whether the table lists every item, however many there are
+ */
+public record CleanupSummary(String store, CleanupReport cleanup, boolean verbose)
+    implements Report {
 
   /** Few enough that all three kinds fit on one screen, with their wrapped reasons. */
   private static final int EXAMPLES = 2;
@@ -28,8 +33,8 @@ public record CleanupSummary(String store, CleanupReport cleanup) implements Rep
     lines.add(style.plain("Store: " + store));
     if (!cleanup.removed().isEmpty() || !cleanup.skipped().isEmpty()) {
       Table table = new Table("ACTION", "KIND", "ID", "REASON");
-      boolean manyRemoved = cleanup.removed().size() > BusyStore.MOST_LISTED;
-      boolean summary = manyRemoved || cleanup.skipped().size() > BusyStore.MOST_LISTED;
+      boolean manyRemoved = isSummarized(cleanup.removed());
+      boolean summary = manyRemoved || isSummarized(cleanup.skipped());
       if (manyRemoved) {
         rows(table, "skipped", cleanup.skipped());
         rows(table, removing(), cleanup.removed());
@@ -67,8 +72,12 @@ public record CleanupSummary(String store, CleanupReport cleanup) implements Rep
         .put("warnings", cleanup.warnings());
   }
 
-  private static void rows(Table table, String action, List<Item> items) {
-    if (items.size() > BusyStore.MOST_LISTED) {
+  private boolean isSummarized(List<Item> items) {
+    return !verbose && items.size() > BusyStore.MOST_LISTED;
+  }
+
+  private void rows(Table table, String action, List<Item> items) {
+    if (isSummarized(items)) {
       byNoun(items).forEach((noun, its) -> examples(table, action, its, noun));
     } else {
       items.forEach(item -> row(table, action, item));

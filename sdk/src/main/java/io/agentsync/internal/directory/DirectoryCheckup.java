@@ -23,10 +23,12 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipal;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 /** The checks of {@code sync-diag doctor} that concern the directory of a store. */
 final class DirectoryCheckup {
@@ -37,13 +39,16 @@ final class DirectoryCheckup {
   private static final int STICKY = 01000;
   private static final Duration SLOW_SYNC = Duration.ofMillis(200);
   private static final long TIMEOUT_SECONDS = 20;
+  private static final int MOST_NAMED = 50;
   private static final String REFUSED = "refused";
   private static final String LOCKED = "locked";
 
   private final DirectoryLayout layout;
+  private final OwnFiles own;
   private final Path root;
 
-  DirectoryCheckup(DirectoryLayout layout) {
+  DirectoryCheckup(DirectoryLayout layout, OwnFiles own) {
+    this.own = own;
     this.layout = layout;
     this.root = layout.root();
   }
@@ -64,6 +69,7 @@ final class DirectoryCheckup {
     found.add(run("bells", this::sockets));
     found.addAll(trials());
     found.add(run("leftovers", this::leftovers));
+    otherFiles("other-files").ifPresent(found::add);
     return found;
   }
 
@@ -208,7 +214,9 @@ final class DirectoryCheckup {
 
   /** Checks for files that killed processes have left behind. */
   Check leftovers(String name) {
-    List<Path> old = new Leftovers(layout).old();
+    // Refuses a link in its place, which only a cleanup would notice otherwise.
+    layout.locks();
+    List<Path> old = new Leftovers(layout, own).old();
     return old.isEmpty()
         ? Check.ok(name, "no old temporary files")
         : Check.warning(
@@ -218,6 +226,36 @@ final class DirectoryCheckup {
                 : "%d files left behind by killed processes, such as %s"
                     .formatted(old.size(), root.relativize(old.get(0))),
             "sync-diag cleanup");
+  }
+
+  /** Names the files that agent-sync did not write; empty if there are none. */
+  private Optional<Check> otherFiles(String name) {
+    List<Path> others;
+    try {
+      others = new ForeignFiles(layout, own).all();
+    } catch (StoreException e) {
+      return Optional.of(failed(name, e.place() + " " + e.reason()));
+    }
+    if (others.isEmpty()) {
+      return Optional.empty();
+    }
+    // Those among the store's own files first: the top of a project directory holds no surprise.
+    String names =
+        others.stream()
+            .sorted(Comparator.comparing(it -> root.equals(it.getParent())))
+            .limit(MOST_NAMED)
+            .map(it -> root.relativize(it).toString())
+            .collect(Collectors.joining(", "));
+    String more =
+        others.size() > MOST_NAMED ? ", and %d more".formatted(others.size() - MOST_NAMED) : "";
+    String found = "not written by agent-sync, and left alone: " + names + more;
+    return Optional.of(
+        others.stream().allMatch(it -> root.equals(it.getParent()))
+            ? Check.ok(name, found)
+            : Check.warning(
+                name,
+                found,
+                "move them out of the store, or give the store a directory of its own"));
   }
 
   /** Checks the owner of the store, and whether other users could replace or change it. */

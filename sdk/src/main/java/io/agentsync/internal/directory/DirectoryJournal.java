@@ -1,6 +1,5 @@
 package io.agentsync.internal.directory;
 
-import io.agentsync.internal.machine.FileSemantics;
 import io.agentsync.journal.Entry;
 import io.agentsync.journal.Journal;
 import io.agentsync.journal.JournalName;
@@ -9,12 +8,9 @@ import io.agentsync.model.NotDurableException;
 import io.agentsync.model.StoreException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -36,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 final class DirectoryJournal implements Journal {
 
   /** Journals are rotated at 4 MiB, but one generation may need more. */
-  private static final long MAX_FILE_BYTES = 1024L * 1024 * 1024;
+  static final long MAX_FILE_BYTES = 1024L * 1024 * 1024;
 
   /** The most that one call reads, unless a single record is longer. */
   private static final int MAX_READ_BYTES = 1024 * 1024;
@@ -53,8 +49,8 @@ final class DirectoryJournal implements Journal {
   /** A process normally writes its first record within this time of creating the file. */
   private static final Duration FIRST_WRITE = Duration.ofMillis(100);
 
-  /** Allows for a slow writer where the creation time cannot show that an empty file is new. */
-  private static final Duration LATE_FIRST_WRITE = Duration.ofSeconds(30);
+  /** Fewer zero bytes within a line are more likely to be damage than a hole. */
+  private static final int SHORTEST_HOLE = 8;
 
   /** Opens the files of journals. */
   interface FileOpener {
@@ -77,6 +73,8 @@ final class DirectoryJournal implements Journal {
   private long position;
   private boolean reachedEnd;
   private boolean entrySynced;
+  private boolean readOnly;
+  private long firstHole = Long.MAX_VALUE;
   private @Nullable IOException refused;
   private @Nullable DirectoryChanges changes;
 
@@ -115,6 +113,12 @@ final class DirectoryJournal implements Journal {
   /** Reports every later append to the store's {@link DirectoryChanges}. */
   DirectoryJournal marking(DirectoryChanges ofStore) {
     changes = ofStore;
+    return this;
+  }
+
+  /** Refuses every later append, because the file may be the user's. */
+  DirectoryJournal readOnly() {
+    readOnly = true;
     return this;
   }
 
@@ -166,13 +170,36 @@ final class DirectoryJournal implements Journal {
       throw new JournalAlteredException(path.toString());
     }
     if (length > known) {
+      int before = entries.size();
       splitter.take(buffer, known, length, entries);
+      entries.subList(before, entries.size()).removeIf(this::skipIfUnflushed);
       checksum.update(buffer, known, length - known);
       position += length - known;
       int kept = Math.min(length, OVERLAP);
       System.arraycopy(buffer, length - kept, lastRead, 0, kept);
     }
     return length;
+  }
+
+  /**
+   * Skips a line in which a power cut has left zero bytes in place of records that were never
+   * flushed. No reader would accept such a line, so skipping it changes only what is reported.
+   */
+  private boolean skipIfUnflushed(Entry entry) {
+    byte[] line = entry.bytes();
+    if (!hasHole(line) || entry.position() < FlushMark.of(path)) {
+      return false;
+    }
+    firstHole = Math.min(firstHole, entry.position());
+    return true;
+  }
+
+  private static boolean hasHole(byte[] line) {
+    int zeros = 0;
+    for (int at = 0; at < line.length && zeros < SHORTEST_HOLE; at++) {
+      zeros = line[at] == 0 ? zeros + 1 : 0;
+    }
+    return zeros == SHORTEST_HOLE;
   }
 
   @Override
@@ -192,6 +219,9 @@ final class DirectoryJournal implements Journal {
 
   /** Returns whether the path still named the open file when it was first written to. */
   private boolean write(List<byte[]> records) {
+    if (readOnly) {
+      throw OwnFiles.notWritable(path);
+    }
     try {
       boolean written = file.append(lines(records));
       if (changes != null) {
@@ -199,23 +229,8 @@ final class DirectoryJournal implements Journal {
       }
       return written;
     } catch (IOException e) {
-      keepNewIfEmpty(e);
-      throw FileErrors.of(path, "cannot be appended to", e);
-    }
-  }
 
-  /**
-   * Even a failed write changes a file's time, so a new journal would seem to have been emptied.
-   */
-  private void keepNewIfEmpty(IOException failure) {
-    try {
-      BasicFileAttributes found =
-          Files.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
-      if (position == 0 && found.size() == 0 && found.isRegularFile()) {
-        Files.setLastModifiedTime(path, found.creationTime());
-      }
-    } catch (IOException e) {
-      failure.addSuppressed(e);
+      throw FileErrors.of(path, "cannot be appended to", e);
     }
   }
 
@@ -260,6 +275,8 @@ final class DirectoryJournal implements Journal {
       file.syncEntry();
       entrySynced = true;
     }
+    // A hole stays in the file, and must not count as a loss once the journal is used again.
+    FlushMark.set(path, Math.min(position, firstHole));
   }
 
   private void syncContent() {
@@ -311,6 +328,7 @@ final class DirectoryJournal implements Journal {
   public Optional<String> damage() {
     return StateFiles.regularFile(path)
         .filter(DirectoryJournal::isAbandoned)
+        .filter(any -> FlushMark.of(path) > 0 || !OwnFiles.isBlank(path))
         .map(
             found ->
                 found.size() == 0
@@ -323,11 +341,8 @@ final class DirectoryJournal implements Journal {
    * immediately after creating the file, but may be suspended in between.
    */
   private static boolean isAbandoned(BasicFileAttributes found) {
-    FileTime written = found.lastModifiedTime();
-    boolean neverWritten = found.size() == 0 && written.equals(found.creationTime());
-    boolean mayBeNew = found.size() == 0 && FileSemantics.ofPlatform().reusesCreationTimes();
-    Duration since = Duration.between(written.toInstant(), Instant.now()).abs();
-    return !neverWritten && since.compareTo(mayBeNew ? LATE_FIRST_WRITE : FIRST_WRITE) > 0;
+    Instant written = found.lastModifiedTime().toInstant();
+    return Duration.between(written, Instant.now()).abs().compareTo(FIRST_WRITE) > 0;
   }
 
   @Override

@@ -6,14 +6,15 @@ import io.agentsync.journal.Space;
 import io.agentsync.model.Names;
 import io.agentsync.model.Problem;
 import java.math.BigInteger;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * The paths of everything in a store's directory. Each directory is checked whenever its path is
@@ -24,11 +25,14 @@ import java.util.Set;
 record DirectoryLayout(Path root) {
 
   static final String RUNS = "runs";
-  private static final String JOURNAL = ".jsonl";
-  private static final String TOMBSTONE = ".json";
+  static final String HISTORY = "history";
+  static final String TOMBSTONES = "tombstones";
+  static final String SETTINGS = "store.properties";
+  static final String JOURNAL = ".jsonl";
+  static final String TOMBSTONE = ".json";
 
   Path settings() {
-    return checked(root, "settings").resolve("store.properties");
+    return checked(root, "settings").resolve(SETTINGS);
   }
 
   /** Returns the directory of a run, or of the store for what is in no run. */
@@ -54,8 +58,18 @@ record DirectoryLayout(Path root) {
    */
   static boolean mayHold(Path run, String kind) {
     String[] entries = run.toFile().list();
-    return entries == null
-        || !Collections.disjoint(Arrays.asList(entries), List.of(kind, "tombstones", "history"));
+    if (entries == null) {
+      return true;
+    }
+    for (String entry : entries) {
+      // A directory of the user's may have a file with one of these names.
+      if (entry.equals(kind)
+          || ((entry.equals(TOMBSTONES) || entry.equals(HISTORY))
+              && Files.isDirectory(run.resolve(entry), LinkOption.NOFOLLOW_LINKS))) {
+        return true;
+      }
+    }
+    return false;
   }
 
   Path journal(JournalName name) {
@@ -67,7 +81,7 @@ record DirectoryLayout(Path root) {
   }
 
   Path tombstones(Space space) {
-    return checked(checked(base(space), "tombstones"), space.kind());
+    return checked(checked(base(space), TOMBSTONES), space.kind());
   }
 
   Path tombstone(JournalName name) {
@@ -77,7 +91,7 @@ record DirectoryLayout(Path root) {
   /** Returns whether a name has a tombstone. Most have none, and most runs have none at all. */
   boolean hasTombstone(JournalName name) {
     Space space = name.space();
-    Path all = base(space).resolve("tombstones");
+    Path all = base(space).resolve(TOMBSTONES);
     // A File needs no exception for what is missing, but would hide why it cannot access a
     // subdirectory.
     return all.toFile().exists()
@@ -86,32 +100,37 @@ record DirectoryLayout(Path root) {
   }
 
   Path histories(Space space) {
-    return checked(checked(base(space), "history"), space.kind());
+    return checked(checked(base(space), HISTORY), space.kind());
   }
 
   Path history(JournalName name) {
     return checked(histories(name.space()), FileNames.directory(name.id()));
   }
 
-  /** Returns the spaces of every kind and run that have a history. */
-  List<Space> spacesWithHistory() {
-    return spacesBelow("history");
+  /** Returns the wanted spaces of every kind and run that have a directory for journals. */
+  List<Space> spacesWithJournals(Predicate<Space> wanted) {
+    return spacesBelow("", wanted);
   }
 
-  /** Returns the directories of tombstones for every kind and run. */
-  List<Path> tombstonesOfAll() {
-    return spacesBelow("tombstones").stream().map(this::tombstones).toList();
+  List<Space> spacesWithHistory(Predicate<Space> wanted) {
+    return spacesBelow(HISTORY, wanted);
   }
 
-  private List<Space> spacesBelow(String what) {
-    List<Space> spaces = new ArrayList<>(spaces(checked(root, what), Optional.empty()));
+  List<Space> spacesWithTombstones(Predicate<Space> wanted) {
+    return spacesBelow(TOMBSTONES, wanted);
+  }
+
+  private List<Space> spacesBelow(String what, Predicate<Space> wanted) {
+    List<Space> spaces =
+        new ArrayList<>(spaces(what.isEmpty() ? root : checked(root, what), Optional.empty()));
     for (Path directory : StateFiles.directories(runs())) {
       Optional<String> run = runIn(directory);
-      if (run.isPresent()) {
-        spaces.addAll(spaces(checked(directory, what), run));
+      if (run.isPresent()
+          && Files.isDirectory(directory.resolve(what), LinkOption.NOFOLLOW_LINKS)) {
+        spaces.addAll(spaces(directory.resolve(what), run));
       }
     }
-    return spaces;
+    return spaces.stream().filter(wanted).toList();
   }
 
   private static List<Space> spaces(Path directory, Optional<String> run) {

@@ -17,17 +17,25 @@ import java.util.Properties;
 final class DirectorySettings {
 
   static final String FORMAT = "1";
+  private static final String HEADING = "# agent-sync store";
 
   private DirectorySettings() {}
 
   static void create(Path file, Durability durability) {
     String text =
-        "# agent-sync store, see shared-state/README.md\nformat="
+        HEADING
+            + ", see shared-state/README.md\nformat="
             + FORMAT
             + "\ndurability="
             + durability.name().toLowerCase(Locale.ROOT)
             + "\n";
     StateFiles.createWhole(file, text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  static boolean hasHeading(Path file) {
+    return StateFiles.read(file, HEADING.length())
+        .filter(it -> new String(it, StandardCharsets.UTF_8).equals(HEADING))
+        .isPresent();
   }
 
   static Optional<Durability> read(Path file) {

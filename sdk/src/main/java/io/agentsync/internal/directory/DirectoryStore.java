@@ -1,5 +1,8 @@
 package io.agentsync.internal.directory;
 
+import io.agentsync.internal.engine.RecordFormats;
+import io.agentsync.internal.engine.RecordFormats.Origin;
+import io.agentsync.internal.engine.SharedDirectory;
 import io.agentsync.journal.Journal;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
@@ -45,7 +48,7 @@ import org.slf4j.LoggerFactory;
  * file that proves it is alive ({@link DirectorySession}) and a socket for notifications ({@link
  * SocketNotifier}). {@link DirectoryLayout} defines the paths.
  */
-final class DirectoryStore implements JournalStore, StoreCheckup {
+final class DirectoryStore implements JournalStore, StoreCheckup, SharedDirectory {
 
   /** With this many journals, checking them in parallel is worth the overhead. */
   private static final int MANY = 1_000;
@@ -60,6 +63,7 @@ final class DirectoryStore implements JournalStore, StoreCheckup {
   private final JournalArchive archive;
   private final InstantSource clock;
   private final DirectoryChanges changes;
+  private final OwnFiles own = new OwnFiles();
   private final FileLocks locks = new FileLocks();
   private final DirectoryJournal.FileOpener files;
 
@@ -97,8 +101,13 @@ final class DirectoryStore implements JournalStore, StoreCheckup {
           location(), "is a file, not a directory. Specify a directory as the store.", null);
     }
     this.sessions = new SessionFiles(layout.sessions(), boot);
-    this.archive = new JournalArchive(layout, clock);
+    this.archive = new JournalArchive(layout, own, clock);
     DirectorySettings.read(layout.settings());
+  }
+
+  @Override
+  public void recognize(RecordFormats formats) {
+    own.recognize(formats);
   }
 
   @Override
@@ -146,15 +155,20 @@ final class DirectoryStore implements JournalStore, StoreCheckup {
 
   @Override
   public Optional<Journal> open(JournalName name) {
-    return DirectoryJournal.open(name, layout.journal(name), files)
-        .map(journal -> journal.marking(changes));
+    Path path = layout.journal(name);
+    Origin origin = own.origin(name.space(), path);
+    if (origin == Origin.FOREIGN) {
+      return Optional.empty();
+    }
+    return DirectoryJournal.open(name, path, files)
+        .map(journal -> origin.isWritable() ? journal.marking(changes) : journal.readOnly());
   }
 
   @Override
   public long[] versions(Space space, List<JournalName> names) {
     Path journals = layout.space(space);
     // A journal may be left over from before the removal.
-    Set<JournalName> removed = new HashSet<>(tombstones(space));
+    Set<JournalName> removed = new HashSet<>(tombstones(space, file -> true));
     long now = clock.millis();
     return (names.size() < MANY ? names.stream() : names.parallelStream())
         .mapToLong(
@@ -187,6 +201,7 @@ final class DirectoryStore implements JournalStore, StoreCheckup {
   public Journal create(JournalName name) {
     Path path = layout.journal(name);
     while (true) {
+      own.requireWritable(name.space(), path);
       createFile(path);
       Optional<DirectoryJournal> created = DirectoryJournal.open(name, path, files);
       if (created.isPresent()) {
@@ -211,7 +226,17 @@ final class DirectoryStore implements JournalStore, StoreCheckup {
 
   @Override
   public Optional<byte[]> tombstone(JournalName name) {
-    return layout.hasTombstone(name) ? StateFiles.read(layout.tombstone(name)) : Optional.empty();
+    if (!layout.hasTombstone(name)) {
+      return Optional.empty();
+    }
+    Path file = layout.tombstone(name);
+    // Only a tombstone that was not flushed can be blank after a power cut.
+    return StateFiles.read(file)
+        .filter(
+            it ->
+                (it.length > 0 && it[0] != 0)
+                    || durability() == Durability.POWER
+                    || !OwnFiles.isBlank(file));
   }
 
   @Override
@@ -221,10 +246,21 @@ final class DirectoryStore implements JournalStore, StoreCheckup {
 
   @Override
   public List<JournalName> list(Space space, Consumer<Problem> strays) {
-    List<JournalName> names =
-        journals(space, file -> DirectoryLayout.strayJournal(file).ifPresent(strays));
+    List<JournalName> names = journals(space, file -> stray(space, file).ifPresent(strays));
     layout.strayRuns(space).forEach(strays);
     return names;
+  }
+
+  private Optional<Problem> stray(Space space, Path file) {
+    return DirectoryLayout.strayJournal(file).filter(any -> own.isInStore(space, file));
+  }
+
+  /**
+   * Sync points and gathers outside jobs are listed by name alone, because a survey must not open
+   * those that have not changed. {@link #open} finds no journal in a foreign file.
+   */
+  private boolean isListed(Space space, Path file) {
+    return (own.formats().holdsOutcomes(space) && !space.inJob()) || own.isInStore(space, file);
   }
 
   private List<JournalName> journals(Space space, Consumer<Path> others) {
@@ -232,6 +268,7 @@ final class DirectoryStore implements JournalStore, StoreCheckup {
         .<JournalName>mapMulti(
             (file, found) ->
                 DirectoryLayout.journalIn(space, file)
+                    .filter(any -> isListed(space, file))
                     .ifPresentOrElse(found, () -> others.accept(file)))
         .sorted()
         .toList();
@@ -255,11 +292,11 @@ final class DirectoryStore implements JournalStore, StoreCheckup {
     try {
 
       return StateFiles.holds(
-              layout.space(space), file -> DirectoryLayout.journalIn(space, file).isPresent())
+              layout.space(space),
+              file -> DirectoryLayout.journalIn(space, file).isPresent() && isListed(space, file))
           || !archived(space).isEmpty()
           || !tombstones(space).isEmpty()
-          || StateFiles.holds(
-              layout.space(space), file -> DirectoryLayout.strayJournal(file).isPresent())
+          || StateFiles.holds(layout.space(space), file -> stray(space, file).isPresent())
           || !layout.strayRuns(space).isEmpty();
     } catch (StoreException e) {
       LoggerFactory.getLogger(DirectoryStore.class)
@@ -280,7 +317,12 @@ final class DirectoryStore implements JournalStore, StoreCheckup {
 
   @Override
   public List<JournalName> archived(Space space) {
-    return archive.names(space);
+    return archive.names(space, Set.of());
+  }
+
+  @Override
+  public List<JournalName> archivedAfter(Space space, Set<String> pruned) {
+    return archive.names(space, pruned);
   }
 
   @Override
@@ -299,20 +341,32 @@ final class DirectoryStore implements JournalStore, StoreCheckup {
 
   @Override
   public List<JournalName> tombstones(Space space) {
+    return tombstones(space, file -> own.isInStore(space, file));
+  }
+
+  private List<JournalName> tombstones(Space space, Predicate<Path> wanted) {
     return StateFiles.list(layout.tombstones(space)).stream()
-        .flatMap(file -> DirectoryLayout.tombstoneIn(space, file).stream())
+        .flatMap(
+            file ->
+                DirectoryLayout.tombstoneIn(space, file).filter(any -> wanted.test(file)).stream())
         .sorted()
         .toList();
   }
 
   @Override
   public void deleteJournals(Collection<JournalName> wanted) {
-    wanted.forEach(name -> StateFiles.delete(layout.journal(name)));
+    wanted.forEach(name -> deleteIfOwn(name, layout.journal(name)));
   }
 
   @Override
   public void deleteTombstone(JournalName name) {
-    StateFiles.delete(layout.tombstone(name));
+    deleteIfOwn(name, layout.tombstone(name));
+  }
+
+  private void deleteIfOwn(JournalName name, Path file) {
+    if (own.isOwn(name.space(), file)) {
+      StateFiles.delete(file);
+    }
   }
 
   @Override
@@ -344,8 +398,8 @@ final class DirectoryStore implements JournalStore, StoreCheckup {
 
   @Override
   public void deleteSession(String session) {
-    if (sessions.delete(session)) {
-      StateFiles.delete(SocketNotifier.socket(layout.sockets(), session));
+    if (SessionFiles.isId(session)) {
+      sessions.delete(session, SocketNotifier.socket(layout.sockets(), session));
     }
   }
 
@@ -365,7 +419,7 @@ final class DirectoryStore implements JournalStore, StoreCheckup {
     Notifier notifier =
         SocketNotifier.open(layout.sockets(), session.id(), awaited)
             .orElseGet(() -> new FileWatchNotifier(layout));
-    return session instanceof DirectorySession own ? own.restoringFiles(notifier) : notifier;
+    return session instanceof DirectorySession mine ? mine.restoringFiles(notifier) : notifier;
   }
 
   @Override
@@ -375,12 +429,18 @@ final class DirectoryStore implements JournalStore, StoreCheckup {
 
   @Override
   public List<String> deleteLeftovers(Duration age) {
-    return new Leftovers(layout).delete(age);
+    return new Leftovers(layout, own).delete(age);
+  }
+
+  @Override
+  public List<String> leftovers(Duration age) {
+    return new Leftovers(layout, own)
+        .olderThan(age).stream().map(file -> layout.root().relativize(file).toString()).toList();
   }
 
   @Override
   public List<Check> checkUp() {
-    return new DirectoryCheckup(layout).run();
+    return new DirectoryCheckup(layout, own).run();
   }
 
   @Override

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class HeartbeatFile implements AutoCloseable {
 
-  private static final int CELL = Session.MAX_NOTE_BYTES + 1;
+  static final int CELL = Session.MAX_NOTE_BYTES + 1;
   private static final int MAX_BYTES = Session.MAX_NOTES * CELL;
 
   private final Path file;

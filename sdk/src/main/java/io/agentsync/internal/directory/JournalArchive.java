@@ -22,8 +22,10 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -40,9 +42,11 @@ final class JournalArchive {
   private static final long MAX_BYTES_PER_NAME = 64L * 1024 * 1024;
 
   private final DirectoryLayout layout;
+  private final OwnFiles own;
   private final InstantSource clock;
 
-  JournalArchive(DirectoryLayout layout, InstantSource clock) {
+  JournalArchive(DirectoryLayout layout, OwnFiles own, InstantSource clock) {
+    this.own = own;
     this.layout = layout;
     this.clock = clock;
   }
@@ -58,6 +62,7 @@ final class JournalArchive {
     JournalName name = journal.name();
     Path from = layout.journal(name);
     Path history = layout.history(name);
+    own.requireWritable(name.space(), layout.tombstone(name));
     StateFiles.replace(layout.tombstone(name), tombstone, durable);
     setDate(from, dateOfArchiving());
     while (journal.isCurrent() && !move(from, history)) {
@@ -67,7 +72,7 @@ final class JournalArchive {
       StateFiles.syncDirectory(history);
       StateFiles.syncDirectory(Objects.requireNonNull(from.getParent()));
     }
-    deleteExcess(history);
+    deleteExcess(name.space(), history);
   }
 
   /** Returns whether the file was moved; not if it or the directory has been deleted. */
@@ -86,8 +91,8 @@ final class JournalArchive {
     }
   }
 
-  private static void deleteExcess(Path history) {
-    Deque<Path> files = new ArrayDeque<>(files(history));
+  private void deleteExcess(Space space, Path history) {
+    Deque<Path> files = new ArrayDeque<>(ownFiles(space, history));
     long bytes = files.stream().mapToLong(JournalArchive::size).sum();
     while (bytes > MAX_BYTES_PER_NAME && files.size() > 1) {
       Path oldest = files.removeFirst();
@@ -98,7 +103,8 @@ final class JournalArchive {
 
   /** Passes the newest archived journals of a name to a reader, the oldest of them first. */
   void read(JournalName name, int newest, Consumer<Journal> reader) {
-    List<Path> all = files(layout.history(name));
+    List<Path> all =
+        files(layout.history(name)).stream().filter(it -> own.isInStore(name.space(), it)).toList();
     for (Path file : OldJournal.newest(newest, all)) {
       DirectoryJournal.open(name, file)
           .ifPresent(
@@ -110,10 +116,13 @@ final class JournalArchive {
     }
   }
 
-  /** Returns the names of the archived journals in a space, sorted. */
-  List<JournalName> names(Space space) {
+  /** Returns the sorted names in a space that have archived journals besides the given ones. */
+  List<JournalName> names(Space space, Set<String> pruned) {
     return StateFiles.directories(layout.histories(space)).stream()
-        .filter(history -> !files(history).isEmpty())
+        .filter(
+            history ->
+                files(history).stream()
+                    .anyMatch(it -> own.isInStore(space, it) && !pruned.contains(place(it))))
         .flatMap(history -> DirectoryLayout.historyIn(space, history).stream())
         .sorted()
         .toList();
@@ -124,39 +133,43 @@ final class JournalArchive {
     // In this order, or another process's pruning would look like a clock that has gone backward.
     Instant last = date(layout.settings());
     Instant now = clock.instant();
-    List<OldJournal> all = all(now);
+    Set<Path> thinned = new LinkedHashSet<>();
+    List<OldJournal> all = all(now, thinned::add);
     Retention retention = new Retention(age, last, OldJournal.dates(all), now);
     PrunedHistory pruned = OldJournal.prune(all, retention, where, dryRun);
     if (!dryRun) {
-      finishCleanup(now, retention.inDoubt());
+      thinned.forEach(StateFiles::deleteIfEmpty);
+      finishCleanup(now, retention);
     }
     List<String> warnings = new ArrayList<>(pruned.warnings());
     FileOwnership.warning(layout.root()).ifPresent(warnings::add);
     return new PrunedHistory(pruned.deleted(), warnings);
   }
 
-  private List<OldJournal> all(Instant now) {
+  private List<OldJournal> all(Instant now, Consumer<Path> deletedFrom) {
     List<OldJournal> all = new ArrayList<>();
-    for (Space space : layout.spacesWithHistory()) {
+    for (Space space : layout.spacesWithHistory(own.formats()::uses)) {
       for (Path history : StateFiles.directories(layout.histories(space))) {
-        for (Path file : files(history)) {
-          String place = layout.root().relativize(file).toString();
-          all.add(
-              new OldJournal(
-                  space,
-                  place,
-                  date(file),
-                  () -> StateFiles.delete(file),
-                  () -> setDate(file, now)));
+        for (Path file : ownFiles(space, history)) {
+          Runnable delete =
+              () -> {
+                StateFiles.delete(file);
+                deletedFrom.accept(history);
+              };
+          all.add(new OldJournal(space, place(file), date(file), delete, () -> setDate(file, now)));
         }
       }
     }
     return all;
   }
 
-  private void finishCleanup(Instant now, boolean inDoubt) {
-    if (inDoubt) {
-      for (Path file : new Leftovers(layout).all()) {
+  private String place(Path file) {
+    return layout.root().relativize(file).toString();
+  }
+
+  private void finishCleanup(Instant now, Retention retention) {
+    if (retention.inDoubt()) {
+      for (Path file : new Leftovers(layout, own).all()) {
         // Dating a file opens and closes it, which would free a lock of this process on it.
         if (!SessionFiles.isLock(file)) {
           setDate(file, now);
@@ -164,9 +177,8 @@ final class JournalArchive {
       }
     }
     // After the dates above: if this process is killed before, the next cleanup is in doubt too.
-    setDate(layout.settings(), now);
-    for (Space space : layout.spacesWithHistory()) {
-      StateFiles.directories(layout.histories(space)).forEach(StateFiles::deleteIfEmpty);
+    if (retention.recordsCleanup()) {
+      setDate(layout.settings(), now);
     }
   }
 
@@ -208,7 +220,11 @@ final class JournalArchive {
     }
   }
 
-  /** Returns the archived journals in a directory, the oldest first. */
+  private List<Path> ownFiles(Space space, Path history) {
+    return files(history).stream().filter(it -> own.isOwn(space, it)).toList();
+  }
+
+  /** Returns the files in a directory that are named like archived journals, the oldest first. */
   private static List<Path> files(Path history) {
     List<Path> files = new ArrayList<>(StateFiles.list(history));
     files.removeIf(file -> number(file) < 0);
@@ -216,7 +232,8 @@ final class JournalArchive {
     return files;
   }
 
-  private static long number(Path file) {
+  /** Returns the number of an archived journal, or -1 for any other name. */
+  static long number(Path file) {
     String name = String.valueOf(file.getFileName());
     return name.matches("[0-9]{1,18}\\.jsonl")
         ? Long.parseLong(name.substring(0, name.length() - ".jsonl".length()))

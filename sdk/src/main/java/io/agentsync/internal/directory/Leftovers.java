@@ -10,8 +10,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 
-/** Files that processes left when they were killed, and directories of runs that are empty. */
+/** What killed processes and power cuts have left behind, and the directories of empty runs. */
 final class Leftovers {
 
   /** A younger file may still be in use. */
@@ -21,17 +23,22 @@ final class Leftovers {
   private static final Duration CLEANUP_AGE = Duration.ofDays(30);
 
   private final DirectoryLayout layout;
+  private final OwnFiles own;
 
-  Leftovers(DirectoryLayout layout) {
+  Leftovers(DirectoryLayout layout, OwnFiles own) {
     this.layout = layout;
+    this.own = own;
   }
 
   /** Deletes files older than {@code age}, and returns their paths within the store. */
   List<String> delete(Duration age) {
     List<String> deleted = new ArrayList<>();
-    for (Path file : olderThan(age.compareTo(MIN_AGE) < 0 ? MIN_AGE : age)) {
-      StateFiles.delete(file);
-      deleted.add(layout.root().relativize(file).toString());
+    for (Path file : olderThan(age)) {
+      // An agent may have begun to write to a blank journal since it was listed.
+      if (isOlder(file, Instant.now().minus(MIN_AGE))) {
+        StateFiles.delete(file);
+        deleted.add(layout.root().relativize(file).toString());
+      }
     }
     deleteEmptyRuns();
     return deleted;
@@ -42,56 +49,62 @@ final class Leftovers {
     return olderThan(CLEANUP_AGE);
   }
 
-  private List<Path> olderThan(Duration age) {
-    Instant limit = Instant.now().minus(age);
-    return all().stream().filter(file -> isOlder(file, limit)).toList();
+  List<Path> olderThan(Duration age) {
+    Instant limit = Instant.now().minus(age.compareTo(MIN_AGE) < 0 ? MIN_AGE : age);
+    return find(file -> isOlder(file, limit));
   }
 
   /** Returns the files of every age. */
   List<Path> all() {
+    return find(file -> true);
+  }
+
+  private List<Path> find(Predicate<Path> wanted) {
     List<Path> found = new ArrayList<>();
-    found.addAll(temporary(Objects.requireNonNull(layout.settings().getParent())));
-    found.addAll(temporary(layout.sessions()));
-    found.addAll(temporary(layout.locks()));
-    for (Path space : layout.tombstonesOfAll()) {
-      found.addAll(temporary(space));
+    BiConsumer<Path, Predicate<Path>> search =
+        (directory, left) ->
+            StateFiles.list(directory).stream().filter(wanted.and(left)).forEach(found::add);
+    Path sessions = layout.sessions();
+    search.accept(
+        Objects.requireNonNull(layout.settings().getParent()), OwnFiles::isTemporarySettings);
+    search.accept(
+        sessions,
+        it ->
+            OwnFiles.isOfSession(it)
+                && (it.toString().endsWith(StateFiles.TEMPORARY) || hasNoSession(it)));
+    search.accept(layout.sockets(), it -> OwnFiles.isSocket(it, sessions) && hasNoSession(it));
+    for (Space space : layout.spacesWithTombstones(own.formats()::uses)) {
+      search.accept(
+          layout.tombstones(space), it -> own.isTemporary(space, it, DirectoryLayout.TOMBSTONE));
     }
     if (FileSemantics.ofPlatform().openFilesAreBusy()) {
       // An archived journal gets a temporary name before it is deleted.
-      for (Space space : layout.spacesWithHistory()) {
+      for (Space space : layout.spacesWithHistory(own.formats()::uses)) {
         for (Path history : StateFiles.directories(layout.histories(space))) {
-          found.addAll(temporary(history));
+          search.accept(history, it -> own.isTemporary(space, it, DirectoryLayout.JOURNAL));
         }
       }
     }
-    found.addAll(withoutSession(layout.sessions(), SessionFiles.PROPERTIES));
-    found.addAll(withoutSession(layout.sessions(), SessionFiles.NOTES));
-    found.addAll(withoutSession(layout.sockets(), SocketNotifier.SOCKET));
-    return found;
-  }
-
-  private static List<Path> temporary(Path directory) {
-    return StateFiles.list(directory).stream()
-        .filter(file -> file.toString().endsWith(StateFiles.TEMPORARY))
-        .toList();
-  }
-
-  /** Returns files of sessions that have no lock file and did not record their end. */
-  private List<Path> withoutSession(Path directory, String suffix) {
-    List<Path> found = new ArrayList<>();
-    for (Path file : StateFiles.list(directory)) {
-      String name = String.valueOf(file.getFileName());
-      if (name.endsWith(suffix)) {
-        String id = name.substring(0, name.length() - suffix.length());
-        Path lock = layout.sessions().resolve(id + SessionFiles.LOCK);
-        Path properties = layout.sessions().resolve(id + SessionFiles.PROPERTIES);
-        // A session that recorded its end is deleted by name, when no record refers to it anymore.
-        if (!LivenessLock.isOwn(id) && !StateFiles.isThere(lock) && !hasEnded(properties)) {
-          found.add(file);
-        }
-      }
+    // The blank journals of a job are deleted with the job.
+    for (Space space : layout.spacesWithJournals(it -> own.formats().uses(it) && !it.inJob())) {
+      search.accept(
+          layout.space(space),
+          it ->
+              DirectoryLayout.journalIn(space, it).isPresent()
+                  && OwnFiles.isBlank(it)
+                  && own.isOwn(space, it));
     }
     return found;
+  }
+
+  /** Returns whether a file's session has no lock file and did not record its end. */
+  private boolean hasNoSession(Path file) {
+    String name = OwnFiles.nameOf(file);
+    String id = name.substring(0, name.indexOf('.'));
+    // A session that recorded its end is deleted by name, when no record refers to it anymore.
+    return !LivenessLock.isOwn(id)
+        && !StateFiles.isThere(layout.sessions().resolve(id + SessionFiles.LOCK))
+        && !hasEnded(layout.sessions().resolve(id + SessionFiles.PROPERTIES));
   }
 
   private static boolean hasEnded(Path properties) {
@@ -105,7 +118,9 @@ final class Leftovers {
 
   private void deleteEmptyRuns() {
     for (Path run : StateFiles.directories(layout.runs())) {
-      if (DirectoryLayout.runIn(run).isPresent() && isEmpty(run)) {
+      if (Files.isReadable(run)
+          && isEmpty(run)
+          && new ForeignFiles(layout, own).inRun(run).isEmpty()) {
         deleteDirectories(run);
       }
     }
@@ -114,7 +129,11 @@ final class Leftovers {
   /** Returns whether a directory holds nothing but empty directories. */
   private static boolean isEmpty(Path directory) {
     return StateFiles.list(directory).stream()
-        .allMatch(path -> Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS) && isEmpty(path));
+        .allMatch(
+            path ->
+                Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)
+                    && Files.isReadable(path)
+                    && isEmpty(path));
   }
 
   /** Leaves a directory that another process has begun to use meanwhile. */

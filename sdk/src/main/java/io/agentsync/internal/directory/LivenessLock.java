@@ -100,9 +100,14 @@ final class LivenessLock {
     if (life == Life.UNKNOWN) {
       life = probe(files.lock(id));
     }
-    return life == Life.UNKNOWN
-        ? lifeWithoutLock(files.boot(), SessionFiles.read(files.properties(id)))
-        : life;
+    if (life != Life.UNKNOWN) {
+      return life;
+    }
+    // The properties are complete before they get their name, so only a power cut leaves them
+    // blank.
+    return SessionFiles.isGeneratedId(id) && OwnFiles.isBlank(files.properties(id))
+        ? Life.DEAD
+        : lifeWithoutLock(files.boot(), SessionFiles.read(files.properties(id)));
   }
 
   /** A missing lock file proves nothing by itself, since it may have been deleted by mistake. */

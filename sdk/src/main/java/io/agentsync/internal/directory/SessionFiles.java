@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -25,7 +26,7 @@ record SessionFiles(Path directory, Optional<String> boot) {
   /** The property with the boot ID at the beginning of a session. */
   static final String KERNEL = "kernel";
 
-  private static final int MAX_DESCRIPTION_BYTES = 64 * 1024;
+  static final int MAX_DESCRIPTION_BYTES = 64 * 1024;
 
   static final String LOCK = ".lock";
   static final String PROPERTIES = ".properties";
@@ -36,6 +37,18 @@ record SessionFiles(Path directory, Optional<String> boot) {
     return !id.isEmpty()
         && id.length() <= 128
         && id.chars().allMatch(c -> c == '-' || (c <= 'z' && Character.isLetterOrDigit(c)));
+  }
+
+  /**
+   * Returns whether {@link DirectorySession#open} may have chosen an ID: 64 bits, the highest set.
+   */
+  static boolean isGeneratedId(String id) {
+    try {
+      long number = Long.parseUnsignedLong(id, Character.MAX_RADIX);
+      return number < 0 && Long.toUnsignedString(number, Character.MAX_RADIX).equals(id);
+    } catch (NumberFormatException e) {
+      return false;
+    }
   }
 
   /** Returns whether a file is a lock file, under any of its names. */
@@ -74,8 +87,10 @@ record SessionFiles(Path directory, Optional<String> boot) {
     for (Path file : StateFiles.list(checked())) {
       String name = String.valueOf(file.getFileName());
       for (String suffix : Set.of(LOCK, PROPERTIES)) {
-        if (name.endsWith(suffix)) {
-          ids.add(name.substring(0, name.length() - suffix.length()));
+        String id = name.substring(0, Math.max(0, name.length() - suffix.length()));
+        // A session whose files are damaged may still be running, so its name is enough.
+        if (name.endsWith(suffix) && (isGeneratedId(id) || OwnFiles.isOfSession(file))) {
+          ids.add(id);
         }
       }
     }
@@ -86,6 +101,10 @@ record SessionFiles(Path directory, Optional<String> boot) {
   /** Returns whether a session has neither a lock file nor properties. */
   private boolean areDeleted(String id) {
     return !StateFiles.isThere(lock(id)) && !StateFiles.isThere(properties(id));
+  }
+
+  private boolean hasOwnFile(String id) {
+    return OwnFiles.isOfSession(lock(id)) || OwnFiles.isOfSession(properties(id));
   }
 
   /** Returns the directory, and refuses a link that has replaced it meanwhile. */
@@ -101,23 +120,25 @@ record SessionFiles(Path directory, Optional<String> boot) {
     return isId(id) ? HeartbeatFile.read(notes(id)) : List.of();
   }
 
-  /** Deletes the files of a dead session; returns whether it was dead. */
-  boolean delete(String id) {
+  /** Deletes the files of a session if it is dead. */
+  void delete(String id, Path socket) {
     if (LivenessLock.probe(this, id) != Life.DEAD) {
-      return false;
+      return;
     }
-    StateFiles.delete(notes(id));
-    StateFiles.delete(properties(id));
-    StateFiles.delete(unpublishedLock(id));
-    // The last one, since it proves that the session is dead when the others are gone.
-    StateFiles.delete(lock(id));
-    return true;
+    if (OwnFiles.isSocket(socket, directory)) {
+      StateFiles.delete(socket);
+    }
+    // The lock last, since it proves that the session is dead when the others are gone.
+    Stream.of(notes(id), properties(id), unpublishedLock(id), lock(id))
+        .filter(OwnFiles::isOfSession)
+        .toList()
+        .forEach(StateFiles::delete);
   }
 
   private Optional<SessionInfo> info(String id) {
     Life life = readOr(Life.UNKNOWN, id, () -> LivenessLock.probe(this, id));
     SessionDescription properties = readOr(SessionDescription.NONE, id, () -> read(properties(id)));
-    if (life == Life.UNKNOWN && areDeleted(id)) {
+    if (life == Life.UNKNOWN ? areDeleted(id) : life == Life.DEAD && !hasOwnFile(id)) {
       return Optional.empty();
     }
     return Optional.of(properties.info(id, life));

@@ -130,7 +130,8 @@ final class StateFiles {
     return attributes(path).map(found -> found.lastModifiedTime().toInstant());
   }
 
-  private static Optional<BasicFileAttributes> attributes(Path path) {
+  /** Returns the attributes of anything, without following a link; empty if there is nothing. */
+  static Optional<BasicFileAttributes> attributes(Path path) {
     try {
       return Optional.of(
           BusyFiles.retry(

@@ -109,7 +109,7 @@ public final class AgentCleanup {
     try (StoreLock lock = store.lock(StoreCleanup.LOCK, Duration.ZERO)) {
       clean();
     }
-    return log.removed.size();
+    return Math.toIntExact(log.removed.stream().filter(it -> it.kind() == Kind.AGENT).count());
   }
 
   void clean() {
@@ -124,8 +124,8 @@ public final class AgentCleanup {
       }
     }
     // The activity of a job's agents is deleted with the job.
-    if (!dryRun && !scope.isJob()) {
-      new ActivityCleanup(store).run();
+    if (!scope.isJob()) {
+      new ActivityCleanup(store, dryRun, log).run();
     }
   }
 

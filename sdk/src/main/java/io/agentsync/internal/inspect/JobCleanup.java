@@ -108,27 +108,44 @@ final class JobCleanup {
           });
     }
     current.forEach(past::drop);
-    JobContents.groups(current).forEach(group -> archive(group, past));
-    Map<String, Past> expired = past.expired(historyAge, selected, log.warnings::add);
+    if (options.dryRun()) {
+      removed.forEach(job -> log.removedJob(Kind.LEFTOVER, job, "only its remains are left"));
+    }
+    // First, because it frees space on a full disk, which the next step needs.
+    expire(past, historyAge, selected, removed);
+    JobContents.groups(current)
+        .forEach(group -> log.attempt(() -> archive(group, past, historyAge)));
+    log.warnings.addAll(past.checkDates(historyAge, selected));
+    expire(past, historyAge, selected, List.of());
+    if (!options.dryRun()) {
+      past.save(only.isEmpty());
+    }
+  }
+
+  /** Deletes the jobs that have expired, and the remains of those that were removed before. */
+  private void expire(
+      PastJobs past, Duration age, Predicate<String> selected, List<String> before) {
+    List<String> removed = new ArrayList<>(before);
+    Map<String, Past> expired = past.expired(age, selected);
     for (List<String> group : JobContents.groups(expired.keySet())) {
       for (String job : expire(group, expired, past)) {
-        log.removedJob(Kind.LEFTOVER, job, "older than " + Durations.format(historyAge));
+        log.removedJob(Kind.LEFTOVER, job, "older than " + Durations.format(age));
         removed.add(job);
       }
     }
     if (!options.dryRun()) {
       JobContents.groups(removed).forEach(remains::delete);
-      past.save(only.isEmpty());
     }
   }
 
-  private void archive(List<String> group, PastJobs past) {
+  private void archive(List<String> group, PastJobs past, Duration historyAge) {
     List<JobContents> jobs = JobContents.readAll(store, group, log);
     JobLives lives = new JobLives(store, jobs, now);
     Map<String, String> reasons = new LinkedHashMap<>();
     for (JobContents job : jobs) {
       log.attempt(
           () -> {
+            past.noteUse(job);
             Optional<String> reason = finished.reason(job, lives);
             if (reason.isEmpty()) {
               keep(job);
@@ -142,7 +159,10 @@ final class JobCleanup {
           });
     }
     if (!options.dryRun() && !reasons.isEmpty()) {
-      past.flush();
+      // A job that is about to expire needs no line, for which a full disk would have no room.
+      if (!historyAge.isZero()) {
+        past.flush();
+      }
       unlist(jobs.stream().filter(it -> reasons.containsKey(it.id())).toList(), past);
     }
     reasons.keySet().removeIf(job -> !past.contains(job));
@@ -204,7 +224,7 @@ final class JobCleanup {
   }
 
   private boolean remove(JobContents job) {
-    return !JobJournals.isCurrent(StoreView.of(store), job.id()) && removal.remove(job);
+    return !JobJournals.isCurrent(StoreView.of(store), job.id()) && removal.remove(job, log);
   }
 
   private void usedAgain(JobContents job, PastJobs past) {

@@ -1,9 +1,11 @@
 package io.agentsync.internal.inspect;
 
 import io.agentsync.internal.follow.AgentJournals;
+import io.agentsync.internal.follow.JobJournals;
 import io.agentsync.internal.follow.JournalFollower;
 import io.agentsync.internal.follow.JournalKind;
 import io.agentsync.internal.follow.SyncPointJournals;
+import io.agentsync.internal.inspect.StoreCleanup.CleanupLog;
 import io.agentsync.internal.registry.AgentRecord;
 import io.agentsync.internal.registry.AgentRecord.Deregister;
 import io.agentsync.internal.registry.AgentState;
@@ -23,8 +25,12 @@ import io.agentsync.internal.syncpoint.SyncRecord.Removed;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
+import io.agentsync.journal.JournalStore.Life;
+import io.agentsync.journal.JournalStore.StoreLock;
 import io.agentsync.model.Durability;
+import io.agentsync.model.StoreException;
 import io.agentsync.model.TimeSource;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,6 +43,8 @@ import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Writes a cleanup's records into the journals of jobs. Each record is ignored if an agent has come
@@ -44,6 +52,7 @@ import java.util.function.Function;
  */
 record JobRemoval(JournalStore store, TimeSource time) {
 
+  private static final Logger LOG = LoggerFactory.getLogger(JobRemoval.class);
   private static final String ACTOR = "cleanup";
 
   /**
@@ -79,7 +88,50 @@ record JobRemoval(JournalStore store, TimeSource time) {
    * Removes the journals of a job as in J-7, the results last. Stops and returns false if one has
    * changed.
    */
-  boolean remove(JobContents job) {
+  boolean remove(JobContents job, CleanupLog log) {
+    try {
+      return closeAndArchive(job);
+    } catch (StoreException e) {
+      if (!store.onOneMachine() || !(e.getCause() instanceof IOException)) {
+        throw e;
+      }
+      LOG.debug("The journals of job {} cannot be archived, so they are deleted.", job.id(), e);
+      return delete(job, log);
+    }
+  }
+
+  /**
+   * Deletes the journals without writing first, which a full disk does not allow. The tombstones
+   * that running processes may need follow if that has made room for them.
+   */
+  private boolean delete(JobContents job, CleanupLog log) {
+    try (StoreLock lock = store.lock(JournalFollower.REMOVAL, JournalFollower.LOCK_TIMEOUT)) {
+      List<JournalName> names = JobContents.journals(StoreView.of(store), job.id());
+      boolean unchanged =
+          JobContents.readAll(store, List.of(job.id()), log).stream()
+              .anyMatch(it -> !it.lastUse().isAfter(job.lastUse()));
+      if (!unchanged || JobJournals.isCurrent(StoreView.of(store), job.id())) {
+        return false;
+      }
+      store.deleteJournals(names);
+    }
+    if (store.sessions().stream().anyMatch(it -> it.life() != Life.DEAD)) {
+      job.waits().keySet().forEach(this::leaveTombstone);
+    }
+    return true;
+  }
+
+  private void leaveTombstone(JournalName wait) {
+    try {
+      store.create(wait).close();
+      removeWait(wait, new SyncPoint());
+    } catch (StoreException e) {
+      LOG.debug("There is no room for the tombstone of {}.", wait, e);
+      JobJournals.delete(store, List.of(wait));
+    }
+  }
+
+  private boolean closeAndArchive(JobContents job) {
     GroupRemoval together = new GroupRemoval(store, JobRemoval::newOp, time);
     return removeAll(job.agents(), together::removeAgents, this::removeAgent)
         && removeAll(

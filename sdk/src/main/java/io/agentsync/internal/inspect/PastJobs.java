@@ -9,8 +9,10 @@ import io.agentsync.internal.view.StoreView;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Retention;
+import io.agentsync.model.CleanupReport.Kind;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -21,7 +23,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.BinaryOperator;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -46,7 +47,9 @@ final class PastJobs {
   private final Map<JournalName, List<JobRecord>> lists = new LinkedHashMap<>();
   private final Map<String, Past> jobs = new TreeMap<>();
   private final Set<JournalName> damaged = new HashSet<>();
+  private final List<Instant> uses = new ArrayList<>();
   private JournalName own = newList();
+  private boolean recordsCleanup;
 
   /** Reads the lists. */
   PastJobs(JournalStore store, Instant now, CleanupLog log) {
@@ -65,6 +68,12 @@ final class PastJobs {
                 damaged.add(name);
               }));
     }
+    lists.forEach(
+        (name, records) -> {
+          if (records.isEmpty() && !damaged.contains(name)) {
+            log.removed(Kind.LEFTOVER, name.toString(), "it holds no record");
+          }
+        });
     Comparator<Past> order = Comparator.comparing(Past::used).thenComparing(Past::at);
     stored(Past.class).forEach(it -> jobs.merge(it.job(), it, BinaryOperator.maxBy(order)));
   }
@@ -87,27 +96,40 @@ final class PastJobs {
     jobs.remove(job);
   }
 
-  /**
-   * Returns the selected jobs that have reached an age. If the clock may have jumped, their age
-   * starts over (W-3).
-   */
-  Map<String, Past> expired(Duration age, Predicate<String> selected, Consumer<String> warnings) {
-    List<Past> lines = jobs.values().stream().filter(it -> selected.test(it.job())).toList();
-    List<Instant> dates = lines.stream().map(this::date).toList();
-    Instant first = dates.stream().min(Comparator.naturalOrder()).orElse(now);
-    Retention retention =
-        new Retention(age, lastCheck().filter(first::isBefore).orElse(first), dates, now);
-    Map<String, Past> expired = new TreeMap<>();
-    for (Past line : lines) {
-      Retention.Fate fate = retention.of(date(line), true);
-      if (fate == Retention.Fate.DELETE) {
-        expired.put(line.job(), line);
-      } else if (fate == Retention.Fate.DATE_ANEW) {
-        jobs.put(line.job(), new Past(line.job(), line.used(), now));
-      }
-    }
-    retention.warnings().forEach(warnings);
+  /** Notes when a job was last used, which shows that the clock has not skipped that time. */
+  void noteUse(JobContents job) {
+    uses.add(job.lastUse());
+  }
+
+  /** Returns the selected jobs that have reached an age, or none if the clock may have jumped. */
+  Map<String, Past> expired(Duration age, Predicate<String> selected) {
+    Retention retention = retention(age);
+    Map<String, Past> expired = new TreeMap<>(jobs);
+    expired
+        .values()
+        .removeIf(
+            it ->
+                !selected.test(it.job()) || retention.of(date(it), true) != Retention.Fate.DELETE);
     return expired;
+  }
+
+  /** Starts the ages of the selected jobs over if the clock may have jumped (W-3). */
+  List<String> checkDates(Duration age, Predicate<String> selected) {
+    Retention retention = retention(age);
+    jobs.replaceAll(
+        (job, line) ->
+            selected.test(job) && retention.of(date(line), true) == Retention.Fate.DATE_ANEW
+                ? new Past(job, line.used(), now)
+                : line);
+    recordsCleanup = retention.recordsCleanup();
+    return retention.warnings();
+  }
+
+  private Retention retention(Duration age) {
+    List<Instant> times = new ArrayList<>(jobs.values().stream().map(this::date).toList());
+    Instant first = times.stream().min(Comparator.naturalOrder()).orElse(now);
+    uses.stream().filter(it -> it.isAfter(first) && it.isBefore(now)).forEach(times::add);
+    return new Retention(age, lastCheck().orElse(first), times, now);
   }
 
   private Instant date(JobRecord record) {
@@ -140,10 +162,10 @@ final class PastJobs {
   /**
    * Replaces the lists with lines that no longer count.
    *
-   * @param allChecked whether {@link #expired} has checked the dates of all jobs
+   * @param allChecked whether {@link #checkDates} has checked the dates of all jobs
    */
   void save(boolean allChecked) {
-    Optional<Instant> checked = allChecked ? Optional.of(now) : lastCheck();
+    Optional<Instant> checked = allChecked && recordsCleanup ? Optional.of(now) : lastCheck();
     List<JournalName> outdated =
         lists.entrySet().stream()
             .filter(it -> isOutdated(it.getKey(), it.getValue(), allChecked))

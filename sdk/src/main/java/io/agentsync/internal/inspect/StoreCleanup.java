@@ -1,15 +1,13 @@
 package io.agentsync.internal.inspect;
 
+import io.agentsync.internal.engine.SharedDirectory;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.JobJournals;
-import io.agentsync.internal.follow.JournalKind;
 import io.agentsync.internal.follow.JournalReader.Reading;
-import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.session.GroupRemoval;
 import io.agentsync.internal.session.StoreSession;
 import io.agentsync.internal.session.watch.EarlierBoots;
-import io.agentsync.internal.state.JournalState;
 import io.agentsync.internal.syncpoint.DeadlineClock;
 import io.agentsync.internal.syncpoint.DiscardOperation;
 import io.agentsync.internal.syncpoint.Gather;
@@ -67,7 +65,7 @@ public final class StoreCleanup {
   private static final Duration LEFTOVER_AGE = Duration.ofDays(30);
 
   /** Keeps one request that deletes sessions or tombstones small. */
-  private static final int DELETED_AT_ONCE = 2_000;
+  static final int DELETED_AT_ONCE = 2_000;
 
   private final JournalStore store;
   private final StoreView current;
@@ -78,6 +76,7 @@ public final class StoreCleanup {
   private final GroupRemoval together;
   private final Moment now;
   private final Map<JournalName, Generation> ended = new LinkedHashMap<>();
+  private final Set<String> prunedHistory = new HashSet<>();
   private final CleanupLog log = new CleanupLog();
   private final Scope scope;
   private final JobCleanup jobs;
@@ -137,25 +136,10 @@ public final class StoreCleanup {
         cleanOneJob();
       }
     } else if (options.dryRun()) {
-      pruneHistory();
-      clean();
+      cleanAll();
     } else {
       try (StoreLock lock = store.lock(LOCK, Duration.ZERO)) {
-        // First, because it frees space on a full disk, which all other steps may need.
-        pruneHistory();
-        // Before the journals: these then include everything that the dead sessions have written.
-        List<SessionInfo> sessions = store.sessions();
-        clean();
-        // What has just been archived may already be old enough.
-        options
-            .historyOlderThan()
-            .filter(age -> age.compareTo(HISTORY_AGE) < 0)
-            .ifPresent(this::pruneEarly);
-        removeSessions(sessions);
-        removeTombstones();
-        for (String file : store.deleteLeftovers(LEFTOVER_AGE)) {
-          log.removed(Kind.LEFTOVER, file, "older than " + Durations.format(LEFTOVER_AGE));
-        }
+        cleanAll();
       }
     }
     return new CleanupReport(
@@ -164,6 +148,39 @@ public final class StoreCleanup {
         log.skipped,
         log.problems.stream().distinct().toList(),
         List.copyOf(log.warnings));
+  }
+
+  private void cleanAll() {
+    // First, because it frees space on a full disk, which all other steps may need.
+    pruneHistory();
+    // Before the journals: these then include everything that the dead sessions have written.
+    List<SessionInfo> sessions = store.sessions();
+    log.attempt(scope.run().isPresent() ? jobs::keepSessions : this::cleanJobs);
+    clean();
+    // What has just been archived may already be old enough.
+    options
+        .historyOlderThan()
+        .filter(age -> age.compareTo(HISTORY_AGE) < 0 && !options.dryRun())
+        .ifPresent(this::pruneEarly);
+    removeSessions(sessions);
+    TombstoneCleanup unneeded = new TombstoneCleanup(store, spaces, log);
+    if (options.dryRun()) {
+      unneeded.preview(prunedHistory);
+    } else {
+      unneeded.run(tombstones);
+    }
+    for (String file : removeLeftovers()) {
+      log.removed(Kind.LEFTOVER, file, "older than " + Durations.format(LEFTOVER_AGE));
+    }
+  }
+
+  private List<String> removeLeftovers() {
+    if (!options.dryRun()) {
+      return store.deleteLeftovers(LEFTOVER_AGE);
+    }
+    return store instanceof SharedDirectory directory
+        ? directory.leftovers(LEFTOVER_AGE)
+        : List.of();
   }
 
   /** Deletes old history. Runs in use keep theirs for the usual time, whatever the options say. */
@@ -193,6 +210,7 @@ public final class StoreCleanup {
     try {
       PrunedHistory pruned = store.prune(age, where, options.dryRun());
       pruned.deleted().forEach(file -> log.removed(Kind.LEFTOVER, file, reason));
+      prunedHistory.addAll(pruned.deleted());
       log.warnings.addAll(pruned.warnings());
     } catch (StoreException e) {
       log.problem(e);
@@ -215,7 +233,6 @@ public final class StoreCleanup {
     }
     removeEnded();
     agents().clean();
-    log.attempt(scope.run().isPresent() ? jobs::keepSessions : this::cleanJobs);
   }
 
   private void cleanOneJob() {
@@ -358,7 +375,9 @@ public final class StoreCleanup {
             .toList();
     for (List<SessionInfo> group : current.groups(unused, DELETED_AT_ONCE)) {
       try {
-        store.deleteSessions(group.stream().map(SessionInfo::id).toList());
+        if (!options.dryRun()) {
+          store.deleteSessions(group.stream().map(SessionInfo::id).toList());
+        }
         for (SessionInfo trace : group) {
           String why =
               trace.ended().isPresent() ? "it has ended" : "its process is no longer running";
@@ -368,60 +387,6 @@ public final class StoreCleanup {
         log.problem(e);
       }
     }
-  }
-
-  /** Removes the tombstones that neither a running process nor the history needs. */
-  private void removeTombstones() {
-    try {
-      tombstones.delete(Duration.ZERO, this::removeTombstones);
-    } catch (StoreBusyException e) {
-      log.skipped(
-          Kind.LEFTOVER,
-          "tombstones",
-          "another process holds the removal lock; the next cleanup will remove them");
-    }
-  }
-
-  private void removeTombstones(TombstoneNeeds.Pass pass) {
-    StoreView view = current.whole();
-    List<JournalName> unneeded = new ArrayList<>();
-    spaces.forEach(space -> unneeded.addAll(unneeded(view, SyncPointJournals.KIND, space, pass)));
-    unneeded.addAll(unneeded(view, AgentJournals.KIND, AgentJournals.SPACE, pass));
-    for (List<JournalName> group : current.groups(unneeded, DELETED_AT_ONCE)) {
-      store.deleteTombstones(group);
-      for (JournalName name : group) {
-        log.removed(Kind.LEFTOVER, "tombstone " + name.id(), "no running process needs it");
-      }
-    }
-  }
-
-  private <R, S extends JournalState<R>> List<JournalName> unneeded(
-      StoreView view, JournalKind<R, S> kind, Space space, TombstoneNeeds.Pass pass) {
-    Set<JournalName> listed = Set.copyOf(view.list(space));
-    Set<JournalName> archived = Set.copyOf(view.archived(space));
-    List<JournalName> unneeded = new ArrayList<>();
-    for (JournalName name : view.tombstones(space)) {
-      try {
-        R head = kind.expectedHead(view, name);
-        // After a rotation, and until the next record, only the tombstone has the state.
-        boolean hasState = kind.startingAt(head).known() && !listed.contains(name);
-        // Without a tombstone, the next generation would get a number that is in the history.
-        boolean hasNumbers = archived.contains(name) && !space.equals(AgentJournals.SPACE);
-        if (hasState || hasNumbers) {
-          continue;
-        }
-        boolean kept =
-            (listed.contains(name) || archived.contains(name))
-                ? pass.isWitnessed(kind.head(head))
-                : pass.keeps(name, kind.head(head));
-        if (!kept) {
-          unneeded.add(name);
-        }
-      } catch (StoreException e) {
-        log.problem(e);
-      }
-    }
-    return unneeded;
   }
 
   /** Notes what a cleanup did, and which sessions are still in use. */

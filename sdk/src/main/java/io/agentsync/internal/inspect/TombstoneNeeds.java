@@ -48,6 +48,11 @@ final class TombstoneNeeds {
       this.released = released;
     }
 
+    /** Returns a pass for a dry run, which asks no session, and so keeps nothing for one. */
+    static Pass asIfNoneRan() {
+      return new Pass(List.of(), Map.of());
+    }
+
     boolean anyRunning() {
       return !running.isEmpty();
     }

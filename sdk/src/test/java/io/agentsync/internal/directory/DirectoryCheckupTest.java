@@ -27,7 +27,7 @@ class DirectoryCheckupTest {
     DirectoryLayout layout = new DirectoryLayout(directory);
     DirectorySettings.create(layout.settings(), Durability.POWER);
 
-    List<Check> checks = new DirectoryCheckup(layout).run();
+    List<Check> checks = new DirectoryCheckup(layout, new OwnFiles()).run();
 
     assertThat(checks).noneMatch(check -> check.grade() == Grade.PROBLEM);
     assertThat(checks).extracting(Check::found).contains("file locks work between processes");
@@ -38,7 +38,8 @@ class DirectoryCheckupTest {
     Assumptions.assumeFalse(FileSemantics.ofPlatform().posixOwners());
 
     assertWarns(
-        new DirectoryCheckup(new DirectoryLayout(directory)).permissions("p"), "not tested");
+        new DirectoryCheckup(new DirectoryLayout(directory), new OwnFiles()).permissions("p"),
+        "not tested");
   }
 
   @Test

@@ -133,23 +133,23 @@ class DirectoryStoreFilesTest {
         Session session = store.openSession(BEGAN)) {
       List<String> leftovers =
           List.of(
-              "bells/gone.sock",
-              "sessions/abc.lock.tmp",
-              "sessions/gone.properties",
+              "bells/2gone00000000.sock",
+              "sessions/2abc000000000.lock.tmp",
+              "sessions/2gone00000000.properties",
               "settings/store.properties.1.tmp",
               "tombstones/syncpoints/point.json.2.tmp");
       for (String name : leftovers) {
         Files.createDirectories(root().resolve(name).getParent());
         age(Files.createFile(root().resolve(name)));
       }
-      Path young = Files.createFile(root().resolve("sessions/young.properties"));
+      Path young = Files.createFile(root().resolve("sessions/2young0000000.properties"));
       age(root().resolve("sessions").resolve(session.id() + ".properties"));
 
       assertThat(store.deleteLeftovers(Duration.ofDays(1)))
           .containsExactlyInAnyOrderElementsOf(leftovers);
       assertThat(store.sessions())
           .extracting("id")
-          .containsExactlyInAnyOrder("young", session.id());
+          .containsExactlyInAnyOrder("2young0000000", session.id());
       assertThat(young).exists();
       assertThat(root().resolve("sessions").resolve(session.id() + ".properties")).exists();
     }

@@ -134,7 +134,9 @@ class ForeignOwnerTest {
 
   @Test
   void theDoctorWarnsRoot() throws IOException {
-    Check check = new DirectoryCheckup(new DirectoryLayout(directory)).permissions("permissions");
+    Check check =
+        new DirectoryCheckup(new DirectoryLayout(directory), new OwnFiles())
+            .permissions("permissions");
     assertThat(check.grade()).isEqualTo(Check.Grade.WARNING);
     assertThat(check.remedy()).isEqualTo(Optional.of("run as " + owner.getName()));
   }

@@ -61,21 +61,19 @@ class LeftoversTest {
   }
 
   @Test
-  void w03_whatCannotBeClearedIsAProblem_andTheRestIsCleared() throws IOException {
+  void w04_aDirectoryWithTheNameOfASessionsFileStays() throws IOException {
     DirectoryLayout layout = new DirectoryLayout(directory);
     try (JournalStore store = new DirectoryEngine().open(directory.toString(), Durability.PROCESS);
         AgentSynchronizer synchronizer = AgentSynchronizer.open(directory)) {
       store.openSession(NOW).end(NOW);
       store.openSession(NOW).end(NOW);
-      Path lock = Files.createFile(layout.sessions().resolve("0odd.lock"));
-      Path notes = layout.sessions().resolve("0odd.notes");
+      Files.createFile(layout.sessions().resolve("2odd000000000.lock"));
+      Path notes = layout.sessions().resolve("2odd000000000.notes");
       Files.createDirectories(notes.resolve("below"));
       CleanupReport report = synchronizer.admin().cleanup(CleanupOptions.COMPLETED);
 
-      assertThat(report.problems())
-          .singleElement()
-          .satisfies(problem -> assertThat(problem.path()).isEqualTo(notes.toString()));
-      assertThat(StateFiles.list(layout.sessions())).containsExactlyInAnyOrder(lock, notes);
+      assertThat(report.problems()).isEmpty();
+      assertThat(StateFiles.list(layout.sessions())).containsExactly(notes);
     }
   }
 

@@ -136,7 +136,9 @@ class LinkedDirectoriesTest {
     copy(template, root);
     Path link = linkedOut(place);
     assertRefused(
-        link, () -> new DirectoryCheckup(new DirectoryLayout(root)).leftovers("leftovers"));
+        link,
+        () ->
+            new DirectoryCheckup(new DirectoryLayout(root), new OwnFiles()).leftovers("leftovers"));
   }
 
   @ParameterizedTest

@@ -57,16 +57,16 @@ class SessionFilesTest {
             Map.of(".properties", ended),
             Map.of(".lock", ""));
     for (Map<String, String> files : states) {
-      make("abc", files);
-      assertThat(store.probe("abc")).as("%s", files).isEqualTo(Life.DEAD);
+      make("2abc000000000", files);
+      assertThat(store.probe("2abc000000000")).as("%s", files).isEqualTo(Life.DEAD);
       assertThat(store.sessions()).extracting(SessionInfo::life).containsExactly(Life.DEAD);
-      store.deleteSession("abc");
+      store.deleteSession("2abc000000000");
       assertThat(sessions).as("%s", files).isEmptyDirectory();
     }
     for (String early : List.of(".lock.tmp", ".properties.1.tmp", ".notes")) {
-      make("abc", Map.of(early, ""));
+      make("2abc000000000", Map.of(early, ""));
       assertThat(store.sessions()).isEmpty();
-      Files.delete(sessions.resolve("abc" + early));
+      Files.delete(sessions.resolve("2abc000000000" + early));
     }
   }
 
@@ -122,22 +122,21 @@ class SessionFilesTest {
     Session living = store.openSession(BEGAN);
     List<String> garbage =
         List.of(
-            "",
-            "\0\0\0",
             "began=yesterday",
             "began=2025-01-01T00:00:00Z\nmono=many",
             "ended=\\u12",
             "pid=me\nended=2025-01-01T00:00:00Z",
             "x".repeat(1 << 20));
     for (String text : garbage) {
-      make("garbage", Map.of(".properties", text));
-      assertThat(store.probe("garbage")).isEqualTo(Life.UNKNOWN);
-      assertThat(lives()).containsEntry("garbage", Life.UNKNOWN).hasSize(2);
+      make("2garbage00000", Map.of(".properties", text));
+      assertThat(store.probe("2garbage00000")).isEqualTo(Life.UNKNOWN);
+      assertThat(lives()).containsEntry("2garbage00000", Life.UNKNOWN).hasSize(2);
 
-      make("garbage", Map.of(".lock", "", ".properties", text));
-      assertThat(lives()).containsEntry("garbage", Life.DEAD).hasSize(2);
-      store.deleteSession("garbage");
+      make("2garbage00000", Map.of(".lock", "", ".properties", text));
+      assertThat(lives()).containsEntry("2garbage00000", Life.DEAD).hasSize(2);
+      store.deleteSession("2garbage00000");
     }
+    Files.deleteIfExists(sessions.resolve("2garbage00000.properties"));
     make("a b", Map.of(".lock", ""));
     make("..", Map.of(".properties", PROPERTIES));
     assertThat(lives()).containsOnlyKeys(living.id());
@@ -149,20 +148,20 @@ class SessionFilesTest {
     Session living = store.openSession(BEGAN);
     Path victim =
         Files.writeString(directory.resolve("victim"), PROPERTIES + "ended=2025-01-01T00:00:00Z\n");
-    Files.createSymbolicLink(sessions.resolve("link.properties"), victim);
-    Files.createDirectory(sessions.resolve("dir.properties"));
-    fifo(sessions.resolve("fifo.properties"));
-    fifo(sessions.resolve("fifo2.lock"));
-    make("fifo3", Map.of(".lock", ""));
-    fifo(sessions.resolve("fifo3.properties"));
+    Files.createSymbolicLink(sessions.resolve("2link00000000.properties"), victim);
+    Files.createDirectory(sessions.resolve("2dir000000000.properties"));
+    fifo(sessions.resolve("2fifo00000000.properties"));
+    fifo(sessions.resolve("2fifo20000000.lock"));
+    make("2fifo30000000", Map.of(".lock", ""));
+    fifo(sessions.resolve("2fifo30000000.properties"));
 
     assertThat(lives())
         .containsEntry(living.id(), Life.ALIVE)
-        .containsEntry("link", Life.UNKNOWN)
-        .containsEntry("dir", Life.UNKNOWN)
-        .containsEntry("fifo", Life.UNKNOWN)
-        .containsEntry("fifo2", Life.UNKNOWN)
-        .containsEntry("fifo3", Life.DEAD)
+        .containsEntry("2link00000000", Life.UNKNOWN)
+        .containsEntry("2dir000000000", Life.UNKNOWN)
+        .containsEntry("2fifo00000000", Life.UNKNOWN)
+        .containsEntry("2fifo20000000", Life.UNKNOWN)
+        .containsEntry("2fifo30000000", Life.DEAD)
         .hasSize(6);
     living.close();
   }

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -103,6 +104,50 @@ class WrongClockTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({"14, true", "14, false", "40, true", "40, false", "100, true", "100, false"})
+  void w03_historyExpiresWithRareCleanups(int every, boolean usedInBetween) throws IOException {
+    try (JournalStore store = store()) {
+      remove(store, 0);
+      // The first gap may have been a jump, so the age counts from there.
+      int due = every + Math.floorDiv(30 + every - 1, every) * every;
+      for (int day = every; day <= due; day += every) {
+        assertThat(isKept(point(0))).as("day %d", day).isTrue();
+        wall = FIRST_DAY.plus(Duration.ofDays(day));
+        store.prune(KEPT, space -> true, false);
+        if (usedInBetween) {
+          remove(store, day);
+        }
+      }
+      assertThat(isKept(point(0))).isFalse();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 60", "14, 365"})
+  void w03_aJumpDeletesNothingAtTheNextCleanups(int every, int jump) throws IOException {
+    try (JournalStore store = store()) {
+      remove(store, 0);
+      for (int day : new int[] {every, 2 * every, jump, jump, jump + every}) {
+        wall = FIRST_DAY.plus(Duration.ofDays(day));
+        assertThat(store.prune(KEPT, space -> true, false).deleted()).isEmpty();
+      }
+    }
+  }
+
+  @Test
+  void w03_afterAHolidayJumpsAreNoticedAgain() throws IOException {
+    try (JournalStore store = store()) {
+      for (int day = 0; day < 40; day += day == 0 ? 20 : 4) {
+        wall = FIRST_DAY.plus(Duration.ofDays(day));
+        remove(store, day);
+        store.prune(KEPT, space -> true, false);
+      }
+      wall = wall.plus(Duration.ofDays(60));
+      assertThat(store.prune(KEPT, space -> true, false).deleted()).isEmpty();
+    }
+  }
+
   @Test
   void w03_aCleanupByAClockThatWasSetSaysSo_andChangesNothingAsADryRun() throws IOException {
     try (JournalStore store = store()) {
@@ -123,8 +168,9 @@ class WrongClockTest {
   void w03_aCleanupByAClockThatWasSetDatesLeftoversAnew_butNoLockFile() throws IOException {
     directory = directory.resolve("store.locked");
     try (JournalStore store = store()) {
-      Path lock = Files.createFile(directory.resolve("sessions").resolve("s.lock.tmp"));
-      Path notes = Files.createFile(directory.resolve("sessions").resolve("s.notes.tmp"));
+      Path lock = Files.createFile(directory.resolve("sessions").resolve("2session00000.lock.tmp"));
+      Path notes =
+          Files.createFile(directory.resolve("sessions").resolve("2session00000.notes.1.tmp"));
       FileTime created = Files.getLastModifiedTime(lock);
       wall = FIRST_DAY.plus(Duration.ofDays(365));
       store.prune(KEPT, space -> true, false);
@@ -158,7 +204,8 @@ class WrongClockTest {
             other.prune(Duration.ZERO, space -> false, false);
             return wall.minusSeconds(1);
           };
-      JournalArchive archive = new JournalArchive(new DirectoryLayout(directory), overtaken);
+      JournalArchive archive =
+          new JournalArchive(new DirectoryLayout(directory), new OwnFiles(), overtaken);
 
       archive.prune(Duration.ofDays(1), space -> true, false);
     }
