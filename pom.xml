@@ -479,10 +479,6 @@
                   <dependency>org.junit.jupiter:*</dependency>
                   <dependency>tools.jackson.core:jackson-core</dependency>
                 </ignoredUsedUndeclaredDependencies>
-                <ignoredNonTestScopedDependencies>
-                  <!-- Comes with Jackson, and only tests refer to it directly. -->
-                  <dependency>com.fasterxml.jackson.core:jackson-annotations</dependency>
-                </ignoredNonTestScopedDependencies>
                 <ignoredUnusedDeclaredDependencies>
                   <!-- Needed only by the compiler. -->
                   <dependency>org.checkerframework:checker-qual</dependency>

@@ -29,6 +29,13 @@
       <artifactId>jackson-databind</artifactId>
     </dependency>
 
+    <!-- Applications pass the trees and annotations of Jackson 2, which the SDK knows only by name. -->
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+      <version>2.21.9</version>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>com.networknt</groupId>
       <artifactId>json-schema-validator</artifactId>

@@ -1,0 +1,72 @@
+package io.agentsync.internal.codec;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.agentsync.internal.session.PrintedWarnings;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Needs a process of its own, because the tests have no logger. */
+class PayloadWarningsTest {
+
+  private static List<String> warnings;
+
+  @BeforeAll
+  static void sendPayloads() throws Exception {
+    Process program =
+        new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-Dslf4j.provider=" + PrintedWarnings.class.getName(),
+                "-cp",
+                System.getProperty("java.class.path"),
+                LossyPayloads.class.getName())
+            .redirectErrorStream(true)
+            .start();
+    String output = new String(program.getInputStream().readAllBytes(), UTF_8);
+    assertThat(program.waitFor()).as(output).isZero();
+    warnings = output.lines().filter(line -> line.startsWith("WARN")).toList();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {"Answer | text, score", "Box | weight", "Vehicle | load", "Basket | items"})
+  void oneWarningNamesTheFieldsThatAClassLoses(String type, String fields) {
+    assertThat(about(type)).singleElement().asString().contains(": " + fields + ". ");
+  }
+
+  @Test
+  void eachSubclassThatIsReadAsItsBaseClassGetsAWarning() {
+    assertThat(about("Animal"))
+        .satisfiesExactly(
+            dog -> assertThat(dog).contains(": breed, tricks. "),
+            cat -> assertThat(cat).contains(": lives. "));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Named, @JsonNaming",
+    "OnlyRead, @JsonNaming",
+    "Converted, @JsonDeserialize and @JsonSerialize",
+    "Inheriting, @JsonNaming",
+    "Level, @JsonSerialize"
+  })
+  void oneWarningNamesTheIgnoredAnnotationsOfJackson2(String type, String annotations) {
+    assertThat(about(type)).singleElement().asString().contains("'s " + annotations + " in ");
+  }
+
+  @Test
+  void aClassThatLosesNothingByAccidentGetsNoWarning() {
+    assertThat(warnings).noneMatch(it -> it.contains("$Fine") || it.contains("java.lang."));
+  }
+
+  private static List<String> about(String type) {
+    return warnings.stream().filter(it -> it.matches(".*\\$" + type + "\\b.*")).toList();
+  }
+}
