@@ -28,6 +28,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -452,6 +453,12 @@ final class DirectoryStore implements JournalStore, StoreCheckup, SharedDirector
     if (!exists()) {
       DirectorySettings.create(layout.settings(), wanted);
       DirectorySettings.read(layout.settings());
+      if (layout.root().toString().toLowerCase(Locale.ROOT).endsWith(".json")) {
+        LoggerFactory.getLogger(DirectoryStore.class)
+            .warn(
+                "Created a store at {}. Despite its name, it is a directory, which holds both the registry and the sync points. To share it, give every synchronizer, registry and sync-diag command this path, for example in AGENT_SYNC_STORE.",
+                layout.root());
+      }
     }
   }
 }
