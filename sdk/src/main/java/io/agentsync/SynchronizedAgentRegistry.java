@@ -513,7 +513,13 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
    * @return false if the agent was not registered
    */
   public boolean deregisterAgent(String agentId) {
-    return isRegistered(agentId) && agentsOfSession().deregister(journalOf(agentId));
+    return (isRegistered(agentId) || isHeldHere(agentId))
+        && agentsOfSession().deregister(journalOf(agentId));
+  }
+
+  /** An agent that was deleted with the store would otherwise be registered again. */
+  private boolean isHeldHere(String agentId) {
+    return sessionHandle.present().filter(it -> it.agents().isHeld(journalOf(agentId))).isPresent();
   }
 
   /**

@@ -50,12 +50,14 @@ class DeletedStoreTest {
         sync.registry().registerAgent("listed", "", List.of());
         sync.registry()
             .registerProcess("command", "", List.of(), Map.of(), ProcessHandle.current());
+        sync.registry().registerAgent("deregistered", "", List.of());
         Agent busy = sync.agent("busy").join();
         Agent closed = sync.agent("closed").join();
         System.out.println("registered");
         test.readLine();
         busy.doing("writing");
         closed.close();
+        sync.registry().deregisterAgent("deregistered");
         System.out.println("reported");
         test.readLine();
       }
