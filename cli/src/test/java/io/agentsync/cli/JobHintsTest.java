@@ -7,6 +7,7 @@ import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.Tool.Ran;
 import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncResult;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -43,6 +44,44 @@ class JobHintsTest {
     Ran ran = run("wait p --job nigthly");
     assertThat(ran.code()).isEqualTo(3);
     assertThat(ran.err()).contains("There is no job \"nigthly\"", "did you mean \"nightly\"?");
+  }
+
+  @Test
+  void theHeartbeatThatRegisterSuggestsReachesTheAgent() throws Exception {
+    String next = Tool.on(store).onTerminal().run("register", "a", "--job", "x").err().strip();
+    assertThat(PastedCommand.run(next, Tool.on(store)).code()).isZero();
+  }
+
+  @Test
+  void anUnknownAgentIsReportedWithTheJobThatWasSearched() {
+    run("register a");
+    assertThat(run("heartbeat a --job x").err()).contains("is not registered in job x of " + store);
+  }
+
+  @Test
+  void anAgentThatIsOnlyInAJobIsReportedWithThatJob() {
+    run("register a --job x");
+    assertThat(run("heartbeat a").err()).contains("it is registered in job x, so name the job");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--job", "--run"})
+  void theArrivalThatWaitSuggestsCompletesTheSyncPoint(String option) throws Exception {
+    run("arrive p --agent a --with b " + option + " x");
+    Tool b = with("AGENT_SYNC_AGENT", "b");
+    String warning = b.run("wait", "p", "--timeout", "0", option, "x").err();
+    String arrive = warning.replaceFirst("(?s).*`(sync-diag arrive [^`]*)`.*", "$1");
+    assertThat(PastedCommand.run(arrive, b).out()).contains("COMPLETED");
+  }
+
+  @Test
+  void doctorNamesTheLinkThatMakesAJobUnreadable(@TempDir Path outside) throws Exception {
+    run("register a --job x");
+    Path job = store.resolve("runs/x");
+    Files.createSymbolicLink(job, Files.move(job, outside.resolve("x")));
+    Ran ran = run("doctor");
+    assertThat(ran.code()).isEqualTo(1);
+    assertThat(ran.out()).contains(job + ": is a symbolic link");
   }
 
   @Test

@@ -25,6 +25,7 @@ import io.agentsync.model.RegistrySurvey;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -227,9 +228,13 @@ public record StoreCheck(JournalStore store, String kind, TimeSource time) {
     List<JournalName> names = new ArrayList<>();
     String found = "";
     try {
-      Stream.concat(
+      // The list of spaces omits a job whose directory is a link.
+      Stream.of(
               Stream.of(JobJournals.CURRENT, JobJournals.CANCELED, JobJournals.PAST),
-              view.spaces(AgentJournals.OF_JOBS).stream())
+              view.spaces(AgentJournals.OF_JOBS).stream(),
+              JobJournals.current(view).stream().map(job -> AgentJournals.in(Scope.ofJob(job))))
+          .flatMap(spaces -> spaces)
+          .distinct()
           .forEach(space -> names.addAll(view.list(space, problems::add)));
       StoreView batch = view.prefetch(names);
       for (JournalName name : names) {

@@ -9,6 +9,7 @@ import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.Subcommand;
 import io.agentsync.cli.render.AgentReport;
 import io.agentsync.cli.render.DroppedDetails;
+import io.agentsync.cli.text.ScopeOption;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Durations;
@@ -16,6 +17,7 @@ import io.agentsync.model.Names;
 import io.agentsync.model.NearNames;
 import io.agentsync.model.RegistrySurvey;
 import io.agentsync.model.text.FreeText;
+import io.agentsync.model.text.Phrases;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -74,17 +76,30 @@ public abstract class RegistrationCommand extends Subcommand<ExitCode> {
   }
 
   private CommandException notRegistered(AgentSynchronizer synchronizer) {
-    RegistrySurvey survey = synchronizer.admin().agents();
-    call.printProblems(survey.problems());
-    List<String> near =
-        NearNames.of(agent, survey.agents().stream().map(AgentInfo::agentId).toList());
-    String hint =
-        near.isEmpty()
-            ? call.inCommands("; run `sync-diag registry` to list the registered agents")
-            : NearNames.question(near);
+    String place = call.scope().job().map(job -> "job " + job + " of ").orElse("");
     return new CommandException(
         ExitCode.UNKNOWN,
-        "agent \"%s\" is not registered in %s%s".formatted(agent, synchronizer.location(), hint));
+        "agent \"%s\" is not registered in %s%s%s"
+            .formatted(agent, place, synchronizer.location(), hint(synchronizer)));
+  }
+
+  private String hint(AgentSynchronizer synchronizer) {
+    RegistrySurvey survey = synchronizer.admin().agents();
+    call.printProblems(survey.problems());
+    List<String> jobs =
+        synchronizer.admin().reports().agents().agents().stream()
+            .filter(it -> it.name().id().equals(agent))
+            .flatMap(it -> it.name().scope().job().stream())
+            .toList();
+    if (!jobs.isEmpty()) {
+      return "; it is registered in %s %s, so name the job with --job"
+          .formatted(jobs.size() == 1 ? "job" : "the jobs", Phrases.some(jobs));
+    }
+    List<String> near =
+        NearNames.of(agent, survey.agents().stream().map(AgentInfo::agentId).toList());
+    return near.isEmpty()
+        ? call.inCommands("; run `sync-diag registry` to list the registered agents")
+        : NearNames.question(near);
   }
 
   @Command(
@@ -148,7 +163,7 @@ public abstract class RegistrationCommand extends Subcommand<ExitCode> {
     @Override
     public ExitCode call() {
       ExitCode code = super.call();
-      call.printNext("heartbeat " + agent);
+      call.printNext("heartbeat " + agent + ScopeOption.of(call.scope()));
       return code;
     }
   }

@@ -11,6 +11,7 @@ import io.agentsync.cli.live.JobReader;
 import io.agentsync.cli.render.GatherReport;
 import io.agentsync.cli.render.JobText;
 import io.agentsync.cli.render.SyncReport;
+import io.agentsync.cli.text.ScopeOption;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Gathered;
 import io.agentsync.model.ReadOnlyStoreException;
@@ -221,7 +222,7 @@ public final class WaitCommand extends Subcommand<ExitCode> {
 
   /** Another process of the same agent may still arrive, so this is not an error. */
   private void warnOfWaitingForItself(String agent) {
-    String point = ShellWord.of(id.syncId());
+    String point = ShellWord.of(id.syncId()) + ScopeOption.of(call.scope());
     call.printError(
         call.inCommands(
             ("%s is waiting for %s, and you are %s (from %s), but `wait` does not arrive. To arrive,"
