@@ -12,7 +12,7 @@ _sync_diag_options() {
     diagnose) echo "--all --color --fix --help --job --json --no-input --outfile --output --quiet --run --store --verbose --version --yes" ;;
     doctor) echo "--color --help --job --json --no-input --outfile --output --quiet --run --sql --store --strict --verbose --version" ;;
     excuse) echo "--color --dry-run --help --job --json --no-input --outfile --output --quiet --reason --run --store --verbose --version" ;;
-    exec) echo "--color --deliver-to --help --job --json --keep-stderr --kill-after --no-input --no-keep-stderr --outfile --output --payload --quiet --role --run --stdout --stop-when-ended --store --text-file --verbose --version" ;;
+    exec) echo "--capability --color --deliver-to --help --job --json --keep-stderr --kill-after --no-input --no-keep-stderr --outfile --output --payload --quiet --role --run --stdout --stop-when-ended --store --text-file --verbose --version" ;;
     explain) echo "--agent --color --help --job --json --no-input --outfile --output --quiet --run --store --verbose --version" ;;
     extend) echo "--color --dry-run --help --job --json --no-input --outfile --output --quiet --reason --run --store --verbose --version" ;;
     force) echo "--color --dry-run --help --job --json --no-input --outfile --output --quiet --reason --run --store --verbose --version" ;;
@@ -24,7 +24,7 @@ _sync_diag_options() {
     mcp) echo "--color --help --job --json --no-input --outfile --output --quiet --run --store --verbose --version" ;;
     monitor) echo "--color --count --help --interval --job --json --monitor-duration --no-input --notify --outfile --output --quiet --run --store --verbose --version" ;;
     register) echo "--capability --color --help --job --json --meta --no-input --outfile --output --quiet --role --run --store --verbose --version" ;;
-    registry) echo "--capability --color --help --job --json --no-input --outfile --output --quiet --run --stale-after --status --store --verbose --version" ;;
+    registry) echo "--capability --color --help --job --json --liveness --no-input --outfile --output --quiet --run --stale-after --status --store --verbose --version" ;;
     reopen) echo "--color --dry-run --help --job --json --no-input --outfile --output --quiet --run --store --verbose --version" ;;
     setup) echo "--allow --color --dry-run --help --job --json --no-input --outfile --output --quiet --remove --run --store --user --verbose --version" ;;
     stats) echo "--changes --check --color --fail-after --forget-after --help --job --json --no-input --outfile --output --quiet --run --store --verbose --version --warn-after" ;;
@@ -56,6 +56,7 @@ _sync_diag_values() {
     --job) echo "?" ;;
     --kill-after) echo "?" ;;
     --limit) echo "?" ;;
+    --liveness) echo "ALIVE DEAD LATE SUSPECT UNKNOWN" ;;
     --loss-grace) echo "?" ;;
     --meta) echo "?" ;;
     --monitor-duration) echo "?" ;;

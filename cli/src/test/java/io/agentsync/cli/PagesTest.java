@@ -99,8 +99,8 @@ class PagesTest {
     Set<String> known = new HashSet<>(optionsOfTheBenchmark());
     // An option of Codex.
     known.add("--no-daemon");
-    // An option of scripts/situations.
-    known.add("--record");
+    // Options of scripts/situations and scripts/check.
+    known.addAll(List.of("--record", "--ci"));
     // An option of GNU parallel.
     known.add("--retries");
     CommandSpec root = tree(new GlobalOptions()).getCommandSpec();
