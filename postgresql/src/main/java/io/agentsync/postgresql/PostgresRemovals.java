@@ -117,7 +117,9 @@ final class PostgresRemovals {
       for (List<Long> page : Tables.pages(misdated)) {
         tables.change("UPDATE journal SET archived = now() WHERE id = ANY (?)", array(page));
       }
-      tables.change("UPDATE store_format SET pruned = clock_timestamp()");
+      if (retention.get(0).recordsCleanup()) {
+        tables.change("UPDATE store_format SET pruned = clock_timestamp()");
+      }
     }
     return pruned;
   }

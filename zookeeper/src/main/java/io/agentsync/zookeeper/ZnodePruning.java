@@ -54,7 +54,9 @@ final class ZnodePruning {
     Retention retention = new Retention(age, last, OldJournal.dates(all), now);
     PrunedHistory pruned = OldJournal.prune(all, retention, where, dryRun);
     if (!dryRun) {
-      notePruning(now);
+      if (retention.recordsCleanup()) {
+        notePruning(now);
+      }
       deleteEmptyParents(names);
     }
     return pruned;
