@@ -6,6 +6,7 @@ import io.agentsync.cli.Tool.Ran;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -211,7 +212,8 @@ class AgentsTest {
   @Test
   void unreadableAgentsAreNamed_andTheRestIsListed() throws IOException {
     two();
-    Files.createDirectories(directory.resolve("agents/broken.jsonl"));
+    Path broken = Files.writeString(directory.resolve("agents/broken.jsonl"), "\ndamaged\n");
+    Files.setLastModifiedTime(broken, FileTime.fromMillis(0));
     Ran ran = tool.run("registry");
     assertThat(ran.code()).isEqualTo(4);
     assertThat(ran.out()).contains("builder", "reviewer");

@@ -98,6 +98,7 @@ class OddTextsTest {
           "--store",
           "--notify",
           "exec --role",
+          "exec --capability",
           "registry --capability");
 
   @TempDir Path directory;

@@ -185,10 +185,10 @@ final class RotatedStore implements AutoCloseable {
             "diagnose --all --json",
             "stats --check -o nagios",
             "stats --check -o nagios --run nightly",
-            "monitor --count 1 --json",
-            "cleanup --dry-run --state completed,error --json")) {
+            "monitor --count 1 --json")) {
       run(call);
     }
+    run("cleanup --dry-run --state completed,error --json", RotatedStore::withoutLeftovers);
     run("stats --json", ran -> ((ObjectNode) ran.json()).without("storeHealth"));
     run("doctor", ran -> "");
     run("diagnose fails --json");
@@ -324,6 +324,14 @@ final class RotatedStore implements AutoCloseable {
         all.stragglers(),
         all.problems(),
         all.failures());
+  }
+
+  /** A rotation leaves tombstones, which a cleanup removes. */
+  private static Object withoutLeftovers(Ran ran) {
+    JsonNode report = ran.json();
+    ((ArrayNode) report.get("removed"))
+        .removeIf(it -> it.get("kind").asString().equals("leftover"));
+    return report;
   }
 
   private void run(String call) {

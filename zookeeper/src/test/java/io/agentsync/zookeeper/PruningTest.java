@@ -43,7 +43,8 @@ class PruningTest {
       CurrentJournals journals = new CurrentJournals(znodes, paths, () -> {});
       ZnodePruning pruning =
           new ZnodePruning(znodes, paths, new ArchivedJournals(znodes, paths, journals));
-      pruning.notePruning(pruning.now().minus(Duration.ofDays(365)));
+      // A znode cannot be given an earlier date, so the test can only step the clock back.
+      pruning.notePruning(pruning.now().plus(Duration.ofDays(365)));
       PrunedHistory inDoubt = store.prune(SHORT, space -> true, false);
 
       assertThat(inDoubt.deleted()).isEmpty();

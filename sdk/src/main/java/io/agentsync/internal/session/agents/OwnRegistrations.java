@@ -155,13 +155,13 @@ final class OwnRegistrations {
       LOG.warn(
           "The registry of {} was deleted, so this process has registered {} again. The earlier history is lost, and so are any arrivals and results that were deleted with it.",
           store.location(),
-          AgentLabels.of(restored));
+          LoggedAgents.of(restored));
     }
     if (!taken.isEmpty()) {
       LOG.warn(
           "The registry of {} was deleted, and this process could not register {} again, because the name has been taken since. The work continues without a registration. To register it, restart it once the name is free.",
           store.location(),
-          AgentLabels.of(taken));
+          LoggedAgents.of(taken));
     }
   }
 }

@@ -193,7 +193,7 @@ final class PendingWrites {
       if (failed(left, e)) {
         LOG.warn(
             "The registry could not be updated for {}. The work continues, and the update will be retried every second. Cause: {}",
-            AgentLabels.of(left.keySet()),
+            LoggedAgents.of(left.keySet()),
             e.getMessage());
       }
       throw e;
@@ -273,7 +273,7 @@ final class PendingWrites {
     if (!left.isEmpty()) {
       LOG.warn(
           "The registry could not be updated for {} before the store was closed. An agent that is still registered will be reported as DEAD.",
-          AgentLabels.of(left));
+          LoggedAgents.of(left));
     }
   }
 

@@ -5,9 +5,9 @@ import io.agentsync.model.text.Phrases;
 import java.util.Collection;
 
 /** Names agents in the log. */
-final class AgentLabels {
+final class LoggedAgents {
 
-  private AgentLabels() {}
+  private LoggedAgents() {}
 
   static String of(Collection<JournalName> agents) {
     return Phrases.some(
