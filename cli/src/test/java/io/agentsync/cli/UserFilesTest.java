@@ -64,7 +64,6 @@ class UserFilesTest {
           "meeting.notes",
           "db.sock",
           "20250101notes.notes",
-          "20250101notes.properties",
           "store.properties.2.tmp");
   private static final List<String> JSON =
       List.of(
@@ -80,7 +79,7 @@ class UserFilesTest {
 
   /** Only JSON is plainly foreign in the place of a sync point. Anything else is reported. */
   @ParameterizedTest
-  @CsvSource({"1, true", "2, false"})
+  @CsvSource({"1, true", "2, false", "3, true", "4, false"})
   void w04_theUsersFilesSurviveEveryCleanupAndRepair(long seed, boolean plainlyForeign)
       throws Exception {
     Random random = new Random(seed);
@@ -168,6 +167,16 @@ class UserFilesTest {
   void w04_aFileWithTheNameOfAnAgentsActivityOutlastsTheAgent(String file) throws Exception {
     write(file, "mine\n");
     use();
+    run(EVERYTHING);
+
+    assertUnchanged("the cleanup");
+  }
+
+  @Test
+  void w04_aFileWhoseNameCouldBeTheIdOfASessionSurvives() throws Exception {
+    use();
+    write("sessions/20250101notes.properties", "ended=2025-01-01T00:00:00Z\n");
+
     run(EVERYTHING);
 
     assertUnchanged("the cleanup");
