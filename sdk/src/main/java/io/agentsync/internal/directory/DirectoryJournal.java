@@ -116,6 +116,16 @@ final class DirectoryJournal implements Journal {
     return this;
   }
 
+  /** Returns the first bytes of the file. If they cannot be read, a later read reports why. */
+  byte[] beginning(int length) {
+    byte[] bytes = new byte[length];
+    try {
+      return Arrays.copyOf(bytes, Math.max(0, file.read(0, bytes)));
+    } catch (IOException e) {
+      return new byte[0];
+    }
+  }
+
   /** Refuses every later append, because the file may be the user's. */
   DirectoryJournal readOnly() {
     readOnly = true;

@@ -157,12 +157,24 @@ final class DirectoryStore implements JournalStore, StoreCheckup, SharedDirector
   @Override
   public Optional<Journal> open(JournalName name) {
     Path path = layout.journal(name);
-    Origin origin = own.origin(name.space(), path);
-    if (origin == Origin.FOREIGN) {
+    try {
+      return DirectoryJournal.open(name, path, files).flatMap(it -> unlessForeign(it, path));
+    } catch (StoreException e) {
+      if (own.isInStore(name.space(), path)) {
+        throw e;
+      }
       return Optional.empty();
     }
-    return DirectoryJournal.open(name, path, files)
-        .map(journal -> origin.isWritable() ? journal.marking(changes) : journal.readOnly());
+  }
+
+  private Optional<Journal> unlessForeign(DirectoryJournal journal, Path path) {
+    Origin origin =
+        own.origin(journal.name().space(), path, journal.beginning(OwnFiles.FIRST_BYTES));
+    if (origin == Origin.FOREIGN) {
+      journal.close();
+      return Optional.empty();
+    }
+    return Optional.of(origin.isWritable() ? journal.marking(changes) : journal.readOnly());
   }
 
   @Override

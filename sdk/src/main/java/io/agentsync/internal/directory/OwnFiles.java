@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
  */
 final class OwnFiles {
   /** Holds the first record of nearly every journal. */
-  private static final int FIRST_BYTES = 256;
+  static final int FIRST_BYTES = 256;
 
   /** Holds a record of the greatest length, even after a damaged one. */
   private static final int MOST_BYTES = 2 * DirectoryJournal.LineSplitter.MAX_RECORD_BYTES + 8;
@@ -75,6 +75,11 @@ final class OwnFiles {
       // Its reader reports the reason.
       return Origin.UNKNOWN;
     }
+  }
+
+  /** Like the other form, but usually without opening the file again. */
+  Origin origin(Space space, Path file, byte[] beginning) {
+    return formats.originOf(space, beginning) == Origin.OWN ? Origin.OWN : origin(space, file);
   }
 
   @SuppressWarnings("StreamResourceLeak") // The stream that the retry returns is closed.
