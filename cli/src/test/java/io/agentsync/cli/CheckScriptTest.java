@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -193,7 +195,17 @@ class CheckScriptTest {
     letAllStepsPass();
     program("scripts/check-packages", "#!/bin/sh\n! env | grep -E '^AGENT_SYNC_(STORE|JOB)='\n");
 
-    assertThat(check(0, "packages")).contains("Checking packages");
+    assertThat(check(0, "packages")).contains("Checking packages").endsWith("All steps passed.\n");
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void theTestsGetAUnicodeLocale() throws Exception {
+    program("bin/mvn", "#!/bin/sh\necho \"locale $LC_ALL\"\n");
+
+    check(0);
+
+    assertThat(root.resolve("check.log")).content().contains("locale C.UTF-8");
   }
 
   @Test
