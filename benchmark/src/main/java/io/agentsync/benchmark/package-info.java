@@ -4,8 +4,8 @@
  *
  * <p>{@code Driver} defines the workloads. Each {@code Contender} starts the worker processes for
  * one {@code Peer}, which is one barrier implementation, and {@code Comparison} measures the
- * contenders in turn. {@code ArrivalCost} is a separate regression check that {@code scripts/check}
- * runs.
+ * contenders in turn. {@code ArrivalCost} is a separate regression check that {@code scripts/check
+ * speed} runs.
  */
 @NullMarked
 package io.agentsync.benchmark;
