@@ -33,12 +33,12 @@
 
   <modules>
     <module>sdk</module>
-    <module>testkit</module>
-    <module>postgresql</module>
-    <module>zookeeper</module>
+    <module>engines/testkit</module>
+    <module>engines/postgresql</module>
+    <module>engines/zookeeper</module>
     <module>cli</module>
     <module>spring-boot-starter</module>
-    <module>testkit-tests</module>
+    <module>engines/testkit-tests</module>
     <module>examples</module>
     <module>benchmark</module>
   </modules>

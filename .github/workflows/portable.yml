@@ -38,7 +38,7 @@ jobs:
       # The compile phase only lets Maven find the classes of the other modules. PowerShell needs the quotes.
       - name: Test
         run: >-
-          mvn -B -ntp --fail-at-end -pl "cli,testkit-tests" -am compile surefire:test -DskipChecks
+          mvn -B -ntp --fail-at-end -pl "cli,engines/testkit-tests" -am compile surefire:test -DskipChecks
           "-Dmaven.main.skip" "-Dsurefire.failIfNoSpecifiedTests=false"
           "-Djunit.jupiter.tempdir.cleanup.mode.default=never"
           "-Dtest=${{ env.TESTS }}${{ runner.os != 'Windows' && ',Portable*Test' || '' }}"

@@ -41,7 +41,7 @@ class ContenderTest {
   @EnumSource(mode = Mode.MATCH_NONE, names = "AGENT_SYNC_ON.*_ZOOKEEPER")
   void agentsOfEachKindMeetAcrossProcesses(PeerKind kind) throws IOException {
     if (kind == PeerKind.CURATOR || kind == PeerKind.DURABLE_CURATOR) {
-      assumeThat(CHECKOUT.resolve("zookeeper/target/server-class-path.txt")).exists();
+      assumeThat(CHECKOUT.resolve("engines/zookeeper/target/server-class-path.txt")).exists();
     }
     List<String> flags = List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
     int processes = kind == PeerKind.CYCLIC_BARRIER ? 1 : 2;

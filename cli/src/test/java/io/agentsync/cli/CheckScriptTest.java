@@ -163,10 +163,12 @@ class CheckScriptTest {
   void theLintersReuseNoClasses() throws Exception {
     replay("bin/mvn", "", 0);
     program("sdk/target/classes/A.class", "");
+    program("engines/testkit/target/classes/A.class", "");
 
     check(0, "lint");
 
     assertThat(root.resolve("sdk/target/classes/A.class")).doesNotExist();
+    assertThat(root.resolve("engines/testkit/target/classes/A.class")).doesNotExist();
   }
 
   @ParameterizedTest

@@ -32,8 +32,8 @@ class LauncherTest {
 
   private static final String BUILDS =
       """
-      mkdir -p examples/target/classes zookeeper/target
-      touch zookeeper/target/server-class-path.txt
+      mkdir -p examples/target/classes engines/zookeeper/target
+      touch engines/zookeeper/target/server-class-path.txt
       for jar in sync-diag sync-diag-postgresql sync-diag-zookeeper; do
         cp '%1$s/made.jar' cli/target/$jar.jar
       done

@@ -23,7 +23,7 @@ class SourcesTest {
   @Test
   void noClassNameIsUsedTwice() throws IOException {
     Map<String, Long> uses =
-        sources("sdk", "postgresql", "zookeeper", "cli").stream()
+        sources("sdk", "engines/postgresql", "engines/zookeeper", "cli").stream()
             .map(SourcesTest::className)
             .filter(name -> !name.equals("package-info"))
             .collect(groupingBy(Function.identity(), counting()));
@@ -34,7 +34,14 @@ class SourcesTest {
   @Test
   void theArchitectureNamesClassesThatExist() throws IOException {
     Set<String> known =
-        sources("sdk", "testkit", "postgresql", "zookeeper", "cli", "benchmark").stream()
+        sources(
+                "sdk",
+                "engines/testkit",
+                "engines/postgresql",
+                "engines/zookeeper",
+                "cli",
+                "benchmark")
+            .stream()
             .map(SourcesTest::className)
             .collect(Collectors.toSet());
     List<String> named =
@@ -53,19 +60,13 @@ class SourcesTest {
     // ShellWord is part of the model, on which the machine package depends.
     Set<String> exempt = Set.of("Driver", "ShellWord", "TortureNetwork");
     List<Path> knowing = new ArrayList<>();
-    for (Path file : sources(modules())) {
+    for (Path file : sources(TestSources.modules())) {
       if (!exempt.contains(className(file)) && knowledge.matcher(Files.readString(file)).find()) {
         knowing.add(file);
       }
     }
     Path machine = Page.ROOT.resolve("sdk/src/main/java/io/agentsync/internal/machine");
     assertThat(knowing).isNotEmpty().allMatch(file -> file.startsWith(machine));
-  }
-
-  private static String[] modules() throws IOException {
-    try (Stream<Path> entries = Files.list(Page.ROOT)) {
-      return entries.map(entry -> entry.getFileName().toString()).toArray(String[]::new);
-    }
   }
 
   private static List<Path> sources(String... modules) throws IOException {

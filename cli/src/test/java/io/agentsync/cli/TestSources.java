@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.lang.model.element.Modifier;
 import javax.tools.JavaCompiler;
@@ -51,10 +52,19 @@ final class TestSources {
     return found;
   }
 
+  /** Returns the directory of each module, relative to the checkout. */
+  static String[] modules() throws IOException {
+    return Pattern.compile("<module>(.+)</module>")
+        .matcher(Files.readString(Page.ROOT.resolve("pom.xml")))
+        .results()
+        .map(module -> module.group(1))
+        .toArray(String[]::new);
+  }
+
   private static List<Path> sources() throws IOException {
     List<Path> sources = new ArrayList<>();
-    try (Stream<Path> modules = Files.list(Path.of(".."))) {
-      for (Path tests : modules.flatMap(TestSources::roots).filter(Files::exists).toList()) {
+    for (String module : modules()) {
+      for (Path tests : roots(Page.ROOT.resolve(module)).filter(Files::exists).toList()) {
         try (Stream<Path> files = Files.walk(tests)) {
           files.filter(file -> file.toString().endsWith(".java")).forEach(sources::add);
         }

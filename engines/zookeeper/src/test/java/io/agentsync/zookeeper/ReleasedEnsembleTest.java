@@ -56,7 +56,7 @@ class ReleasedEnsembleTest {
                 "-Dfile.encoding=UTF-8",
                 "-cp",
                 System.getProperty("java.class.path"),
-                "../sdk/src/test/java/io/agentsync/use/%s.java".formatted(program),
+                "../../sdk/src/test/java/io/agentsync/use/%s.java".formatted(program),
                 "describe",
                 location,
                 facts.toString())

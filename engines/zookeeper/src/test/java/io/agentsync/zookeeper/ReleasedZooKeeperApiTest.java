@@ -1,4 +1,4 @@
-package io.agentsync.postgresql;
+package io.agentsync.zookeeper;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** Programs that were written against a release of the PostgreSQL engine still compile and run. */
-class ReleasedPostgresApiTest {
+/** Programs that were written against a release of the ZooKeeper engine still compile and run. */
+class ReleasedZooKeeperApiTest {
 
   @Test
   void nothingThatProgramsUseOrExtendHasChanged() throws Exception {
@@ -17,7 +17,7 @@ class ReleasedPostgresApiTest {
                 "-XX:TieredStopAtLevel=1",
                 "-cp",
                 System.getProperty("java.class.path"),
-                "../sdk/src/test/java/io/agentsync/PublicApi.java",
+                "../../sdk/src/test/java/io/agentsync/PublicApi.java",
                 "target/classes")
             .start();
     String changes = new String(comparison.getInputStream().readAllBytes(), UTF_8);

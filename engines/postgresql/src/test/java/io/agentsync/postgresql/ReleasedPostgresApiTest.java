@@ -1,15 +1,13 @@
-package io.agentsync.testkit;
+package io.agentsync.postgresql;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Programs that were written against a release of the test kit still compile and run. */
-@Tag("ci")
-class ReleasedTestKitApiTest {
+/** Programs that were written against a release of the PostgreSQL engine still compile and run. */
+class ReleasedPostgresApiTest {
 
   @Test
   void nothingThatProgramsUseOrExtendHasChanged() throws Exception {
@@ -19,8 +17,8 @@ class ReleasedTestKitApiTest {
                 "-XX:TieredStopAtLevel=1",
                 "-cp",
                 System.getProperty("java.class.path"),
-                "../sdk/src/test/java/io/agentsync/PublicApi.java",
-                "../testkit/target/classes")
+                "../../sdk/src/test/java/io/agentsync/PublicApi.java",
+                "target/classes")
             .start();
     String changes = new String(comparison.getInputStream().readAllBytes(), UTF_8);
     String errors = new String(comparison.getErrorStream().readAllBytes(), UTF_8);

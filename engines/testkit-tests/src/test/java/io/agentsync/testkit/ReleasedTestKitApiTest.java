@@ -1,13 +1,15 @@
-package io.agentsync.zookeeper;
+package io.agentsync.testkit;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Programs that were written against a release of the ZooKeeper engine still compile and run. */
-class ReleasedZooKeeperApiTest {
+/** Programs that were written against a release of the test kit still compile and run. */
+@Tag("ci")
+class ReleasedTestKitApiTest {
 
   @Test
   void nothingThatProgramsUseOrExtendHasChanged() throws Exception {
@@ -17,8 +19,8 @@ class ReleasedZooKeeperApiTest {
                 "-XX:TieredStopAtLevel=1",
                 "-cp",
                 System.getProperty("java.class.path"),
-                "../sdk/src/test/java/io/agentsync/PublicApi.java",
-                "target/classes")
+                "../../sdk/src/test/java/io/agentsync/PublicApi.java",
+                "../testkit/target/classes")
             .start();
     String changes = new String(comparison.getInputStream().readAllBytes(), UTF_8);
     String errors = new String(comparison.getErrorStream().readAllBytes(), UTF_8);

@@ -8,6 +8,7 @@
     <groupId>io.agentsync</groupId>
     <artifactId>agent-sync-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>agent-sync-zookeeper</artifactId>
