@@ -85,7 +85,8 @@ final class StartedCommands {
   Process start(String name, Profile profile, ProcessBuilder builder) throws IOException {
     JournalName agent = AgentJournals.of(scope, name);
     scope.job().ifPresent(handle.session().jobs()::enter);
-    return follow(agent, handle.session().agents().start(agent, profile, builder), builder);
+    return follow(
+        agent, handle.session().agents().unheld().start(agent, profile, builder), builder);
   }
 
   /** See {@link Gathers#supervise}. */
@@ -93,7 +94,7 @@ final class StartedCommands {
       throws IOException {
     JournalName agent = AgentJournals.of(scope, name);
     Optional<AgentProcess> self = ProcessTable.describe(ProcessHandle.current().pid());
-    handle.session().agents().hold(agent, self, profile::or);
+    handle.session().agents().held().hold(agent, self, profile::or);
     registered.run();
     return follow(agent, builder.start(), builder);
   }
@@ -149,7 +150,7 @@ final class StartedCommands {
   boolean handOver(Process process) {
     Command command = process.isAlive() ? null : commands.remove(process);
     if (command != null && process.exitValue() != 0 && !store.onOneMachine()) {
-      handle.session().agents().recordEndOfProcess(command.agent());
+      handle.session().agents().unheld().recordEndOfProcess(command.agent());
     }
     ProcessUsage survivor = command == null ? null : command.survivor().orElse(null);
     if (command == null || survivor == null) {
@@ -162,7 +163,7 @@ final class StartedCommands {
             .map(AgentProcess::asStarter);
     Registered target = command.target();
     if (heir.isPresent()) {
-      handle.session().agents().register(command.agent(), heir, Profile::detached);
+      handle.session().agents().unheld().register(command.agent(), heir, Profile::detached);
       target = new Registered(command.agent());
     }
     if (handle.sampling() && target.lastHeartbeat().isPresent()) {

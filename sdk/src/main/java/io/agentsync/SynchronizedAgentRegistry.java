@@ -201,10 +201,10 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
     Names.require("agent ID", agentId);
     Profile profile = profile(role, capabilities, metadata).assigned(assignmentToRun());
     RegisteredAgents agents = agentsForRegistering();
-    agents.register(journalOf(agentId), profile);
-    agents.sendHeartbeats(journalOf(agentId));
+    agents.held().register(journalOf(agentId), profile);
+    agents.held().sendHeartbeats(journalOf(agentId));
     if (sessionHandle.sampling()) {
-      agents.sample(journalOf(agentId));
+      agents.activity().watch(journalOf(agentId), true);
     }
     return registered(agentId);
   }
@@ -225,7 +225,7 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
       String agentId, String role, Collection<String> capabilities, Map<String, String> metadata) {
     Names.require("agent ID", agentId);
     Profile profile = profile(role, capabilities, metadata).assigned(assignmentToRun());
-    agentsForRegistering().registerUnattended(journalOf(agentId), profile);
+    agentsForRegistering().unheld().registerUnattended(journalOf(agentId), profile);
     return registered(agentId);
   }
 
@@ -312,7 +312,9 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
     Names.require("agent ID", agentId);
     Profile profile = profile(role, capabilities, metadata).assigned(assignmentToRun());
     long pid = Arguments.require("process", process).pid();
-    agentsForRegistering().register(journalOf(agentId), ProcessTable.describe(pid), any -> profile);
+    agentsForRegistering()
+        .unheld()
+        .register(journalOf(agentId), ProcessTable.describe(pid), any -> profile);
     return registered(agentId);
   }
 
@@ -339,6 +341,7 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
     Arguments.require("clientName", clientName);
     Arguments.require("client", client);
     agentsForRegistering()
+        .unheld()
         .registerConversation(
             journalOf(agentId), conversation, clientName, client, assignmentToRun());
     return registered(agentId);
@@ -387,7 +390,8 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
    */
   public boolean propose(String agentId, Proposal proposal) {
     Arguments.require("proposal", proposal);
-    return isRegistered(agentId) && agentsOfSession().propose(journalOf(agentId), proposal);
+    return isRegistered(agentId)
+        && agentsOfSession().updates().propose(journalOf(agentId), proposal);
   }
 
   /**
@@ -402,9 +406,10 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
     boolean held =
         sessionHandle
             .present()
-            .filter(handle -> handle.agents().heartbeatIfHeld(journalOf(agentId)))
+            .filter(handle -> handle.agents().updates().heartbeatIfHeld(journalOf(agentId)))
             .isPresent();
-    return held || (isRegistered(agentId) && agentsOfSession().heartbeat(journalOf(agentId)));
+    return held
+        || (isRegistered(agentId) && agentsOfSession().updates().heartbeat(journalOf(agentId)));
   }
 
   /** Registers an agent for one execution in this process. */
@@ -514,12 +519,15 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
    */
   public boolean deregisterAgent(String agentId) {
     return (isRegistered(agentId) || isHeldHere(agentId))
-        && agentsOfSession().deregister(journalOf(agentId));
+        && agentsOfSession().updates().deregister(journalOf(agentId));
   }
 
   /** An agent that was deleted with the store would otherwise be registered again. */
   private boolean isHeldHere(String agentId) {
-    return sessionHandle.present().filter(it -> it.agents().isHeld(journalOf(agentId))).isPresent();
+    return sessionHandle
+        .present()
+        .filter(it -> it.agents().held().isHeld(journalOf(agentId)))
+        .isPresent();
   }
 
   /**
@@ -572,14 +580,16 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
   public boolean recordExit(String agentId, int exitCode, ErrorDetail detail) {
     Arguments.require("detail", detail);
     return isRegistered(agentId)
-        && agentsOfSession().fail(journalOf(agentId), StoredReasons.exitAction(exitCode), detail);
+        && agentsOfSession()
+            .updates()
+            .fail(journalOf(agentId), StoredReasons.exitAction(exitCode), detail);
   }
 
   private boolean update(
       String agentId, AgentStatus status, Optional<String> action, Optional<Duration> expected) {
     Arguments.require("status", status);
     return isRegistered(agentId)
-        && agentsOfSession().update(journalOf(agentId), status, action, expected);
+        && agentsOfSession().updates().update(journalOf(agentId), status, action, expected);
   }
 
   /** Checks first, so that a call for an unknown agent creates neither a store nor a session. */

@@ -189,7 +189,7 @@ class BoundedStoreTest {
       assertThat(service.registry().cleanupStaleAgents(Duration.ZERO)).isOne();
     }
 
-    assertThat(service.gathers().handle.session().agents().reserveSlot()).isLessThan(2);
+    assertThat(service.gathers().handle.session().agents().held().reserveSlot()).isLessThan(2);
   }
 
   @Test

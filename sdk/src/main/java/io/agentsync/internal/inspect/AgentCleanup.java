@@ -213,7 +213,10 @@ public final class AgentCleanup {
   }
 
   private boolean removeAlone(JournalName name) {
-    return agents.get().remove(name, agent -> wanted(name, agent, new SignsOfLifeReader(store)));
+    return agents
+        .get()
+        .updates()
+        .remove(name, agent -> wanted(name, agent, new SignsOfLifeReader(store)));
   }
 
   private static Optional<String> session(AgentState agent) {

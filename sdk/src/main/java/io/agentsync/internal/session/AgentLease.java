@@ -64,7 +64,7 @@ public final class AgentLease implements Withdrawable, AutoCloseable {
     Map<JournalName, UnaryOperator<Profile>> named = new LinkedHashMap<>();
     profiles.forEach(
         (agent, profile) -> named.put(AgentJournals.of(owner.scope(), agent), profile));
-    Map<JournalName, Registration> made = agents.leaseAll(named);
+    Map<JournalName, Registration> made = agents.leased().leaseAll(named);
     List<AgentLease> leases = new ArrayList<>();
     for (JournalName agent : named.keySet()) {
       AgentStatus before = Objects.requireNonNull(made.get(agent)).status();
@@ -83,6 +83,7 @@ public final class AgentLease implements Withdrawable, AutoCloseable {
           .iterator()
           .next()
           .agents
+          .leased()
           .updateAllIfHeld(
               leases.stream().filter(it -> it.registered).map(it -> it.agent).toList(),
               status,
@@ -100,7 +101,7 @@ public final class AgentLease implements Withdrawable, AutoCloseable {
           }
         });
     if (!failures.isEmpty()) {
-      leases.keySet().iterator().next().agents.deregisterAllIfHeld(failures);
+      leases.keySet().iterator().next().agents.leased().deregisterAllIfHeld(failures);
       leases.keySet().forEach(lease -> lease.registered = false);
     }
   }
@@ -108,32 +109,32 @@ public final class AgentLease implements Withdrawable, AutoCloseable {
   /** Follows the agent's progress, and samples the calling thread unless sampling is turned off. */
   public void beginSampling() {
     if (registered) {
-      agents.watch(agent, sampling);
+      agents.activity().watch(agent, sampling);
     }
   }
 
   /** Notes that the calling thread runs the agent's block, and so remains the one to sample. */
   public void pinThread() {
-    agents.sampled().pin(agent);
+    agents.activity().sampled().pin(agent);
   }
 
   /** Notes progress in memory. Once the agent has ended, its name may belong to another agent. */
   public void progress() {
     if (registered) {
-      agents.sampled().progressed(agent);
+      agents.activity().sampled().progressed(agent);
     }
   }
 
   /** Keeps the evidence of where the agent was stalled when it was interrupted or shut down. */
   public void recordStop() {
     if (registered) {
-      agents.sampled().stopped(agent);
+      agents.activity().sampled().stopped(agent);
     }
   }
 
   /** Stops sampling, so that the thread can go on to other work. */
   public void endSampling() {
-    agents.stopSampling(agent);
+    agents.activity().stopSampling(agent);
   }
 
   /** Makes the agent active, if its last execution has left another status. */
@@ -145,7 +146,7 @@ public final class AgentLease implements Withdrawable, AutoCloseable {
 
   /** Sets the status ERROR, unless another process has taken the agent over. */
   public void fail(String error, ErrorDetail detail) {
-    agents.failIfHeld(agent, error, detail);
+    agents.leased().failIfHeld(agent, error, detail);
   }
 
   /** Updates the status of the agent, unless another process has taken it over. */
@@ -156,7 +157,7 @@ public final class AgentLease implements Withdrawable, AutoCloseable {
   /** Like the other form, with the time that the action is expected to take. */
   public void update(AgentStatus status, String action, Optional<Duration> expected) {
     if (registered) {
-      agents.updateIfHeld(agent, status, action, expected);
+      agents.leased().updateIfHeld(agent, status, action, expected);
     }
   }
 
@@ -170,7 +171,7 @@ public final class AgentLease implements Withdrawable, AutoCloseable {
     lock.lock();
     try {
       if (registered) {
-        agents.deregisterIfHeld(agent, failure);
+        agents.leased().deregisterIfHeld(agent, failure);
         registered = false;
       }
     } finally {
@@ -194,6 +195,6 @@ public final class AgentLease implements Withdrawable, AutoCloseable {
   @Override
   public void close() {
     work.end(this);
-    agents.endLease(agent);
+    agents.leased().endLease(agent);
   }
 }

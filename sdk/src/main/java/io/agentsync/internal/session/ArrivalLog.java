@@ -177,12 +177,15 @@ public final class ArrivalLog {
     Optional<StoreSession> session = handle.present();
     return followed.contains(journalOf(agent))
         || rejected.contains(journalOf(agent))
-        || (session.isPresent() && session.get().agents().arrivals().areWanted(journalOf(agent)));
+        || (session.isPresent()
+            && session.get().agents().activity().arrivals().areWanted(journalOf(agent)));
   }
 
   private void arrived(String agent) {
     rejected.remove(journalOf(agent));
-    handle.present().ifPresent(session -> session.agents().arrivals().endStep(journalOf(agent)));
+    handle
+        .present()
+        .ifPresent(session -> session.agents().activity().arrivals().endStep(journalOf(agent)));
     record(agent, since -> new Arrived(since, time.now().wall()));
   }
 

@@ -57,7 +57,10 @@ final class LeadWait implements Withdrawable, PendingOperation.Sink<Optional<Ans
     context.work().begin(this, owner);
     context.notifications().beginWaiting();
     try {
-      context.agents().waitAt(this, AgentJournals.at(worker.point(), request.lead()), request.id());
+      context
+          .agents()
+          .activity()
+          .waitAt(this, AgentJournals.at(worker.point(), request.lead()), request.id());
       worker.submit(operation);
       context.notifications().ensureLeader();
     } catch (RuntimeException | Error e) {
@@ -144,7 +147,10 @@ final class LeadWait implements Withdrawable, PendingOperation.Sink<Optional<Ans
     if (waiting.getAndSet(false)) {
       context.notifications().stopWaiting();
       context.work().end(this);
-      context.agents().stopWaiting(this, AgentJournals.at(worker.point(), request.lead()));
+      context
+          .agents()
+          .activity()
+          .stopWaiting(this, AgentJournals.at(worker.point(), request.lead()));
     }
   }
 }

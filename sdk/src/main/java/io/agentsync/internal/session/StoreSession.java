@@ -136,11 +136,11 @@ public final class StoreSession {
     this.activityLog = new ActivityLog(context.store(), time);
     this.agents = new RegisteredAgents(store, context, notifications, activityLog);
     agents.restoreWithSession(jobs::enter);
-    lives.recognizeOwn(agents::isHeld);
+    lives.recognizeOwn(agents.held()::isHeld);
     this.gatherDeadlines =
         new GatherDeadlines(
             Duration.ofSeconds(10),
-            (gather, worker) -> agents.isHeld(AgentJournals.at(gather, worker)));
+            (gather, worker) -> agents.held().isHeld(AgentJournals.at(gather, worker)));
     this.work = new OngoingWork(ticker);
     this.calls = new CallContext(time, work, notifications, agents, callbacks);
 
@@ -149,11 +149,11 @@ public final class StoreSession {
     ClockInquiries inquiries =
         clock == null
             ? null
-            : new ClockInquiries(context, clock, notifications, agents::reserveSlot);
+            : new ClockInquiries(context, clock, notifications, agents.held()::reserveSlot);
     Monitors monitors =
         new Monitors(context, lives, deadlocks, inquiries, explainer, causeListeners, inUse::size);
     this.workers = new SyncPointWorkers(context, inUse, mode, monitors, jobs, notifications);
-    this.answers = new CleanupAnswers(context, this::releaseUnused, agents::reserveSlot);
+    this.answers = new CleanupAnswers(context, this::releaseUnused, agents.held()::reserveSlot);
     notifications.listenFor(Statement.QUESTION, answers::planAnswer);
     notifications.checkRegularly(answers::poll);
     if (clock != null) {
@@ -315,7 +315,7 @@ public final class StoreSession {
             point,
             ArriveOperation.of(
                 request(point, agent, Optional.empty(), lookback, expected, options)));
-    agents.arrived(AgentJournals.at(point, agent));
+    agents.activity().sampled().arrived(AgentJournals.at(point, agent));
     return status;
   }
 
@@ -462,7 +462,7 @@ public final class StoreSession {
     agents.forgetRemoved();
     // Before the journals, because a worker stops working only after it has used its journal.
     Set<JournalName> held = new HashSet<>(gatherDeadlines.undelivered());
-    held.addAll(agents.inUse());
+    held.addAll(agents.held().inUse());
     workers.closeUnused();
     held.addAll(workers.all().keySet());
     return held;

@@ -107,7 +107,7 @@ public final class SyncFuture extends AwaitedFuture<SyncResult>
     context.work().begin(this, owner);
     context.notifications().beginWaiting();
     try {
-      context.agents().waitAt(this, registered, worker.point().id());
+      context.agents().activity().waitAt(this, registered, worker.point().id());
       if (caller != null) {
         worker.enqueue(operation);
       } else {
@@ -135,7 +135,7 @@ public final class SyncFuture extends AwaitedFuture<SyncResult>
   private void stopWaiting() {
     context.notifications().stopWaiting();
     context.work().end(this);
-    context.agents().stopWaiting(this, registered);
+    context.agents().activity().stopWaiting(this, registered);
   }
 
   /**

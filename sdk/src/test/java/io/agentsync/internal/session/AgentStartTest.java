@@ -83,7 +83,10 @@ class AgentStartTest {
   @Test
   void r01_theNextProcessBeginsAnew() throws Exception {
     start("true").waitFor();
-    registry.agents.update(AgentJournals.of("a"), AgentStatus.ERROR, Optional.of("fails"));
+    registry
+        .agents
+        .updates()
+        .update(AgentJournals.of("a"), AgentStatus.ERROR, Optional.of("fails"));
     time.advance(DAY);
     start("sleep", "60");
 
@@ -108,12 +111,15 @@ class AgentStartTest {
   @Test
   void r01_aProcessKeepsWhatItsAgentWasRegisteredWith() throws Exception {
     Profile profile = new Profile("role", Set.of("x"), Map.of("k", "v"));
-    registry.agents.registerUnattended(AgentJournals.of("a"), profile);
+    registry.agents.unheld().registerUnattended(AgentJournals.of("a"), profile);
     started.add(
-        registry.agents.start(
-            AgentJournals.of("a"),
-            new Profile("", Set.of(), Map.of()),
-            new ProcessBuilder("sleep", "60")));
+        registry
+            .agents
+            .unheld()
+            .start(
+                AgentJournals.of("a"),
+                new Profile("", Set.of(), Map.of()),
+                new ProcessBuilder("sleep", "60")));
 
     assertThat(info().role()).isEqualTo("role");
     assertThat(info().syncCapabilities()).containsExactly("x");
@@ -124,7 +130,7 @@ class AgentStartTest {
   void r01_aProcessMayRegisterInPlaceOfTheOneThatStartedIt() {
     long parent = ProcessHandle.current().parent().orElseThrow().pid();
     AgentProcess named = ProcessTable.describe(parent).orElseThrow();
-    registry.agents.register(AgentJournals.of("a"), Optional.of(named), any -> PROFILE);
+    registry.agents.unheld().register(AgentJournals.of("a"), Optional.of(named), any -> PROFILE);
 
     assertThat(registry.register("a").session()).hasValue(registry.session.id());
   }
@@ -162,7 +168,7 @@ class AgentStartTest {
 
   private Process start(String... command) throws IOException {
     Process process =
-        registry.agents.start(AgentJournals.of("a"), PROFILE, new ProcessBuilder(command));
+        registry.agents.unheld().start(AgentJournals.of("a"), PROFILE, new ProcessBuilder(command));
     started.add(process);
     return process;
   }

@@ -59,7 +59,7 @@ class EarlyDeathTest {
     otherProcess.register("b");
     CompletableFuture<SyncResult> wait = waitForB();
 
-    otherProcess.agents.deregister(AgentJournals.of("b"));
+    otherProcess.agents.updates().deregister(AgentJournals.of("b"));
 
     assertLost(wait);
   }

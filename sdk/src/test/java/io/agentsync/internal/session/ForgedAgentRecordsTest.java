@@ -167,12 +167,15 @@ class ForgedAgentRecordsTest {
         } catch (AgentConflictException held) {
           assertThat(held).hasMessageContaining("x");
         }
-        registry.agents.heartbeat(AgentJournals.of("x"));
-        registry.agents.update(AgentJournals.of("x"), AgentStatus.SYNCING, Optional.of("waits"));
+        registry.agents.updates().heartbeat(AgentJournals.of("x"));
+        registry
+            .agents
+            .updates()
+            .update(AgentJournals.of("x"), AgentStatus.SYNCING, Optional.of("waits"));
         time.advance(Duration.ofSeconds(2));
         poll();
       }
-      mine.agents.deregister(AgentJournals.of("x"));
+      mine.agents.updates().deregister(AgentJournals.of("x"));
       assertThat(other.register("x").session()).hasValue(other.session.id());
       poll();
     }

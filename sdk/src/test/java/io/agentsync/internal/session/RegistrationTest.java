@@ -88,14 +88,14 @@ class RegistrationTest {
 
     assertThat(info("a").liveness()).isEqualTo(Liveness.UNKNOWN);
     assertThatThrownBy(() -> other.register("a")).isInstanceOf(AgentConflictException.class);
-    assertThat(other.agents.deregister(AgentJournals.of("a"))).isTrue();
+    assertThat(other.agents.updates().deregister(AgentJournals.of("a"))).isTrue();
     assertThat(other.register("a").number()).isEqualTo(2);
   }
 
   @Test
   void r01_aDeadAgentIsTakenOver() {
     one.register("a");
-    one.agents.update(AgentJournals.of("a"), AgentStatus.ERROR, Optional.of("fails"));
+    one.agents.updates().update(AgentJournals.of("a"), AgentStatus.ERROR, Optional.of("fails"));
     one.close();
 
     assertThat(info("a").liveness()).isEqualTo(Liveness.DEAD);
@@ -109,7 +109,7 @@ class RegistrationTest {
   void r02_onlyASessionThatHoldsAgentsLeavesATraceWhenItEnds() {
     one.register("a");
     other.register("b");
-    other.agents.deregister(AgentJournals.of("b"));
+    other.agents.updates().deregister(AgentJournals.of("b"));
     one.close();
     other.close();
 
@@ -142,7 +142,7 @@ class RegistrationTest {
 
     assertThat(shaky.register("a").number()).isEqualTo(1);
     store.failAfter("append");
-    assertThat(shaky.agents.deregister(AgentJournals.of("a"))).isTrue();
+    assertThat(shaky.agents.updates().deregister(AgentJournals.of("a"))).isTrue();
     assertThat(reader.info("a")).isEmpty();
     assertThat(store.playedOut()).isTrue();
   }
@@ -172,7 +172,7 @@ class RegistrationTest {
   @Test
   void j07_aProcessThatFindsTheJournalClosedGoesOnInTheNextOne() {
     one.register("a");
-    one.agents.deregister(AgentJournals.of("a"));
+    one.agents.updates().deregister(AgentJournals.of("a"));
     TestRegistry slow = registry(store.scripted());
     store.before("append", () -> assertThat(stale(Duration.ZERO)).isEqualTo(1));
 
@@ -208,12 +208,12 @@ class RegistrationTest {
   @Test
   void r03_theProcessOfADeregisteredAgentIsNotified() {
     one.register("a");
-    assertThat(one.agents.heartbeat(AgentJournals.of("a"))).isTrue();
-    assertThat(other.agents.deregister(AgentJournals.of("a"))).isTrue();
+    assertThat(one.agents.updates().heartbeat(AgentJournals.of("a"))).isTrue();
+    assertThat(other.agents.updates().deregister(AgentJournals.of("a"))).isTrue();
     assertThat(other.peers.notified).containsExactly(one.session.id());
 
     one.peers.agentChanged.accept(AgentJournals.of("a"));
-    assertThat(one.agents.heartbeat(AgentJournals.of("a"))).isFalse();
+    assertThat(one.agents.updates().heartbeat(AgentJournals.of("a"))).isFalse();
     assertThat(reader.info("a")).isEmpty();
     assertThat(reader.survey().agents()).isEmpty();
   }
@@ -224,7 +224,7 @@ class RegistrationTest {
     time.advance(Duration.ofMinutes(5));
     assertThat(info("a").liveness()).isEqualTo(Liveness.SUSPECT);
 
-    assertThat(other.agents.heartbeat(AgentJournals.of("a"))).isTrue();
+    assertThat(other.agents.updates().heartbeat(AgentJournals.of("a"))).isTrue();
     assertThat(info("a").liveness()).isEqualTo(Liveness.ALIVE);
     assertThat(info("a").lastSeen()).isEqualTo(time.now().wall());
   }
@@ -232,7 +232,7 @@ class RegistrationTest {
   @Test
   void r03_allProcessesReadWhereAnAgentWaits() {
     one.register("a");
-    one.agents.waitAt(this, AgentJournals.of("a"), "p");
+    one.agents.activity().waitAt(this, AgentJournals.of("a"), "p");
     one.agents.stop();
 
     assertThat(info("a").waitingAt()).hasValue("p");
@@ -242,11 +242,17 @@ class RegistrationTest {
   @Test
   void j08_aLongJournalIsRotatedAndTheRegistrationGoesOn() {
     one.register("a");
-    one.agents.update(AgentJournals.of("a"), AgentStatus.ERROR, Optional.of("x".repeat(60_000)));
+    one.agents
+        .updates()
+        .update(AgentJournals.of("a"), AgentStatus.ERROR, Optional.of("x".repeat(60_000)));
     for (int i = 0; i < 6; i++) {
       assertThat(
-              one.agents.update(
-                  AgentJournals.of("a"), AgentStatus.SYNCING, Optional.of(i + "x".repeat(60_000))))
+              one.agents
+                  .updates()
+                  .update(
+                      AgentJournals.of("a"),
+                      AgentStatus.SYNCING,
+                      Optional.of(i + "x".repeat(60_000))))
           .isTrue();
     }
 
@@ -285,7 +291,7 @@ class RegistrationTest {
                 new StoreHandle(store.plain(), time, Duration.ZERO, Optional.empty()),
                 Map.of("a", any -> PROFILE))
             .get(0);
-    other.agents.deregister(AgentJournals.of("a"));
+    other.agents.updates().deregister(AgentJournals.of("a"));
     Registration taken = other.register("a");
 
     lease.update(AgentStatus.ERROR, "too late");
@@ -300,7 +306,7 @@ class RegistrationTest {
     one.register("dead");
     one.close();
     other.register("left");
-    other.agents.deregister(AgentJournals.of("left"));
+    other.agents.updates().deregister(AgentJournals.of("left"));
     other.registerUnattended("shell");
     Registration alive = other.register("alive");
     assertThat(stale(DAY)).isZero();
@@ -328,7 +334,7 @@ class RegistrationTest {
     one.registerUnattended("a");
     time.advance(DAY);
     TestRegistry slow = registry(store.scripted());
-    store.before("append", () -> one.agents.heartbeat(AgentJournals.of("a")));
+    store.before("append", () -> one.agents.updates().heartbeat(AgentJournals.of("a")));
 
     assertThat(stale(DAY, slow)).isZero();
     assertThat(store.playedOut()).isTrue();
@@ -388,7 +394,7 @@ class RegistrationTest {
     AgentLives lives = new AgentLives(store.plain(), time, Ticker.SYSTEM);
     Moment opening = time.now();
     one.register("a");
-    one.agents.deregister(AgentJournals.of("a"));
+    one.agents.updates().deregister(AgentJournals.of("a"));
     assertThat(lives.of(AgentJournals.of("a"), opening))
         .extracting(AgentLife::state, AgentLife::goneSince, AgentLife::livedAfter)
         .containsExactly(AgentLife.State.DEREGISTERED, Optional.of(time.now()), true);

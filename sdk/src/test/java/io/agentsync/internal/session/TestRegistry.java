@@ -57,11 +57,11 @@ public final class TestRegistry implements AutoCloseable {
   }
 
   public Registration register(String agent) {
-    return agents.register(AgentJournals.of(agent), PROFILE);
+    return agents.held().register(AgentJournals.of(agent), PROFILE);
   }
 
   Registration registerUnattended(String agent) {
-    return agents.registerUnattended(AgentJournals.of(agent), PROFILE);
+    return agents.unheld().registerUnattended(AgentJournals.of(agent), PROFILE);
   }
 
   /** Closes as the end of the process does. */

@@ -1,24 +1,37 @@
 package io.agentsync.internal.session.agents;
 
+import io.agentsync.internal.follow.AgentJournals;
+import io.agentsync.internal.follow.JournalReader;
 import io.agentsync.internal.registry.AgentOperation;
+import io.agentsync.internal.registry.AgentProcess;
+import io.agentsync.internal.registry.AgentRecord;
+import io.agentsync.internal.registry.AgentState;
+import io.agentsync.internal.registry.Profile;
+import io.agentsync.internal.registry.RegisterAgent;
+import io.agentsync.internal.registry.RegisterAgent.Holder;
+import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.session.context.SessionContext;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
-/** Runs the {@link AgentTransaction}s of a session. This class is thread-safe. */
+/** Reads agents, and runs the {@link AgentTransaction}s of a session. This class is thread-safe. */
 final class AgentTransactions {
 
   private final JournalStore store;
   private final SessionContext context;
+  private final JournalReader<AgentRecord, AgentState> reader;
   private final Map<AgentTransaction, JournalName> running = new ConcurrentHashMap<>();
 
   AgentTransactions(JournalStore store, SessionContext context) {
     this.store = store;
     this.context = context;
+    this.reader = new JournalReader<>(AgentJournals.KIND, store);
   }
 
   /** Runs an operation with the store's full timeout. */
@@ -36,6 +49,22 @@ final class AgentTransactions {
     } finally {
       running.remove(transaction);
     }
+  }
+
+  Registration register(
+      JournalName agent,
+      Optional<Holder> holder,
+      Optional<AgentProcess> process,
+      UnaryOperator<Profile> profile) {
+    return run(agent, RegisterAgent.of(agent.id(), location(agent), holder, process, profile));
+  }
+
+  Optional<Registration> registration(JournalName agent) {
+    return reader.read(agent).flatMap(reading -> reading.state().registration());
+  }
+
+  String location(JournalName agent) {
+    return agent.space().in(store.location());
   }
 
   /** Returns the agents that are being changed at the moment. */

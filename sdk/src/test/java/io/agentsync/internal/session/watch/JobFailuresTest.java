@@ -158,20 +158,22 @@ class JobFailuresTest {
   }
 
   private void register() {
-    process.agents.register(B, new Profile("", Set.of(), Map.of()));
+    process.agents.held().register(B, new Profile("", Set.of(), Map.of()));
     tick();
   }
 
   private void throwInBlock() {
     register();
-    process.agents.deregisterIfHeld(
-        B, Optional.of(new AgentFailure("boom", JOB.run(), Optional.empty())));
+    process
+        .agents
+        .leased()
+        .deregisterIfHeld(B, Optional.of(new AgentFailure("boom", JOB.run(), Optional.empty())));
     tick();
   }
 
   private void reportError(String action) {
     register();
-    process.agents.update(B, AgentStatus.ERROR, Optional.of(action));
+    process.agents.updates().update(B, AgentStatus.ERROR, Optional.of(action));
     tick();
   }
 

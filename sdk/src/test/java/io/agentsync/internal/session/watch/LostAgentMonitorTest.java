@@ -55,7 +55,7 @@ class LostAgentMonitorTest {
   @Test
   void sp13_withFailFast_anAgentThatHadDiedBeforeIsLost_butNotOneThatHadLeft() {
     die("b");
-    live("c").agents.deregister(AgentJournals.of("c"));
+    live("c").agents.updates().deregister(AgentJournals.of("c"));
     lives.of(AgentJournals.of("c"), time.now());
     time.advance(GRACE);
     Generation open = waitingFor("b", "c");
@@ -275,6 +275,7 @@ class LostAgentMonitorTest {
   private void fail(String agent, Optional<String> run, Optional<String> passedOn) {
     live(agent)
         .agents
+        .leased()
         .deregisterIfHeld(
             AgentJournals.of(agent), Optional.of(new AgentFailure("E: boom", run, passedOn)));
     time.advance(Duration.ofMillis(1));

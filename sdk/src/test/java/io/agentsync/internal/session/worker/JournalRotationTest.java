@@ -137,7 +137,7 @@ class JournalRotationTest {
   void j08_theJournalOfADeregisteredAgentIsNotRotated() {
     try (TestRegistry registry = new TestRegistry(store.plain(), time)) {
       registry.register("a");
-      registry.agents.deregister(AgentJournals.of("a"));
+      registry.agents.updates().deregister(AgentJournals.of("a"));
       new AgentTransaction(store.plain(), AgentJournals.of("a"), time, new OperationIds("x"), SHORT)
           .run(UpdateAgent.beat());
     }

@@ -1,0 +1,82 @@
+package io.agentsync.internal.session.agents;
+
+import io.agentsync.internal.clock.StoreClock;
+import io.agentsync.internal.follow.ActivityLog;
+import io.agentsync.internal.machine.SystemTime;
+import io.agentsync.internal.registry.ActivitySample;
+import io.agentsync.internal.sampling.SampledAgents;
+import io.agentsync.journal.JournalName;
+import io.agentsync.model.TimeSource;
+
+/**
+ * Follows what a session's agents are doing between changes of the registry: their steps, their
+ * waits and their samples.
+ */
+public final class ActivityTracker {
+
+  private final TimeSource time;
+  private final Heartbeats heartbeats;
+  private final ActivityLog activityLog;
+  private final SampledAgents sampled;
+  private final WantedArrivals arrivals = new WantedArrivals();
+
+  ActivityTracker(TimeSource time, Heartbeats heartbeats, ActivityLog activityLog) {
+    this.time = time;
+    this.heartbeats = heartbeats;
+    this.activityLog = activityLog;
+    this.sampled = new SampledAgents(time, this::write);
+  }
+
+  public SampledAgents sampled() {
+    return sampled;
+  }
+
+  public WantedArrivals arrivals() {
+    return arrivals;
+  }
+
+  /**
+   * Follows the progress of an agent that the calling thread has just registered as held by this
+   * session, with or without sampling that thread.
+   */
+  public void watch(JournalName agent, boolean sampling) {
+    // Threads run in real time, so samples would make a test with its own clock unpredictable.
+    if (time == SystemTime.INSTANCE || time instanceof StoreClock) {
+      sampled.add(agent, sampling);
+    }
+  }
+
+  private boolean write(JournalName agent, ActivitySample sample) {
+    return heartbeats
+        .held(agent)
+        .map(held -> activityLog.write(agent, held.since().wall(), sample))
+        .orElse(true);
+  }
+
+  void sampleAgain(JournalName agent) {
+    sampled.registeredAgain(agent);
+    activityLog.forget(agent);
+  }
+
+  public void stopSampling(JournalName agent) {
+    sampled.remove(agent);
+    activityLog.forget(agent);
+  }
+
+  /** Notes that an agent has reported its status. */
+  void beginStep(JournalName agent, boolean hasExpectedDuration) {
+    sampled.reported(agent);
+    arrivals.beginStep(agent, hasExpectedDuration);
+  }
+
+  /** Notes that an agent waits at a sync point, so that its heartbeats can report it. */
+  public void waitAt(Object call, JournalName agent, String point) {
+    heartbeats.waitAt(call, agent, point);
+    sampled.beginWait(call, agent);
+  }
+
+  public void stopWaiting(Object call, JournalName agent) {
+    heartbeats.stopWaiting(call, agent);
+    sampled.endWait(call, agent);
+  }
+}

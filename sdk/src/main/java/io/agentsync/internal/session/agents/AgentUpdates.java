@@ -1,0 +1,139 @@
+package io.agentsync.internal.session.agents;
+
+import io.agentsync.internal.registry.AgentFailure;
+import io.agentsync.internal.registry.AgentState;
+import io.agentsync.internal.registry.Registration;
+import io.agentsync.internal.registry.UpdateAgent;
+import io.agentsync.internal.session.context.Peers;
+import io.agentsync.journal.JournalName;
+import io.agentsync.journal.JournalStore;
+import io.agentsync.model.AgentStatus;
+import io.agentsync.model.ErrorDetail;
+import io.agentsync.model.Proposal;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Changes a registered agent, whichever session holds it: its status, its heartbeat, and the end of
+ * its registration. Unlike those of {@link LeasedAgents}, these changes fail if the store does.
+ */
+public final class AgentUpdates {
+
+  /** Keeps a cleanup from hanging while another process holds the lock for removals. */
+  private static final Duration REMOVAL_TIMEOUT = Duration.ofSeconds(5);
+
+  private final JournalStore store;
+  private final Peers peers;
+  private final HeldAgents held;
+  private final LeasedAgents leased;
+  private final AgentTransactions transactions;
+  private final Heartbeats heartbeats;
+  private final OwnRegistrations own;
+  private final ActivityTracker activity;
+
+  AgentUpdates(
+      JournalStore store,
+      Peers peers,
+      HeldAgents held,
+      LeasedAgents leased,
+      AgentTransactions transactions,
+      Heartbeats heartbeats,
+      OwnRegistrations own,
+      ActivityTracker activity) {
+    this.store = store;
+    this.peers = peers;
+    this.held = held;
+    this.leased = leased;
+    this.transactions = transactions;
+    this.heartbeats = heartbeats;
+    this.own = own;
+    this.activity = activity;
+  }
+
+  /** Updates the status and the action of an agent; returns whether it is registered. */
+  public boolean update(JournalName agent, AgentStatus status, Optional<String> action) {
+    return update(agent, status, action, Optional.empty());
+  }
+
+  /** Like the other form, with the time that the action is expected to take. */
+  public boolean update(
+      JournalName agent, AgentStatus status, Optional<String> action, Optional<Duration> expected) {
+    Optional<Registration> before = update(agent, UpdateAgent.status(status, action, expected));
+    // Repeating the status without an action is only a heartbeat.
+    if (before.filter(it -> action.isPresent() || it.status() != status).isPresent()) {
+      activity.beginStep(agent, expected.isPresent());
+    }
+    return before.isPresent();
+  }
+
+  /** Records the proposal of an agent; returns whether it is registered. */
+  public boolean propose(JournalName agent, Proposal proposal) {
+    return update(agent, UpdateAgent.propose(proposal)).isPresent();
+  }
+
+  /** Sets the status ERROR, and returns whether the agent is registered. */
+  public boolean fail(JournalName agent, String error, ErrorDetail detail) {
+    return update(agent, UpdateAgent.failed(error, detail)).isPresent();
+  }
+
+  /** Returns the registration before the update, or empty if there is none. */
+  Optional<Registration> update(JournalName agent, UpdateAgent update) {
+    held.prepare(List.of(agent));
+    Optional<Registration> updated = transactions.run(agent, update);
+    own.update(agent, update);
+    if (updated.filter(held::isMine).isPresent()) {
+      heartbeats.record(agent, () -> true);
+    }
+    return updated;
+  }
+
+  /**
+   * Records a heartbeat of an agent that this session holds; returns whether it does. From then on,
+   * the agent has automatic heartbeats only while it is executed or waits.
+   */
+  public boolean heartbeatIfHeld(JournalName agent) {
+    held.moveToPresentSession();
+    boolean recorded = heartbeats.record(agent, () -> held.isStillHeld(agent));
+    if (recorded && !leased.isLeased(agent)) {
+      heartbeats.setAutomatic(agent, false);
+    }
+    return recorded;
+  }
+
+  /** Records a heartbeat of an agent, also of another session; returns whether it is registered. */
+  public boolean heartbeat(JournalName agent) {
+    return heartbeatIfHeld(agent) || transactions.run(agent, UpdateAgent.beat()).isPresent();
+  }
+
+  /** Ends the registration of an agent, also of another session; returns whether there was one. */
+  public boolean deregister(JournalName agent) {
+    return deregister(agent, Optional.empty());
+  }
+
+  boolean deregister(JournalName agent, Optional<AgentFailure> failure) {
+    held.prepare(List.of(agent));
+    activity.arrivals().forget(agent);
+    Optional<Registration> ended = transactions.run(agent, UpdateAgent.deregister(failure));
+    own.remove(agent);
+    if (ended.isEmpty() || held.isMine(ended.get())) {
+      held.release(agent);
+    } else {
+      ended
+          .flatMap(Registration::session)
+          .ifPresent(other -> peers.notifySessions(Set.of(other), agent));
+    }
+    return ended.isPresent();
+  }
+
+  /**
+   * Removes an agent if it is wanted.
+   *
+   * @return whether this call did
+   */
+  public boolean remove(JournalName agent, Predicate<AgentState> wanted) {
+    return transactions.in(store, agent, it -> it.remove(wanted, REMOVAL_TIMEOUT));
+  }
+}
