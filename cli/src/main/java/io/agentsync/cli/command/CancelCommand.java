@@ -43,11 +43,11 @@ final class CancelCommand extends Subcommand<ExitCode> {
   @Override
   public ExitCode call() {
     call.jobFor("cancel");
-    try (AgentSynchronizer synchronizer = call.open()) {
-      call.requireJob(synchronizer);
+    try (AgentSynchronizer synchronizer = call.store().open()) {
+      call.store().requireJob(synchronizer);
       CancelReport report = synchronizer.admin().job().cancel(reason, dryRun);
-      call.print(new CancelSummary(synchronizer.location(), report), dryRun);
-      return call.printProblems(report.problems());
+      call.answers().print(new CancelSummary(synchronizer.location(), report), dryRun);
+      return call.messages().printProblems(report.problems());
     }
   }
 }

@@ -143,10 +143,10 @@ final class ChangesCheck {
   }
 
   private ExitCode read(Duration forgetAfter) {
-    try (AgentSynchronizer synchronizer = call.open()) {
+    try (AgentSynchronizer synchronizer = call.store().open()) {
       // A job that has been checked before may have been deleted by a cleanup.
       if (!checkedBefore) {
-        call.requireJob(synchronizer);
+        call.store().requireJob(synchronizer);
       }
       return compare(synchronizer, forgetAfter);
     } catch (CommandException e) {
@@ -366,9 +366,9 @@ final class ChangesCheck {
       mail.add(
           "What to do: sync-diag --store %s %s".formatted(ShellWord.of(call.location()), step));
     }
-    call.requireReader();
+    call.answers().requireReader();
     try {
-      call.printLines(mail);
+      call.answers().printLines(mail);
     } catch (OutputException e) {
       // The problems have not been reported, so they must not be remembered as if they had.
       throw new CommandException(ExitCode.STORE, "cannot write the output: " + e.reason());

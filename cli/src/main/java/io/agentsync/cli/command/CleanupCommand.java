@@ -98,22 +98,23 @@ final class CleanupCommand extends Subcommand<ExitCode> {
   public ExitCode call() {
     AgentSynchronizer opened;
     try {
-      opened = call.open();
+      opened = call.store().open();
     } catch (CommandException e) {
       return orSilent(e.code(), e);
     }
     CleanupOptions options =
         new CleanupOptions(olderThan, states, staleAgents, historyOlderThan, dryRun);
     try (AgentSynchronizer synchronizer = opened) {
-      call.requireJob(synchronizer);
+      call.store().requireJob(synchronizer);
       CleanupReport cleanup =
           uncollectedOlderThan
               .map(age -> synchronizer.cleanup(options, age))
               .orElseGet(() -> synchronizer.cleanup(options));
       // Under cron, any output becomes an email. The result of a dry run is always wanted.
-      call.print(new CleanupSummary(synchronizer.location(), cleanup, call.verbose()), dryRun);
-      cleanup.warnings().forEach(warning -> call.printNote("Warning: " + warning));
-      return call.printProblems(cleanup.problems());
+      call.answers()
+          .print(new CleanupSummary(synchronizer.location(), cleanup, call.verbose()), dryRun);
+      cleanup.warnings().forEach(warning -> call.messages().printNote("Warning: " + warning));
+      return call.messages().printProblems(cleanup.problems());
     } catch (StoreBusyException e) {
       return orSilent(ExitCode.BUSY, e);
     }

@@ -46,18 +46,19 @@ final class CompletionCommand extends Subcommand<ExitCode> {
   public ExitCode call() {
     if (script.isPresent()) {
       CommandLine tool = spec.root().commandLine();
-      call.write(
-          switch (script.get()) {
-            case BASH -> CompletionScript.of(tool);
-            case ZSH -> ZshCompletion.of(tool);
-            case FISH -> FishCompletion.of(tool);
-            case MAN -> ManPage.of(tool);
-          });
+      call.answers()
+          .write(
+              switch (script.get()) {
+                case BASH -> CompletionScript.of(tool);
+                case ZSH -> ZshCompletion.of(tool);
+                case FISH -> FishCompletion.of(tool);
+                case MAN -> ManPage.of(tool);
+              });
       return ExitCode.DONE;
     }
-    try (AgentSynchronizer synchronizer = call.open()) {
+    try (AgentSynchronizer synchronizer = call.store().open()) {
       for (String id : synchronizer.admin().syncPointIds()) {
-        call.write(id + "\n");
+        call.answers().write(id + "\n");
       }
       return ExitCode.DONE;
     }

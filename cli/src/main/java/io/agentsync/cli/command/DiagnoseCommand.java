@@ -9,6 +9,7 @@ import io.agentsync.cli.invocation.GenerationId;
 import io.agentsync.cli.invocation.GlobalOptions;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.Subcommand;
+import io.agentsync.cli.invocation.UserPrompt;
 import io.agentsync.cli.live.ProgressReader;
 import io.agentsync.cli.render.DiagnosesReport;
 import io.agentsync.cli.render.DiagnosisReport;
@@ -75,12 +76,14 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
     if (all && id.isPresent()) {
       throw CommandException.usage("diagnose accepts an ID or --all, but not both");
     }
-    if (fix && !yes && !call.canAsk()) {
+    if (fix && !yes && !new UserPrompt(call).canAsk()) {
       throw CommandException.usage(
           "--fix cannot ask for confirmation without an interactive terminal; add --yes to run the repair without asking");
     }
     try (AgentSynchronizer synchronizer =
-        fix ? call.openExactly() : id.isPresent() ? call.openForReport() : call.openForVerdict()) {
+        fix
+            ? call.store().openExactly()
+            : id.isPresent() ? call.store().openForReport() : call.store().openForVerdict()) {
       return id.isPresent() ? one(synchronizer, id.get()) : all(synchronizer);
     }
   }
@@ -89,7 +92,8 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
     String syncId = AbbreviatedId.expand(call, synchronizer, wanted.syncId());
     try {
       WaitDiagnosis diagnosis =
-          call.ask(synchronizer, syncId, () -> synchronizer.admin().reports().diagnose(syncId));
+          call.store()
+              .ask(synchronizer, syncId, () -> synchronizer.admin().reports().diagnose(syncId));
       SyncStatus latest = diagnosis.status();
       boolean earlier = wanted.named() && wanted.generation() != latest.generation();
       if (earlier) {
@@ -98,22 +102,24 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
       diagnosis = withEvidence(synchronizer, diagnosis);
       ProgressMark progress =
           new ProgressReader(synchronizer.admin(), call.now()).ofDiagnoses(List.of(diagnosis));
-      call.print(
-          new DiagnosisReport(
-              synchronizer.location(), call.now(), diagnosis, progress, call.verbose()));
+      call.answers()
+          .print(
+              new DiagnosisReport(
+                  synchronizer.location(), call.now(), diagnosis, progress, call.verbose()));
       if (earlier) {
-        call.printNote(
-            "The latest %s of %s is %d."
-                .formatted(
-                    diagnosis.point().gather().isPresent() ? "attempt" : "generation",
-                    syncId,
-                    latest.generation()));
+        call.messages()
+            .printNote(
+                "The latest %s of %s is %d."
+                    .formatted(
+                        diagnosis.point().gather().isPresent() ? "attempt" : "generation",
+                        syncId,
+                        latest.generation()));
       }
-      call.printProblems(diagnosis.problems());
+      call.messages().printProblems(diagnosis.problems());
       return fixed(
           diagnosis.explanations(), diagnosis.healthy() ? ExitCode.DONE : ExitCode.FINDINGS);
     } catch (UnreadableSyncPointException e) {
-      call.print(new UnreadableReport(synchronizer.location(), syncId, e.problems()));
+      call.answers().print(new UnreadableReport(synchronizer.location(), syncId, e.problems()));
       return ExitCode.STORE;
     }
   }
@@ -147,14 +153,14 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
             found.problems(),
             new ProgressReader(synchronizer.admin(), call.now()).ofDiagnoses(inOrder),
             call.verbose());
-    call.print(report);
+    call.answers().print(report);
     if (inOrder.isEmpty()) {
-      call.printNote(new EmptyReport(call, synchronizer).noSyncPoints());
+      call.messages().printNote(new EmptyReport(call, synchronizer).noSyncPoints());
     }
     Set<Problem> problems = new LinkedHashSet<>();
     inOrder.forEach(diagnosis -> problems.addAll(diagnosis.problems()));
     problems.addAll(found.problems());
-    call.printProblems(problems);
+    call.messages().printProblems(problems);
     return !found.problems().stream().allMatch(Problem::unused)
         ? ExitCode.STORE
         : fixed(found.explanations(), report.healthy() ? ExitCode.DONE : ExitCode.FINDINGS);
@@ -168,9 +174,10 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
     Optional<Explanation> chosen = FixChoice.among(causes);
     if (chosen.isPresent()) {
       Remedy remedy = chosen.get().remedy(chosen.get().fix().orElseThrow());
-      call.printNote("%s. %s".formatted(chosen.get().cause().message(), remedy.advice()));
-      call.printNote("  " + remedy.line());
-      return yes || call.agrees("Run it now?") ? run(remedy.command()) : code;
+      call.messages()
+          .printNote("%s. %s".formatted(chosen.get().cause().message(), remedy.advice()));
+      call.messages().printNote("  " + remedy.line());
+      return yes || new UserPrompt(call).agrees("Run it now?") ? run(remedy.command()) : code;
     }
     boolean offered =
         causes.stream()
@@ -178,10 +185,11 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
             .filter(cause -> cause.urgent() && !cause.over())
             .flatMap(cause -> cause.remedies().stream())
             .anyMatch(remedy -> !remedy.command().isEmpty());
-    call.printNote(
-        offered
-            ? "--fix made no changes, because the right repair depends on your agents. Follow the advice above."
-            : "--fix found nothing that it can repair.");
+    call.messages()
+        .printNote(
+            offered
+                ? "--fix made no changes, because the right repair depends on your agents. Follow the advice above."
+                : "--fix found nothing that it can repair.");
     return code;
   }
 

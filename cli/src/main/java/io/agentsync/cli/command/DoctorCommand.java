@@ -47,23 +47,24 @@ final class DoctorCommand extends Subcommand<ExitCode> {
 
   @Override
   public ExitCode call() {
-    try (AgentSynchronizer synchronizer = call.openOrCreate()) {
+    try (AgentSynchronizer synchronizer = call.store().openOrCreate()) {
       if (sql) {
-        call.write(
-            synchronizer
-                .admin()
-                .setupScript()
-                .orElseThrow(
-                    () ->
-                        new InvalidRequestException(
-                            "--sql needs a PostgreSQL store, such as postgresql://user@host/database. Other stores do not need a setup script.")));
+        call.answers()
+            .write(
+                synchronizer
+                    .admin()
+                    .setupScript()
+                    .orElseThrow(
+                        () ->
+                            new InvalidRequestException(
+                                "--sql needs a PostgreSQL store, such as postgresql://user@host/database. Other stores do not need a setup script.")));
         return ExitCode.DONE;
       }
-      call.warnOfRelativeStore();
+      call.messages().warnOfRelativeStore();
       requireStore(synchronizer);
       CheckupReport report =
           new CheckupReport(synchronizer.location(), checks(synchronizer.admin()));
-      call.print(report, !report.fit());
+      call.answers().print(report, !report.fit());
       boolean well = report.fit() && (!strict || report.warnings() == 0);
       return well ? ExitCode.DONE : ExitCode.FINDINGS;
     }
@@ -91,12 +92,12 @@ final class DoctorCommand extends Subcommand<ExitCode> {
    */
   private void requireStore(AgentSynchronizer synchronizer) {
     try {
-      call.requireStore(synchronizer);
+      call.store().requireStore(synchronizer);
     } catch (CommandException | StoreException e) {
       CheckupReport report =
           new CheckupReport(synchronizer.location(), synchronizer.admin().checkUpPlace());
       if (!report.fit()) {
-        call.print(report);
+        call.answers().print(report);
       }
       throw e;
     }

@@ -93,10 +93,11 @@ final class ExplainCommand extends Subcommand<ExitCode> {
             () ->
                 CommandException.usage(
                     "explain needs the ID of a sync point, --job or --run; use -o html for a report on all sync points"));
-    try (AgentSynchronizer synchronizer = call.openForReport()) {
+    try (AgentSynchronizer synchronizer = call.store().openForReport()) {
       String syncId = AbbreviatedId.expand(call, synchronizer, wanted.syncId());
       Story all =
-          call.ask(synchronizer, syncId, () -> synchronizer.admin().reports().story(syncId));
+          call.store()
+              .ask(synchronizer, syncId, () -> synchronizer.admin().reports().story(syncId));
       StoryReport report =
           new StoryReport(
               synchronizer.location(),
@@ -105,31 +106,32 @@ final class ExplainCommand extends Subcommand<ExitCode> {
               all.succeeded(),
               all.standing(),
               synchronizer.gathers().status(syncId));
-      call.print(report);
-      call.printProblems(report.problems());
+      call.answers().print(report);
+      call.messages().printProblems(report.problems());
       return code(report);
     }
   }
 
   private ExitCode job() {
-    try (AgentSynchronizer synchronizer = call.openForReport()) {
+    try (AgentSynchronizer synchronizer = call.store().openForReport()) {
       if (call.format() == Format.HTML && !synchronizer.admin().stories().exists(call.scope())) {
         // A script whose run has not begun gets an empty page.
         return page();
       }
-      call.requireKnown(synchronizer);
+      call.store().requireKnown(synchronizer);
       JobStory story = synchronizer.admin().stories().read(call.scope());
       if (call.format() == Format.HTML) {
-        call.write(new WaterfallPage(story).text(resource("waterfall.css")));
-        return call.printProblems(story.problems());
+        call.answers().write(new WaterfallPage(story).text(resource("waterfall.css")));
+        return call.messages().printProblems(story.problems());
       }
-      call.print(
-          new JobStoryReport(
-              synchronizer.location(),
-              story,
-              agent.map(it -> new TypedAgent(story, it).find(call.forPeople())),
-              call.verbose()));
-      ExitCode code = call.printProblems(story.problems());
+      call.answers()
+          .print(
+              new JobStoryReport(
+                  synchronizer.location(),
+                  story,
+                  agent.map(it -> new TypedAgent(story, it).find(call.forPeople())),
+                  call.verbose()));
+      ExitCode code = call.messages().printProblems(story.problems());
       return code == ExitCode.DONE && story.outcome() == JobOutcome.FAILED
           ? ExitCode.FINDINGS
           : code;
@@ -142,9 +144,10 @@ final class ExplainCommand extends Subcommand<ExitCode> {
           "-o html always shows every generation; use %s instead of %s"
               .formatted(id.orElseThrow().syncId(), id.orElseThrow()));
     }
-    try (AgentSynchronizer synchronizer = call.openForReport()) {
+    try (AgentSynchronizer synchronizer = call.store().openForReport()) {
       Optional<String> syncId = id.map(GenerationId::syncId);
-      syncId.ifPresent(one -> call.ask(synchronizer, one, () -> synchronizer.admin().story(one)));
+      syncId.ifPresent(
+          one -> call.store().ask(synchronizer, one, () -> synchronizer.admin().story(one)));
       WaitHistory timeline = synchronizer.admin().reports().timeline(syncId);
       Survey survey = synchronizer.admin().reports().survey();
       List<Explanation> open =
@@ -160,19 +163,20 @@ final class ExplainCommand extends Subcommand<ExitCode> {
                   .toList());
       List<AgentEntry> agents = agents(synchronizer, syncId, open, survey);
       ProgressMark progress = new ProgressReader(synchronizer.admin(), call.now()).ofAgents(agents);
-      call.write(
-          new TimelinePage(
-                  resource("timeline.html"),
-                  syncId.orElse(synchronizer.location()),
-                  call.now(),
-                  timeline,
-                  open,
-                  agents,
-                  StatsCommand.roles(synchronizer, timeline.statistics()),
-                  progress,
-                  gathers)
-              .text());
-      return call.printProblems(timeline.statistics().problems());
+      call.answers()
+          .write(
+              new TimelinePage(
+                      resource("timeline.html"),
+                      syncId.orElse(synchronizer.location()),
+                      call.now(),
+                      timeline,
+                      open,
+                      agents,
+                      StatsCommand.roles(synchronizer, timeline.statistics()),
+                      progress,
+                      gathers)
+                  .text());
+      return call.messages().printProblems(timeline.statistics().problems());
     }
   }
 

@@ -49,14 +49,14 @@ final class HelpCommand extends Subcommand<ExitCode> {
   public ExitCode call() {
     CommandLine tool = spec.root().commandLine();
     if (all) {
-      call.write(HelpText.ofAll(tool));
+      call.answers().write(HelpText.ofAll(tool));
       return ExitCode.DONE;
     }
     CommandLine asked = subcommand.map(tool.getSubcommands()::get).orElse(tool);
     if (subcommand.isPresent() && asked == tool) {
       throw new UnmatchedArgumentException(tool, List.of(subcommand.get()));
     }
-    call.write(HelpText.of(asked));
+    call.answers().write(HelpText.of(asked));
     return ExitCode.DONE;
   }
 }

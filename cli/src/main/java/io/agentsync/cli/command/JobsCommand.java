@@ -63,7 +63,7 @@ final class JobsCommand extends Subcommand<ExitCode> {
     if (all && !outcomes.isEmpty()) {
       throw CommandException.usage("jobs accepts --outcome or --all, but not both");
     }
-    try (AgentSynchronizer synchronizer = call.openForVerdict()) {
+    try (AgentSynchronizer synchronizer = call.store().openForVerdict()) {
       boolean named = call.scope().run().isPresent();
       Instant now = call.now();
       // A job that the user has named is shown however old it is.
@@ -73,26 +73,35 @@ final class JobsCommand extends Subcommand<ExitCode> {
       JobList found = synchronizer.admin().jobs().since(period.map(now::minus).orElse(Instant.MIN));
       JobList list = outcomes.isEmpty() ? found : found.only(outcomes);
       boolean summarize = !all && outcomes.isEmpty() && !named;
-      call.print(new JobsReport(synchronizer.location(), call.now(), period, list, summarize));
+      call.answers()
+          .print(new JobsReport(synchronizer.location(), call.now(), period, list, summarize));
       if (list.known().isEmpty()) {
-        call.printNote(
-            call.inCommands(
-                "No jobs or runs in %s. For other sync points, run `sync-diag list`."
-                    .formatted(synchronizer.location())));
+        call.messages()
+            .printNote(
+                call.inCommands(
+                    "No jobs or runs in %s. For other sync points, run `sync-diag list`."
+                        .formatted(synchronizer.location())));
       } else if (list.jobs().isEmpty() && !summarize) {
-        call.printNote(
-            "No matching jobs or runs in %s%s"
-                .formatted(
-                    synchronizer.location(),
-                    period
-                        .map(it -> " within " + TimeText.length(it) + "; --since goes further back")
-                        .orElse("")));
+        call.messages()
+            .printNote(
+                "No matching jobs or runs in %s%s"
+                    .formatted(
+                        synchronizer.location(),
+                        period
+                            .map(
+                                it ->
+                                    " within "
+                                        + TimeText.length(it)
+                                        + "; --since goes further back")
+                            .orElse("")));
       } else if (named && !call.hasJobOption()) {
-        call.printNote(
-            "Showing only %s %s.".formatted(call.scope().noun(), call.scope().run().orElseThrow()));
+        call.messages()
+            .printNote(
+                "Showing only %s %s."
+                    .formatted(call.scope().noun(), call.scope().run().orElseThrow()));
       }
       suggestNext(list);
-      return call.printProblems(list.problems());
+      return call.messages().printProblems(list.problems());
     }
   }
 
@@ -100,7 +109,7 @@ final class JobsCommand extends Subcommand<ExitCode> {
     Optional<JobSummary> stuck =
         list.jobs().stream().filter(JobSummary::needsAttention).findFirst();
     if (stuck.isEmpty() && !list.outside().isEmpty()) {
-      call.printNext("diagnose " + list.outside().get(0).cause().syncId());
+      call.messages().printNext("diagnose " + list.outside().get(0).cause().syncId());
       return;
     }
     stuck
@@ -108,11 +117,14 @@ final class JobsCommand extends Subcommand<ExitCode> {
         .or(() -> list.jobs().stream().findFirst())
         .ifPresent(
             job ->
-                call.printNext(
-                    "%s --%s %s"
-                        .formatted(
-                            job.needsAttention() && job.at().isPresent() ? "diagnose" : "explain",
-                            job.scope().noun(),
-                            new ShortScopes(list.known()).name(job.scope()))));
+                call.messages()
+                    .printNext(
+                        "%s --%s %s"
+                            .formatted(
+                                job.needsAttention() && job.at().isPresent()
+                                    ? "diagnose"
+                                    : "explain",
+                                job.scope().noun(),
+                                new ShortScopes(list.known()).name(job.scope()))));
   }
 }

@@ -70,7 +70,7 @@ final class ListCommand extends Subcommand<ExitCode> {
     if (limit.filter(most -> most < 1).isPresent()) {
       throw CommandException.usage("--limit must be at least 1, but is " + most());
     }
-    try (AgentSynchronizer synchronizer = call.openForReport()) {
+    try (AgentSynchronizer synchronizer = call.store().openForReport()) {
       Survey survey = synchronizer.admin().reports().survey();
       Instant now = call.now();
       List<WaitStatus> sorted = order.sort(survey.points(), survey.explanations(), now);
@@ -90,11 +90,12 @@ final class ListCommand extends Subcommand<ExitCode> {
               survey.problems(),
               summarize,
               survey.points());
-      call.print(list);
+      call.answers().print(list);
       if (shown.size() < matching.size()) {
-        call.printNote(
-            "Showing %d of %d sync points because of --limit"
-                .formatted(shown.size(), matching.size()));
+        call.messages()
+            .printNote(
+                "Showing %d of %d sync points because of --limit"
+                    .formatted(shown.size(), matching.size()));
       }
       return new ListFooter(call, list)
           .print(

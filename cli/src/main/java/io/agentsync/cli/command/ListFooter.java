@@ -20,7 +20,7 @@ record ListFooter(Invocation call, ListReport list) {
   /** Prints the footer, including each unreadable item from the list or {@code further} once. */
   ExitCode print(String ifEmpty, List<Problem> further) {
     if (list.points().isEmpty()) {
-      call.printNote(ifEmpty);
+      call.messages().printNote(ifEmpty);
     } else {
       next()
           .filter(point -> point.status().state() != SyncState.COMPLETED && !point.calledOff())
@@ -28,7 +28,7 @@ record ListFooter(Invocation call, ListReport list) {
     }
     Set<Problem> problems = new LinkedHashSet<>(list.problems());
     problems.addAll(further);
-    return call.printProblems(problems);
+    return call.messages().printProblems(problems);
   }
 
   /** Returns the sync point with the worst cause, or else the first of the list. */
@@ -45,6 +45,6 @@ record ListFooter(Invocation call, ListReport list) {
   }
 
   private void hint(WaitStatus point) {
-    call.printNext("diagnose " + point.name().inCommand());
+    call.messages().printNext("diagnose " + point.name().inCommand());
   }
 }

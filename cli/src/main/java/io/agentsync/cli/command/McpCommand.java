@@ -34,16 +34,16 @@ final class McpCommand extends Subcommand<ExitCode> {
 
   @Override
   public ExitCode call() throws Exception {
-    call.requireReader();
-    try (AgentSynchronizer synchronizer = call.openForClient()) {
-      call.printProgress("Waiting for MCP messages on stdin. Press Ctrl-D to exit.");
+    call.answers().requireReader();
+    try (AgentSynchronizer synchronizer = call.store().openForClient()) {
+      call.messages().printProgress("Waiting for MCP messages on stdin. Press Ctrl-D to exit.");
       return serve(
           new McpServer(
               synchronizer,
               call.time(),
               call::inCommands,
               ToolVersion.number(),
-              message -> call.write(message + "\n")));
+              message -> call.answers().write(message + "\n")));
     }
   }
 

@@ -82,7 +82,7 @@ final class MonitorCommand extends Subcommand<ExitCode> {
 
   @Override
   public ExitCode call() throws IOException {
-    call.requireReader();
+    call.answers().requireReader();
     if (interval.filter(often -> often.compareTo(SHORTEST) < 0).isPresent()) {
       throw CommandException.usage("--interval must be at least 100ms");
     }
@@ -96,15 +96,18 @@ final class MonitorCommand extends Subcommand<ExitCode> {
     if (duration.filter(Duration::isZero).isPresent()) {
       throw CommandException.usage("--monitor-duration must be greater than zero");
     }
-    try (AgentSynchronizer synchronizer = call.openForReport();
+    try (AgentSynchronizer synchronizer = call.store().openForReport();
         PollingThread polling =
             PollingThread.start(
                 new StorePoller(
-                    synchronizer, call::openIn, call.time(), listener(synchronizer.location())),
+                    synchronizer,
+                    call.store()::openIn,
+                    call.time(),
+                    listener(synchronizer.location())),
                 new PollInterval(interval))) {
       return code(run(polling, synchronizer.location()));
     } finally {
-      afterScreen.forEach(call::printError);
+      afterScreen.forEach(call.messages()::printError);
     }
   }
 
@@ -121,7 +124,7 @@ final class MonitorCommand extends Subcommand<ExitCode> {
                         command,
                         call.withInheritedPassword(store),
                         hasScreen(),
-                        hasScreen() ? afterScreen::add : call::printError)
+                        hasScreen() ? afterScreen::add : call.messages()::printError)
                     ::accept)
         .orElse(result -> {});
   }
@@ -130,13 +133,15 @@ final class MonitorCommand extends Subcommand<ExitCode> {
     MonitorLimits limits = new MonitorLimits(count, duration);
     if (hasScreen()) {
       Optional<MonitorEnd> end =
-          new ScreenLoop(polling, limits, call.time(), call.style(), store).run(call.charset());
+          new ScreenLoop(polling, limits, call.time(), call.answers().style(), store)
+              .run(call.charset());
       if (end.isPresent()) {
         printLast(end.get());
         return end.get();
       }
     }
-    return new LineLoop(polling, limits, call.time(), !call.quiet(), call::print).run(store);
+    return new LineLoop(polling, limits, call.time(), !call.quiet(), call.answers()::print)
+        .run(store);
   }
 
   /** Prints the final counts again, because closing the full-screen view erases them. */
@@ -146,7 +151,7 @@ final class MonitorCommand extends Subcommand<ExitCode> {
     if (byItself && !call.quiet()) {
       end.state()
           .seen()
-          .ifPresent(last -> call.print(MonitorNotice.polled(end.state(), last.at())));
+          .ifPresent(last -> call.answers().print(MonitorNotice.polled(end.state(), last.at())));
     }
   }
 

@@ -44,7 +44,7 @@ final class OverviewCommand extends Subcommand<ExitCode> {
 
   @Override
   public ExitCode call() {
-    try (AgentSynchronizer synchronizer = call.openForReport()) {
+    try (AgentSynchronizer synchronizer = call.store().openForReport()) {
       Survey survey = synchronizer.admin().reports().survey();
       Instant now = call.now();
       List<WaitStatus> points =
@@ -62,7 +62,7 @@ final class OverviewCommand extends Subcommand<ExitCode> {
               Optional.empty(),
               points,
               call);
-      call.print(new OverviewReport(stats, list, progress));
+      call.answers().print(new OverviewReport(stats, list, progress));
       return new ListFooter(call, list)
           .print(new EmptyReport(call, synchronizer).noSyncPoints(), stats.problems());
     }

@@ -76,7 +76,7 @@ final class RegistryCommand extends Subcommand<ExitCode> {
 
   @Override
   public ExitCode call() {
-    try (AgentSynchronizer synchronizer = call.openForReport()) {
+    try (AgentSynchronizer synchronizer = call.store().openForReport()) {
       Roster survey = synchronizer.admin().reports().agents();
       boolean inRun = call.scope().run().isPresent() && !call.scope().isJob();
       // Reading all waits is slow, and says nothing new about a running agent of a job.
@@ -95,27 +95,29 @@ final class RegistryCommand extends Subcommand<ExitCode> {
               .map(AgentEntry::name)
               .filter(PastAgents.among(own, waits)::contains)
               .collect(Collectors.toSet());
-      call.print(
-          new RegistryReport(
-              synchronizer.location(),
-              call.now(),
-              shown,
-              progress,
-              staleAfter,
-              survey.problems(),
-              past,
-              ScopeLabels.of(waits, own, call.style())));
+      call.answers()
+          .print(
+              new RegistryReport(
+                  synchronizer.location(),
+                  call.now(),
+                  shown,
+                  progress,
+                  staleAfter,
+                  survey.problems(),
+                  past,
+                  ScopeLabels.of(waits, own, call.answers().style())));
       if (shown.isEmpty()) {
         EmptyReport empty = new EmptyReport(call, synchronizer);
-        call.printNote(own.isEmpty() ? empty.noAgents() : empty.noMatchingAgents());
+        call.messages().printNote(own.isEmpty() ? empty.noAgents() : empty.noMatchingAgents());
       }
       if (own.size() < survey.agents().size()) {
-        call.printNote(
-            "Not shown: %s outside this run"
-                .formatted(Phrases.count(survey.agents().size() - own.size(), "agent")));
+        call.messages()
+            .printNote(
+                "Not shown: %s outside this run"
+                    .formatted(Phrases.count(survey.agents().size() - own.size(), "agent")));
       }
       adviseOn(shown, past);
-      return call.printProblems(survey.problems());
+      return call.messages().printProblems(survey.problems());
     }
   }
 
@@ -128,13 +130,14 @@ final class RegistryCommand extends Subcommand<ExitCode> {
     }
     if (!unhealthy.isEmpty()) {
       ScopedName agent = unhealthy.get(0).name();
-      call.printNote(
-          unhealthy.size() == 1
-              ? "Check %s and restart it. If it is no longer needed, stop it and deregister it:"
-                  .formatted(agent.label())
-              : "Check and restart the %d agents that have died, failed or gone silent. If an agent is no longer needed, stop it and deregister it, for example:"
-                  .formatted(unhealthy.size()));
-      call.printNote(call.inCommands("  sync-diag deregister " + agent.inCommand()));
+      call.messages()
+          .printNote(
+              unhealthy.size() == 1
+                  ? "Check %s and restart it. If it is no longer needed, stop it and deregister it:"
+                      .formatted(agent.label())
+                  : "Check and restart the %d agents that have died, failed or gone silent. If an agent is no longer needed, stop it and deregister it, for example:"
+                      .formatted(unhealthy.size()));
+      call.messages().printNote(call.inCommands("  sync-diag deregister " + agent.inCommand()));
     }
   }
 

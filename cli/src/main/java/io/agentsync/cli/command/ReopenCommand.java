@@ -54,12 +54,13 @@ final class ReopenCommand extends Subcommand<ExitCode> {
   public ExitCode call() {
     requireJob();
     id.ifPresent(it -> Names.require("gather ID", it));
-    try (AgentSynchronizer synchronizer = call.open()) {
-      call.requireJob(synchronizer);
-      call.print(
-          new ReopenSummary(
-              synchronizer.location(), reopen(synchronizer.admin().job()), call::inCommands),
-          dryRun);
+    try (AgentSynchronizer synchronizer = call.store().open()) {
+      call.store().requireJob(synchronizer);
+      call.answers()
+          .print(
+              new ReopenSummary(
+                  synchronizer.location(), reopen(synchronizer.admin().job()), call::inCommands),
+              dryRun);
       return ExitCode.DONE;
     }
   }

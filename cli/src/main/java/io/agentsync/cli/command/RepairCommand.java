@@ -46,25 +46,26 @@ abstract class RepairCommand extends Subcommand<ExitCode> {
   @Override
   public ExitCode call() {
     SyncRepair repair = repair();
-    try (AgentSynchronizer synchronizer = call.open()) {
-      call.requireJob(synchronizer);
+    try (AgentSynchronizer synchronizer = call.store().open()) {
+      call.store().requireJob(synchronizer);
       Reports reports = synchronizer.admin().reports();
       WaitRepair result =
-          call.ask(
-              synchronizer,
-              id.syncId(),
-              () ->
-                  dryRun
-                      ? reports.previewRepair(id.syncId(), id.generation(), repair)
-                      : reports.repair(id.syncId(), id.generation(), repair));
+          call.store()
+              .ask(
+                  synchronizer,
+                  id.syncId(),
+                  () ->
+                      dryRun
+                          ? reports.previewRepair(id.syncId(), id.generation(), repair)
+                          : reports.repair(id.syncId(), id.generation(), repair));
       RepairSummary summary =
           new RepairSummary(synchronizer.location(), repair, dryRun, result, call.now());
       RepairReport report = result.report();
       if (!call.forPeople() || report.effective()) {
-        call.print(summary, dryRun);
+        call.answers().print(summary, dryRun);
       }
       if (!report.effective()) {
-        call.printError(summary.sentence());
+        call.messages().printError(summary.sentence());
       }
       return report.effective() ? ExitCode.DONE : ExitCode.FINDINGS;
     }

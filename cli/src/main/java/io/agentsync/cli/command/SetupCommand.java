@@ -6,6 +6,7 @@ import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.Subcommand;
 import io.agentsync.cli.invocation.TypedArguments;
+import io.agentsync.cli.invocation.UserPrompt;
 import io.agentsync.cli.live.UserEnvironment;
 import io.agentsync.cli.setup.Client;
 import io.agentsync.cli.setup.ClientFiles;
@@ -104,12 +105,14 @@ final class SetupCommand extends Subcommand<ExitCode> {
 
   private void run(ClientSetup setup) {
     boolean offer = !remove && setup.canOfferPermission(client);
-    boolean ask = offer && !allow && !dryRun && call.canAsk();
+    boolean ask = offer && !allow && !dryRun && new UserPrompt(call).canAsk();
     if (offer) {
-      call.printNote("The agent-sync tools read and write only the agent-sync store.");
+      call.messages().printNote("The agent-sync tools read and write only the agent-sync store.");
     }
     boolean allowed =
-        allow || (ask && call.agrees("Let %s %s?".formatted(client.title(), PERMITTED)));
+        allow
+            || (ask
+                && new UserPrompt(call).agrees("Let %s %s?".formatted(client.title(), PERMITTED)));
     SetupPlan plan = remove ? setup.remove(client) : setup.install(client, allowed);
     boolean newStore =
         !dryRun && !remove && store().filter(path -> !Files.isDirectory(path)).isPresent();
@@ -122,20 +125,22 @@ final class SetupCommand extends Subcommand<ExitCode> {
     if (remove && !dryRun && !setup.isUsed()) {
       store().filter(SetupCommand::deleteIfEmpty).ifPresent(store -> print("deleted", store));
     }
-    plan.notes().forEach(call::printNote);
+    plan.notes().forEach(call.messages()::printNote);
     notePermission(offer, allowed);
-    call.printNote(plan.changes().isEmpty() ? "Nothing to change." : nextStep());
+    call.messages().printNote(plan.changes().isEmpty() ? "Nothing to change." : nextStep());
   }
 
   private void notePermission(boolean offered, boolean allowed) {
     if (offered && allowed) {
-      call.printNote("This allows %s to %s.".formatted(client.title(), PERMITTED));
+      call.messages().printNote("This allows %s to %s.".formatted(client.title(), PERMITTED));
     } else if (offered) {
-      call.printNote("You will be asked to approve the first call to each tool.");
-      call.printNote("Use --allow to let %s %s.".formatted(client.title(), PERMITTED));
+      call.messages().printNote("You will be asked to approve the first call to each tool.");
+      call.messages().printNote("Use --allow to let %s %s.".formatted(client.title(), PERMITTED));
     } else if (allowed && !client.needsPermission()) {
-      call.printNote(
-          "%s does not need permission to call the agent-sync tools.".formatted(client.title()));
+      call.messages()
+          .printNote(
+              "%s does not need permission to call the agent-sync tools."
+                  .formatted(client.title()));
     }
   }
 
@@ -180,13 +185,13 @@ final class SetupCommand extends Subcommand<ExitCode> {
   private void printChange(FileChange change) {
     print(change.action(), change.path());
     if (dryRun) {
-      change.lines().forEach(call::printLine);
+      change.lines().forEach(call.answers()::printLine);
     }
   }
 
   private void print(String action, Path path) {
     if (dryRun || !call.quiet()) {
-      call.printLine(action + "  " + path);
+      call.answers().printLine(action + "  " + path);
     }
   }
 

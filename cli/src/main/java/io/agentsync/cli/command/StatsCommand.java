@@ -108,7 +108,8 @@ final class StatsCommand extends Subcommand<Object> {
     }
     boolean checks =
         check || warnAfter.isPresent() || failAfter.isPresent() || forgetAfter.isPresent();
-    try (AgentSynchronizer synchronizer = checks ? call.openExactly() : call.openForReport()) {
+    try (AgentSynchronizer synchronizer =
+        checks ? call.store().openExactly() : call.store().openForReport()) {
       Roster agents = synchronizer.admin().reports().agents();
       Optional<Diagnoses> diagnosis =
           checks ? Optional.of(synchronizer.admin().reports().diagnoseAll()) : Optional.empty();
@@ -129,12 +130,12 @@ final class StatsCommand extends Subcommand<Object> {
       if (checks && call.quiet() && call.forPeople()) {
         printUnhealthy(synchronizer.location(), unhealthy);
       } else {
-        call.print(report);
+        call.answers().print(report);
       }
       if (points.isEmpty()) {
-        new EmptyReport(call, synchronizer).unknownRun().ifPresent(call::printNote);
+        new EmptyReport(call, synchronizer).unknownRun().ifPresent(call.messages()::printNote);
       }
-      ExitCode code = call.printProblems(report.problems());
+      ExitCode code = call.messages().printProblems(report.problems());
       return code == ExitCode.DONE && !unhealthy.isEmpty() ? ExitCode.FINDINGS : code;
     }
   }
@@ -154,21 +155,22 @@ final class StatsCommand extends Subcommand<Object> {
 
   private void printUnhealthy(String store, List<HealthProblem> unhealthy) {
     HealthSummary summary = HealthSummary.of(unhealthy, MOST_LINES, call.now());
-    summary.rows().forEach(each -> call.printError(each.sentence()));
+    summary.rows().forEach(each -> call.messages().printError(each.sentence()));
     if (summary.hidden() > 0) {
-      call.printError("and %d more".formatted(summary.hidden()));
+      call.messages().printError("and %d more".formatted(summary.hidden()));
     }
     if (!unhealthy.isEmpty()) {
       // Name the store, because the reader of the email will paste this into another shell.
-      call.printError(
-          "what to do: sync-diag --store %s diagnose%s"
-              .formatted(ShellWord.of(store), ScopeOption.of(call.scope())));
+      call.messages()
+          .printError(
+              "what to do: sync-diag --store %s diagnose%s"
+                  .formatted(ShellWord.of(store), ScopeOption.of(call.scope())));
     }
   }
 
   private int nagios() {
     NagiosLine line;
-    try (AgentSynchronizer synchronizer = call.openExactly()) {
+    try (AgentSynchronizer synchronizer = call.store().openExactly()) {
       Diagnoses diagnosis = synchronizer.admin().reports().diagnoseAll();
       Roster agents = synchronizer.admin().reports().agents();
       line =
@@ -179,7 +181,7 @@ final class StatsCommand extends Subcommand<Object> {
     } catch (AgentSyncException | CommandException e) {
       line = NagiosLine.unknown(String.valueOf(e.getMessage()));
     }
-    call.write(TextEscaper.text(line.text()) + "\n");
+    call.answers().write(TextEscaper.text(line.text()) + "\n");
     return line.code();
   }
 

@@ -13,17 +13,27 @@ import java.util.OptionalInt;
 import java.util.function.Consumer;
 
 /** Writes output in the requested format to stdout, a file or a pager. */
-record AnswerWriter(Console console, GlobalOptions options) {
+public final class AnswerWriter {
 
   /** Output up to this length takes one write, so that concurrent commands do not mix theirs. */
   private static final int CHUNK = 256 * 1024;
+
+  private final Console console;
+  private final GlobalOptions options;
+
+  private boolean readerRequired;
 
   /** Text that is produced in pieces, so that all of it need not be in memory at once. */
   private interface Text {
     void writeTo(Consumer<String> out);
   }
 
-  void print(Report report) {
+  AnswerWriter(Console console, GlobalOptions options) {
+    this.console = console;
+    this.options = options;
+  }
+
+  public void print(Report report) {
     switch (options.format()) {
       case TABLE -> write(report.table(style()));
       case PLAIN -> write(report.plain());
@@ -34,23 +44,66 @@ record AnswerWriter(Console console, GlobalOptions options) {
     }
   }
 
-  void writeJson(List<JsonFields> lines) {
+  /** Prints a report. With {@code -q}, the table format is printed only if {@code important}. */
+  public void print(Report report, boolean important) {
+    if (!options.forPeople() || !options.quiet || important) {
+      print(report);
+    }
+  }
+
+  /** Prints one line of {@code -o jsonl} immediately. */
+  public void print(JsonFields line) {
+    writeJson(List.of(line));
+  }
+
+  /** Prints a line for people to stdout. */
+  public void printLine(String line) {
+    String shown = style().shown(line);
+    toReader(() -> console.write(shown + "\n", console.charset()));
+  }
+
+  /** Prints output that exists only in a form for people. */
+  public void printLines(List<String> lines) {
+    write(lines.stream().map(style()::shown).toList());
+  }
+
+  /** Makes a closed pipe end the subcommand, because it has no purpose without its reader. */
+  public void requireReader() {
+    readerRequired = true;
+  }
+
+  private void writeJson(List<JsonFields> lines) {
     write(out -> lines.forEach(line -> JsonText.writeLine(line, out)), StandardCharsets.UTF_8);
   }
 
   /** Writes lines as they are. */
-  void write(List<String> lines) {
+  private void write(List<String> lines) {
     write(
         out -> lines.forEach(line -> out.accept(line + "\n")),
         options.forPeople() ? console.charset() : StandardCharsets.UTF_8);
   }
 
   /** Writes text as it is, for other programs. */
-  void write(String text) {
+  public void write(String text) {
     write(out -> out.accept(text), StandardCharsets.UTF_8);
   }
 
   private void write(Text text, Charset charset) {
+    toReader(() -> send(text, charset));
+  }
+
+  /** By default a closed pipe is ignored, so that it cannot turn a failure into exit code 0. */
+  private void toReader(Runnable write) {
+    try {
+      write.run();
+    } catch (OutputException e) {
+      if (readerRequired || !e.readerGone() || options.format() == Format.NAGIOS) {
+        throw e;
+      }
+    }
+  }
+
+  private void send(Text text, Charset charset) {
     if (options.outfile.isPresent()) {
       List<byte[]> content = new ArrayList<>();
       inChunks(text, chunk -> content.add(chunk.getBytes(charset)));
@@ -86,7 +139,7 @@ record AnswerWriter(Console console, GlobalOptions options) {
         && Pager.show(all, charset, console.environment());
   }
 
-  TextStyle style() {
+  public TextStyle style() {
     return new TextStyle(
         options.color.allows(
             console.outIsTerminal() && UserShell.ofPlatform().showsColors(console.environment()),

@@ -24,7 +24,7 @@ public record EmptyReport(Invocation call, AgentSynchronizer synchronizer) {
   /** Returns a note if the user named a directory or database in which no store was created. */
   public Optional<String> noStore() {
     return call.storeLocation().given() && !synchronizer.registry().storeExists()
-        ? Optional.of(call.noStore(synchronizer))
+        ? Optional.of(call.store().noStore(synchronizer))
         : Optional.empty();
   }
 

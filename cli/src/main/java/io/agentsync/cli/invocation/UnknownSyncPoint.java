@@ -28,7 +28,7 @@ record UnknownSyncPoint(Invocation call, AgentSynchronizer synchronizer, String 
       return new TypedRun(call, synchronizer, call.scope()).unknown();
     }
     StoreSurvey survey = synchronizer.admin().survey();
-    call.printProblems(survey.problems());
+    call.messages().printProblems(survey.problems());
     List<String> near =
         NearNames.of(
             syncId, survey.syncPoints().stream().map(SyncStatus::syncId).distinct().toList());

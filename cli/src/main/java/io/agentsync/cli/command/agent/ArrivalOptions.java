@@ -156,7 +156,8 @@ final class ArrivalOptions {
   /** Points out that {@code --with} named only the agent itself, which is probably a mistake. */
   void noteIfAlone(Invocation call, String agent, Set<String> required) {
     if (!others.isEmpty() && required.equals(Set.of(agent))) {
-      call.printNote("%s did not wait, because --with names no other agent".formatted(agent));
+      call.messages()
+          .printNote("%s did not wait, because --with names no other agent".formatted(agent));
     }
   }
 

@@ -68,10 +68,11 @@ public final class ArriveCommand extends Subcommand<ExitCode> {
     long began = System.nanoTime();
     Duration timeout = options.timeout().orElse(AgentSynchronizer.DEFAULT_TIMEOUT);
     Supplier<Duration> rest = () -> timeout.minusNanos(System.nanoTime() - began);
-    try (AgentSynchronizer synchronizer = call.openOrCreate()) {
+    try (AgentSynchronizer synchronizer = call.store().openOrCreate()) {
       SyncStatus status =
-          call.arrive(
-              synchronizer, id, () -> synchronizer.arrive(id, agent, arrival.others, options));
+          call.store()
+              .arrive(
+                  synchronizer, id, () -> synchronizer.arrive(id, agent, arrival.others, options));
       if (status.open()) {
         return printOpen(
             synchronizer,
@@ -94,7 +95,7 @@ public final class ArriveCommand extends Subcommand<ExitCode> {
 
   private ExitCode printOpen(
       AgentSynchronizer synchronizer, SyncReport arrived, Supplier<Duration> rest) {
-    call.print(arrived, false);
+    call.answers().print(arrived, false);
     if (call.forPeople() && !call.quiet()) {
       List<String> lines = new ArrayList<>();
       new TimelyRead(synchronizer, rest)
@@ -111,7 +112,7 @@ public final class ArriveCommand extends Subcommand<ExitCode> {
               .formatted(
                   ShellWord.of(id + "#" + arrived.generation()), ScopeOption.of(call.scope())));
       lines.add("To retry this call, use --after " + arrived.after());
-      lines.forEach(line -> call.printLine(call.inCommands(line)));
+      lines.forEach(line -> call.answers().printLine(call.inCommands(line)));
     }
     return ExitCode.DONE;
   }
@@ -126,7 +127,7 @@ public final class ArriveCommand extends Subcommand<ExitCode> {
                 .orElseThrow(() -> WaitCommand.interrupted(ended)));
     ExitCode code = call.printOutcome(outcome);
     if (call.forPeople() && !call.quiet() && !outcome.canceled()) {
-      call.printLine("To arrive at the next generation, use --after " + outcome.after());
+      call.answers().printLine("To arrive at the next generation, use --after " + outcome.after());
     }
     return code;
   }

@@ -146,19 +146,24 @@ public final class DeliverCommand extends Subcommand<ExitCode> {
   }
 
   private Delivery handIn(String worker, Optional<Object> result, Supplier<String> redelivery) {
-    try (AgentSynchronizer synchronizer = call.openOrCreate()) {
+    try (AgentSynchronizer synchronizer = call.store().openOrCreate()) {
       synchronizer.admin().recordArrivalsOf(worker);
       Delivery delivery =
-          deliver(synchronizer.admin().courier(id, worker, call::printError), result, redelivery);
+          deliver(
+              synchronizer.admin().courier(id, worker, call.messages()::printError),
+              result,
+              redelivery);
       Optional<JobReceipt> job = new JobReader(synchronizer).receipt(delivery);
       String message = call.inCommands(DeliveryReport.describe(delivery, failure.isPresent(), job));
       if (delivery.counts() || !call.forPeople()) {
-        call.print(
-            new DeliveryReport(synchronizer.location(), synchronizer.run(), delivery, message, job),
-            false);
+        call.answers()
+            .print(
+                new DeliveryReport(
+                    synchronizer.location(), synchronizer.run(), delivery, message, job),
+                false);
       }
       if (!delivery.counts()) {
-        call.printTrouble(List.of(message));
+        call.messages().printTrouble(List.of(message));
       }
       return delivery;
     }
@@ -166,7 +171,9 @@ public final class DeliverCommand extends Subcommand<ExitCode> {
 
   private Delivery deliver(Courier courier, Optional<Object> result, Supplier<String> redelivery) {
     Runnable interrupted =
-        () -> call.printError("interrupted before the delivery was confirmed. " + redelivery.get());
+        () ->
+            call.messages()
+                .printError("interrupted before the delivery was confirmed. " + redelivery.get());
     try (ExitNotice unused = new ExitNotice(interrupted)) {
       return failure.isPresent()
           ? courier.fail(WorkerFailure.reported(failure.get()))

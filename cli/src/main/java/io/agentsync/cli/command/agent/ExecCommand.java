@@ -179,7 +179,7 @@ public final class ExecCommand extends Subcommand<Integer> {
     CompletableFuture<Process> started = new CompletableFuture<>();
     try (CommandResult result = result();
         ExecStderr stderr = new ExecStderr(call, result::endOfOutput);
-        AgentSynchronizer synchronizer = call.openOrCreate();
+        AgentSynchronizer synchronizer = call.store().openOrCreate();
         SignalHandlers unused = SignalHandlers.forwardingTo(started, result::signaled)) {
       SynchronizedAgentRegistry registry = synchronizer.registry();
       Optional<ExecWorker> worker =
@@ -203,7 +203,7 @@ public final class ExecCommand extends Subcommand<Integer> {
       stderr.commandStarted(process, detail -> registry.recordStderr(process, detail));
       Optional<AgentInfo> first = registration(registry);
       DroppedDetails.between(earlier, first)
-          .ifPresent(it -> call.printError("warning: " + it.sentence()));
+          .ifPresent(it -> call.messages().printError("warning: " + it.sentence()));
       Optional<Stop> stop = await(process, job, () -> sendHeartbeat(registry, first));
       stderr.commandEnded(stop.isPresent() || ExitCodes.isSignal(process.exitValue()));
       result.commandEnded();
@@ -221,7 +221,7 @@ public final class ExecCommand extends Subcommand<Integer> {
       }
       return code;
     } catch (IOException e) {
-      call.printError("cannot start the command: " + e.getMessage());
+      call.messages().printError("cannot start the command: " + e.getMessage());
       return CANNOT_RUN;
     }
   }
@@ -309,15 +309,17 @@ public final class ExecCommand extends Subcommand<Integer> {
     if (command.size() == 1 && program.contains(" ") && !new File(program).exists()) {
       List<String> words = SuggestedCommand.typed(spec);
       words.addAll(words.size() - 1, List.of("sh", "-c"));
-      call.printError(
-          "exec expects a program and its arguments, not a shell command in one string"
-              + SuggestedCommand.question(words));
+      call.messages()
+          .printError(
+              "exec expects a program and its arguments, not a shell command in one string"
+                  + SuggestedCommand.question(words));
     }
   }
 
   private ProcessBuilder builder() {
     List<String> words =
-        InheritedDescriptors.passedTo(TypedArguments.starting(command), !stdout, call::printError);
+        InheritedDescriptors.passedTo(
+            TypedArguments.starting(command), !stdout, call.messages()::printError);
     ProcessBuilder builder = new ProcessBuilder(words).inheritIO();
     call.prepareEnvironment(builder.environment(), agent);
     return builder;
@@ -361,7 +363,8 @@ public final class ExecCommand extends Subcommand<Integer> {
     } catch (AgentConflictException e) {
       // A process that the command started has just registered the agent itself.
     } catch (AgentSyncException e) {
-      call.printError("cannot record that %s has exited: %s".formatted(agent, e.getMessage()));
+      call.messages()
+          .printError("cannot record that %s has exited: %s".formatted(agent, e.getMessage()));
     }
   }
 

@@ -114,12 +114,13 @@ final class ExecJob {
             case CANCELED -> "job %s was canceled".formatted(synchronizer.admin().job().id());
             case GATHER_ENDED -> "the gather \"%s\" has ended".formatted(gatherId.orElseThrow());
           };
-      call.printTrouble(List.of("stopping %s, because %s".formatted(agent, reason)));
+      call.messages().printTrouble(List.of("stopping %s, because %s".formatted(agent, reason)));
     }
     for (ProcessUsage left : tree.stop(process, grace)) {
-      call.printError(
-          "cannot stop %s (pid %d), which %s started. Stop it by hand."
-              .formatted(left.program(), left.pid(), agent));
+      call.messages()
+          .printError(
+              "cannot stop %s (pid %d), which %s started. Stop it by hand."
+                  .formatted(left.program(), left.pid(), agent));
     }
     return process.waitFor() == 0 && !running ? Optional.empty() : stop;
   }

@@ -39,9 +39,10 @@ final class ExecStderr implements AutoCloseable {
     try {
       relay = Optional.of(OutputRelay.ofStderr(call, command, tail::append));
     } catch (IOException e) {
-      call.printError(
-          "warning: the command's standard error will not be kept: %s, or use --no-keep-stderr"
-              .formatted(e.getMessage()));
+      call.messages()
+          .printError(
+              "warning: the command's standard error will not be kept: %s, or use --no-keep-stderr"
+                  .formatted(e.getMessage()));
     }
   }
 

@@ -52,7 +52,7 @@ final class ExecWorker {
     this.agent = agent;
     this.result = result;
     this.stderr = stderr;
-    this.courier = synchronizer.admin().courier(id, agent, call::printError);
+    this.courier = synchronizer.admin().courier(id, agent, call.messages()::printError);
   }
 
   /**
@@ -121,7 +121,7 @@ final class ExecWorker {
     startedLate = start.status() == Delivery.Status.LATE;
     if (!start.counts()) {
       // The result is still recorded (G-7, G-8), but the user may prefer to stop a long command.
-      call.printError(start.message() + " The command is run anyway.");
+      call.messages().printError(start.message() + " The command is run anyway.");
     }
   }
 
@@ -155,9 +155,10 @@ final class ExecWorker {
           .retrying(() -> ownReceipt().map(this::judgeOwn))
           .orElseGet(() -> handIn(exitCode));
     } catch (AgentSyncException e) {
-      call.printError(
-          "cannot deliver for %s to %s: %s. %s"
-              .formatted(agent, id, e.getMessage(), redelivery(exitCode)));
+      call.messages()
+          .printError(
+              "cannot deliver for %s to %s: %s. %s"
+                  .formatted(agent, id, e.getMessage(), redelivery(exitCode)));
       return ExitCode.STORE;
     } finally {
       signals.ifPresent(SignalHandlers::close);
@@ -189,7 +190,7 @@ final class ExecWorker {
   /** Judges what the command has delivered itself, for which it has had its own receipt. */
   private ExitCode judgeOwn(Delivery own) {
     if (own.counts() && gathers.status(id).filter(it -> it.succeeded().contains(agent)).isEmpty()) {
-      call.printError("%s has delivered a failure to \"%s\".".formatted(agent, id));
+      call.messages().printError("%s has delivered a failure to \"%s\".".formatted(agent, id));
       return ExitCode.FINDINGS;
     }
     return judge(own, JobReceipt::reason);
@@ -209,7 +210,7 @@ final class ExecWorker {
       return judge(delivery, late -> late.message(false));
     } catch (CommandException | InvalidRequestException e) {
       String reason = NO_RESULT + e.getMessage();
-      call.printError(agent + " " + reason);
+      call.messages().printError(agent + " " + reason);
       judge(courier.fail(WorkerFailure.exited(0, reason), stderr.detail(0)), JobReceipt::reason);
       return ExitCode.FINDINGS;
     }
@@ -221,10 +222,10 @@ final class ExecWorker {
     }
     Optional<JobReceipt> late = new JobReader(synchronizer).lateReceipt(delivery);
     if (late.isPresent()) {
-      call.printTrouble(List.of(call.inCommands(lateInJob.apply(late.get()))));
+      call.messages().printTrouble(List.of(call.inCommands(lateInJob.apply(late.get()))));
       return ExecJob.codeOf(late.get());
     }
-    call.printError(delivery.message());
+    call.messages().printError(delivery.message());
     return DeliverCommand.codeOf(delivery);
   }
 
@@ -245,7 +246,8 @@ final class ExecWorker {
     try {
       courier.fail(failure);
     } catch (AgentSyncException e) {
-      call.printError("cannot deliver for %s to %s: %s".formatted(agent, id, e.getMessage()));
+      call.messages()
+          .printError("cannot deliver for %s to %s: %s".formatted(agent, id, e.getMessage()));
     }
   }
 

@@ -138,18 +138,21 @@ public final class GatherCommand extends Subcommand<ExitCode> {
     }
     checkJobOptions();
     Optional<ResultsDirectory> directory = resultsDir.map(it -> new ResultsDirectory(call, it));
-    try (AgentSynchronizer synchronizer = call.openOrCreate();
+    try (AgentSynchronizer synchronizer = call.store().openOrCreate();
         ExitDelay unused = new ExitDelay()) {
       synchronizer.admin().recordArrivalsOf(lead);
       Gathering<Object> gathering =
           prepare(synchronizer, synchronizer.gathers().gather(id, lead, Object.class));
       Gathered<Object> gathered =
-          call.tellingCauses(synchronizer, id, () -> await(synchronizer, gathering)).orElse(null);
+          call.messages()
+              .tellingCauses(synchronizer, id, () -> await(synchronizer, gathering))
+              .orElse(null);
       if (gathered == null) {
         // Printed here, because the process may be gone as soon as the ExitDelay is closed.
-        call.printError(
-            "interrupted; the gather %s stays open. %s"
-                .formatted(id, GatherOutput.howToGetResults(call, id)));
+        call.messages()
+            .printError(
+                "interrupted; the gather %s stays open. %s"
+                    .formatted(id, GatherOutput.howToGetResults(call, id)));
         return ExitCode.INTERRUPTED;
       }
       return GatherOutput.print(

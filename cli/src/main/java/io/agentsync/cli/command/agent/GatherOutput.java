@@ -25,8 +25,9 @@ final class GatherOutput {
 
   /** Prints one result, and returns false if the reader has closed the pipe. */
   static boolean printResult(Invocation call, String id, String worker, Optional<?> result) {
-    call.requireReader();
-    return write(call, id, () -> call.print(GatherFields.line(id, worker, result))).isEmpty();
+    call.answers().requireReader();
+    return write(call, id, () -> call.answers().print(GatherFields.line(id, worker, result)))
+        .isEmpty();
   }
 
   /** Saves the results if there is a directory, prints the outcome, and returns the exit code. */
@@ -57,17 +58,19 @@ final class GatherOutput {
   }
 
   private static ExitCode print(Invocation call, GatherReport report) {
-    call.requireReader();
+    call.answers().requireReader();
     // As with sync, a closed pipe does not change the exit code.
     write(
             call,
             report.outcome().syncId(),
             streams(call)
-                ? () -> call.print(report.outcomeLine())
-                : () -> call.print(report, false))
-        .ifPresent(call::printError);
-    report.warnings().forEach(warning -> call.printTrouble(List.of("warning: " + warning)));
-    call.printTrouble(report.trouble());
+                ? () -> call.answers().print(report.outcomeLine())
+                : () -> call.answers().print(report, false))
+        .ifPresent(call.messages()::printError);
+    report
+        .warnings()
+        .forEach(warning -> call.messages().printTrouble(List.of("warning: " + warning)));
+    call.messages().printTrouble(report.trouble());
     if (report.outcome().success()) {
       return ExitCode.DONE;
     }

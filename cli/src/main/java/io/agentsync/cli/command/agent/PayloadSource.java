@@ -90,9 +90,10 @@ final class PayloadSource {
       return read();
     } catch (CommandException e) {
       boolean hasText = !raw.isBlank();
-      call.printError(
-          "%s. Reporting the failure with %s instead."
-              .formatted(e.getMessage(), hasText ? "the payload as text" : "this message"));
+      call.messages()
+          .printError(
+              "%s. Reporting the failure with %s instead."
+                  .formatted(e.getMessage(), hasText ? "the payload as text" : "this message"));
       return hasText ? raw : String.valueOf(e.getMessage());
     }
   }

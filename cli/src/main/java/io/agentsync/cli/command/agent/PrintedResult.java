@@ -59,9 +59,10 @@ final class PrintedResult implements CommandResult {
   @Override
   public void commandEnded() throws InterruptedException {
     if (!relay.orElseThrow().finish(OTHER_WRITERS)) {
-      call.printError(
-          "warning: %s has exited, but a background process still has its standard output open. What that process prints from now on is not part of the result."
-              .formatted(agent));
+      call.messages()
+          .printError(
+              "warning: %s has exited, but a background process still has its standard output open. What that process prints from now on is not part of the result."
+                  .formatted(agent));
     }
     doubt = witness.orElseThrow().finish().or(() -> signal).map("exec received SIG"::concat);
     if (doubt.isEmpty() && relay.orElseThrow().endedAtCapacity()) {

@@ -45,7 +45,7 @@ public abstract class RegistrationCommand extends Subcommand<ExitCode> {
   abstract Optional<String> change(SynchronizedAgentRegistry registry);
 
   AgentSynchronizer open() {
-    return call.open();
+    return call.store().open();
   }
 
   /** Returns what the change has removed from the registration. */
@@ -58,18 +58,19 @@ public abstract class RegistrationCommand extends Subcommand<ExitCode> {
     try (AgentSynchronizer synchronizer = open()) {
       SynchronizedAgentRegistry registry = synchronizer.registry();
       String sentence = change(registry).orElseThrow(() -> notRegistered(synchronizer));
-      call.print(
-          new AgentReport(
-              synchronizer.location(),
-              subcommand,
-              agent,
-              sentence,
-              registry.getAgent(agent),
-              registry.activity(agent),
-              dropped()),
-          false);
+      call.answers()
+          .print(
+              new AgentReport(
+                  synchronizer.location(),
+                  subcommand,
+                  agent,
+                  sentence,
+                  registry.getAgent(agent),
+                  registry.activity(agent),
+                  dropped()),
+              false);
       if (call.quiet() || !call.forPeople()) {
-        dropped().ifPresent(it -> call.printError("warning: " + it.sentence()));
+        dropped().ifPresent(it -> call.messages().printError("warning: " + it.sentence()));
       }
       return ExitCode.DONE;
     }
@@ -85,7 +86,7 @@ public abstract class RegistrationCommand extends Subcommand<ExitCode> {
 
   private String hint(AgentSynchronizer synchronizer) {
     RegistrySurvey survey = synchronizer.admin().agents();
-    call.printProblems(survey.problems());
+    call.messages().printProblems(survey.problems());
     List<String> jobs =
         synchronizer.admin().reports().agents().agents().stream()
             .filter(it -> it.name().id().equals(agent))
@@ -144,7 +145,7 @@ public abstract class RegistrationCommand extends Subcommand<ExitCode> {
     @Override
     AgentSynchronizer open() {
       Names.require("agent ID", agent);
-      return call.openOrCreate();
+      return call.store().openOrCreate();
     }
 
     @Override
@@ -163,7 +164,7 @@ public abstract class RegistrationCommand extends Subcommand<ExitCode> {
     @Override
     public ExitCode call() {
       ExitCode code = super.call();
-      call.printNext("heartbeat " + agent + ScopeOption.of(call.scope()));
+      call.messages().printNext("heartbeat " + agent + ScopeOption.of(call.scope()));
       return code;
     }
   }

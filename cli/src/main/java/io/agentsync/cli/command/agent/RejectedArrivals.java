@@ -53,7 +53,7 @@ public final class RejectedArrivals {
   private static void write(Invocation call, String syncId, Optional<String> agent, String reason) {
     try {
       String name = call.agent(agent);
-      try (AgentSynchronizer synchronizer = call.openOrCreate()) {
+      try (AgentSynchronizer synchronizer = call.store().openOrCreate()) {
         synchronizer.admin().recordRejectedArrival(syncId, name, reason);
       }
     } catch (CommandException | AgentSyncException e) {

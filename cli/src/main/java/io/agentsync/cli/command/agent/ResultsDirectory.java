@@ -194,9 +194,10 @@ final class ResultsDirectory {
         .filter(file -> Files.exists(directory.resolve(file)))
         .forEach(
             file ->
-                call.printError(
-                    "warning: %s is not a result of this gather. It was not deleted, because another program wrote it."
-                        .formatted(given.resolve(file))));
+                call.messages()
+                    .printError(
+                        "warning: %s is not a result of this gather. It was not deleted, because another program wrote it."
+                            .formatted(given.resolve(file))));
   }
 
   /** Returns whether a name is taken by a file that is not an unedited result. */
@@ -214,9 +215,10 @@ final class ResultsDirectory {
       Path backup = real.resolveSibling(real.getFileName() + ".bak" + (number == 1 ? "" : number));
       try {
         Files.move(real, backup);
-        call.printError(
-            "warning: %s was written or changed by another program, so it was renamed to %s to make room for the result."
-                .formatted(real, backup));
+        call.messages()
+            .printError(
+                "warning: %s was written or changed by another program, so it was renamed to %s to make room for the result."
+                    .formatted(real, backup));
         return real;
       } catch (FileAlreadyExistsException taken) {
         // An earlier backup is never replaced.

@@ -99,16 +99,18 @@ final class SpooledText {
     if (delivered || isBlank()) {
       delete();
     } else if (writeError.isEmpty()) {
-      call.printError("the output of %s is kept in %s".formatted(worker, file));
+      call.messages().printError("the output of %s is kept in %s".formatted(worker, file));
     } else if (isAllInMemory()) {
-      call.printError(
-          "cannot keep the output of %s in %s: %s. Printing it instead."
-              .formatted(worker, file, writeError.get()));
+      call.messages()
+          .printError(
+              "cannot keep the output of %s in %s: %s. Printing it instead."
+                  .formatted(worker, file, writeError.get()));
       print();
     } else {
-      call.printError(
-          "only the beginning of the output of %s could be written to %s: %s"
-              .formatted(worker, file, writeError.get()));
+      call.messages()
+          .printError(
+              "only the beginning of the output of %s could be written to %s: %s"
+                  .formatted(worker, file, writeError.get()));
     }
   }
 
@@ -117,7 +119,7 @@ final class SpooledText {
       head.writeTo(call.console().out());
       delete();
     } catch (IOException e) {
-      call.printError("cannot print the output either: " + e.getMessage());
+      call.messages().printError("cannot print the output either: " + e.getMessage());
     }
   }
 
@@ -125,7 +127,7 @@ final class SpooledText {
     try {
       Files.deleteIfExists(file);
     } catch (IOException e) {
-      call.printError("cannot delete %s: %s".formatted(file, OutputFile.reason(e)));
+      call.messages().printError("cannot delete %s: %s".formatted(file, OutputFile.reason(e)));
     }
   }
 }

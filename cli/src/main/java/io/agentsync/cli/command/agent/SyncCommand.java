@@ -69,12 +69,14 @@ public final class SyncCommand extends Subcommand<ExitCode> {
   public ExitCode call() {
     String agent = call.agent(arrival.agent);
     SyncOptions options = arrival.recordingRejection(call, id, this::options);
-    try (AgentSynchronizer synchronizer = call.openOrCreate();
+    try (AgentSynchronizer synchronizer = call.store().openOrCreate();
         ExitDelay unused = new ExitDelay()) {
       synchronizer.admin().recordArrivalsOf(agent);
       Supplier<SyncResult> meet = () -> meet(synchronizer, agent, options);
       SyncResult result =
-          call.arrive(synchronizer, id, () -> call.tellingCauses(synchronizer, id, meet));
+          call.store()
+              .arrive(
+                  synchronizer, id, () -> call.messages().tellingCauses(synchronizer, id, meet));
       ExitCode code =
           call.printOutcome(
               SyncReport.of(synchronizer.location(), call.scope(), Optional.of(agent), result));

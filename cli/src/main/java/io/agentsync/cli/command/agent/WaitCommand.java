@@ -86,11 +86,12 @@ public final class WaitCommand extends Subcommand<ExitCode> {
     long began = System.nanoTime();
     Duration maxWait = timeout.orElse(FOREVER);
     Supplier<Duration> rest = () -> maxWait.minusNanos(System.nanoTime() - began);
-    try (AgentSynchronizer synchronizer = call.open();
+    try (AgentSynchronizer synchronizer = call.store().open();
         ExitDelay unused = new ExitDelay()) {
       TimelyRead reads = new TimelyRead(synchronizer, rest);
       SyncStatus first =
-          call.ask(synchronizer, id.syncId(), () -> awaitFirstArrival(synchronizer, reads, rest));
+          call.store()
+              .ask(synchronizer, id.syncId(), () -> awaitFirstArrival(synchronizer, reads, rest));
       gather = reads.of(() -> synchronizer.gathers().status(id.syncId())).flatMap(found -> found);
       if (resultsDir.isPresent() && gather.isEmpty()) {
         throw CommandException.usage(
@@ -101,10 +102,11 @@ public final class WaitCommand extends Subcommand<ExitCode> {
       Optional<SyncResult> result;
       try {
         result =
-            call.ask(
-                synchronizer, id.syncId(), () -> awaitOutcome(synchronizer, first, rest.get()));
+            call.store()
+                .ask(
+                    synchronizer, id.syncId(), () -> awaitOutcome(synchronizer, first, rest.get()));
       } catch (ReadOnlyStoreException overdue) {
-        call.printError(overdue.reason() + ".");
+        call.messages().printError(overdue.reason() + ".");
         return reportOpen(synchronizer, reads, first, maxWait.minus(rest.get()));
       }
       Duration waited = maxWait.minus(rest.get());
@@ -207,8 +209,9 @@ public final class WaitCommand extends Subcommand<ExitCode> {
       AgentSynchronizer synchronizer, SyncStatus newest, Duration rest) {
     GenerationId meant = id.named() ? id : new GenerationId(id.syncId(), newest.generation());
     if (meant.generation() == newest.generation() && newest.open() && !newest.missing().isEmpty()) {
-      call.printProgress(
-          "Waiting at %s for %s".formatted(id, WaitingNotice.names(newest.missing())));
+      call.messages()
+          .printProgress(
+              "Waiting at %s for %s".formatted(id, WaitingNotice.names(newest.missing())));
       call.variable(Invocation.AGENT_VARIABLE)
           .filter(agent -> gather.isEmpty() && newest.missing().contains(agent))
           .ifPresent(this::warnOfWaitingForItself);
@@ -217,17 +220,20 @@ public final class WaitCommand extends Subcommand<ExitCode> {
         timeout
             .filter(Duration::isZero)
             .orElse(Duration.ofMillis(Math.max(0, rest.toMillis()) + 1));
-    return call.tellingCauses(synchronizer, id.syncId(), () -> await(synchronizer, meant, time));
+    return call.messages()
+        .tellingCauses(synchronizer, id.syncId(), () -> await(synchronizer, meant, time));
   }
 
   /** Another process of the same agent may still arrive, so this is not an error. */
   private void warnOfWaitingForItself(String agent) {
     String point = ShellWord.of(id.syncId()) + ScopeOption.of(call.scope());
-    call.printError(
-        call.inCommands(
-            ("%s is waiting for %s, and you are %s (from %s), but `wait` does not arrive. To arrive,"
-                    + " use `sync-diag sync %s` or `sync-diag arrive %s`.")
-                .formatted(id.syncId(), agent, agent, Invocation.AGENT_VARIABLE, point, point)));
+    call.messages()
+        .printError(
+            call.inCommands(
+                ("%s is waiting for %s, and you are %s (from %s), but `wait` does not arrive. To arrive,"
+                        + " use `sync-diag sync %s` or `sync-diag arrive %s`.")
+                    .formatted(
+                        id.syncId(), agent, agent, Invocation.AGENT_VARIABLE, point, point)));
   }
 
   /** Waits for an outcome; returns empty if there was none in time, or after an interrupt. */

@@ -29,7 +29,7 @@ final class WaitingNotice implements AutoCloseable {
 
   static WaitingNotice start(Invocation call, AgentSynchronizer synchronizer, String syncId) {
     WaitingNotice notice = new WaitingNotice(call, synchronizer, syncId);
-    if (call.showsProgress()) {
+    if (call.messages().showsProgress()) {
       Thread thread = new Thread(notice::refreshUntilClosed, "sync-diag-waiting");
       thread.setDaemon(true);
       thread.start();
@@ -60,7 +60,7 @@ final class WaitingNotice implements AutoCloseable {
   private synchronized void show(SyncStatus status) {
     Set<String> missing = status.missing();
     if (closed.getCount() > 0 && status.open() && !missing.isEmpty() && !missing.equals(shown)) {
-      call.printProgress("Waiting at %s for %s".formatted(syncId, names(missing)));
+      call.messages().printProgress("Waiting at %s for %s".formatted(syncId, names(missing)));
       shown = missing;
     }
   }

@@ -51,38 +51,41 @@ public final class WithdrawCommand extends Subcommand<ExitCode> {
           "withdraw needs a generation number, as in %s#3; use the number that `arrive` printed"
               .formatted(id));
     }
-    try (AgentSynchronizer synchronizer = call.open()) {
-      call.requireJob(synchronizer);
+    try (AgentSynchronizer synchronizer = call.store().open()) {
+      call.store().requireJob(synchronizer);
       boolean withdrawn =
-          call.ask(
-              synchronizer,
-              id.syncId(),
-              () -> {
-                if (synchronizer.admin().reports().status(id.syncId()).kind() == WaitKind.GATHER) {
-                  throw CommandException.usage(
-                      "\"%s\" is a gather, which has no arrivals, and a delivery cannot be withdrawn. To end the gather, use `abort`."
-                          .formatted(id.syncId()));
-                }
-                return synchronizer.withdraw(id.syncId(), id.generation(), agent);
-              });
+          call.store()
+              .ask(
+                  synchronizer,
+                  id.syncId(),
+                  () -> {
+                    if (synchronizer.admin().reports().status(id.syncId()).kind()
+                        == WaitKind.GATHER) {
+                      throw CommandException.usage(
+                          "\"%s\" is a gather, which has no arrivals, and a delivery cannot be withdrawn. To end the gather, use `abort`."
+                              .formatted(id.syncId()));
+                    }
+                    return synchronizer.withdraw(id.syncId(), id.generation(), agent);
+                  });
       String sentence =
           withdrawn
               ? "%s has withdrawn from %s".formatted(agent, id)
               : "%s has no arrival to withdraw from %s".formatted(agent, id);
       if (withdrawn || !call.forPeople()) {
-        call.print(
-            new AgentReport(
-                synchronizer.location(),
-                "withdraw",
-                agent,
-                sentence,
-                synchronizer.registry().getAgent(agent),
-                synchronizer.registry().activity(agent),
-                Optional.empty()),
-            false);
+        call.answers()
+            .print(
+                new AgentReport(
+                    synchronizer.location(),
+                    "withdraw",
+                    agent,
+                    sentence,
+                    synchronizer.registry().getAgent(agent),
+                    synchronizer.registry().activity(agent),
+                    Optional.empty()),
+                false);
       }
       if (!withdrawn) {
-        call.printError(sentence);
+        call.messages().printError(sentence);
       }
       return withdrawn ? ExitCode.DONE : ExitCode.FINDINGS;
     }

@@ -1,0 +1,104 @@
+package io.agentsync.cli.invocation;
+
+import io.agentsync.AgentSynchronizer;
+import io.agentsync.StoreLocation;
+import io.agentsync.model.Cause;
+import io.agentsync.model.Problem;
+import io.agentsync.model.text.Passwords;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** Writes errors, notes and progress for people to stderr. */
+public final class MessageWriter {
+
+  private final Invocation call;
+  private final Console console;
+  private final GlobalOptions options;
+
+  MessageWriter(Invocation call, Console console, GlobalOptions options) {
+    this.call = call;
+    this.console = console;
+    this.options = options;
+  }
+
+  /** Prints an error. */
+  public void printError(String line) {
+    toStderr("sync-diag: " + line);
+  }
+
+  /** Prints what could not be read. The JSON formats include that in the output instead. */
+  public ExitCode printProblems(Collection<Problem> problems) {
+    if (!options.format().forPrograms()) {
+      problems.forEach(problem -> printError(problem.path() + ": " + problem.reason()));
+    }
+    return problems.stream().allMatch(Problem::unused) ? ExitCode.DONE : ExitCode.STORE;
+  }
+
+  /** Prints a note for people, such as why the output is empty. */
+  public void printNote(String line) {
+    if (options.forPeople() && !options.quiet) {
+      printWrapped(line);
+    }
+  }
+
+  public void printTrouble(List<String> lines) {
+    lines.stream().limit(1).forEach(line -> printWrapped("sync-diag: " + line));
+    lines.stream().skip(1).forEach(line -> printWrapped("  " + line));
+  }
+
+  /**
+   * Waits at a sync point, and meanwhile prints each new urgent cause, unless {@code -q} is given.
+   */
+  public <T> T tellingCauses(AgentSynchronizer synchronizer, String syncId, Supplier<T> waiting) {
+    Consumer<Cause> print =
+        cause ->
+            printTrouble(
+                List.of(
+                    "still waiting at %s: %s".formatted(syncId, cause.summary().get(0)),
+                    cause.summary().get(1)));
+    return options.quiet
+        ? waiting.get()
+        : synchronizer.admin().tellingCauses(syncId, print, waiting);
+  }
+
+  /** Returns whether to print progress. */
+  public boolean showsProgress() {
+    return console.errIsTerminal() && !options.quiet;
+  }
+
+  /** Prints progress. */
+  public void printProgress(String line) {
+    if (showsProgress()) {
+      toStderr(line);
+    }
+  }
+
+  /** Suggests the next command, on a terminal. */
+  public void printNext(String command) {
+    if (options.forPeople() && showsProgress() && console.outIsTerminal()) {
+      toStderr(call.inCommands("Next: sync-diag " + command));
+    }
+  }
+
+  /** Warns that a relative location names a different store in each working directory. */
+  public void warnOfRelativeStore() {
+    StoreLocation store = call.storeLocation();
+    if (store.isRelative()) {
+      printNote(
+          "%s is a relative path, so it names a different store in each working directory. Use %s instead."
+              .formatted(Passwords.mask(store.location()), call.location()));
+    }
+  }
+
+  /** Prints a message to stderr, wrapped if it goes to a terminal that is too narrow for it. */
+  void printWrapped(String line) {
+    (console.errIsTerminal() ? call.answers().style().message(line) : List.of(line))
+        .forEach(this::toStderr);
+  }
+
+  void toStderr(String line) {
+    console.printToStderr(line, call.answers().style().store());
+  }
+}

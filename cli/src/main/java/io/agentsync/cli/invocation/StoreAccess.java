@@ -1,0 +1,197 @@
+package io.agentsync.cli.invocation;
+
+import io.agentsync.AgentSynchronizer;
+import io.agentsync.StoreLocation;
+import io.agentsync.SynchronizerBuilder;
+import io.agentsync.journal.Location;
+import io.agentsync.model.StoreException;
+import io.agentsync.model.UnknownSyncPointException;
+import io.agentsync.model.text.Scope;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Opens the store that the user named, and refuses jobs and sync points that are not in it. */
+public final class StoreAccess {
+
+  private final Invocation call;
+  private final Console console;
+  private final GlobalOptions options;
+
+  private volatile @Nullable AgentSynchronizer opened;
+
+  StoreAccess(Invocation call, Console console, GlobalOptions options) {
+    this.call = call;
+    this.console = console;
+    this.options = options;
+  }
+
+  /** Returns the store as it was last opened for the job or run that the user named. */
+  Optional<AgentSynchronizer> opened() {
+    return Optional.ofNullable(opened);
+  }
+
+  /** Opens an existing store. The default location may be absent: it then counts as empty. */
+  public AgentSynchronizer open() {
+    AgentSynchronizer synchronizer = openOrCreate();
+    try {
+      requireStore(synchronizer);
+      SurveyCache.of(console.environment())
+          .ifPresent(cache -> synchronizer.admin().saveSurveys(cache::read, cache::replace));
+      return synchronizer;
+    } catch (CommandException | StoreException e) {
+      synchronizer.close();
+      throw e;
+    }
+  }
+
+  /** Fails if the user named a location that does not exist. */
+  public void requireStore(AgentSynchronizer synchronizer) {
+    if (call.storeLocation().given() && !synchronizer.admin().locationExists()) {
+      throw new CommandException(ExitCode.STORE, noStore(synchronizer));
+    }
+  }
+
+  /** Says that there is no store at the location that the user named. */
+  String noStore(AgentSynchronizer synchronizer) {
+    String named =
+        options.store.isPresent()
+            ? "--store"
+            : "the environment variable " + StoreLocation.VARIABLE;
+    return "no store at %s (set by %s). Check the location, or start an agent to create the store."
+        .formatted(synchronizer.location(), named);
+  }
+
+  /** Fails if the user named a job that no agent has used. */
+  public void requireJob(AgentSynchronizer synchronizer) {
+    if (call.scope().isJob()) {
+      requireKnown(synchronizer);
+    }
+  }
+
+  /** Fails unless the job or run that the user named is in the store or its history. */
+  public void requireKnown(AgentSynchronizer synchronizer) {
+    if (!synchronizer.admin().stories().exists(call.scope())) {
+      throw new CommandException(
+          ExitCode.UNKNOWN, new TypedRun(call, synchronizer, call.scope()).unknown());
+    }
+  }
+
+  /**
+   * Opens an existing store for a command that writes, waits or checks, which needs exact names.
+   */
+  public AgentSynchronizer openExactly() {
+    AgentSynchronizer synchronizer = open();
+    try {
+      requireJob(synchronizer);
+      return synchronizer;
+    } catch (RuntimeException e) {
+      synchronizer.close();
+      throw e;
+    }
+  }
+
+  /**
+   * Opens an existing store for a report. If the report is for people, {@code --job} and {@code
+   * --run} may be a unique prefix, and {@link Invocation#scope} has the full name from then on.
+   * Formats for programs and names from the environment are treated as in {@link #openExactly}. An
+   * unknown job is an error, whereas an unknown run may not have begun yet, and counts as empty.
+   */
+  public AgentSynchronizer openForReport() {
+    return openResolved(this::requireJob);
+  }
+
+  /**
+   * Like {@link #openForReport}, for a report in which a mistyped run must not pass for healthy.
+   */
+  public AgentSynchronizer openForVerdict() {
+    return openResolved(this::requireKnown);
+  }
+
+  private AgentSynchronizer openResolved(Consumer<AgentSynchronizer> ifUnknown) {
+    if (!call.hasScopeOption()
+        || call.scope().run().isEmpty()
+        || !(call.forPeople() || call.format() == Format.HTML)) {
+      return openExactly();
+    }
+    AgentSynchronizer synchronizer = open();
+    try {
+      TypedRun name = new TypedRun(call, synchronizer, call.scope());
+      Optional<Scope> found = name.resolve();
+      if (found.isEmpty()) {
+        ifUnknown.accept(synchronizer);
+      }
+      if (found.isEmpty() || found.get().equals(call.scope())) {
+        return synchronizer;
+      }
+      call.messages().printWrapped(name.replacedBy(found.get()));
+      options.select(found.get());
+    } catch (RuntimeException e) {
+      synchronizer.close();
+      throw e;
+    }
+    synchronizer.close();
+    return open();
+  }
+
+  /**
+   * Opens the store for a coding agent, which by default is the repository's store even if it does
+   * not exist yet. From then on, suggested commands name the store, because people may run them in
+   * any directory.
+   */
+  public AgentSynchronizer openForClient() {
+    if (!call.storeLocation().given()) {
+      options.store = StoreLocation.ofRepository(console.directory()).map(Location::of);
+    }
+    call.setShell(Path.of("/"));
+    return openOrCreate();
+  }
+
+  /** Opens the store for an agent, which creates it if necessary. */
+  public AgentSynchronizer openOrCreate() {
+    AgentSynchronizer synchronizer = openIn(call.scope());
+    opened = synchronizer;
+    if (options.verbose) {
+      call.messages().toStderr("sync-diag: using store " + synchronizer.location());
+    }
+    return synchronizer;
+  }
+
+  /** Opens one job or run of the store, whichever the user named. */
+  public AgentSynchronizer openIn(Scope scope) {
+    SynchronizerBuilder builder = builder();
+    scope.run().ifPresent(scope.isJob() ? builder::job : builder::run);
+    return builder.build();
+  }
+
+  private SynchronizerBuilder builder() {
+    SynchronizerBuilder builder =
+        AgentSynchronizer.builder()
+            .environment(console.environment())
+            .workingDirectory(call.shell())
+            .store(call.storeLocation().location());
+    console.time().ifPresent(builder::time);
+    return builder;
+  }
+
+  /** Runs a query about one sync point. If it does not exist, the error suggests similar ones. */
+  public <T> T ask(AgentSynchronizer synchronizer, String syncId, Supplier<T> question) {
+    try {
+      return question.get();
+    } catch (UnknownSyncPointException e) {
+      throw new CommandException(
+          ExitCode.UNKNOWN, new UnknownSyncPoint(call, synchronizer, syncId).line());
+    }
+  }
+
+  /** Like {@link #ask}, for an arrival, which can create the sync point if it names the team. */
+  public <T> T arrive(AgentSynchronizer synchronizer, String syncId, Supplier<T> arrival) {
+    try {
+      return arrival.get();
+    } catch (UnknownSyncPointException e) {
+      throw new UnknownSyncPoint(call, synchronizer, syncId).forArrival();
+    }
+  }
+}
