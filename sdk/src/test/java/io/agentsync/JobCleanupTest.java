@@ -125,7 +125,9 @@ class JobCleanupTest {
   void aDeadAgentOfAJobInTheHistoryCanStartAgain() throws Exception {
     jobs.complete("j");
     leaveDeadAgent(jobs, "j");
-    clean();
+    jobs.outside()
+        .cleanup(
+            new CleanupOptions(Duration.ZERO, ENDED, Optional.empty(), Optional.empty(), false));
     assertThat(jobs.store.sessions()).isEmpty();
 
     List<String> whileRunning = jobs.in("j").agent("dead").call(me -> current());

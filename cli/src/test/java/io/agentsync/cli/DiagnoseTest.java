@@ -209,7 +209,14 @@ class DiagnoseTest {
         .isEqualTo("UNHEALTHY: 1 error (already over; nothing is known to be stuck now)");
     JsonNode answer = tool.run("diagnose", "--all", "--json").json();
     assertThat(answer.propertyNames())
-        .containsExactly("schemaVersion", "store", "diagnoses", "blockers", "causes", "problems");
+        .containsExactly(
+            "schemaVersion",
+            "store",
+            "diagnoses",
+            "blockers",
+            "causes",
+            "failedAgents",
+            "problems");
     assertThat(answer.get("diagnoses")).hasSize(3);
     assertThat(answer.get("diagnoses").get(0).propertyNames())
         .containsExactly(

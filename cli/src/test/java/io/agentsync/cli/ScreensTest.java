@@ -87,6 +87,7 @@ class ScreensTest {
             STORE,
             ScreenStore.NOW,
             diagnosis.explanations(),
+            List.of(),
             1,
             diagnosis.points(),
             List.of(),

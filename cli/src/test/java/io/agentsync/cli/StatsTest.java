@@ -126,7 +126,8 @@ class StatsTest {
     assertThat(quiet.out()).isEmpty();
     assertThat(quiet.err())
         .matches(
-            "sync-diag: sync point z: b .*cannot compile.*\nsync-diag: agent d: reported status ERROR\n.*\n");
+            "sync-diag: sync point z: b .*cannot compile.*\nsync-diag: agent d: reported status ERROR\n"
+                + ".* diagnose\n.* registry\n");
     assertThat(tool.run("stats").code()).isZero();
     JsonNode answer = tool.run("stats", "--check", "--json").json();
     assertThat(answer.get("healthy").asBoolean()).isFalse();
@@ -202,6 +203,6 @@ class StatsTest {
         .hasSizeLessThanOrEqualTo(20)
         .last()
         .asString()
-        .endsWith(" diagnose");
+        .endsWith(" registry");
   }
 }

@@ -8,17 +8,20 @@ import io.agentsync.model.Finding;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Severity;
 import io.agentsync.model.report.AgentEntry;
+import io.agentsync.model.report.AgentTrouble;
+import io.agentsync.model.report.AgentTrouble.Concern;
 import io.agentsync.model.report.Diagnoses;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.HealthProblem.Kind;
+import io.agentsync.model.report.Incident;
 import io.agentsync.model.report.SameReason;
 import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.report.Survey;
 import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.CauseTraits;
 import io.agentsync.model.text.CauseTraits.Trait;
-import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -27,8 +30,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Decides what a monitoring system should be told about a store.
@@ -41,44 +44,71 @@ public record HealthCheck(Optional<Duration> warnAfter, Optional<Duration> failA
   /** How long a failure counts by default, if a later run has succeeded. */
   public static final Duration FORGET_AFTER = Duration.ofDays(1);
 
-  /**
-   * Finds urgent causes, other findings, and agents that failed or stopped responding, of any age.
-   */
-  public List<HealthProblem> problems(Diagnoses found, List<AgentEntry> agents) {
-    List<HealthProblem> problems = new ArrayList<>();
-    Map<ScopedName, Instant> accountedFor = new HashMap<>(found.accountedFor());
-    for (Explanation each : Explanation.stillRelevant(found.explanations(), found.waits())) {
-      Cause cause = each.cause();
-      if (severity(cause) != Severity.INFO) {
-        problems.add(ofCause(each, severity(cause)));
-        // An agent may have ended since a wait for it failed.
-        if (!cause.over() || CauseTraits.of(cause.kind()).is(Trait.ABOUT_THE_AGENT)) {
-          // A later run may have used the name again.
-          Instant until = cause.since().filter(any -> cause.over()).orElse(Instant.MAX);
-          for (String id : cause.agents()) {
-            accountedFor.merge(
-                ScopedName.ofAgent(id, each.scope()),
-                until,
-                BinaryOperator.maxBy(Comparator.naturalOrder()));
-          }
-        }
-      }
-    }
+  /** Finds urgent causes, other findings, and agents that need attention, of any age. */
+  public List<Incident> incidents(Diagnoses found) {
+    List<HealthProblem> findings = new ArrayList<>();
     for (WaitDiagnosis point : found.points()) {
       for (Finding finding : point.unexplained()) {
         if (finding.severity() != Severity.INFO) {
-          problems.add(ofFinding(point.point(), finding));
+          findings.add(ofFinding(point.point(), finding));
         }
       }
     }
-    for (AgentEntry agent : agents) {
-      Instant covered = accountedFor.getOrDefault(agent.name(), Instant.MIN);
-      if (isUnhealthy(agent) && agent.info().registeredAt().isAfter(covered)) {
+    return incidents(found.waits(), found.explanations(), findings, found.agents());
+  }
 
-        problems.add(ofAgent(agent.info(), agent.scope()));
+  /** Finds the same without the findings, which a survey does not have. */
+  List<Incident> incidents(Survey found) {
+    return incidents(found.points(), found.explanations(), List.of(), found.agents());
+  }
+
+  private List<Incident> incidents(
+      List<WaitStatus> waits,
+      List<Explanation> causes,
+      List<HealthProblem> findings,
+      List<AgentTrouble> agents) {
+    List<Explanation> alarms =
+        Explanation.stillRelevant(causes, waits).stream()
+            .filter(it -> severity(it.cause()) != Severity.INFO)
+            .toList();
+    Map<ScopedName, WaitStatus> byName = new HashMap<>();
+    waits.forEach(it -> byName.put(it.name(), it));
+    Stream<Incident> ofWaits =
+        Stream.concat(
+                alarms.stream().map(it -> ofCause(it, severity(it.cause()))), findings.stream())
+            .map(it -> Incidents.ofWaits(it, byName));
+    return Stream.concat(ofWaits, unexplained(agents, alarms).map(Incidents::ofAgent)).toList();
+  }
+
+  /** Returns the agents that fail their job or run, unless an urgent cause already names them. */
+  public static List<AgentTrouble> failedAgents(Diagnoses found) {
+    return unexplained(
+            found.agents(),
+            found.explanations().stream().filter(it -> it.cause().urgent()).toList())
+        .filter(it -> it.concern() == Concern.FAILS_ITS_JOB)
+        .toList();
+  }
+
+  private static Stream<AgentTrouble> unexplained(
+      List<AgentTrouble> agents, List<Explanation> alarms) {
+    Map<ScopedName, Instant> named = new HashMap<>();
+    for (Explanation each : alarms) {
+      Cause cause = each.cause();
+      // An agent may have ended since a wait for it failed.
+      if (!cause.over() || CauseTraits.of(cause.kind()).is(Trait.ABOUT_THE_AGENT)) {
+        // A later run may have used the name again.
+        Instant until = cause.since().filter(any -> cause.over()).orElse(Instant.MAX);
+        for (String id : cause.agents()) {
+          named.merge(
+              ScopedName.ofAgent(id, each.scope()),
+              until,
+              BinaryOperator.maxBy(Comparator.naturalOrder()));
+        }
       }
     }
-    return problems;
+    return agents.stream()
+        .filter(it -> it.concern() != Concern.NONE)
+        .filter(it -> it.since().isAfter(named.getOrDefault(it.name(), Instant.MIN)));
   }
 
   /** Returns whether an agent has failed or stopped responding. */
@@ -118,7 +148,8 @@ public record HealthCheck(Optional<Duration> warnAfter, Optional<Duration> failA
         topic,
         cause.agents(),
         Optional.of(cause),
-        SameReason.of(found));
+        SameReason.of(found),
+        Optional.empty());
   }
 
   private static HealthProblem ofFinding(WaitStatus point, Finding finding) {
@@ -131,28 +162,7 @@ public record HealthCheck(Optional<Duration> warnAfter, Optional<Duration> failA
         finding.code(),
         finding.agents(),
         Optional.empty(),
-        finding.code());
-  }
-
-  private static HealthProblem ofAgent(AgentInfo agent, Scope scope) {
-    boolean failed = agent.status() == AgentStatus.ERROR;
-    String message =
-        failed
-            ? "reported status ERROR" + agent.lastAction().map(action -> ": " + action).orElse("")
-            : agent.liveness() + ": " + agent.evidence();
-    Severity severity =
-        failed || agent.liveness() == Liveness.DEAD ? Severity.ERROR : Severity.WARNING;
-    return new HealthProblem(
-        Kind.AGENT,
-        agent.agentId(),
-        scope,
-        severity,
-        message,
-        "",
-        Set.of(),
-        Optional.empty(),
-        failed
-            ? SameReason.ofError(agent.lastAction().orElse(""), scope)
-            : agent.liveness().name());
+        finding.code(),
+        Optional.empty());
   }
 }

@@ -1,23 +1,18 @@
 package io.agentsync.admin;
 
-import io.agentsync.internal.follow.AgentJournals;
-import io.agentsync.internal.follow.AgentReader;
 import io.agentsync.internal.inspect.LaterSuccesses;
 import io.agentsync.internal.inspect.VanishedFailures;
-import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.model.Cause;
 import io.agentsync.model.Problem;
 import io.agentsync.model.Severity;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.TimeSource;
-import io.agentsync.model.report.AgentEntry;
+import io.agentsync.model.report.AgentTrouble;
 import io.agentsync.model.report.Diagnoses;
-import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.HealthProblem.Kind;
 import io.agentsync.model.report.Incident;
-import io.agentsync.model.report.Roster;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.Survey;
 import io.agentsync.model.report.WaitStatus;
@@ -30,10 +25,8 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * Tells what is wrong now from what is over. A failure stops counting once it has reached a certain
@@ -41,6 +34,8 @@ import java.util.stream.Stream;
  * counts.
  */
 public final class HealthReports {
+  private static final int MOST_FAILURES = 10;
+
   private final StoreView store;
   private final TimeSource time;
   private final Scope scope;
@@ -56,50 +51,58 @@ public final class HealthReports {
   }
 
   /**
-   * Reads the causes that still count.
+   * What an application's health endpoint shows.
+   *
+   * @param causes why agents are blocked now
+   * @param failures the first few failures that still count
+   */
+  public record Details(List<String> causes, List<String> failures) {}
+
+  /**
+   * Reads what is wrong now, and the failures that still count.
    *
    * @throws StoreException if part of the store cannot be read
    */
-  public static List<Cause> currentCauses(StoreAdmin admin, Duration forgetAfter) {
-    Survey survey = admin.reports().survey();
+  public static Details details(StoreAdmin admin, Duration forgetAfter) {
+    Survey survey = admin.reports().surveyWithAgents();
     StoreAdmin.requireReadable(survey.problems());
-    return Explanation.causes(of(admin).current(survey, forgetAfter));
-  }
-
-  /** Returns the causes that still count. */
-  public List<Explanation> current(Survey survey, Duration forgetAfter) {
-    List<Explanation> causes = new ArrayList<>(survey.explanations());
-    if (causes.stream().anyMatch(it -> isOld(it, forgetAfter))) {
-      LaterSuccesses later = new LaterSuccesses(store, survey.points());
-      causes.removeIf(
-          it ->
-              isOld(it, forgetAfter)
-                  && haveSucceeded(
-                      it.cause().syncIds(), it.scope(), it.cause().since().orElseThrow(), later));
+    HealthCheck check =
+        new HealthCheck(Optional.empty(), Optional.empty(), admin.time.now().wall());
+    List<String> causes = new ArrayList<>();
+    List<String> failures = new ArrayList<>();
+    for (Incident each :
+        of(admin).stillCounting(check.incidents(survey), survey.points(), forgetAfter)) {
+      HealthProblem problem = each.problem();
+      Cause cause = problem.cause().orElse(null);
+      if (cause != null && cause.over()) {
+        failures.add(String.join(" ", cause.summary()));
+      } else if (cause != null) {
+        causes.add(cause.message());
+      } else if (problem.fails().isPresent()) {
+        failures.add(
+            AgentTrouble.sentence(problem.name(), problem.message(), each.errors().values()));
+      }
     }
-    return causes;
+    return new Details(causes, failures.stream().limit(MOST_FAILURES).toList());
   }
 
   /** Returns the problems that still count. */
   public List<HealthProblem> current(List<Incident> all, Diagnoses found, Duration forgetAfter) {
-    LaterSuccesses later = new LaterSuccesses(store, found.waits());
+    return stillCounting(all, found.waits(), forgetAfter).stream().map(Incident::problem).toList();
+  }
+
+  private List<Incident> stillCounting(
+      List<Incident> all, List<WaitStatus> waits, Duration forgetAfter) {
+    LaterSuccesses later = new LaterSuccesses(store, waits);
     Map<Scope, Set<String>> ids = new HashMap<>();
-    found
-        .waits()
-        .forEach(
-            it ->
-                ids.computeIfAbsent(it.scope(), any -> new HashSet<>()).add(it.status().syncId()));
+    waits.forEach(
+        it -> ids.computeIfAbsent(it.scope(), any -> new HashSet<>()).add(it.status().syncId()));
     return all.stream()
         .filter(
             it ->
                 !(isOld(it.endedAt(), forgetAfter)
                     && isSuperseded(it, ids.getOrDefault(it.run(), Set.of()), later)))
-        .map(Incident::problem)
         .toList();
-  }
-
-  private boolean isOld(Explanation found, Duration age) {
-    return found.isFailure() && isOld(found.cause().since(), age);
   }
 
   private boolean isOld(Optional<Instant> end, Duration age) {
@@ -125,48 +128,6 @@ public final class HealthReports {
     return ids.stream().allMatch(id -> later.ofWait(new ScopedName(id, failed), at));
   }
 
-  /** Returns the problems of any age that the current state shows. */
-  public List<Incident> incidents(HealthCheck check, Diagnoses found, Roster roster) {
-    List<HealthProblem> problems = check.problems(found, roster.agents());
-    Map<ScopedName, WaitStatus> waits = new HashMap<>();
-    found.waits().forEach(it -> waits.put(it.name(), it));
-    Map<ScopedName, AgentEntry> agents = new HashMap<>();
-    roster.agents().forEach(it -> agents.put(it.name(), it));
-    StoreView batch =
-        store.prefetch(
-            problems.stream()
-                .filter(it -> it.kind() == Kind.AGENT)
-                .map(it -> AgentJournals.of(it.scope(), it.id()))
-                .toList());
-    List<Incident> incidents = new ArrayList<>();
-    for (HealthProblem each : problems) {
-      if (each.kind() == Kind.AGENT) {
-        // The roster reports the agents that cannot be read.
-        Optional<Registration> held =
-            new AgentReader(batch, time, each.scope())
-                .registrations(List.of(each.id()), (id, e) -> {})
-                .getOrDefault(each.id(), Optional.empty());
-        incidents.add(
-            Incidents.ofAgent(
-                each,
-                Objects.requireNonNull(agents.get(new ScopedName(each.id(), each.scope()))),
-                held));
-      } else {
-        List<WaitStatus> own =
-            each.ids().stream()
-                .map(id -> waits.get(new ScopedName(id, each.scope())))
-                .filter(Objects::nonNull)
-                .toList();
-        incidents.add(
-            Incidents.ofWaits(
-                each,
-                own.stream().map(WaitStatus::status),
-                own.stream().flatMap(it -> it.gather().stream())));
-      }
-    }
-    return incidents;
-  }
-
   /**
    * Returns the failures since a time whose waits have been repeated, reopened or cleaned up, and
    * adds what cannot be read to {@code problems}.
@@ -179,8 +140,7 @@ public final class HealthReports {
                 it ->
                     Incidents.ofWaits(
                         HealthCheck.ofCause(it.explanation(), Severity.ERROR),
-                        Stream.of(it.status()),
-                        it.gather().stream()))
+                        Map.of(it.point().name(), it.point())))
             .toList();
   }
 }

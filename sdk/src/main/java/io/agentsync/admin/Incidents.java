@@ -1,35 +1,33 @@
 package io.agentsync.admin;
 
-import io.agentsync.internal.registry.Assignment;
-import io.agentsync.internal.registry.Registration;
-import io.agentsync.model.AgentInfo;
-import io.agentsync.model.AgentStatus;
-import io.agentsync.model.GatherStatus;
-import io.agentsync.model.Liveness;
-import io.agentsync.model.SyncStatus;
 import io.agentsync.model.WorkerFailure;
-import io.agentsync.model.report.AgentEntry;
+import io.agentsync.model.report.AgentTrouble;
 import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.Incident;
 import io.agentsync.model.report.ScopedName;
-import io.agentsync.model.text.Scope;
-import java.time.Instant;
+import io.agentsync.model.report.WaitStatus;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Turns health problems into incidents. */
 final class Incidents {
   private Incidents() {}
 
-  static Incident ofWaits(
-      HealthProblem problem, Stream<SyncStatus> waits, Stream<GatherStatus> gathers) {
+  static Incident ofWaits(HealthProblem problem, Map<ScopedName, WaitStatus> all) {
+    List<WaitStatus> waits =
+        problem.ids().stream()
+            .map(id -> all.get(new ScopedName(id, problem.scope())))
+            .filter(Objects::nonNull)
+            .toList();
     Map<String, String> errors = new TreeMap<>();
     if (problem.failedAt().isPresent()) {
-      gathers
+      waits.stream()
+          .flatMap(it -> it.gather().stream())
           .flatMap(it -> it.failures().entrySet().stream())
           .filter(
               it ->
@@ -38,37 +36,32 @@ final class Incidents {
           .forEach(it -> errors.put(it.getKey(), it.getValue().message()));
     }
     Set<String> marks =
-        waits
-            .map(
-                it -> new ScopedName(it.syncId(), problem.scope()).label() + " #" + it.generation())
+        waits.stream()
+            .map(it -> it.name().label() + " #" + it.decisiveGeneration())
             .collect(Collectors.toSet());
     return new Incident(problem, problem.scope(), marks, problem.failedAt(), errors);
   }
 
-  static Incident ofAgent(HealthProblem problem, AgentEntry agent, Optional<Registration> held) {
-    Scope run =
-        agent.scope().isJob()
-            ? agent.scope()
-            : Scope.ofRun(held.flatMap(it -> it.profile().assignment()).flatMap(Assignment::run));
-    // An agent outside runs is a problem until it is restarted or removed.
-    Optional<Instant> end =
-        run.run().isPresent() && hasEnded(agent)
-            ? Optional.of(agent.info().lastSeen())
-            : Optional.empty();
-    Map<String, String> errors =
-        held.flatMap(it -> it.detail().errorLine())
-            .map(line -> Map.of(problem.id(), line))
-            .orElse(Map.of());
-    return new Incident(problem, run, Set.of(mark(agent)), end, errors);
-  }
-
-  static boolean hasEnded(AgentEntry entry) {
-    AgentInfo agent = entry.info();
-    return agent.liveness() == Liveness.DEAD
-        || (agent.status() == AgentStatus.ERROR && agent.liveness() != Liveness.ALIVE);
-  }
-
-  static String mark(AgentEntry agent) {
-    return agent.name().label() + " @" + agent.info().registeredAt();
+  static Incident ofAgent(AgentTrouble agent) {
+    HealthProblem problem =
+        new HealthProblem(
+            HealthProblem.Kind.AGENT,
+            agent.id(),
+            agent.name().scope(),
+            agent.severity(),
+            agent.message(),
+            "",
+            Set.of(),
+            Optional.empty(),
+            agent.reason(),
+            Optional.of(agent.worksIn())
+                .filter(any -> agent.concern() == AgentTrouble.Concern.FAILS_ITS_JOB));
+    return new Incident(
+        problem,
+        agent.worksIn(),
+        Set.of(agent.mark()),
+        // An agent outside runs is a problem until it is restarted or removed.
+        agent.endedAt().filter(any -> agent.worksIn().run().isPresent()),
+        agent.errorLine().map(line -> Map.of(agent.id(), line)).orElse(Map.of()));
   }
 }

@@ -1,7 +1,7 @@
 package io.agentsync.admin;
 
 import io.agentsync.model.Severity;
-import io.agentsync.model.report.AgentEntry;
+import io.agentsync.model.report.AgentTrouble;
 import io.agentsync.model.report.Incident;
 import java.time.Duration;
 import java.time.Instant;
@@ -90,8 +90,10 @@ public final class ReportedReasons {
   }
 
   /** Notes the agents that have ended, so that none becomes news when its wait is cleaned up. */
-  public void noteEnded(List<AgentEntry> agents) {
-    agents.stream().filter(Incidents::hasEnded).forEach(it -> counted.put(Incidents.mark(it), now));
+  public void noteEnded(List<AgentTrouble> agents) {
+    agents.stream()
+        .filter(it -> it.endedAt().isPresent() && it.worksIn().run().isPresent())
+        .forEach(it -> counted.put(it.mark(), now));
   }
 
   /** Counts new incidents, and returns those to report, each the latest of its kind. */

@@ -49,6 +49,10 @@ public final class Reports {
     return inspector.survey(scope);
   }
 
+  Survey surveyWithAgents() {
+    return inspector.surveyWithAgents(scope);
+  }
+
   public Diagnoses diagnoseAll() {
     return inspector.diagnoseAll(scope);
   }

@@ -18,6 +18,7 @@ import io.agentsync.cli.invocation.EmptyReport;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.OutputException;
+import io.agentsync.cli.stats.AgentAlarms;
 import io.agentsync.cli.stats.HealthRow;
 import io.agentsync.cli.text.ScopeOption;
 import io.agentsync.cli.text.TimeText;
@@ -94,6 +95,7 @@ final class ChangesCheck {
   private final KnownProblems known;
   private final List<String> lines = new ArrayList<>();
   private final Set<String> diagnoses = new LinkedHashSet<>();
+  private final List<HealthProblem> newAgents = new ArrayList<>();
   private final Set<String> otherCommands = new LinkedHashSet<>();
 
   /** All sync points and agents that can be read, with what became of them. */
@@ -185,7 +187,7 @@ final class ChangesCheck {
       new EmptyReport(call, synchronizer).noStore().ifPresent(this::noStoreYet);
     }
     HealthReports reports = HealthReports.of(admin);
-    List<Incident> present = reports.incidents(health, diagnosis, agents);
+    List<Incident> present = health.incidents(diagnosis);
     boolean healthy = reports.current(present, diagnosis, forgetAfter).isEmpty();
     State last = state.orElse(State.startingAt(health.now().minus(HealthCheck.FORGET_AFTER)));
     List<Incident> vanished =
@@ -193,7 +195,7 @@ final class ChangesCheck {
 
     ReportedReasons reasons = new ReportedReasons(last, health.now());
     reportNews(present, vanished, reasons);
-    reasons.noteEnded(agents.agents());
+    reasons.noteEnded(diagnosis.agents());
     state = Optional.of(reasons.finish(problems.isEmpty()));
     for (Problem each : problems) {
       unreadable(each.path(), each.reason(), each.path() + ": " + each.reason());
@@ -260,7 +262,7 @@ final class ChangesCheck {
     }
     named.addAll(current(problem).places());
     if (problem.kind() == Kind.AGENT) {
-      otherCommands.add("registry" + ScopeOption.of(ScopedName.registryOf(call.scope())));
+      newAgents.add(problem);
     } else {
       diagnoses.add(diagnose(problem.id(), problem.scope()));
     }
@@ -284,8 +286,9 @@ final class ChangesCheck {
     HealthProblem problem = incident.problem();
     return new Example(
         place(problem.kind(), problem.name()) + TOPIC + problem.message(),
-        (problem.kind() == Kind.AGENT ? "registry" : "explain " + problem.id())
-            + ScopeOption.of(problem.scope()));
+        problem.kind() == Kind.AGENT
+            ? AgentAlarms.command(problem, problem.scope())
+            : "explain " + problem.id() + ScopeOption.of(problem.scope()));
   }
 
   private Map<String, Known> places() {
@@ -379,7 +382,11 @@ final class ChangesCheck {
   private List<String> nextSteps() {
     Stream<String> first =
         diagnoses.size() < 2 ? diagnoses.stream() : Stream.of(diagnose("--all", call.scope()));
-    return Stream.of(first, otherCommands.stream(), pastCommands.stream().limit(MOST_PAST_COMMANDS))
+    return Stream.of(
+            first,
+            AgentAlarms.commands(newAgents, call.scope()).stream(),
+            otherCommands.stream(),
+            pastCommands.stream().limit(MOST_PAST_COMMANDS))
         .flatMap(it -> it)
         .distinct()
         .toList();

@@ -1,6 +1,7 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.admin.HealthCheck;
 import io.agentsync.cli.invocation.AbbreviatedId;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.EmptyReport;
@@ -45,7 +46,8 @@ import picocli.CommandLine.ParseResult;
         With -v, shows every sampled frame of a blocked Java agent's stack, and every worker of
         a large gather.
 
-        Exits with 1 if a sync point, or the generation that you named, is unhealthy.
+        Exits with 1 if a sync point, or the generation that you named, is unhealthy. Without an
+        ID, it also does so if an agent has failed its job or run outside any wait.
         """)
 final class DiagnoseCommand extends Subcommand<ExitCode> {
 
@@ -148,13 +150,14 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
             synchronizer.location(),
             now,
             found.explanations(),
+            HealthCheck.failedAgents(found),
             all ? Integer.MAX_VALUE : 1,
             inOrder,
             found.problems(),
             new ProgressReader(synchronizer.admin(), call.now()).ofDiagnoses(inOrder),
             call.verbose());
     call.answers().print(report);
-    if (inOrder.isEmpty()) {
+    if (inOrder.isEmpty() && report.healthy()) {
       call.messages().printNote(new EmptyReport(call, synchronizer).noSyncPoints());
     }
     Set<Problem> problems = new LinkedHashSet<>();

@@ -13,6 +13,7 @@ import io.agentsync.cli.invocation.Subcommand;
 import io.agentsync.cli.live.ProgressReader;
 import io.agentsync.cli.render.AgentRoles;
 import io.agentsync.cli.render.ProgressMark;
+import io.agentsync.cli.stats.AgentAlarms;
 import io.agentsync.cli.stats.HealthSummary;
 import io.agentsync.cli.stats.NagiosLine;
 import io.agentsync.cli.stats.StatsReport;
@@ -30,6 +31,7 @@ import io.agentsync.model.report.WaitHistory;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.ShellWord;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -52,8 +54,8 @@ import picocli.CommandLine.Option;
         """)
 final class StatsCommand extends Subcommand<Object> {
 
-  /** Keeps an email from cron to at most 20 lines. */
-  private static final int MOST_LINES = 17;
+  /** Keeps an email from cron short enough to read at a glance. */
+  private static final int MOST_LINES = 20;
 
   @Option(
       names = "--check",
@@ -114,7 +116,7 @@ final class StatsCommand extends Subcommand<Object> {
       Optional<Diagnoses> diagnosis =
           checks ? Optional.of(synchronizer.admin().reports().diagnoseAll()) : Optional.empty();
       Optional<List<HealthProblem>> checked =
-          diagnosis.map(found -> unhealthy(synchronizer, found, agents));
+          diagnosis.map(found -> unhealthy(synchronizer, found));
       List<Explanation> causes;
       List<WaitStatus> points;
       if (diagnosis.isPresent()) {
@@ -140,13 +142,10 @@ final class StatsCommand extends Subcommand<Object> {
     }
   }
 
-  private List<HealthProblem> unhealthy(
-      AgentSynchronizer synchronizer, Diagnoses diagnosis, Roster agents) {
-    HealthReports reports = HealthReports.of(synchronizer.admin());
-    return reports.current(
-        reports.incidents(health(), diagnosis, agents),
-        diagnosis,
-        forgetAfter.orElse(HealthCheck.FORGET_AFTER));
+  private List<HealthProblem> unhealthy(AgentSynchronizer synchronizer, Diagnoses diagnosis) {
+    return HealthReports.of(synchronizer.admin())
+        .current(
+            health().incidents(diagnosis), diagnosis, forgetAfter.orElse(HealthCheck.FORGET_AFTER));
   }
 
   private HealthCheck health() {
@@ -154,17 +153,20 @@ final class StatsCommand extends Subcommand<Object> {
   }
 
   private void printUnhealthy(String store, List<HealthProblem> unhealthy) {
-    HealthSummary summary = HealthSummary.of(unhealthy, MOST_LINES, call.now());
+    List<String> steps = new ArrayList<>();
+    if (unhealthy.stream().anyMatch(it -> it.kind() == HealthProblem.Kind.SYNC_POINT)) {
+      steps.add("diagnose" + ScopeOption.of(call.scope()));
+    }
+    steps.addAll(AgentAlarms.commands(unhealthy, call.scope()));
+    HealthSummary summary = HealthSummary.of(unhealthy, MOST_LINES - 2 - steps.size(), call.now());
     summary.rows().forEach(each -> call.messages().printError(each.sentence()));
     if (summary.hidden() > 0) {
       call.messages().printError("and %d more".formatted(summary.hidden()));
     }
-    if (!unhealthy.isEmpty()) {
+    for (String step : steps) {
       // Name the store, because the reader of the email will paste this into another shell.
       call.messages()
-          .printError(
-              "what to do: sync-diag --store %s diagnose%s"
-                  .formatted(ShellWord.of(store), ScopeOption.of(call.scope())));
+          .printError("what to do: sync-diag --store %s %s".formatted(ShellWord.of(store), step));
     }
   }
 
@@ -172,11 +174,10 @@ final class StatsCommand extends Subcommand<Object> {
     NagiosLine line;
     try (AgentSynchronizer synchronizer = call.store().openExactly()) {
       Diagnoses diagnosis = synchronizer.admin().reports().diagnoseAll();
-      Roster agents = synchronizer.admin().reports().agents();
       line =
           diagnosis.problems().isEmpty()
               ? NagiosLine.of(
-                  unhealthy(synchronizer, diagnosis, agents), diagnosis.explanations(), call.now())
+                  unhealthy(synchronizer, diagnosis), diagnosis.explanations(), call.now())
               : NagiosLine.unknown(diagnosis.problems().get(0).path() + " cannot be read");
     } catch (AgentSyncException | CommandException e) {
       line = NagiosLine.unknown(String.valueOf(e.getMessage()));

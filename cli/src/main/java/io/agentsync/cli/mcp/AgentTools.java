@@ -1,6 +1,7 @@
 package io.agentsync.cli.mcp;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.admin.HealthCheck;
 import io.agentsync.cli.live.ProgressReader;
 import io.agentsync.cli.render.DiagnosesReport;
 import io.agentsync.cli.render.DiagnosisReport;
@@ -242,6 +243,7 @@ final class AgentTools {
             synchronizer.location(),
             now(),
             CheckIns.optional(found.explanations()),
+            HealthCheck.failedAgents(found),
             MOST_CAUSES,
             stuck,
             found.problems(),

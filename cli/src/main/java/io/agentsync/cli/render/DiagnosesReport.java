@@ -7,6 +7,7 @@ import io.agentsync.cli.text.TextStyle;
 import io.agentsync.cli.text.Tone;
 import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.Problem;
+import io.agentsync.model.report.AgentTrouble;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.report.WaitStatus;
@@ -21,6 +22,7 @@ import java.util.stream.Stream;
  * The diagnoses of all sync points. The last line is the verdict.
  *
  * @param causes why agents are waiting, or why their waits failed, the worst first
+ * @param failedAgents the agents that have failed their job or run, and that no cause names
  * @param most how many causes the text shows in full
  * @param problems what kept further sync points from being diagnosed
  * @param verbose whether to show whole stacks
@@ -29,6 +31,7 @@ public record DiagnosesReport(
     String store,
     Instant now,
     List<Explanation> causes,
+    List<AgentTrouble> failedAgents,
     int most,
     List<WaitDiagnosis> diagnoses,
     List<Problem> problems,
@@ -38,7 +41,7 @@ public record DiagnosesReport(
 
   @Override
   public List<String> table(TextStyle style) {
-    if (diagnoses.isEmpty()) {
+    if (diagnoses.isEmpty() && failedAgents.isEmpty()) {
       return List.of();
     }
     List<String> lines = style.pageOf(store);
@@ -65,6 +68,7 @@ public record DiagnosesReport(
               style));
       lines.add("");
     }
+    lines.addAll(agents().table(Math.max(most, BusyStore.EXAMPLES), now, style));
     for (WaitDiagnosis diagnosis : diagnoses) {
       if (!Verdict.of(List.of(), List.of(diagnosis)).healthy()) {
         lines.add(style.paint(Tone.STRONG, scopes.label(diagnosis.point().name())));
@@ -88,9 +92,11 @@ public record DiagnosesReport(
 
   @Override
   public List<String> plain() {
-    return Stream.concat(
+    return Stream.of(
             CauseLines.plain(causes).stream(),
+            agents().plain().stream(),
             each().stream().flatMap(report -> report.plain().stream()))
+        .flatMap(it -> it)
         .toList();
   }
 
@@ -100,10 +106,11 @@ public record DiagnosesReport(
         .put("diagnoses", each().stream().map(DiagnosisReport::content).toList())
         .put("blockers", CauseLines.blockersJson(causes))
         .put("causes", CauseLines.json(causes, progress))
+        .put("failedAgents", agents().json())
         .put("problems", ModelFields.json(problems));
   }
 
-  /** Returns whether every sync point is healthy. */
+  /** Returns whether every sync point is healthy, and no agent has failed its job or run. */
   public boolean healthy() {
     return verdict().healthy();
   }
@@ -122,7 +129,9 @@ public record DiagnosesReport(
 
   /** Old failures count until they are cleaned up, although a health check may ignore them. */
   private String alreadyOver(boolean manyRuns) {
-    long over = causes.stream().filter(it -> it.cause().over() && it.cause().urgent()).count();
+    long over =
+        failedAgents.size()
+            + causes.stream().filter(it -> it.cause().over() && it.cause().urgent()).count();
     if (over == 0) {
       return "";
     }
@@ -133,7 +142,12 @@ public record DiagnosesReport(
   }
 
   private Verdict verdict() {
-    return Verdict.of(Explanation.causes(causes), diagnoses);
+    Verdict waits = Verdict.of(Explanation.causes(causes), diagnoses);
+    return new Verdict(waits.errors() + failedAgents.size(), waits.warnings(), waits.waiting());
+  }
+
+  private FailedAgentLines agents() {
+    return new FailedAgentLines(store, failedAgents);
   }
 
   private List<DiagnosisReport> each() {

@@ -74,6 +74,12 @@ public final class FailedWaits {
       return reopened ? CauseText.Occasion.EARLIER_ATTEMPT : CauseText.Occasion.ENDED_GATHER;
     }
 
+    private static CauseText.Occasion ofAttempt(Gather attempt) {
+      return attempt.awaitsRerun()
+          ? CauseText.Occasion.AWAITING_RERUN
+          : ofAttempt(attempt.reopened());
+    }
+
     public static Failure of(String syncId, Scope scope, Generation ended, RootCause root) {
       End end = ended.end().orElseThrow();
       SyncStatus status = SyncStatuses.status(syncId, ended, end.at()).inRun(scope.run());
@@ -82,9 +88,7 @@ public final class FailedWaits {
           scope,
           end.due(),
           root,
-          ended instanceof Gather attempt
-              ? ofAttempt(attempt.reopened())
-              : CauseText.Occasion.ENDED_BARRIER,
+          ended instanceof Gather attempt ? ofAttempt(attempt) : CauseText.Occasion.ENDED_BARRIER,
           ended instanceof Gather it && !it.collected());
     }
 
@@ -150,7 +154,7 @@ public final class FailedWaits {
                   each.root().key(),
                   each.root().agents(),
                   each.point().outcome(),
-                  each.gather(),
+                  each.occasion(),
                   each.uncollected()),
               its -> new ArrayList<>())
           .add(each);
@@ -177,10 +181,12 @@ public final class FailedWaits {
           default -> same.get(0).gather() ? some(syncIds) + " failed" : were + "aborted";
         };
     List<Advice> remedies = new ArrayList<>(own.advice());
-    remedies.add(
-        same.get(0).uncollected()
-            ? Remedies.collect(point, own.scope())
-            : Remedies.cleanup(own.scope()));
+    if (same.get(0).occasion() != CauseText.Occasion.AWAITING_RERUN) {
+      remedies.add(
+          same.get(0).uncollected()
+              ? Remedies.collect(point, own.scope())
+              : Remedies.cleanup(own.scope()));
+    }
     Cause cause =
         new Cause(
             first.kind(),

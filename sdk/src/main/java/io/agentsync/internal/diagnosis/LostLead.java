@@ -1,14 +1,22 @@
 package io.agentsync.internal.diagnosis;
 
 import io.agentsync.internal.diagnosis.reason.EndedAgent.Died;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.Exited;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.Failed;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.PassedOn;
-import io.agentsync.internal.diagnosis.reason.EndedAgent.ReportedError;
+import io.agentsync.internal.diagnosis.reason.ErrorClue;
 import io.agentsync.internal.diagnosis.reason.LastSign;
+import io.agentsync.internal.diagnosis.reason.Reason;
 import io.agentsync.internal.diagnosis.reason.RootCause;
+import io.agentsync.internal.diagnosis.reason.StoredReasons;
+import io.agentsync.internal.diagnosis.rules.FailedBlockRules;
 import io.agentsync.internal.diagnosis.text.CauseText;
+import io.agentsync.internal.registry.Ending;
+import io.agentsync.internal.registry.JobAgent;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.model.Cause;
 import io.agentsync.model.Severity;
+import io.agentsync.model.SyncState;
 import io.agentsync.model.report.Advice;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.text.Phrases;
@@ -22,53 +30,106 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Decides whether an uncollected gather has lost its lead, and so counts as failed (G-15). */
-public record LostLead(String id, Scope scope, Gather gather) {
+/**
+ * Decides whether an uncollected gather has lost its lead, and so counts as failed (G-15).
+ *
+ * @param gathers all gathers of its run or job
+ * @param agents the agents of that run or job
+ * @param died the waiting leads whose processes are dead
+ */
+public record LostLead(
+    Gather gather, List<Gather> gathers, List<JobAgent> agents, Set<String> died) {
 
-  /**
-   * Returns the failure, if there is one.
-   *
-   * @param died the waiting leads whose processes are dead
-   * @param failures the agents that have failed in the gather's run, without the workers of gathers
-   *     that have not failed
-   */
-  public Optional<Explanation> explain(Set<String> died, List<RootCause> failures, Instant now) {
+  /** Returns whether a gather needs a lead, and has not failed for a reason of its own. */
+  public static boolean isPossibleIn(Gather gather) {
+    return !gather.collected() && (gather.state() != SyncState.ERROR || gather.abandoned());
+  }
+
+  /** Ctrl-C abandons a gather, and also kills processes or gives them an exit code (G-14). */
+  public static boolean isMoreThanAStop(Ending ending) {
+    return ending instanceof Ending.PassedOn
+        || (ending instanceof Ending.Failed failed && failed.isException());
+  }
+
+  /** Returns the failure because of which no lead collects the gather, if there is one. */
+  public Optional<RootCause> cause() {
     Set<String> leads = gather.waiting();
-    List<RootCause> causes = new ArrayList<>(failures);
-    causes.removeIf(it -> !counts(it));
-    if (!leads.isEmpty()) {
-      causes.removeIf(it -> !leads.containsAll(it.agents()));
-      Set<String> others = new TreeSet<>(leads);
-      causes.forEach(it -> others.removeAll(it.agents()));
-      // The diagnosis of an open wait reports the agents that have died there.
-      if (gather.open() || !died.containsAll(others)) {
-        return Optional.empty();
+    // The diagnosis of an open wait reports the agents that have died there.
+    if (gather.open() && !leads.isEmpty()) {
+      return Optional.empty();
+    }
+    List<RootCause> causes = new ArrayList<>();
+    for (JobAgent agent : agents) {
+      if (leads.isEmpty() || leads.contains(agent.name())) {
+        failureOf(agent).filter(any -> counts(agent)).ifPresent(causes::add);
       }
-      if (!others.isEmpty()) {
-        causes.add(RootCause.of(Died.silently(LastSign.NONE), others));
-      }
+    }
+    Set<String> others = new TreeSet<>(leads);
+    causes.forEach(it -> others.removeAll(it.agents()));
+    if (!died.containsAll(others)) {
+      return Optional.empty();
+    }
+    if (!others.isEmpty()) {
+      causes.add(RootCause.of(Died.silently(LastSign.NONE), others));
     }
     return causes.stream()
         .min(
             Comparator.comparing((RootCause it) -> it.reason() instanceof PassedOn)
-                .thenComparing(this::time))
-        .map(it -> explanation(it, now));
+                .thenComparing(this::time));
   }
 
-  private boolean counts(RootCause failure) {
+  private boolean counts(JobAgent agent) {
     boolean beforeReopening =
         gather.number() > Gather.NUMBER
             && gather.waiting().isEmpty()
-            && time(failure).isBefore(gather.openedAt().wall());
-    // A lead that is stopped with Ctrl-C also ends with an exit code.
-    return !beforeReopening && (!gather.abandoned() || failure.reason() instanceof ReportedError);
+            && agent.lastSign().isBefore(gather.openedAt().wall());
+    return !beforeReopening
+        && (!gather.abandoned() || isMoreThanAStop(agent.ending()))
+        && !gather.hasWorker(agent.name())
+        // A gather that has not failed decides for itself whether it can do without a worker.
+        && gathers.stream()
+            .noneMatch(it -> it.state() != SyncState.ERROR && it.hasWorker(agent.name()));
+  }
+
+  private static Optional<RootCause> failureOf(JobAgent agent) {
+    Ending ending = agent.ending();
+    String name = agent.name();
+    if (ending instanceof Ending.PassedOn it) {
+      return Optional.of(FailedBlockRules.cause(name, it.thrown(), it.at(), Optional.empty()));
+    }
+    if (ending instanceof Ending.Failed it) {
+      return Optional.of(
+          it.thrown()
+              .map(thrown -> FailedBlockRules.cause(name, thrown, it.at(), Optional.empty()))
+              .orElseGet(() -> RootCause.of(reported(it), Set.of(name))));
+    }
+    if (ending instanceof Ending.Died) {
+      LastSign sign =
+          agent.info().map(LastSign::of).orElse(LastSign.NONE.withTime(agent.lastSign()));
+      return Optional.of(RootCause.of(Died.silently(sign), Set.of(name)));
+    }
+    return Optional.empty();
+  }
+
+  private static Reason reported(Ending.Failed failed) {
+    LastSign sign = LastSign.NONE.withTime(failed.at());
+    return failed
+        .action()
+        .flatMap(StoredReasons::exitCode)
+        .<Reason>map(code -> new Exited(code, sign, Optional.empty(), failed.detail()))
+        .orElseGet(() -> new Failed(failed.action(), sign, ErrorClue.of(failed.detail())));
   }
 
   private Instant time(RootCause failure) {
     return failure.reason().sign().at().orElse(gather.changedAt().wall());
   }
 
-  private Explanation explanation(RootCause root, Instant now) {
+  /** Returns the {@link #cause} in words. */
+  public Optional<Explanation> explain(String id, Scope scope, Instant now) {
+    return cause().map(root -> explanation(root, id, scope, now));
+  }
+
+  private Explanation explanation(RootCause root, String id, Scope scope, Instant now) {
     CauseText text = new CauseText(root, Severity.ERROR, scope, now, CauseText.Occasion.OPEN_WAIT);
     Instant since = Collections.max(List.of(time(root), gather.changedAt().wall()));
     Cause cause =

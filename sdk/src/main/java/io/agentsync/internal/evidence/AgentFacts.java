@@ -15,7 +15,9 @@ import io.agentsync.internal.registry.ActivityRecord.Sampled;
 import io.agentsync.internal.registry.AgentRecord;
 import io.agentsync.internal.registry.AgentState;
 import io.agentsync.internal.registry.Assignment;
+import io.agentsync.internal.registry.JobAgent;
 import io.agentsync.internal.registry.Registration;
+import io.agentsync.internal.registry.Stint;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.internal.view.StoreView;
@@ -24,7 +26,6 @@ import io.agentsync.journal.Space;
 import io.agentsync.model.AgentActivity;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.ErrorDetail;
-import io.agentsync.model.Liveness;
 import io.agentsync.model.Problem;
 import io.agentsync.model.RegistrySurvey;
 import io.agentsync.model.TimeSource;
@@ -61,7 +62,9 @@ public final class AgentFacts implements Facts.Registry {
   private @Nullable Set<String> names;
   private @Nullable Set<String> listed;
   private boolean namesAreOld;
-  private @Nullable FailuresByRun ends;
+
+  /** The agents that are registered or have failed, by job or run and by name. */
+  private Map<Scope, Map<String, JobAgent>> parts = new HashMap<>();
 
   // What areUnchanged compares, and what it has read.
   private final Map<String, List<?>> states = new HashMap<>();
@@ -87,9 +90,6 @@ public final class AgentFacts implements Facts.Registry {
     for (AgentInfo agent : survey.agents()) {
       agents.put(agent.agentId(), Optional.of(agent));
       agent.proposal().ifPresent(any -> proposing.add(agent));
-      if (agent.liveness() == Liveness.DEAD) {
-        all.registration(journal(agent.agentId())).ifPresent(held -> ends().addDead(agent, held));
-      }
     }
     names = Set.copyOf(agents.keySet());
     survey.problems().stream().filter(problem -> !problem.unused()).forEach(problems::add);
@@ -98,17 +98,30 @@ public final class AgentFacts implements Facts.Registry {
   void continueFrom(AgentFacts earlier) {
     names = earlier.names;
     namesAreOld = true;
-    ends = earlier.ends;
+    parts = earlier.parts;
     proposing.addAll(earlier.proposing);
     problems.addAll(earlier.problems);
   }
 
-  /** Returns the failures that a read of the whole registry has found. */
-  FailuresByRun ends() {
-    if (ends == null) {
-      ends = new FailuresByRun(scope);
+  /** Takes the registrations of one agent. Call this after {@link #take(RegistrySurvey)}. */
+  void take(String name, List<Stint> stints) {
+    for (JobAgent part :
+        JobAgent.of(name, scope, stints, agents.getOrDefault(name, Optional.empty()))) {
+      parts.computeIfAbsent(part.scope(), any -> new TreeMap<>()).putIfAbsent(name, part);
     }
-    return ends;
+  }
+
+  /** Returns the jobs or runs that have {@link #unfinishedIn unfinished agents}. */
+  public Set<Scope> scopes() {
+    return parts.keySet();
+  }
+
+  /**
+   * Returns at least those agents of a job or run that have not finished. Only a read of the whole
+   * registry finds them.
+   */
+  public List<JobAgent> unfinishedIn(Scope jobOrRun) {
+    return List.copyOf(parts.getOrDefault(jobOrRun, Map.of()).values());
   }
 
   /** Adds the failures of the agents that cleanups have removed since a time. */
@@ -130,8 +143,9 @@ public final class AgentFacts implements Facts.Registry {
             });
     JournalReader<AgentRecord, AgentState> journals =
         new JournalReader<>(AgentJournals.KIND, store.prefetchWithHistory(removed));
-    removed.forEach(
-        name -> journals.readAll(name, past -> ends().addJournal(name.id(), past.state())));
+    for (JournalName name : removed) {
+      take(name.id(), Stint.of(AgentJournals.readAll(journals, name)));
+    }
   }
 
   void note(Problem problem) {
@@ -394,13 +408,7 @@ public final class AgentFacts implements Facts.Registry {
 
   @Override
   public Set<String> died(Generation generation) {
-    Map<String, Boolean> dead = new TreeMap<>();
-    for (Arrive claim : generation.claims()) {
-      boolean gone = claim.session().filter(statuses::dead).isPresent();
-      dead.merge(claim.agent(), gone, Boolean::logicalAnd);
-    }
-    dead.values().removeIf(gone -> !gone);
-    return dead.keySet();
+    return generation.died(statuses::dead);
   }
 
   @Override

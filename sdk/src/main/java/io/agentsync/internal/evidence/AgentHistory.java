@@ -18,9 +18,7 @@ import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.StoreException;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -39,11 +37,8 @@ final class AgentHistory {
    * @throws StoreException if it cannot be read
    */
   static AgentHistory read(StoreView store, JournalName agent) {
-    List<AgentState> journals = new ArrayList<>();
-    new JournalReader<>(AgentJournals.KIND, store)
-        .readAll(agent, past -> journals.add(past.state()))
-        .ifPresent(present -> journals.add(present.state()));
-    journals.sort(Comparator.comparingLong(AgentState::epoch));
+    List<AgentState> journals =
+        AgentJournals.readAll(new JournalReader<>(AgentJournals.KIND, store), agent);
     AgentHistory history = new AgentHistory();
     journals.forEach(journal -> journal.changes().forEach(history::add));
     return history;

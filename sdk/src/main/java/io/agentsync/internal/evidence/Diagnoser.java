@@ -16,6 +16,7 @@ import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.rules.JournalCauses;
 import io.agentsync.internal.diagnosis.rules.Sightings;
 import io.agentsync.internal.diagnosis.rules.Sightings.Sighting;
+import io.agentsync.internal.registry.JobAgent;
 import io.agentsync.internal.syncpoint.DeadlineClock;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Gather;
@@ -145,8 +146,8 @@ public final class Diagnoser {
       if (subject.status().state() == SyncState.SYNCING || !subject.problems().isEmpty()) {
         open.add(facts(subject, false));
       }
-      failure(subject).ifPresent(failed::add);
-      if (subject.newest().orElse(null) instanceof Gather gather && gather.abandoned()) {
+      failure(subject.decisive()).ifPresent(failed::add);
+      if (subject.decisive().gather().filter(Gather::abandoned).isPresent()) {
         abandoned.add(subject.name().id());
       }
     }
@@ -162,11 +163,13 @@ public final class Diagnoser {
   }
 
   private List<Explanation> lostLead(Subject subject) {
-    return subject.newest().orElse(null) instanceof Gather gather
-            && !gather.collected()
-            && (gather.state() != SyncState.ERROR || gather.abandoned())
-        ? lostLead(subject.name(), gather).stream().toList()
-        : List.of();
+    return subject
+        .decisive()
+        .gather()
+        .filter(LostLead::isPossibleIn)
+        .flatMap(it -> lostLead(subject.name(), it))
+        .stream()
+        .toList();
   }
 
   /**
@@ -174,22 +177,17 @@ public final class Diagnoser {
    */
   public Optional<Explanation> lostLead(JournalName name, Gather gather) {
     Scope scope = SyncSpaces.scopeOf(name.space());
-    List<RootCause> failures = new ArrayList<>(agents.ends().in(scope));
-    failures.removeIf(it -> isWorker(it, gather) || isTolerated(it));
-    return new LostLead(name.id(), scope, gather)
-        .explain(agents.died(gather), failures, now.wall());
+    List<Gather> gathers =
+        subjects.stream().flatMap(it -> it.decisive().gather().stream()).toList();
+    // Outside jobs and runs, nothing ties an agent to a gather.
+    List<JobAgent> own = scope.run().isPresent() ? unfinishedAgents(scope) : List.of();
+    return new LostLead(gather, gathers, own, agents.died(gather))
+        .explain(name.id(), scope, now.wall());
   }
 
-  /** A gather that has not failed decides for itself whether it can do without a worker. */
-  private boolean isTolerated(RootCause failure) {
-    return subjects.stream()
-        .flatMap(it -> it.newest().flatMap(Generation::asGather).stream())
-        .anyMatch(other -> other.state() != SyncState.ERROR && isWorker(failure, other));
-  }
-
-  private static boolean isWorker(RootCause failure, Gather gather) {
-    return gather.workersSeen().keySet().containsAll(failure.agents())
-        || gather.spec().required().containsAll(failure.agents());
+  /** Returns at least those agents of a job or run that have not finished. */
+  public List<JobAgent> unfinishedAgents(Scope scope) {
+    return agents.unfinishedIn(scope);
   }
 
   /**
@@ -206,7 +204,7 @@ public final class Diagnoser {
     }
     // Failures with one cause are listed as one, but each has its own evidence.
     List<Explanation> own =
-        new ArrayList<>(FailedWaits.explain(failure(subject).stream().toList()));
+        new ArrayList<>(FailedWaits.explain(failure(subject.decisive()).stream().toList()));
     causes.stream().filter(it -> !it.cause().over()).forEach(own::add);
     return Diagnosis.of(
         facts(subject, cleanedUp), point, own, lostLead(subject), hints(subject), audience);

@@ -4,8 +4,8 @@ import io.agentsync.internal.diagnosis.facts.AgentExit;
 import io.agentsync.internal.follow.ActivityJournals;
 import io.agentsync.internal.follow.AgentReader;
 import io.agentsync.internal.follow.SignsOfLifeReader;
-import io.agentsync.internal.registry.AgentState;
 import io.agentsync.internal.registry.Registration;
+import io.agentsync.internal.registry.Stint;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
@@ -105,13 +105,19 @@ public final class Registries {
             .filter(it -> !facts.containsKey(it))
             .toList();
     if (!unread.isEmpty()) {
-      Map<JournalName, AgentState> failed = new HashMap<>();
+      Map<JournalName, List<Stint>> unfinished = new HashMap<>();
       reader
-          .surveys(unread, registrations::put, failed)
+          .surveys(
+              unread,
+              (name, journal) -> {
+                journal.registration().ifPresent(held -> registrations.put(name, held));
+                List<Stint> stints = Stint.of(List.of(journal));
+                if (!stints.stream().allMatch(Stint::hasFinished)) {
+                  unfinished.put(name, stints);
+                }
+              })
           .forEach((scope, survey) -> in(scope).take(survey));
-      for (Map.Entry<JournalName, AgentState> each : failed.entrySet()) {
-        in(each.getKey().space()).ends().addJournal(each.getKey().id(), each.getValue());
-      }
+      unfinished.forEach((name, stints) -> in(name.space()).take(name.id(), stints));
     }
     return this;
   }

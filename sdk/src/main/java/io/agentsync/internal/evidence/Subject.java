@@ -2,10 +2,11 @@ package io.agentsync.internal.evidence;
 
 import io.agentsync.internal.diagnosis.CanceledJob;
 import io.agentsync.internal.diagnosis.GatherOutcomes;
-import io.agentsync.internal.diagnosis.SplitGather;
+import io.agentsync.internal.diagnosis.LostLead;
 import io.agentsync.internal.diagnosis.facts.TrackRecord;
 import io.agentsync.internal.diagnosis.rules.Sightings.Sighting;
 import io.agentsync.internal.follow.JournalReader.Reading;
+import io.agentsync.internal.judge.JobWait;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.internal.syncpoint.Generation;
@@ -22,14 +23,13 @@ import io.agentsync.model.report.Audience;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.report.WaitStatus.Standing;
 import io.agentsync.model.text.Scope;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
 
 /**
  * A sync point to diagnose, as its journal has it.
@@ -65,6 +65,13 @@ public record Subject(
                     seen(name, generations),
                     reading.problems(),
                     reading.torn()));
+  }
+
+  /** Returns one generation by itself, which need not be the newest. */
+  public static Subject of(JournalName name, Generation generation, Moment now) {
+    SyncStatus status = SyncStatuses.status(name.id(), generation, now).inRun(name.space().run());
+    return new Subject(
+        name, status, Optional.of(generation), TrackRecord.NONE, Map.of(), List.of(), List.of());
   }
 
   private static Map<String, Sighting> seen(JournalName name, List<Generation> generations) {
@@ -119,46 +126,57 @@ public record Subject(
    */
   public WaitStatus describe(boolean canceled, Moment now, Audience audience) {
     Optional<GatherSnapshot> gather =
-        newest
-            .flatMap(Generation::asGather)
-            .map(it -> GatherSnapshot.of(name.id(), status.run(), it, now));
+        gather().map(it -> GatherSnapshot.of(name.id(), status.run(), it, now));
     return new WaitStatus(
         status,
         gather.map(it -> new GatherOutcomes(it, scope(), audience).status()),
         scope(),
         newest.map(it -> CanceledJob.standingOf(it, scope(), canceled)).orElse(Standing.ORDINARY),
-        gather.map(GatherSnapshot::awaitedRetries).orElse(Set.of()));
+        gather.map(GatherSnapshot::awaitedRetries).orElse(Set.of()),
+        attemptToRepeat().isPresent());
   }
 
   /**
-   * Returns the agents for which this wait decides whether their failure matters, each with the
-   * time up to which that covers its registrations. A job may succeed without an agent, and no one
-   * needs the workers of an abandoned gather.
+   * Returns the wait as it counts for its job: a reopening alone does not undo a failure (G-15).
    */
-  public Map<String, Instant> accountsFor() {
-    Map<String, Instant> agents = new HashMap<>();
-    Gather gather = newest.flatMap(Generation::asGather).orElse(null);
-    Instant end = status.endedAt().orElse(Instant.MAX);
-    if (gather == null) {
-      if (scope().isJob() && status.state() == SyncState.COMPLETED) {
-        Stream.concat(status.missing().stream(), status.excused().stream())
-            .forEach(agent -> agents.put(agent, end));
-      }
-      return agents;
+  public Subject decisive() {
+    Gather last = attemptToRepeat().orElse(null);
+    if (last == null) {
+      return this;
     }
-    if (scope().isJob() && !SplitGather.hasNeverBeenLed(gather)) {
-      status.required().forEach(worker -> agents.put(worker, end));
-      seen.forEach(
-          (agent, last) -> {
-            // This includes the workers and leads of earlier attempts.
-            if (!last.generation().equals(newest)) {
-              agents.put(agent, end);
-            }
-          });
-    } else if (gather.abandoned()) {
-      gather.workersSeen().forEach((worker, at) -> agents.put(worker, at.wall()));
-    }
-    gather.succeeded().forEach(agents::remove);
-    return agents;
+    SyncStatus ended = SyncStatuses.status(name.id(), last, last.end().orElseThrow().at());
+    return new Subject(
+        name, ended.inRun(status.run()), Optional.of(last), past, seen, problems, torn);
+  }
+
+  private Optional<Gather> attemptToRepeat() {
+    return gather().flatMap(Gather::attemptToRepeat);
+  }
+
+  public Optional<Gather> gather() {
+    return newest.flatMap(Generation::asGather);
+  }
+
+  /**
+   * Returns the wait as the judge of its job needs it.
+   *
+   * @param dead tests whether a session is proven dead
+   */
+  public JobWait forJudge(boolean canceled, Moment now, Predicate<String> dead) {
+    Subject wait = decisive();
+    return new JobWait(
+        wait.describe(canceled, now, Audience.ANYONE),
+        wait.newest,
+        awaitingCollection().map(it -> it.died(dead)).orElse(Set.of()));
+  }
+
+  /** Returns whether the wait has succeeded and, if it is a gather, has been collected. */
+  public boolean hasSucceeded() {
+    return status.state() == SyncState.COMPLETED && gather().map(Gather::collected).orElse(true);
+  }
+
+  /** Returns the gather if it has ended, and only lacks a lead to collect it. */
+  public Optional<Gather> awaitingCollection() {
+    return decisive().gather().filter(it -> !it.open() && LostLead.isPossibleIn(it));
   }
 }

@@ -12,7 +12,10 @@ import io.agentsync.journal.JournalName;
 import io.agentsync.journal.Space;
 import io.agentsync.model.Problem;
 import io.agentsync.model.text.Scope;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -64,6 +67,17 @@ public enum AgentJournals implements JournalKind<AgentRecord, AgentState> {
     Set<JournalName> names = new TreeSet<>(store.tombstones(in(scope)));
     names.addAll(store.list(in(scope), strays));
     return names;
+  }
+
+  /** Returns the archived journals of an agent and its current one, oldest first. */
+  public static List<AgentState> readAll(
+      JournalReader<AgentRecord, AgentState> reader, JournalName agent) {
+    List<AgentState> journals = new ArrayList<>();
+    reader
+        .readAll(agent, past -> journals.add(past.state()))
+        .ifPresent(present -> journals.add(present.state()));
+    journals.sort(Comparator.comparingLong(AgentState::epoch));
+    return journals;
   }
 
   @Override

@@ -9,7 +9,6 @@ import io.agentsync.internal.view.StoreView;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.AgentInfo;
-import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Problem;
 import io.agentsync.model.RegistrySurvey;
@@ -138,23 +137,15 @@ public final class AgentReader {
 
   /** Returns all registered agents, and what could not be read. */
   public RegistrySurvey survey() {
-    return Objects.requireNonNull(surveys(List.of(scope), (name, held) -> {}).get(scope));
+    return Objects.requireNonNull(surveys(List.of(scope), (name, journal) -> {}).get(scope));
   }
 
   /**
    * Returns the same for any number of registries, which share their requests. Passes on each
-   * registration, so that it need not be read again.
+   * journal, so that it need not be read again.
    */
   public Map<Scope, RegistrySurvey> surveys(
-      Collection<Scope> scopes, BiConsumer<JournalName, Registration> registrations) {
-    return surveys(scopes, registrations, new HashMap<>());
-  }
-
-  /** Does the same, and adds the journals that show a failure to {@code failed}. */
-  public Map<Scope, RegistrySurvey> surveys(
-      Collection<Scope> scopes,
-      BiConsumer<JournalName, Registration> registrations,
-      Map<JournalName, AgentState> failed) {
+      Collection<Scope> scopes, BiConsumer<JournalName, AgentState> journals) {
     record Listed(Scope scope, Collection<JournalName> names, List<Problem> problems) {}
     StoreView all = store.whole();
     List<Listed> registries = new ArrayList<>();
@@ -166,11 +157,11 @@ public final class AgentReader {
     Map<JournalName, Registration> standing = new TreeMap<>();
     for (Listed registry : registries) {
       for (JournalName name : registry.names()) {
-        readNoting(batch, name, registry.problems(), failed)
-            .ifPresent(held -> standing.put(name, held));
+        Optional<AgentState> journal = readNoting(batch, name, registry.problems());
+        journal.ifPresent(it -> journals.accept(name, it));
+        journal.flatMap(AgentState::registration).ifPresent(held -> standing.put(name, held));
       }
     }
-    standing.forEach(registrations);
     Map<JournalName, AgentInfo> agents = infosByName(standing, new SignsOfLifeReader(store));
     Map<Scope, RegistrySurvey> surveys = new HashMap<>();
     for (Listed registry : registries) {
@@ -181,20 +172,12 @@ public final class AgentReader {
     return surveys;
   }
 
-  private static Optional<Registration> readNoting(
-      StoreView from,
-      JournalName agent,
-      List<Problem> problems,
-      Map<JournalName, AgentState> failed) {
+  private static Optional<AgentState> readNoting(
+      StoreView from, JournalName agent, List<Problem> problems) {
     try {
       Optional<JournalReader.Reading<AgentState>> reading = read(from, agent);
-      if (reading.isPresent()) {
-        problems.addAll(reading.get().problems());
-        if (showsFailure(reading.get().state())) {
-          failed.put(agent, reading.get().state());
-        }
-      }
-      return reading.flatMap(it -> it.state().registration());
+      reading.ifPresent(it -> problems.addAll(it.problems()));
+      return reading.map(JournalReader.Reading::state);
     } catch (StoreException e) {
       problems.add(new Problem(e.place(), e.reason()));
       return Optional.empty();
@@ -288,17 +271,6 @@ public final class AgentReader {
                 }
               });
     }
-  }
-
-  private static boolean showsFailure(AgentState agent) {
-    for (AgentState.Change change : agent.changes()) {
-      Registration held = change.registration().orElse(null);
-      if (change.failure().isPresent() || (held != null && held.status() == AgentStatus.ERROR)) {
-        return true;
-      }
-    }
-    return agent.deregistered().isPresent()
-        && agent.deregistered().get().op().startsWith(AgentRecord.Deregister.BY_CLEANUP);
   }
 
   private static boolean isAlarming(@Nullable AgentInfo agent) {

@@ -19,12 +19,15 @@ import io.agentsync.model.StoreException;
 import io.agentsync.model.report.Cancellation;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -70,20 +73,26 @@ public final class JobJournals {
    * Returns the sorted IDs of the jobs that are in the history, and have not become current again.
    */
   public static List<String> past(StoreView store) {
-    List<JournalName> lists = store.list(PAST);
-    StoreView batch = store.prefetch(lists);
-    Set<String> jobs = new TreeSet<>();
-    for (JournalName list : lists) {
-      for (JobRecord record : read(batch, list, damage -> {})) {
-        if (record instanceof Past past) {
-          jobs.add(past.job());
-        }
-      }
-    }
+    Set<String> jobs = new TreeSet<>(moves(store, damage -> {}).keySet());
     if (!jobs.isEmpty()) {
       current(store).forEach(jobs::remove);
     }
     return List.copyOf(jobs);
+  }
+
+  /** Returns when each job was last moved to the history, even if it is current again. */
+  public static Map<String, Instant> moves(StoreView store, Consumer<Problem> damage) {
+    List<JournalName> lists = store.list(PAST);
+    StoreView batch = store.prefetch(lists);
+    Map<String, Instant> moves = new HashMap<>();
+    for (JournalName list : lists) {
+      for (JobRecord record : read(batch, list, damage)) {
+        if (record instanceof Past past) {
+          moves.merge(past.job(), past.at(), BinaryOperator.maxBy(Comparator.naturalOrder()));
+        }
+      }
+    }
+    return moves;
   }
 
   /** Returns whether a job is current, canceled or in the history. */

@@ -8,7 +8,6 @@ import io.agentsync.internal.registry.AgentFailure;
 import io.agentsync.internal.registry.AgentRecord;
 import io.agentsync.internal.registry.AgentRecord.Deregister;
 import io.agentsync.internal.registry.AgentState;
-import io.agentsync.internal.registry.Assignment;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.registry.SignsOfLife;
 import io.agentsync.internal.registry.SignsOfLife.SessionLife;
@@ -184,8 +183,7 @@ public final class AgentCleanup {
 
   /** Without the agent, a gather that has lost its lead would look healthy (G-15). */
   private boolean keptAsEvidence(JournalName name, AgentState agent) {
-    Optional<String> diedIn =
-        agent.registration().flatMap(it -> it.profile().assignment()).flatMap(Assignment::run);
+    Optional<String> diedIn = agent.registration().flatMap(Registration::run);
     Stream<String> failedIn =
         agent.changes().stream().flatMap(it -> it.failure().flatMap(AgentFailure::run).stream());
     Optional<String> run =

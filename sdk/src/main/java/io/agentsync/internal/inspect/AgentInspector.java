@@ -4,7 +4,7 @@ import io.agentsync.internal.evidence.Registries;
 import io.agentsync.internal.follow.ActivityReader;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.AgentReader;
-import io.agentsync.internal.registry.Assignment;
+import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
@@ -39,9 +39,8 @@ public record AgentInspector(StoreView store, TimeSource time) {
         new AgentReader(store, time)
             .surveys(
                 registries,
-                (name, held) ->
-                    runs.put(
-                        name, Scope.ofRun(held.profile().assignment().flatMap(Assignment::run))));
+                (name, journal) ->
+                    runs.put(name, Scope.ofRun(journal.registration().flatMap(Registration::run))));
     List<AgentEntry> agents = new ArrayList<>();
     List<Problem> problems = new ArrayList<>();
     for (Scope scope : registries) {

@@ -1,5 +1,6 @@
 package io.agentsync.internal.inspect;
 
+import io.agentsync.internal.evidence.AgentFacts;
 import io.agentsync.internal.evidence.Diagnoser;
 import io.agentsync.internal.evidence.Registries;
 import io.agentsync.internal.evidence.Subject;
@@ -14,6 +15,7 @@ import io.agentsync.model.Cause;
 import io.agentsync.model.Problem;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.report.Explanation;
+import io.agentsync.model.text.Scope;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -48,6 +50,7 @@ final class Examination {
 
   /** The sync points of a space with their causes, and the reasons why some are not among them. */
   record Examined(
+      Space space,
       List<Subject> subjects,
       List<Problem> problems,
       Diagnoser diagnoser,
@@ -63,7 +66,7 @@ final class Examination {
     private Examined without(List<Cause> doubtful) {
       List<Explanation> confirmed =
           causes.stream().filter(it -> !doubtful.contains(it.cause())).toList();
-      return new Examined(subjects, problems, diagnoser, confirmed);
+      return new Examined(space, subjects, problems, diagnoser, confirmed);
     }
   }
 
@@ -81,6 +84,12 @@ final class Examination {
     for (List<Space> group : store.groups(spaces, RUNS_AT_ONCE)) {
       examineTogether(group).values().forEach(each);
     }
+  }
+
+  /** Returns the agents that all runs share, which are read now unless a space has needed them. */
+  AgentFacts sharedAgents() {
+    Space outside = SyncSpaces.syncPoints(Scope.NONE);
+    return agents.withAllOf(List.of(outside)).in(outside);
   }
 
   Examined examine(Space space) {
@@ -128,7 +137,8 @@ final class Examination {
               .knowing(jobs.cancellation(SyncSpaces.scopeOf(read.space())));
       found.put(
           read.space(),
-          new Examined(read.subjects(), read.problems(), diagnoser, diagnoser.causes()));
+          new Examined(
+              read.space(), read.subjects(), read.problems(), diagnoser, diagnoser.causes()));
     }
     return found;
   }

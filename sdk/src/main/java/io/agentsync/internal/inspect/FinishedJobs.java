@@ -1,26 +1,24 @@
 package io.agentsync.internal.inspect;
 
 import io.agentsync.internal.inspect.StoreCleanup.CleanupLog;
-import io.agentsync.internal.registry.AgentRecord.Deregister;
-import io.agentsync.internal.registry.AgentState;
+import io.agentsync.internal.judge.JobFacts;
+import io.agentsync.internal.judge.JobJudge;
+import io.agentsync.internal.registry.Ending;
 import io.agentsync.internal.syncpoint.DeadlineClock;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.journal.JournalName;
-import io.agentsync.model.AgentStatus;
 import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.Moment;
 import io.agentsync.model.SyncState;
+import io.agentsync.model.report.JobOutcome;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * Decides which current jobs a cleanup moves to the history (JOB-8), and reports why others stay.
@@ -38,7 +36,7 @@ record FinishedJobs(
     }
     Optional<String> running = lives.runningAgent(job);
     Optional<String> reason =
-        job.cancellation().isPresent() ? ofCanceled(job) : ofOther(job, running.isPresent());
+        job.cancellation().isPresent() ? ofCanceled(job) : ofOther(job, lives, running.isPresent());
     if (reason.isPresent() && running.isPresent()) {
       log.skippedJob(job.id(), "its agent %s may still be running".formatted(running.get()));
       return Optional.empty();
@@ -52,7 +50,7 @@ record FinishedJobs(
         .map(it -> "it was canceled by " + it.actor());
   }
 
-  private Optional<String> ofOther(JobContents job, boolean anyRunning) {
+  private Optional<String> ofOther(JobContents job, JobLives lives, boolean anyRunning) {
     List<Generation> waits = job.newest().filter(it -> !isCalledOff(it)).toList();
     if (waits.stream().anyMatch(it -> it.open() && !uncollected.contains(it))) {
       return Optional.empty();
@@ -60,18 +58,19 @@ record FinishedJobs(
     if (waits.stream().anyMatch(uncollected::contains)) {
       return anyRunning ? Optional.empty() : ofUncollected(job);
     }
-    if (waits.stream().anyMatch(it -> !it.completed())) {
-      return ofEnded(job, true);
+    JobFacts facts = job.asCleanedUp(lives, now);
+    if (JobJudge.judge(facts).outcome() == JobOutcome.FAILED) {
+      return wanted(job, SyncState.ERROR, "it has failed");
     }
     if (job.newest().anyMatch(this::isCalledOff)) {
-      return Optional.of("it has ended with an abandoned gather")
-          .filter(any -> isWanted(job, SyncState.COMPLETED));
+      return wanted(job, SyncState.COMPLETED, "it has ended with an abandoned gather");
     }
-    if (!waits.isEmpty()) {
-      return ofEnded(job, hasFailedOutsideItsWaits(job));
+    if (waits.isEmpty()
+        && facts.agents().stream().anyMatch(it -> it.ending() instanceof Ending.Running)) {
+      return wanted(job, SyncState.ERROR, "it has no waits, and its agents have not finished");
     }
-    if (job.agents().values().stream().anyMatch(AgentState::known)) {
-      return ofEnded(job, job.agents().values().stream().anyMatch(FinishedJobs::hasFailed));
+    if (!waits.isEmpty() || !facts.agents().isEmpty()) {
+      return wanted(job, SyncState.COMPLETED, "it has completed");
     }
     Duration age = age(job.entered().orElse(Instant.EPOCH));
     return age.compareTo(TO_BEGIN) >= 0 && isOld(age)
@@ -87,43 +86,8 @@ record FinishedJobs(
         && (uncollected.contains(gather) || new DeadlineClock().judge(gather, now).isPresent());
   }
 
-  /** Returns whether an agent has ended with an error that no wait of the job has dealt with. */
-  private static boolean hasFailedOutsideItsWaits(JobContents job) {
-    Set<String> dealtWith =
-        job.waits().values().stream()
-            .flatMap(it -> it.generations().stream())
-            .flatMap(it -> unsuccessfulIn(it).stream())
-            .collect(Collectors.toSet());
-    return job.agents().entrySet().stream()
-        .anyMatch(it -> reportedError(it.getValue()) && !dealtWith.contains(it.getKey().id()));
-  }
-
-  private static Set<String> unsuccessfulIn(Generation wait) {
-    Set<String> agents = new HashSet<>(wait.missing());
-    agents.addAll(wait.excused());
-    if (wait instanceof Gather gather) {
-      agents.addAll(gather.workersSeen().keySet());
-      agents.removeAll(gather.succeeded());
-    }
-    return agents;
-  }
-
-  private static boolean reportedError(AgentState agent) {
-    return agent
-        .registration()
-        .map(it -> it.status() == AgentStatus.ERROR)
-        .orElseGet(() -> agent.deregistered().flatMap(Deregister::failure).isPresent());
-  }
-
-  /** An agent that is still registered, but not running, has died. */
-  private static boolean hasFailed(AgentState agent) {
-    return agent.registration().filter(it -> !it.endsWithClient()).isPresent()
-        || agent.deregistered().flatMap(Deregister::failure).isPresent();
-  }
-
-  private Optional<String> ofEnded(JobContents job, boolean failed) {
-    return Optional.of(failed ? "it has failed" : "it has completed")
-        .filter(any -> isWanted(job, failed ? SyncState.ERROR : SyncState.COMPLETED));
+  private Optional<String> wanted(JobContents job, SyncState state, String reason) {
+    return Optional.of(reason).filter(any -> isWanted(job, state));
   }
 
   /** An uncollected gather goes by its own age, whatever its state (G-9). */

@@ -1,12 +1,17 @@
 package io.agentsync.internal.inspect;
 
+import io.agentsync.internal.evidence.Subject;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.JobJournals;
 import io.agentsync.internal.follow.JournalReader;
 import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.inspect.StoreCleanup.CleanupLog;
+import io.agentsync.internal.judge.JobFacts;
+import io.agentsync.internal.judge.JobWait;
 import io.agentsync.internal.registry.AgentState;
+import io.agentsync.internal.registry.JobAgent;
 import io.agentsync.internal.registry.Registration;
+import io.agentsync.internal.registry.Stint;
 import io.agentsync.internal.state.JournalState;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.Generation;
@@ -16,6 +21,7 @@ import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
+import io.agentsync.model.Moment;
 import io.agentsync.model.Problem;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.report.Cancellation;
@@ -126,6 +132,29 @@ record JobContents(
   /** Returns the newest generation of each wait. */
   Stream<Generation> newest() {
     return waits.values().stream().flatMap(it -> it.newest().stream());
+  }
+
+  /** Returns the facts by which the job would be judged once it is in the history. */
+  JobFacts asCleanedUp(JobLives lives, Moment now) {
+    boolean canceled = cancellation.isPresent();
+    List<JobWait> judged = new ArrayList<>();
+    waits.forEach(
+        (name, point) ->
+            Subject.of(name, new JournalReader.Reading<>(point, List.of(), 0), now)
+                .ifPresent(
+                    it ->
+                        judged.add(
+                            it.forJudge(canceled, now, session -> !lives.mayLive(session)))));
+    List<JobAgent> parts = new ArrayList<>();
+    agents.forEach(
+        (name, journal) ->
+            parts.addAll(
+                JobAgent.of(
+                    name.id(),
+                    Scope.ofJob(id),
+                    Stint.of(List.of(journal)),
+                    journal.registration().flatMap(held -> lives.info(name.id(), held)))));
+    return new JobFacts(canceled, true, judged, parts);
   }
 
   /** Returns the sessions that have arrived in open waits. */

@@ -5,14 +5,12 @@ import io.agentsync.internal.diagnosis.RootCauses;
 import io.agentsync.internal.evidence.Subject;
 import io.agentsync.internal.follow.JobJournals;
 import io.agentsync.internal.inspect.Examination.Examined;
-import io.agentsync.internal.inspect.JobFacts.Note;
-import io.agentsync.internal.inspect.SubjectReader.InSpace;
-import io.agentsync.internal.syncpoint.Gather;
-import io.agentsync.internal.syncpoint.Generation;
-import io.agentsync.internal.syncpoint.JobRecord;
+import io.agentsync.internal.inspect.JobFactsReader.Job;
+import io.agentsync.internal.inspect.JobSummarizer.Note;
+import io.agentsync.internal.judge.JobWait;
+import io.agentsync.internal.registry.JobAgent;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
-import io.agentsync.journal.JournalName;
 import io.agentsync.journal.Space;
 import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
@@ -25,38 +23,34 @@ import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.JobList;
 import io.agentsync.model.report.JobSummary;
 import io.agentsync.model.report.JobSummary.Why;
-import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Scope;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Sums up the jobs and runs of a store, including those that a cleanup has moved to the history.
  * Most jobs are good, so it diagnoses only the others. An instance serves one report.
  */
 public final class JobListReader {
-  /** Bounds the number of jobs whose waits are in memory at the same time. */
-  private static final int AT_ONCE = 4096;
 
   private final StoreView store;
   private final TimeSource time;
   private final Audience audience;
   private final Scope covered;
   private final KnownJobs jobs;
-  private final SubjectReader subjects;
+  private final JobFactsReader reader;
   private final Set<Problem> problems = new LinkedHashSet<>();
-  private final Set<JournalName> archived = new HashSet<>();
-  private final Map<Scope, Instant> moved = new HashMap<>();
   private final List<JobSummary> found = new ArrayList<>();
   private final List<Explanation> outside = new ArrayList<>();
 
@@ -67,7 +61,7 @@ public final class JobListReader {
     this.audience = audience;
     this.covered = covered;
     this.jobs = new KnownJobs(this.store, covered).withHistory();
-    this.subjects = new SubjectReader(time);
+    this.reader = new JobFactsReader(this.store, time, jobs, problems::add);
   }
 
   /** Returns the jobs that are running, or have ended at or after a time. */
@@ -75,101 +69,55 @@ public final class JobListReader {
     Set<Scope> known = new LinkedHashSet<>();
     store.spaces(SyncSpaces.SYNC_POINTS).forEach(it -> known.add(SyncSpaces.scopeOf(it)));
     jobs.current().forEach(id -> known.add(Scope.ofJob(id)));
-    readMoves();
-    moved.keySet().removeIf(known::contains);
-    known.addAll(moved.keySet());
-    JobMembers ofRuns =
-        new JobMembers(
-            store, time, covered.isJob() ? List.of() : List.of(Scope.NONE), problems::add);
-    known.addAll(ofRuns.scopes());
-
+    // A job is moved to the history after its end.
+    Set<Scope> tooOld = new HashSet<>();
+    JobJournals.moves(store, problems::add)
+        .forEach(
+            (id, at) -> {
+              if (known.add(Scope.ofJob(id)) && at.isBefore(since)) {
+                tooOld.add(Scope.ofJob(id));
+              }
+            });
+    Map<Scope, List<JobAgent>> ofRuns =
+        new JobAgentReader(store, time)
+            .readAll(covered.isJob() ? List.of() : List.of(Scope.NONE), problems::add);
+    known.addAll(ofRuns.keySet());
     List<Scope> wanted =
         covered.run().isPresent()
             ? List.of(covered)
-            : known.stream().filter(it -> !moved.getOrDefault(it, since).isBefore(since)).toList();
-    Map<Space, List<JobMembers.Member>> unclear = new LinkedHashMap<>();
-    for (List<Scope> group : store.groups(wanted, AT_ONCE)) {
-      List<InSpace> waits = readWaits(store, group.stream().map(SyncSpaces::syncPoints).toList());
-      JobMembers ofJobs =
-          new JobMembers(store, time, group.stream().filter(Scope::isJob).toList(), problems::add);
-      for (InSpace read : waits) {
-        Scope scope = SyncSpaces.scopeOf(read.space());
-        List<JobMembers.Member> members = (scope.isJob() ? ofJobs : ofRuns).of(scope);
-        if (read.subjects().stream().allMatch(JobListReader::isGood)) {
-          add(scope, read.subjects(), members, List.of());
-        } else {
-          unclear.put(read.space(), members);
-        }
-      }
-    }
+            : known.stream().filter(it -> !tooOld.contains(it)).toList();
+
+    Map<Space, Job> unclear = new LinkedHashMap<>();
+    reader.read(
+        wanted,
+        ofRuns,
+        job -> {
+          if (job.waits().stream().allMatch(JobListReader::isGood)) {
+            add(job, List.of());
+          } else {
+            unclear.put(SyncSpaces.syncPoints(job.scope()), job);
+          }
+        });
     diagnose(unclear);
+
     found.removeIf(it -> it.ended().orElse(since).isBefore(since));
     known.remove(Scope.NONE);
     return new JobList(found, List.copyOf(known), List.copyOf(outside), List.copyOf(problems));
   }
 
-  /** Reads when each job in the history was moved there, which is after its end. */
-  private void readMoves() {
-    List<JournalName> lists = store.list(JobJournals.PAST);
-    StoreView batch = store.prefetch(lists);
-    for (JournalName list : lists) {
-      for (JobRecord record : JobJournals.read(batch, list, problems::add)) {
-        if (record instanceof JobRecord.Past past) {
-          moved.merge(Scope.ofJob(past.job()), past.at(), (a, b) -> a.isAfter(b) ? a : b);
-        }
-      }
-    }
-  }
-
   private static boolean isGood(Subject wait) {
-    return wait.status().outcome().equals(Optional.of(SyncOutcome.COMPLETED))
-        && wait.newest().flatMap(Generation::asGather).map(Gather::collected).orElse(true);
+    return wait.hasSucceeded()
+        && wait.status().outcome().equals(Optional.of(SyncOutcome.COMPLETED));
   }
 
-  private List<InSpace> readWaits(StoreView view, List<Space> spaces) {
-    List<InSpace> all = new ArrayList<>();
-    for (InSpace read : subjects.read(view, spaces, true)) {
-      List<Subject> waits = new ArrayList<>(read.subjects());
-      if (!read.space().inJob() && read.space().run().isPresent()) {
-        waits.addAll(readArchived(view, read));
-      }
-      problems.addAll(read.problems());
-      waits.forEach(it -> problems.addAll(it.problems()));
-      all.add(new InSpace(read.space(), waits, read.problems()));
-    }
-    return all;
-  }
-
-  /** Unlike a job, a run goes to the history one wait at a time. */
-  private List<Subject> readArchived(StoreView view, InSpace run) {
-    Set<JournalName> names = new TreeSet<>(view.archived(run.space()));
-    run.subjects().forEach(it -> names.remove(it.name()));
-    archived.addAll(names);
-    List<Subject> waits = new ArrayList<>();
-    for (JournalName name : names) {
-      JournalHistory.Found history = new JournalHistory(view).read(name);
-      problems.addAll(history.unreadable());
-      history.newest().flatMap(it -> Subject.of(name, it, time.now())).ifPresent(waits::add);
-    }
-    return waits;
-  }
-
-  private void diagnose(Map<Space, List<JobMembers.Member>> spaces) {
-    new Examination(store, time, jobs, this::readWaits)
+  private void diagnose(Map<Space, Job> unclear) {
+    new Examination(store, time, jobs, reader::readWaits)
         .examine(
-            List.copyOf(spaces.keySet()),
+            List.copyOf(unclear.keySet()),
             read -> {
-              if (read.subjects().isEmpty()) {
-                return;
-              }
-              Subject any = read.subjects().get(0);
-              if (any.scope().run().isPresent()) {
-                add(
-                    any.scope(),
-                    read.subjects(),
-                    spaces.getOrDefault(any.name().space(), List.of()),
-                    notes(read));
-              } else {
+              Job job = Objects.requireNonNull(unclear.get(read.space()));
+              add(job, notes(job, read));
+              if (job.scope().run().isEmpty()) {
                 read.causes().stream()
                     .filter(it -> it.cause().urgent() && !it.cause().over())
                     .forEach(it -> outside.add(it.to(audience)));
@@ -177,11 +125,14 @@ public final class JobListReader {
             });
   }
 
-  private List<Note> notes(Examined read) {
+  private List<Note> notes(Job job, Examined read) {
     List<Note> notes = new ArrayList<>();
+    Set<String> calledOff = ids(job.facts().waits().stream().filter(it -> it.status().calledOff()));
+    Set<String> withoutLead = ids(job.verdict().withoutLead().stream());
     List<Subject> waits =
         read.subjects().stream()
-            .filter(it -> !isGood(it) && !describe(it).calledOff())
+            .map(Subject::decisive)
+            .filter(it -> !isGood(it) && !calledOff.contains(it.name().id()))
             .sorted(Comparator.comparing(it -> it.status().endedAt().orElse(Instant.MAX)))
             .toList();
     // The first failure of a job tends to explain the later ones.
@@ -192,7 +143,7 @@ public final class JobListReader {
     }
     for (Explanation each : RootCauses.worstFirst(read.causes(), time.now().wall())) {
       // Damage is reported as a problem, and does not change how a job has ended.
-      if (isOfAbandoned(each, read)
+      if ((each.isFailure() && withoutLead.contains(each.cause().syncId()))
           || waits.stream()
               .anyMatch(
                   it ->
@@ -209,11 +160,8 @@ public final class JobListReader {
     return notes;
   }
 
-  /** A gather has failed after all if its lead left it because of an error. */
-  private static boolean isOfAbandoned(Explanation found, Examined read) {
-    return found.isFailure()
-        && read.subjects().stream()
-            .anyMatch(it -> found.cause().concerns(it.status()) && JobFacts.isAbandoned(it));
+  private static Set<String> ids(Stream<JobWait> waits) {
+    return waits.map(JobWait::id).collect(Collectors.toSet());
   }
 
   private List<Note> findings(Examined read, Subject wait) {
@@ -235,32 +183,18 @@ public final class JobListReader {
     return new Note(Optional.of(cause.syncId()), cause.over(), Why.of(found));
   }
 
-  private void add(
-      Scope scope, List<Subject> waits, List<JobMembers.Member> members, List<Note> notes) {
-    if (scope.run().isEmpty()) {
+  private void add(Job job, List<Note> notes) {
+    if (job.scope().run().isEmpty()) {
       return;
     }
     boolean cleanedUp =
-        scope.isJob()
-            ? moved.containsKey(scope)
-            : !waits.isEmpty()
-                && waits.stream().allMatch(it -> archived.contains(it.name()))
-                && members.stream().noneMatch(JobMembers.Member::isWorking);
-    new JobFacts(
-            scope,
-            cleanedUp,
-            jobs.cancellation(scope).map(CanceledJob::by),
-            waits,
-            waits.stream().map(this::describe).toList(),
-            members,
-            notes)
+        job.scope().isJob()
+            ? job.facts().cleanedUp()
+            : !job.waits().isEmpty()
+                && job.waits().stream().allMatch(it -> reader.isArchived(it.name()))
+                && job.verdict().working().isEmpty();
+    new JobSummarizer(job, cleanedUp, jobs.cancellation(job.scope()).map(CanceledJob::by), notes)
         .summary()
         .ifPresent(found::add);
-  }
-
-  private WaitStatus describe(Subject subject) {
-    WaitStatus wait =
-        subject.describe(jobs.cancellation(subject.scope()).isPresent(), time.now(), audience);
-    return JobFacts.afterCleanup(wait, () -> archived.contains(subject.name()));
   }
 }

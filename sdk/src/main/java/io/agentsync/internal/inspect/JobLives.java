@@ -4,9 +4,12 @@ import io.agentsync.internal.follow.SignsOfLifeReader;
 import io.agentsync.internal.registry.AgentLiveness;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.registry.SignsOfLife;
+import io.agentsync.internal.registry.SignsOfLife.ProcessLife;
+import io.agentsync.internal.registry.SignsOfLife.SessionLife;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.JournalStore.Life;
 import io.agentsync.journal.SessionState;
+import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Moment;
 import java.util.List;
@@ -52,8 +55,24 @@ final class JobLives {
     return found.provenAlive() || liveness == Liveness.ALIVE || liveness == Liveness.LATE;
   }
 
+  /** Returns an agent with its liveness; empty if it no longer counts as registered. */
+  Optional<AgentInfo> info(String name, Registration agent) {
+    SignsOfLife found =
+        agent
+            .session()
+            .map(it -> mayLive(it) ? SessionLife.ALIVE : SessionLife.DEAD)
+            .map(
+                it ->
+                    new SignsOfLife(
+                        Optional.of(it), Optional.empty(), Optional.empty(), ProcessLife.UNKNOWN))
+            .orElseGet(() -> signs.probe(agent));
+    return agent.endedWithClient(found)
+        ? Optional.empty()
+        : Optional.of(agent.info(name, found, now));
+  }
+
   /** A version without jobs deletes dead sessions even though a job refers to them. */
-  private boolean mayLive(String session) {
+  boolean mayLive(String session) {
     SessionState state = sessions.get(session);
     return state != null && state.info().life() != Life.DEAD;
   }

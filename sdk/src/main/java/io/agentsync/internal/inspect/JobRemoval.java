@@ -13,6 +13,7 @@ import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.session.GroupRemoval;
 import io.agentsync.internal.state.JournalState;
 import io.agentsync.internal.syncpoint.CompletionRule;
+import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherRecord.Discard;
 import io.agentsync.internal.syncpoint.Generation;
@@ -53,7 +54,6 @@ import org.slf4j.LoggerFactory;
 record JobRemoval(JournalStore store, TimeSource time) {
 
   private static final Logger LOG = LoggerFactory.getLogger(JobRemoval.class);
-  private static final String ACTOR = "cleanup";
 
   /**
    * Deregisters the agents whose sessions are dead. Once those sessions are deleted, nothing else
@@ -204,7 +204,7 @@ record JobRemoval(JournalStore store, TimeSource time) {
    */
   private List<SyncRecord> closingBlank(long number) {
     String nonce = newOp();
-    Spec spec = new Spec(Set.of(ACTOR), CompletionRule.ALL, Duration.ofSeconds(1));
+    Spec spec = new Spec(Set.of(End.BY_CLEANUP), CompletionRule.ALL, Duration.ofSeconds(1));
     return List.of(
         new Declare(nonce, number, spec, time.now()),
         abort(number, nonce),
@@ -212,7 +212,8 @@ record JobRemoval(JournalStore store, TimeSource time) {
   }
 
   private Abort abort(long number, String nonce) {
-    return new Abort(newOp(), number, nonce, ACTOR, Optional.of("the job has expired"), time.now());
+    return new Abort(
+        newOp(), number, nonce, End.BY_CLEANUP, Optional.of("the job has expired"), time.now());
   }
 
   private <R, S extends JournalState<R>> boolean remove(

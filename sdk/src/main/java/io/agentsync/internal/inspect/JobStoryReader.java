@@ -1,15 +1,15 @@
 package io.agentsync.internal.inspect;
 
+import io.agentsync.internal.diagnosis.CanceledJob;
 import io.agentsync.internal.follow.ActivityJournals;
-import io.agentsync.internal.follow.AgentReader;
-import io.agentsync.internal.follow.JobJournals;
-import io.agentsync.internal.follow.SignsOfLifeReader;
 import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.history.AgentLane;
 import io.agentsync.internal.history.CriticalPath;
+import io.agentsync.internal.inspect.JobAgentReader.Read;
+import io.agentsync.internal.inspect.JobFactsReader.Job;
 import io.agentsync.internal.registry.ActivityRecord.Sampled;
-import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.view.StoreView;
+import io.agentsync.journal.JournalName;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Problem;
 import io.agentsync.model.StoreException;
@@ -21,7 +21,6 @@ import io.agentsync.model.report.JobStory;
 import io.agentsync.model.report.JobStory.Member;
 import io.agentsync.model.report.JobStory.Wait;
 import io.agentsync.model.report.JobStory.Work;
-import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Scope;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -39,20 +38,19 @@ public final class JobStoryReader {
   private final StoreView store;
   private final TimeSource time;
   private final Scope scope;
-  private final AgentStints stints;
+  private final JobAgentReader registry;
 
   public JobStoryReader(StoreView store, TimeSource time, Scope scope) {
     this.store = store;
     this.time = time;
     this.scope = scope;
-    this.stints = new AgentStints(store);
+    this.registry = new JobAgentReader(store, time);
   }
 
   /** Returns whether an agent was registered for the run, which may not have any wait. */
   public boolean hasAgents() {
-    return stints.read(scope, Set.of(), Instant.MAX).values().stream()
-        .flatMap(it -> it.stints().stream())
-        .anyMatch(it -> it.run().equals(scope.run()));
+    return registry.search(scope, Set.of(), Instant.MAX).values().stream()
+        .anyMatch(this::hasWorkedHere);
   }
 
   public JobStory read() {
@@ -60,10 +58,17 @@ public final class JobStoryReader {
         StoryWaits.read(
             store, scope, StoryWaits.names(store, scope), SyncPointJournals.KIND, time.now());
     List<Problem> problems = new ArrayList<>(waits.problems());
-    List<StoryAgent> agents = withPresent(agents(waits, problems), problems);
-    Optional<Cancellation> canceled =
-        scope.job().flatMap(id -> JobJournals.cancellation(store, id));
-    JobOutcome outcome = outcome(waits, agents, canceled.isPresent());
+    List<StoryAgent> agents = agents(waits, problems);
+    KnownJobs jobs = new KnownJobs(store, scope);
+    Optional<Cancellation> canceled = jobs.cancellation(scope).map(CanceledJob::by);
+    Job job =
+        new JobFactsReader(store, time, jobs, problems::add)
+            .judge(
+                scope,
+                waits.newest(),
+                it -> waits.isArchived(store, it),
+                agents.stream().flatMap(it -> it.part().stream()).toList());
+    JobOutcome outcome = job.verdict().outcome();
     NavigableSet<Instant> times = waits.times();
     agents.stream().flatMap(StoryAgent::times).forEach(times::add);
     if (outcome == JobOutcome.RUNNING || times.isEmpty()) {
@@ -71,7 +76,7 @@ public final class JobStoryReader {
     }
     Instant from = times.first();
     Instant to = times.last();
-    List<Wait> explained = waits.explained(store, time, canceled.isPresent(), to);
+    List<Wait> explained = waits.explained(store, time, job, to);
     List<Member> members = members(agents, explained, from, to);
     return new JobStory(
         scope,
@@ -82,7 +87,7 @@ public final class JobStoryReader {
         explained,
         members,
         new CriticalPath(members, explained).since(from),
-        new UsualTime(store, stints, waits, outcome, time.now()).find(),
+        new UsualTime(store, registry, waits, outcome, time.now()).find(),
         problems);
   }
 
@@ -90,35 +95,38 @@ public final class JobStoryReader {
     Set<String> named = waits.agents();
     Instant since =
         scope.isJob() ? Instant.EPOCH : waits.times().stream().findFirst().orElse(Instant.EPOCH);
+    Map<JournalName, Read> found = registry.search(scope, named, since);
+    found
+        .entrySet()
+        .removeIf(
+            it ->
+                !scope.isJob()
+                    && !named.contains(it.getKey().id())
+                    && !hasWorkedHere(it.getValue()));
+    Map<JournalName, AgentInfo> infos = registry.infos(found);
+    StoreView batch =
+        store.prefetch(
+            found.keySet().stream()
+                .map(it -> ActivityJournals.in(scope).journal(it.id()))
+                .toList());
     List<StoryAgent> agents = new ArrayList<>();
-    stints
-        .read(scope, named, since)
-        .forEach(
-            (name, read) -> {
-              StoryAgent agent = StoryAgent.of(name, read.stints(), scope, named.contains(name));
-              if (scope.isJob() || named.contains(name) || !agent.own().isEmpty()) {
-                agents.add(agent);
-                problems.addAll(read.problems());
-              }
-            });
+    found.forEach(
+        (name, read) -> {
+          problems.addAll(read.problems());
+          agents.add(
+              StoryAgent.of(
+                  name.id(),
+                  read,
+                  scope,
+                  named.contains(name.id()),
+                  Optional.ofNullable(infos.get(name)),
+                  samples(batch, name.id(), problems)));
+        });
     return agents;
   }
 
-  /** Adds the liveness and the samples of each agent. */
-  private List<StoryAgent> withPresent(List<StoryAgent> agents, List<Problem> problems) {
-    Map<String, Registration> standing = new HashMap<>();
-    agents.forEach(agent -> agent.registration().ifPresent(it -> standing.put(agent.name(), it)));
-    Map<String, AgentInfo> infos =
-        new AgentReader(store, time, scope).infos(standing, new SignsOfLifeReader(store));
-    StoreView batch =
-        store.prefetch(
-            agents.stream().map(it -> ActivityJournals.in(scope).journal(it.name())).toList());
-    return agents.stream()
-        .map(
-            it ->
-                it.with(
-                    Optional.ofNullable(infos.get(it.name())), samples(batch, it.name(), problems)))
-        .toList();
+  private boolean hasWorkedHere(Read agent) {
+    return agent.stints().stream().anyMatch(it -> it.run().equals(scope.run()));
   }
 
   private List<Sampled> samples(StoreView batch, String agent, List<Problem> problems) {
@@ -133,25 +141,6 @@ public final class JobStoryReader {
       problems.add(new Problem(e.place(), e.reason()));
       return List.of();
     }
-  }
-
-  private JobOutcome outcome(StoryWaits waits, List<StoryAgent> agents, boolean canceled) {
-    List<WaitStatus> statuses = waits.statuses(store, canceled, time.now());
-    List<StoryAgent> needed =
-        agents.stream()
-            .filter(it -> !JobFacts.isDealtWith(it.name(), it.working(), waits.newest(), statuses))
-            .toList();
-    boolean current = scope.job().map(id -> JobJournals.isCurrent(store, id)).orElse(true);
-    JobOutcome.Agents standing = JobOutcome.Agents.ENDED;
-    if (current && needed.stream().anyMatch(StoryAgent::working)) {
-      standing = JobOutcome.Agents.WORKING;
-    } else if (waits.hasDeadLead(store, time.now())
-        || (needed.stream().anyMatch(StoryAgent::failed)
-            && waits.newest().stream().noneMatch(JobFacts::isAbandoned))) {
-      standing = JobOutcome.Agents.FAILED;
-    }
-    JobOutcome outcome = JobOutcome.of(statuses, canceled, standing);
-    return !current && outcome == JobOutcome.RUNNING ? JobOutcome.ABANDONED : outcome;
   }
 
   private static List<Member> members(

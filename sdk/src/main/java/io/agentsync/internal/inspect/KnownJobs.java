@@ -11,6 +11,7 @@ import io.agentsync.model.report.Cancellation;
 import io.agentsync.model.report.WaitStatus.Standing;
 import io.agentsync.model.text.Scope;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,9 +47,17 @@ final class KnownJobs {
 
   Collection<String> current() {
     if (current == null) {
-      current = JobJournals.current(store);
+      current = new LinkedHashSet<>(JobJournals.current(store));
     }
     return current;
+  }
+
+  /** Returns whether a scope is a job that is no longer current. */
+  boolean isCleanedUp(Scope scope) {
+    return scope
+        .job()
+        .filter(id -> !(current == null ? JobJournals.isCurrent(store, id) : current.contains(id)))
+        .isPresent();
   }
 
   /** Returns the spaces of the sync points that the report covers, the jobs last. */

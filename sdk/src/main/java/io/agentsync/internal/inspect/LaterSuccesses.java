@@ -5,15 +5,14 @@ import io.agentsync.internal.follow.JournalReader;
 import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.registry.AgentRecord;
 import io.agentsync.internal.registry.AgentState;
-import io.agentsync.internal.registry.Assignment;
-import io.agentsync.internal.registry.Registration;
-import io.agentsync.internal.state.JournalState;
+import io.agentsync.internal.registry.JobAgent;
+import io.agentsync.internal.registry.Stint;
 import io.agentsync.internal.syncpoint.Gather;
+import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.Space;
-import io.agentsync.model.AgentStatus;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.StoreUnreachableException;
@@ -112,7 +111,11 @@ public final class LaterSuccesses {
   }
 
   private static List<Success> successes(SyncPointReader reader, JournalName name) {
-    return states(reader, name).stream()
+    List<SyncPoint> journals = new ArrayList<>();
+    reader
+        .readAll(name, past -> journals.add(past.state()))
+        .ifPresent(it -> journals.add(it.state()));
+    return journals.stream()
         .flatMap(it -> it.generations().stream())
         .filter(
             it ->
@@ -138,38 +141,17 @@ public final class LaterSuccesses {
     return new Search(
         names.iterator(),
         name ->
-            states(reader, name).stream()
-                .flatMap(it -> finished(name, it).stream())
+            finished(name, Stint.of(AgentJournals.readAll(reader, name)))
                 .filter(it -> key(new ScopedName(name.id(), it.scope())).equals(key))
                 .toList(),
         new ArrayList<>());
   }
 
-  private static Optional<Success> finished(JournalName name, AgentState agent) {
-    Registration last = agent.newest().orElse(null);
-    if (last == null
-        || last.status() == AgentStatus.ERROR
-        || agent
-            .deregistered()
-            .filter(
-                it ->
-                    it.failure().isEmpty()
-                        && !it.op().startsWith(AgentRecord.Deregister.BY_CLEANUP))
-            .isEmpty()) {
-      return Optional.empty();
-    }
-    Scope run =
-        name.space().inJob()
-            ? SyncSpaces.scopeOf(name.space())
-            : Scope.ofRun(last.profile().assignment().flatMap(Assignment::run));
-    return Optional.of(new Success(run, last.since().wall()));
-  }
-
-  private static <S extends JournalState<R>, R> List<S> states(
-      JournalReader<R, S> reader, JournalName name) {
-    List<S> states = new ArrayList<>();
-    reader.readAll(name, past -> states.add(past.state())).ifPresent(it -> states.add(it.state()));
-    return states;
+  private static Stream<Success> finished(JournalName name, List<Stint> stints) {
+    return JobAgent.of(name.id(), SyncSpaces.scopeOf(name.space()), stints, Optional.empty())
+        .stream()
+        .filter(it -> it.latest().hasFinished() && it.latest().end().isPresent())
+        .map(it -> new Success(it.scope(), it.latest().from()));
   }
 
   private Stream<JournalName> journals(Space space) {

@@ -20,6 +20,7 @@ import io.agentsync.model.Problem;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.UnknownSyncPointException;
 import io.agentsync.model.UnreadableSyncPointException;
+import io.agentsync.model.report.AgentTrouble;
 import io.agentsync.model.report.Audience;
 import io.agentsync.model.report.Diagnoses;
 import io.agentsync.model.report.Explanation;
@@ -29,9 +30,7 @@ import io.agentsync.model.report.Survey;
 import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Scope;
-import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +38,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
-import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -91,21 +89,31 @@ public final class StoreInspector {
 
   /** Returns the newest generations of all sync points in a run, a job or the whole store. */
   public Survey survey(Scope scope) {
+    return survey(scope, Depth.STATUS);
+  }
+
+  /** Returns the same with the agents that are in trouble. */
+  public Survey surveyWithAgents(Scope scope) {
+    return survey(scope, Depth.AGENTS);
+  }
+
+  private Survey survey(Scope scope, Depth depth) {
     List<WaitStatus> found = new ArrayList<>();
     List<Explanation> causes = new ArrayList<>();
     List<Problem> problems = new ArrayList<>();
-    examine(
-        scope,
-        false,
-        read -> {
-          problems.addAll(read.problems());
-          for (Subject subject : read.subjects()) {
-            found.add(read.diagnoser().describe(subject, audience));
-            problems.addAll(subject.problems());
-          }
-          causes.addAll(read.causes());
-        });
-    return new Survey(scope.run(), found, worstFirst(causes), problems);
+    List<AgentTrouble> agents =
+        examine(
+            scope,
+            depth,
+            read -> {
+              problems.addAll(read.problems());
+              for (Subject subject : read.subjects()) {
+                found.add(read.diagnoser().describe(subject, audience));
+                problems.addAll(subject.problems());
+              }
+              causes.addAll(read.causes());
+            });
+    return new Survey(scope.run(), found, worstFirst(causes), problems, agents);
   }
 
   /** Returns the sync points of one ID in all runs and current jobs, and outside them. */
@@ -213,31 +221,20 @@ public final class StoreInspector {
 
   /** Diagnoses all sync points in a run, a job or the whole store. */
   public Diagnoses diagnoseAll(Scope scope) {
-    Map<ScopedName, Instant> accountedFor = new HashMap<>();
+
     List<WaitDiagnosis> found = new ArrayList<>();
     List<Explanation> causes = new ArrayList<>();
     List<Problem> problems = new ArrayList<>();
-    examine(
-        scope,
-        true,
-        read -> {
-          problems.addAll(read.problems());
-          causes.addAll(read.causes());
-          found.addAll(diagnoseEach(read));
-          read.subjects().forEach(it -> addAccountedFor(it, accountedFor));
-        });
-    return new Diagnoses(found, worstFirst(causes), problems, accountedFor);
-  }
-
-  private static void addAccountedFor(Subject point, Map<ScopedName, Instant> all) {
-    point
-        .accountsFor()
-        .forEach(
-            (agent, until) ->
-                all.merge(
-                    ScopedName.ofAgent(agent, point.scope()),
-                    until,
-                    BinaryOperator.maxBy(Comparator.naturalOrder())));
+    List<AgentTrouble> agents =
+        examine(
+            scope,
+            Depth.FINDINGS,
+            read -> {
+              problems.addAll(read.problems());
+              causes.addAll(read.causes());
+              found.addAll(diagnoseEach(read));
+            });
+    return new Diagnoses(found, worstFirst(causes), problems, agents);
   }
 
   private List<WaitDiagnosis> diagnoseEach(Examined read) {
@@ -255,15 +252,30 @@ public final class StoreInspector {
     return found;
   }
 
-  /**
-   * Examines each space that a scope covers.
-   *
-   * @param whole whether the sync points are diagnosed themselves
-   */
-  private void examine(Scope scope, boolean whole, Consumer<Examined> each) {
+  /** How much a report on many sync points finds out. Each level includes the ones before it. */
+  private enum Depth {
+    STATUS,
+    AGENTS,
+    FINDINGS
+  }
+
+  /** Examines each space that a scope covers, and returns the agents that are in trouble. */
+  private List<AgentTrouble> examine(Scope scope, Depth depth, Consumer<Examined> each) {
     KnownJobs jobs = new KnownJobs(store, scope);
-    new Examination(store, time, jobs, (view, spaces) -> subjects.read(view, spaces, whole))
-        .examine(jobs.spaces(), each);
+    StoreView whole = store.whole();
+    Examination examination =
+        new Examination(
+            whole,
+            time,
+            jobs,
+            (view, spaces) -> subjects.read(view, spaces, depth == Depth.FINDINGS));
+    if (depth == Depth.STATUS) {
+      examination.examine(jobs.spaces(), each);
+      return List.of();
+    }
+    TroubledAgents agents = new TroubledAgents(whole, time, scope, jobs);
+    examination.examine(jobs.spaces(), each.andThen(agents::add));
+    return agents.finish(examination);
   }
 
   private List<Explanation> worstFirst(List<Explanation> causes) {

@@ -1,17 +1,18 @@
 package io.agentsync.internal.inspect;
 
+import io.agentsync.internal.history.AgentSteps;
 import io.agentsync.internal.history.Instants;
-import io.agentsync.internal.history.Stint;
+import io.agentsync.internal.inspect.JobAgentReader.Read;
 import io.agentsync.internal.registry.ActivityRecord.Sampled;
-import io.agentsync.internal.registry.AgentFailure;
-import io.agentsync.internal.registry.Assignment;
-import io.agentsync.internal.registry.Registration;
+import io.agentsync.internal.registry.Ending;
+import io.agentsync.internal.registry.JobAgent;
+import io.agentsync.internal.registry.Stint;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.ErrorDetail;
-import io.agentsync.model.Liveness;
 import io.agentsync.model.report.JobStory.Fault;
 import io.agentsync.model.report.JobStory.Span;
 import io.agentsync.model.report.JobStory.Work;
+import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.text.Scope;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -23,12 +24,14 @@ import java.util.stream.Stream;
 /**
  * What the registry knows of one agent's part in a job or run.
  *
- * @param own the registrations that were made for it
+ * @param part the agent as the judge sees it; empty if it does not count there
+ * @param own the registrations that were made for the job or run
  * @param shared the registrations for any run, of which only the time of this run counts
- * @param info the agent as it is now, if one of these registrations is current
+ * @param info the agent as it is now, if it is registered
  */
 record StoryAgent(
     String name,
+    Optional<JobAgent> part,
     List<Stint> own,
     List<Stint> shared,
     Optional<AgentInfo> info,
@@ -37,77 +40,52 @@ record StoryAgent(
   /**
    * Selects the registrations that concern a job or run. Its waits may or may not name the agent.
    */
-  static StoryAgent of(String name, List<Stint> stints, Scope scope, boolean named) {
+  static StoryAgent of(
+      String name,
+      Read read,
+      Scope scope,
+      boolean named,
+      Optional<AgentInfo> info,
+      List<Sampled> samples) {
     List<Stint> own = new ArrayList<>();
     List<Stint> shared = new ArrayList<>();
-    for (Stint stint : stints) {
+    for (Stint stint : read.stints()) {
       if (scope.isJob() || stint.run().equals(scope.run())) {
         own.add(stint);
       } else if (named && stint.run().isEmpty()) {
         shared.add(stint);
       }
     }
-    return new StoryAgent(name, own, shared, Optional.empty(), List.of());
-  }
-
-  StoryAgent with(Optional<AgentInfo> now, List<Sampled> sampled) {
-    return new StoryAgent(name, own, shared, now, sampled);
-  }
-
-  Optional<Registration> registration() {
-    return Stream.concat(own.stream(), shared.stream())
-        .filter(Stint::current)
-        .map(Stint::last)
-        .findFirst();
-  }
-
-  private Optional<Stint> latest() {
-    return own.stream().reduce((earlier, later) -> later);
-  }
-
-  private boolean is(Liveness liveness) {
-    return info.filter(it -> it.liveness() == liveness).isPresent();
-  }
-
-  private boolean runs(Stint stint) {
-    return stint.current() && info.isPresent() && !is(Liveness.DEAD);
-  }
-
-  boolean working() {
-    return latest()
-        .filter(this::runs)
-        .filter(it -> it.fault().isEmpty() || is(Liveness.ALIVE))
-        .isPresent();
-  }
-
-  boolean failed() {
-    return !working() && latest().filter(it -> !passedOn(it)).flatMap(this::fault).isPresent();
-  }
-
-  private static boolean passedOn(Stint stint) {
-    return stint.failure().flatMap(AgentFailure::passedOn).isPresent();
+    Optional<JobAgent> part =
+        read.parts(name, ScopedName.registryOf(scope), info).stream()
+            .filter(it -> it.scope().equals(scope))
+            .findFirst();
+    return new StoryAgent(name, part, own, shared, info, samples);
   }
 
   private Optional<Fault> fault(Stint stint) {
-    if (stint.fault().isPresent() || stint.end().isPresent()) {
-      return stint.fault();
+    Ending ending = stint.ending(info);
+    if (ending instanceof Ending.Died died) {
+      String step = died.action().map(" (%s)"::formatted).orElse("");
+      String words = stint.current() ? "died" : "did not record its end";
+      return Optional.of(new Fault(lastSign(stint), words + step, ErrorDetail.NONE));
     }
-    String step = stint.last().action().map(" (%s)"::formatted).orElse("");
-    if (stint.current()) {
-      return is(Liveness.DEAD)
-          ? Optional.of(new Fault(lastSign(stint), "died" + step, ErrorDetail.NONE))
-          : Optional.empty();
-    }
-    return stint
-        .last()
-        .session()
-        .map(any -> new Fault(lastSign(stint), "did not record its end" + step, ErrorDetail.NONE));
+    // An error is worth showing even if the agent has continued, or has left properly.
+    return (ending instanceof Ending.Failed failed ? Optional.of(failed) : stint.reportedError())
+        .map(it -> new Fault(it.at(), words(it), it.detail()));
+  }
+
+  private static String words(Ending.Failed failed) {
+    return failed
+        .thrown()
+        .map(it -> "threw " + it.error())
+        .orElse("failed" + failed.action().map(": "::concat).orElse(""));
   }
 
   /** Returns its errors, except those that only repeat a failed wait or one of its failed tries. */
   List<Fault> faults(List<Work> tries) {
     return own.stream()
-        .filter(it -> !passedOn(it))
+        .filter(it -> !(it.ending(info) instanceof Ending.PassedOn))
         .filter(
             it ->
                 tries.stream()
@@ -126,26 +104,28 @@ record StoryAgent(
   }
 
   private Instant lastSign(Stint stint) {
-    if (stint.fault().isPresent()) {
-      return stint.fault().get().at();
-    }
-    Instant last = stint.lastRecord();
-    if (stint.end().isEmpty()) {
+    Instant last = stint.lastSign(info);
+    if (stint.end().isEmpty() && stint.reportedError().isEmpty()) {
       for (Sampled sample : samples) {
-        if (sample.registeredAt().toEpochMilli() == stint.from().toEpochMilli()) {
+        if (sample.registeredAt().toEpochMilli() == stint.last().since().wall().toEpochMilli()) {
           last = Instants.later(last, sample.at());
         }
       }
     }
-    return stint.current() && is(Liveness.DEAD)
-        ? Instants.later(last, info.orElseThrow().lastSeen())
-        : last;
+    return last;
+  }
+
+  private boolean runs(Stint stint) {
+    return stint.ending(info) instanceof Ending.Running;
   }
 
   /** Returns its steps between the beginning and the end of the job. */
   List<Span> steps(Instant from, Instant to, List<Work> tries) {
     return Stream.concat(shared.stream(), own.stream())
-        .flatMap(it -> it.steps(name, endOfWork(it, runs(it) ? to : lastSign(it), tries)).stream())
+        .flatMap(
+            it ->
+                AgentSteps.of(it, name, endOfWork(it, runs(it) ? to : lastSign(it), tries))
+                    .stream())
         .filter(it -> !it.to().isBefore(from) && !it.from().isAfter(to))
         .map(it -> it.during(Instants.later(from, it.from()), Instants.earlier(to, it.to())))
         .toList();
@@ -153,7 +133,7 @@ record StoryAgent(
 
   /** A worker is done when it delivers, although a fan-out deregisters it later, in a batch. */
   private static Instant endOfWork(Stint stint, Instant end, List<Work> tries) {
-    if (stint.last().profile().assignment().flatMap(Assignment::gather).isEmpty()) {
+    if (stint.gather().isEmpty()) {
       return end;
     }
     return tries.stream()

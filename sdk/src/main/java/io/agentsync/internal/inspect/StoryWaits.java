@@ -1,6 +1,5 @@
 package io.agentsync.internal.inspect;
 
-import io.agentsync.internal.diagnosis.LostLead;
 import io.agentsync.internal.diagnosis.facts.TrackRecord;
 import io.agentsync.internal.evidence.Diagnoser;
 import io.agentsync.internal.evidence.Registries;
@@ -8,19 +7,16 @@ import io.agentsync.internal.evidence.Subject;
 import io.agentsync.internal.evidence.WaitEvidence;
 import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.history.WaitReplay;
-import io.agentsync.internal.syncpoint.Gather;
+import io.agentsync.internal.inspect.JobFactsReader.Job;
 import io.agentsync.internal.syncpoint.Generation;
-import io.agentsync.internal.syncpoint.SyncStatuses;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
-import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Space;
 import io.agentsync.model.Cause;
 import io.agentsync.model.Moment;
 import io.agentsync.model.Problem;
 import io.agentsync.model.SyncState;
-import io.agentsync.model.SyncStatus;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.report.Audience;
 import io.agentsync.model.report.Explanation;
@@ -30,7 +26,6 @@ import io.agentsync.model.text.Scope;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -92,38 +87,14 @@ record StoryWaits(
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  List<WaitStatus> statuses(StoreView store, boolean canceled, Moment now) {
-    return newest.stream()
-        .map(it -> afterCleanup(store, it.name(), it.describe(canceled, now, Audience.ANYONE)))
-        .toList();
-  }
-
-  private WaitStatus afterCleanup(StoreView store, JournalName name, WaitStatus wait) {
-    return JobFacts.afterCleanup(
-        wait, () -> !scope.isJob() && !store.list(name.space()).contains(name));
-  }
-
-  /** Returns the agents whose failure is for a wait to judge. */
-  Set<String> accountedFor() {
-    Set<String> agents = new HashSet<>();
-    for (Subject it : newest) {
-      agents.addAll(it.accountsFor().keySet());
-      if (it.status().state() == SyncState.COMPLETED) {
-        Set<String> succeeded =
-            it.newest()
-                .flatMap(Generation::asGather)
-                .map(Gather::succeeded)
-                .orElse(it.status().arrived());
-        it.status().required().stream()
-            .filter(agent -> !succeeded.contains(agent))
-            .forEach(agents::add);
-      }
-    }
-    return agents;
+  /** Returns whether a cleanup has moved a wait of a run to the history. */
+  boolean isArchived(StoreView store, JournalName name) {
+    return !scope.isJob() && !store.list(name.space()).contains(name);
   }
 
   /** Returns every generation with its cause, for a story that ends at the given time. */
-  List<Wait> explained(StoreView store, TimeSource time, boolean canceled, Instant until) {
+  List<Wait> explained(StoreView store, TimeSource time, Job job, Instant until) {
+    boolean canceled = job.facts().canceled();
     Space space = SyncSpaces.syncPoints(scope);
     Diagnoser diagnoser =
         new Diagnoser(newest, new Registries(store, time).in(space), id -> List.of(), time.now());
@@ -135,12 +106,11 @@ record StoryWaits(
             Generation generation = replay.generation();
             // A wait that had failed before the cancellation keeps its outcome.
             WaitStatus point =
-                afterCleanup(
-                    store,
-                    name,
-                    describe(name, generation, canceled && generation.open(), time.now()));
-            Optional<Cause> cause =
-                canceled ? Optional.empty() : deadLead(store, name, generation, time.now());
+                JobFactsReader.afterCleanup(
+                    Subject.of(name, generation, time.now())
+                        .describe(canceled && generation.open(), time.now(), Audience.ANYONE),
+                    () -> isArchived(store, name));
+            Optional<Cause> cause = lostLead(job, name, generation, time.now());
             if (point.countsAs(SyncState.ERROR)) {
               cause =
                   diagnoser
@@ -181,35 +151,15 @@ record StoryWaits(
         .toList();
   }
 
-  private WaitStatus describe(
-      JournalName name, Generation generation, boolean canceled, Moment now) {
-    SyncStatus status = SyncStatuses.status(name.id(), generation, now).inRun(scope.run());
-    return new Subject(
-            name, status, Optional.of(generation), TrackRecord.NONE, Map.of(), List.of(), List.of())
-        .describe(canceled, now, Audience.ANYONE);
-  }
-
-  boolean hasDeadLead(StoreView store, Moment now) {
-    return newest.stream()
-        .anyMatch(
-            it -> it.newest().flatMap(wait -> deadLead(store, it.name(), wait, now)).isPresent());
-  }
-
-  /** A lead need not be registered, so its death may show only in its session (G-15). */
-  private Optional<Cause> deadLead(StoreView store, JournalName name, Generation wait, Moment now) {
-    if (!(wait instanceof Gather gather)
-        || !gather.completed()
-        || gather.collected()
-        || !gather.claims().stream()
-            .allMatch(
-                it ->
-                    it.session()
-                        .filter(id -> store.probe(id) == JournalStore.Life.DEAD)
-                        .isPresent())) {
-      return Optional.empty();
-    }
-    return new LostLead(name.id(), scope, gather)
-        .explain(gather.waiting(), List.of(), now.wall())
+  private Optional<Cause> lostLead(Job job, JournalName name, Generation generation, Moment now) {
+    return job.verdict().withoutLead().stream()
+        .filter(
+            it ->
+                it.id().equals(name.id())
+                    && it.status().status().generation() == generation.number())
+        .findFirst()
+        .flatMap(it -> job.facts().lostLead(it))
+        .flatMap(it -> it.explain(name.id(), scope, now.wall()))
         .map(Explanation::cause);
   }
 }

@@ -2,8 +2,15 @@ package io.agentsync.internal.inspect;
 
 import io.agentsync.internal.follow.JobJournals;
 import io.agentsync.internal.follow.SyncPointJournals;
+import io.agentsync.internal.inspect.JobAgentReader.Read;
+import io.agentsync.internal.judge.JobFacts;
+import io.agentsync.internal.judge.JobJudge;
+import io.agentsync.internal.judge.JobWait;
+import io.agentsync.internal.registry.JobAgent;
+import io.agentsync.internal.registry.SignsOfLife;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.journal.JournalName;
+import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Moment;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.StoreUnreachableException;
@@ -13,6 +20,7 @@ import io.agentsync.model.report.JobStory.Usual;
 import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -30,7 +38,7 @@ import java.util.stream.Stream;
  * between half and twice as many agents. It reads a bounded number of jobs, however many there are.
  */
 record UsualTime(
-    StoreView store, AgentStints stints, StoryWaits own, JobOutcome outcome, Moment now) {
+    StoreView store, JobAgentReader registry, StoryWaits own, JobOutcome outcome, Moment now) {
   private static final int MOST_CANDIDATES = 40;
   private static final int FEWEST = 3;
   private static final int MOST = 9;
@@ -68,7 +76,7 @@ record UsualTime(
     int middle = found < 0 ? -found - 1 : found;
     // Of agents that many runs share, only a part of the history has been read.
     Stream<Scope> sameAgents =
-        scope.isJob() ? Stream.of() : stints.runs().stream().limit(MOST_CANDIDATES / 2);
+        scope.isJob() ? Stream.of() : registry.runs().stream().limit(MOST_CANDIDATES / 2);
     Stream<Scope> neighbors =
         IntStream.range(
                 Math.max(0, middle - MOST_CANDIDATES),
@@ -98,8 +106,7 @@ record UsualTime(
     List<JournalName> names = StoryWaits.names(store, other);
     Set<String> ids = ids(other, names);
     Set<String> ownIds = ids(own.scope(), own.all().keySet());
-    boolean finished = outcome == JobOutcome.GOOD || outcome == JobOutcome.PARTIAL;
-    if (!(finished ? ids.equals(ownIds) : ids.containsAll(ownIds))) {
+    if (!(isSuccess(outcome) ? ids.equals(ownIds) : ids.containsAll(ownIds))) {
       return Optional.empty();
     }
     StoryWaits waits =
@@ -114,19 +121,31 @@ record UsualTime(
       return Optional.empty();
     }
     Instant first = times.first();
-    Set<String> accountedFor = waits.accountedFor();
-    for (Map.Entry<String, AgentStints.Read> read :
-        stints.read(other, agents, Instant.MAX).entrySet()) {
-      StoryAgent agent = StoryAgent.of(read.getKey(), read.getValue().stints(), other, false);
-      boolean unread = agents.contains(agent.name()) && read.getValue().since().isAfter(first);
-      if (unread
-          || (!accountedFor.contains(agent.name())
-              && (agent.failed() || agent.registration().isPresent()))) {
+    List<JobAgent> parts = new ArrayList<>();
+    for (Map.Entry<JournalName, Read> each :
+        registry.search(other, agents, Instant.MAX).entrySet()) {
+      String name = each.getKey().id();
+      Read read = each.getValue();
+      if (agents.contains(name) && read.since().isAfter(first)) {
         return Optional.empty();
       }
+      // Dead or alive, an agent that is still registered rules the job out, so its session is not
+      // read.
+      Optional<AgentInfo> info =
+          read.registration().map(it -> it.info(name, SignsOfLife.NO_SESSION, now));
+      StoryAgent agent = StoryAgent.of(name, read, other, false, info, List.of());
+      agent.part().ifPresent(parts::add);
       agent.times().forEach(times::add);
     }
-    return Optional.of(Duration.between(times.first(), times.last()));
+    List<JobWait> judged =
+        waits.newest().stream().map(it -> it.forJudge(false, now, session -> false)).toList();
+    return Optional.of(Duration.between(times.first(), times.last()))
+        .filter(
+            any -> isSuccess(JobJudge.judge(new JobFacts(false, false, judged, parts)).outcome()));
+  }
+
+  private static boolean isSuccess(JobOutcome outcome) {
+    return outcome == JobOutcome.GOOD || outcome == JobOutcome.PARTIAL;
   }
 
   private static Set<String> ids(Scope scope, Collection<JournalName> waits) {

@@ -6,26 +6,23 @@ import io.agentsync.internal.diagnosis.FailedWaits;
 import io.agentsync.internal.diagnosis.facts.TrackRecord;
 import io.agentsync.internal.evidence.Diagnoser;
 import io.agentsync.internal.evidence.Registries;
+import io.agentsync.internal.evidence.Subject;
 import io.agentsync.internal.follow.JobJournals;
 import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.syncpoint.Gather;
-import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.internal.syncpoint.Generation;
-import io.agentsync.internal.syncpoint.JobRecord;
 import io.agentsync.internal.syncpoint.SyncRecord;
-import io.agentsync.internal.syncpoint.SyncStatuses;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.Space;
-import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Problem;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.StoreUnreachableException;
 import io.agentsync.model.SyncState;
-import io.agentsync.model.SyncStatus;
 import io.agentsync.model.TimeSource;
+import io.agentsync.model.report.Audience;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Scope;
@@ -33,7 +30,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +50,7 @@ public final class VanishedFailures {
   private final KnownJobs jobs;
 
   /** A failure, with the generation in which it happened. */
-  public record Found(Explanation explanation, SyncStatus status, Optional<GatherStatus> gather) {}
+  public record Found(Explanation explanation, WaitStatus point) {}
 
   public VanishedFailures(StoreView store, TimeSource time, Scope covered, Instant since) {
     this.store = store.whole();
@@ -70,7 +66,7 @@ public final class VanishedFailures {
     Set<JournalName> names = removed();
     for (WaitStatus point : current) {
       JournalName name = SyncSpaces.syncPoints(point.scope()).journal(point.status().syncId());
-      shown.put(name, point.status().generation());
+      shown.put(name, point.decisiveGeneration());
       if (point.status().generation() > 1
           && !point.status().endedAt().orElse(since).isBefore(since)) {
         names.add(name);
@@ -83,7 +79,9 @@ public final class VanishedFailures {
         suspects.put(
             name,
             recent(reader, name).stream()
-                .filter(it -> it.number() != shown.getOrDefault(name, 0L) && mayHaveFailed(it))
+                .filter(
+                    it ->
+                        it.number() < shown.getOrDefault(name, Long.MAX_VALUE) && mayHaveFailed(it))
                 .toList());
       } catch (StoreUnreachableException e) {
         throw e;
@@ -134,12 +132,8 @@ public final class VanishedFailures {
             it ->
                 new Found(
                     it,
-                    SyncStatuses.status(name.id(), wait, time.now()),
-                    wait.asGather()
-                        .map(
-                            gather ->
-                                GatherSnapshot.of(name.id(), name.space().run(), gather, time.now())
-                                    .status())));
+                    Subject.of(name, wait, time.now())
+                        .describe(false, time.now(), Audience.ANYONE)));
   }
 
   /** Reads the whole history only if the current journal does not go back far enough. */
@@ -163,7 +157,8 @@ public final class VanishedFailures {
 
   /** Returns the waits that cleanups have moved to the history recently. */
   private Set<JournalName> removed() {
-    Set<String> moved = covered.run().isPresent() ? Set.of() : movedJobs();
+    Map<String, Instant> moves =
+        covered.run().isPresent() ? Map.of() : JobJournals.moves(store, damage -> {});
     Set<JournalName> names = new TreeSet<>();
     for (Space space : jobs.spacesWithHistory()) {
       if (!space.inJob()) {
@@ -175,25 +170,11 @@ public final class VanishedFailures {
                     names.add(name);
                   }
                 });
-      } else if (moved.contains(space.run().orElseThrow())) {
+      } else if (!moves.getOrDefault(space.run().orElseThrow(), Instant.MIN).isBefore(since)) {
         names.addAll(store.list(space));
       }
     }
     return names;
-  }
-
-  private Set<String> movedJobs() {
-    List<JournalName> lists = store.list(JobJournals.PAST);
-    StoreView batch = store.prefetch(lists);
-    Set<String> moved = new HashSet<>();
-    for (JournalName list : lists) {
-      for (JobRecord line : JobJournals.read(batch, list, damage -> {})) {
-        if (line instanceof JobRecord.Past past && !past.at().isBefore(since)) {
-          moved.add(past.job());
-        }
-      }
-    }
-    return moved;
   }
 
   private boolean isRecent(byte[] tombstone) {

@@ -76,6 +76,11 @@ public record Registration(
     return progress.orElseGet(() -> ReportedProgress.since(since.wall()));
   }
 
+  /** Returns the run that the agent was registered for. */
+  public Optional<String> run() {
+    return profile.assignment().flatMap(Assignment::run);
+  }
+
   /** Returns the agent as users see it. */
   public AgentInfo info(String id, SignsOfLife session, Moment now) {
     AgentLiveness liveness = AgentLiveness.of(this, session, now);

@@ -24,6 +24,9 @@ public record End(
     Optional<CauseFacts> cause,
     Instant due) {
 
+  /** The actor with which a cleanup ends an open wait in order to remove it. */
+  public static final String BY_CLEANUP = "cleanup";
+
   /** Creates an end for which the journal itself shows the cause. */
   End(SyncOutcome outcome, Optional<String> reason, Optional<String> actor, String op, Moment at) {
     this(outcome, reason, actor, op, at, Optional.empty(), at.wall());

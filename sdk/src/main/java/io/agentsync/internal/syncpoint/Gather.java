@@ -44,6 +44,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -283,6 +284,23 @@ public final class Gather extends Generation {
     return attempt(number() + 1).isPresent();
   }
 
+  /**
+   * Returns the previous attempt, as long as no worker or lead has come since the reopening. Until
+   * then, nothing has made up for that attempt's outcome (G-15).
+   */
+  public Optional<Gather> attemptToRepeat() {
+    boolean untouched =
+        open()
+            && lastOp.equals(nonce())
+            && firstResults.values().stream().noneMatch(FirstResult::cameAgain);
+    return untouched ? attempt(number() - 1) : Optional.empty();
+  }
+
+  /** Returns whether this attempt has been reopened, and no worker or lead has come since. */
+  public boolean awaitsRerun() {
+    return attempt(number() + 1).flatMap(Gather::attemptToRepeat).isPresent();
+  }
+
   /** Returns whether failures stand in the way of a success or, without a plan, may do so. */
   boolean isFailing() {
     return hasBegun() ? tally().isHopeless() : workers.anyGivenUp();
@@ -393,7 +411,38 @@ public final class Gather extends Generation {
     return new TreeSet<>(late);
   }
 
-  boolean hasCountedSuccess(String worker) {
+  /** Returns whether a worker has delivered after the end. */
+  public boolean cameLate(String worker) {
+    return late.contains(worker);
+  }
+
+  /**
+   * Returns whether the plan names a worker, or the worker has come to this or an earlier attempt.
+   */
+  public boolean hasWorker(String name) {
+    return workers.isAwaited(name)
+        || workers.hasPlace(name)
+        || earlierAndThis().anyMatch(it -> it.workersSeen.containsKey(name));
+  }
+
+  /** Returns whether a worker has succeeded, even late or unexpectedly. */
+  public boolean hasResultOf(String worker) {
+    return firstResults.containsKey(worker) || lateResults.containsKey(worker);
+  }
+
+  /** Returns whether an agent has been a lead of an earlier attempt, but not of this one. */
+  public boolean hasLedOnlyEarlier(String agent) {
+    return !hasLed(agent)
+        && !collectedBy(agent)
+        && earlierAndThis().anyMatch(it -> it.hasLed(agent) || it.collectedBy(agent));
+  }
+
+  private Stream<Gather> earlierAndThis() {
+    return attempts.stream().limit(number() - NUMBER + 1);
+  }
+
+  /** Returns whether a worker's success is part of the outcome. */
+  public boolean hasCountedSuccess(String worker) {
     return workers.hasPlace(worker) && workers.hasSucceeded(worker);
   }
 
@@ -582,7 +631,9 @@ public final class Gather extends Generation {
   void discard(Discard record) {
     if (record.after().equals(lastOp)) {
       Optional<String> reason = Optional.of("no lead collected its results");
-      end = new End(SyncOutcome.ABORTED, reason, Optional.of("cleanup"), record.op(), record.at());
+      end =
+          new End(
+              SyncOutcome.ABORTED, reason, Optional.of(End.BY_CLEANUP), record.op(), record.at());
     }
   }
 

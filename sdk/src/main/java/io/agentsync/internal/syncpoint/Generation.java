@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -127,6 +128,17 @@ public abstract sealed class Generation permits Barrier, Gather {
 
   /** Returns the agent that was the last of a completed generation, and the time that it cost. */
   public abstract Optional<Straggler> straggler();
+
+  /** Returns the agents whose arrivals all come from dead sessions, sorted. */
+  public Set<String> died(Predicate<String> deadSession) {
+    Map<String, Boolean> dead = new TreeMap<>();
+    for (Arrive claim : claims()) {
+      boolean gone = claim.session().filter(deadSession).isPresent();
+      dead.merge(claim.agent(), gone, Boolean::logicalAnd);
+    }
+    dead.values().removeIf(gone -> !gone);
+    return dead.keySet();
+  }
 
   /** Returns whether an agent has more than one arrival. */
   public boolean hasRepeatedArrivals() {

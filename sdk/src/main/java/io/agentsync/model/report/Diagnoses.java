@@ -5,22 +5,19 @@ import io.agentsync.model.Cause;
 import io.agentsync.model.Problem;
 import io.agentsync.model.StoreDiagnosis;
 import io.agentsync.model.SyncDiagnosis;
-import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 
 /**
  * The diagnoses of all barriers and gathers of a run or a store.
  *
  * @param explanations the causes, the worst first
- * @param accountedFor the agents for which a wait decides whether their failure matters, each with
- *     the time up to which that covers its registrations
+ * @param agents the agents that have failed, died or stopped responding
  */
 public record Diagnoses(
     List<WaitDiagnosis> points,
     List<Explanation> explanations,
     List<Problem> problems,
-    Map<ScopedName, Instant> accountedFor) {
+    List<AgentTrouble> agents) {
 
   public List<Cause> causes() {
     return Explanation.causes(explanations);

@@ -16,6 +16,7 @@ import java.util.Set;
  * @param agents the agents that cause the problem of a sync point
  * @param cause present if the problem is the cause of a wait
  * @param reason equal for problems with the {@link SameReason}
+ * @param fails the job or run that fails because of this agent
  */
 public record HealthProblem(
     Kind kind,
@@ -26,7 +27,8 @@ public record HealthProblem(
     String topic,
     Set<String> agents,
     Optional<Cause> cause,
-    String reason) {
+    String reason,
+    Optional<Scope> fails) {
 
   /** What is unhealthy. */
   public enum Kind {

@@ -12,12 +12,22 @@ import java.util.Optional;
  * The barriers and gathers of a run or a store.
  *
  * @param explanations the causes, the worst first
+ * @param agents the agents that are in trouble, if the survey has looked for them
  */
 public record Survey(
     Optional<String> run,
     List<WaitStatus> points,
     List<Explanation> explanations,
-    List<Problem> problems) {
+    List<Problem> problems,
+    List<AgentTrouble> agents) {
+
+  public Survey(
+      Optional<String> run,
+      List<WaitStatus> points,
+      List<Explanation> explanations,
+      List<Problem> problems) {
+    this(run, points, explanations, problems, List.of());
+  }
 
   public List<Cause> causes() {
     return Explanation.causes(explanations);

@@ -14,13 +14,24 @@ import java.util.Set;
  *
  * @param gather what only a gather has; empty for a barrier
  * @param awaitedRetries the failed workers that still have time to start again
+ * @param awaitsRerun whether it has been reopened, and no worker or lead has come since
  */
 public record WaitStatus(
     SyncStatus status,
     Optional<GatherStatus> gather,
     Scope scope,
     Standing standing,
-    Set<String> awaitedRetries) {
+    Set<String> awaitedRetries,
+    boolean awaitsRerun) {
+
+  public WaitStatus(
+      SyncStatus status,
+      Optional<GatherStatus> gather,
+      Scope scope,
+      Standing standing,
+      Set<String> awaitedRetries) {
+    this(status, gather, scope, standing, awaitedRetries, false);
+  }
 
   /** Says whether anyone still needs the agents that are missing. */
   public enum Standing {
@@ -46,7 +57,12 @@ public record WaitStatus(
 
   /** Returns the same wait from another read. */
   public WaitStatus with(SyncStatus otherStatus, Optional<GatherStatus> otherGather) {
-    return new WaitStatus(otherStatus, otherGather, scope, standing, awaitedRetries);
+    return new WaitStatus(otherStatus, otherGather, scope, standing, awaitedRetries, awaitsRerun);
+  }
+
+  /** Returns the number of the generation whose outcome counts for the job (G-15). */
+  public long decisiveGeneration() {
+    return status.generation() - (awaitsRerun ? 1 : 0);
   }
 
   public ScopedName name() {

@@ -59,6 +59,8 @@ public record CauseText(
     ENDED_GATHER,
     /** An attempt of a gather that has been reopened since. */
     EARLIER_ATTEMPT,
+    /** The same, while no worker or lead has come to the new attempt. */
+    AWAITING_RERUN,
     /** The entry for one worker of a gather that has ended. It follows the worker's name. */
     WORKER_ENTRY
   }
@@ -109,6 +111,11 @@ public record CauseText(
       String first = step.isEmpty() ? "" : step + ". ";
       if (occasion == Occasion.EARLIER_ATTEMPT) {
         return Advice.manual(first + "The gather has been reopened since.");
+      }
+      if (occasion == Occasion.AWAITING_RERUN) {
+        return Advice.manual(
+            first
+                + "The gather has been reopened, but no worker or lead has come since. Start the job again.");
       }
       return scope.isJob()
           ? new Advice(first + REOPEN, new Action.Reopen(scope, Optional.empty()))

@@ -1,49 +1,38 @@
 package io.agentsync.internal.inspect;
 
 import io.agentsync.internal.evidence.Subject;
-import io.agentsync.internal.inspect.JobMembers.Member;
-import io.agentsync.internal.syncpoint.Gather;
-import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.inspect.JobFactsReader.Job;
+import io.agentsync.internal.judge.JobWait;
+import io.agentsync.internal.registry.Ending;
+import io.agentsync.internal.registry.JobAgent;
 import io.agentsync.model.AgentInfo;
-import io.agentsync.model.Liveness;
 import io.agentsync.model.Severity;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncState;
-import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.Cancellation;
 import io.agentsync.model.report.JobOutcome;
-import io.agentsync.model.report.JobOutcome.Agents;
 import io.agentsync.model.report.JobSummary;
 import io.agentsync.model.report.JobSummary.Why;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.report.WaitStatus.Standing;
 import io.agentsync.model.text.Phrases;
-import io.agentsync.model.text.Scope;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
- * What has been read of one job or run, and the summary that follows from it.
+ * Sums up one job or run that has been judged, with the most important reason for its outcome.
  *
- * @param waits the states of the subjects
  * @param notes what the diagnosis says about the waits, the worst first
  */
-record JobFacts(
-    Scope scope,
-    boolean cleanedUp,
-    Optional<Cancellation> cancellation,
-    List<Subject> subjects,
-    List<WaitStatus> waits,
-    List<Member> members,
-    List<Note> notes) {
+record JobSummarizer(
+    Job job, boolean cleanedUp, Optional<Cancellation> cancellation, List<Note> notes) {
 
   /** A cause or a finding, with the wait that it concerns. */
   record Note(Optional<String> syncId, boolean over, Why why) {}
@@ -54,19 +43,15 @@ record JobFacts(
     if (times.isEmpty()) {
       return Optional.empty();
     }
-    JobOutcome outcome = JobOutcome.of(waits, cancellation.isPresent(), agents());
-    if (cleanedUp && outcome == JobOutcome.RUNNING) {
-      outcome = JobOutcome.ABANDONED;
-    }
+    JobOutcome outcome = job.verdict().outcome();
     Optional<Note> note =
         switch (outcome) {
           case RUNNING -> ofRunning();
           case FAILED ->
               error()
                   .or(this::failedAgent)
-                  .or(
-                      () ->
-                          at(it -> it.countsAs(SyncState.ERROR), it -> "ended with " + it.word()));
+                  .or(() -> at(it -> it.countsAs(SyncState.ERROR), it -> "ended with " + it.word()))
+                  .or(() -> at(this::hasLostItsLead, it -> "its lead has died"));
           case PARTIAL -> ofPartial();
           case CANCELED ->
               cancellation.map(
@@ -86,44 +71,16 @@ record JobFacts(
     Optional<String> syncId = note.flatMap(Note::syncId);
     return Optional.of(
         new JobSummary(
-            scope,
+            job.scope(),
             outcome,
             cleanedUp,
             Collections.min(times),
             outcome == JobOutcome.RUNNING ? Optional.empty() : Optional.of(Collections.max(times)),
-            waits.stream()
+            waits()
                 .map(WaitStatus::status)
                 .filter(it -> syncId.equals(Optional.of(it.syncId())))
                 .findFirst(),
             note.map(Note::why)));
-  }
-
-  private Agents agents() {
-    if (!cleanedUp && members.stream().anyMatch(this::isNeededAndWorking)) {
-      return Agents.WORKING;
-    }
-    // A lead that is stopped with Ctrl-C also ends with an error.
-    boolean failed =
-        failedAgent().isPresent() && subjects.stream().noneMatch(JobFacts::isAbandoned);
-    return failed || error().isPresent() ? Agents.FAILED : Agents.ENDED;
-  }
-
-  static boolean isAbandoned(Subject wait) {
-    return wait.newest().flatMap(Generation::asGather).filter(Gather::abandoned).isPresent();
-  }
-
-  /**
-   * A cleanup aborts the open gathers of a run in order to remove them, which is no new failure.
-   */
-  static WaitStatus afterCleanup(WaitStatus wait, BooleanSupplier archived) {
-    return (wait.status().open() || wait.status().actor().equals(Optional.of("cleanup")))
-            && archived.getAsBoolean()
-        ? new WaitStatus(wait.status(), wait.gather(), wait.scope(), Standing.ABANDONED, Set.of())
-        : wait;
-  }
-
-  private boolean isNeededAndWorking(Member agent) {
-    return agent.isWorking() && !isDealtWith(agent);
   }
 
   private Optional<Note> error() {
@@ -134,7 +91,7 @@ record JobFacts(
     return first(it -> !it.over() && it.why().severity() != Severity.INFO)
         .or(this::error)
         .or(this::failedAgent)
-        .or(this::silentAgent)
+        .or(this::troubledAgent)
         .or(() -> first(it -> !it.over()))
         .or(this::workingAgents)
         .or(
@@ -155,34 +112,52 @@ record JobFacts(
   }
 
   private Optional<Note> failedAgent() {
-    return members.stream()
-        .filter(it -> it.failure().isPresent() && !isDealtWith(it))
-        .min(Comparator.comparing(Member::last))
-        .map(it -> ofFailure(it.name(), it.failure().orElseThrow()));
+    return job.verdict().failed().stream().findFirst().map(this::ofFailure);
   }
 
-  private Note ofFailure(String agent, JobMembers.Failure failure) {
-    Why why = Why.of(scope, Severity.ERROR, agent + " " + failure.words(), Set.of(agent));
-    return new Note(Optional.empty(), true, why.withError(failure.error()));
+  private Note ofFailure(JobAgent agent) {
+    String words = "died" + inParentheses(agent.latest().last().action());
+    String error = "";
+    if (agent.ending() instanceof Ending.Failed failed) {
+      error = failed.error().orElse("");
+      words =
+          "has failed"
+              + inParentheses(
+                  failed.error().map(failed.thrown().isPresent() ? "threw "::concat : ""::concat));
+    }
+    Why why = Why.of(job.scope(), Severity.ERROR, agent.name() + " " + words, Set.of(agent.name()));
+    return new Note(Optional.empty(), true, why.withError(error));
   }
 
-  private Optional<Note> silentAgent() {
-    return members.stream()
-        .filter(this::isNeededAndWorking)
-        .flatMap(it -> it.registered().stream())
-        .filter(it -> it.liveness() == Liveness.SUSPECT)
-        .findFirst()
-        .map(
-            it ->
-                note(
-                    Severity.WARNING,
-                    it.agentId() + " has stopped sending heartbeats",
-                    Set.of(it.agentId())));
+  private static String inParentheses(Optional<String> text) {
+    return text.map(" (%s)"::formatted).orElse("");
+  }
+
+  private boolean hasLostItsLead(WaitStatus wait) {
+    return job.verdict().withoutLead().stream().anyMatch(it -> it.status().equals(wait));
+  }
+
+  private Optional<Note> troubledAgent() {
+    for (JobAgent agent : job.verdict().working()) {
+      if (agent.ending() instanceof Ending.Running running && running.needsAttention()) {
+        Set<String> name = Set.of(agent.name());
+        return Optional.of(
+            running.reportsError()
+                ? note(
+                    Severity.ERROR,
+                    agent.name()
+                        + " reports an error"
+                        + inParentheses(agent.latest().last().action()),
+                    name)
+                : note(Severity.WARNING, agent.name() + " has stopped sending heartbeats", name));
+      }
+    }
+    return Optional.empty();
   }
 
   private Optional<Note> workingAgents() {
     List<AgentInfo> working =
-        members.stream().filter(Member::isWorking).flatMap(it -> it.registered().stream()).toList();
+        job.verdict().working().stream().flatMap(it -> it.info().stream()).toList();
     if (working.isEmpty()) {
       return Optional.empty();
     }
@@ -190,30 +165,8 @@ record JobFacts(
     String doing =
         working.size() > 1
             ? " are running"
-            : " is running" + working.get(0).lastAction().map(it -> " (" + it + ")").orElse("");
+            : " is running" + inParentheses(working.get(0).lastAction());
     return Optional.of(note(Severity.INFO, Phrases.some(names) + doing, Set.copyOf(names)));
-  }
-
-  /**
-   * Returns whether a wait has taken note of an agent's failure, or has ended without the agent.
-   */
-  private boolean isDealtWith(Member agent) {
-    return isDealtWith(agent.name(), agent.isWorking(), subjects, waits);
-  }
-
-  static boolean isDealtWith(
-      String name, boolean working, List<Subject> subjects, List<WaitStatus> waits) {
-    for (WaitStatus wait : waits) {
-      SyncStatus point = wait.status();
-      if (point.excused().contains(name)
-          || (!point.open() && point.missing().contains(name))
-          || wait.gather()
-              .filter(it -> it.failures().containsKey(name) || it.late().contains(name))
-              .isPresent()) {
-        return true;
-      }
-    }
-    return !working && subjects.stream().anyMatch(it -> it.accountsFor().containsKey(name));
   }
 
   private Optional<Note> first(Predicate<Note> wanted) {
@@ -221,7 +174,7 @@ record JobFacts(
   }
 
   private Optional<Note> at(Predicate<WaitStatus> wanted, Function<WaitStatus, String> words) {
-    return waits.stream()
+    return waits()
         .filter(wanted)
         .findFirst()
         .map(
@@ -229,24 +182,30 @@ record JobFacts(
                 new Note(
                     Optional.of(it.status().syncId()),
                     !it.status().open(),
-                    Why.of(scope, Severity.INFO, words.apply(it), Set.of())));
+                    Why.of(job.scope(), Severity.INFO, words.apply(it), Set.of())));
   }
 
   private Note note(Severity severity, String message, Set<String> agents) {
-    return new Note(Optional.empty(), false, Why.of(scope, severity, message, agents));
+    return new Note(Optional.empty(), false, Why.of(job.scope(), severity, message, agents));
+  }
+
+  private Stream<WaitStatus> waits() {
+    return job.facts().waits().stream().map(JobWait::status);
   }
 
   /** Returns when things have happened in the job. What a cleanup has written does not count. */
   private List<Instant> times() {
     List<Instant> times = new ArrayList<>();
-    for (Subject subject : subjects) {
+    for (Subject subject : job.waits()) {
       subject.newest().ifPresent(it -> times.add(it.openedAt().wall()));
       subject.seen().values().forEach(it -> times.add(it.at()));
     }
-    waits.stream()
+    waits()
         .filter(it -> !it.calledOff())
         .forEach(it -> it.status().endedAt().ifPresent(times::add));
-    members.forEach(it -> times.addAll(List.of(it.first(), it.last())));
+    job.facts()
+        .agents()
+        .forEach(it -> times.addAll(List.of(it.stints().get(0).from(), it.lastSign())));
     cancellation.ifPresent(it -> times.add(it.at()));
     return times;
   }

@@ -1,0 +1,79 @@
+package io.agentsync.cli.render;
+
+import io.agentsync.cli.text.AdviceLines;
+import io.agentsync.cli.text.JsonFields;
+import io.agentsync.cli.text.ScopeOption;
+import io.agentsync.cli.text.TextStyle;
+import io.agentsync.cli.text.TimeText;
+import io.agentsync.cli.text.Tone;
+import io.agentsync.model.report.AgentTrouble;
+import io.agentsync.model.text.Scope;
+import io.agentsync.model.text.ShellWord;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/** Shows the agents that have failed their job or run outside its waits, the latest first. */
+record FailedAgentLines(String store, List<AgentTrouble> agents) {
+
+  FailedAgentLines {
+    agents =
+        agents.stream()
+            .sorted(
+                Comparator.comparing((AgentTrouble it) -> it.endedAt().orElse(Instant.MAX))
+                    .reversed())
+            .toList();
+  }
+
+  /** Returns a paragraph on the first few agents, or nothing if there is none. */
+  List<String> table(int most, Instant now, TextStyle style) {
+    if (agents.isEmpty()) {
+      return List.of();
+    }
+    List<String> lines = new ArrayList<>();
+    for (AgentTrouble agent : agents.subList(0, Math.min(most, agents.size()))) {
+      String when = agent.endedAt().map(it -> " (" + TimeText.ago(it, now) + ")").orElse("");
+      lines.addAll(style.wrap(style.paint(Tone.BAD, "Failed " + agent.sentence()) + when));
+    }
+    if (agents.size() > most) {
+      lines.add("and %d more, which --all shows".formatted(agents.size() - most));
+    }
+    Scope latest = agents.get(0).worksIn();
+    lines.addAll(
+        AdviceLines.of(
+            "",
+            "To see what happened in the %s: sync-diag --store %s explain%s"
+                .formatted(latest.noun(), ShellWord.of(store), ScopeOption.of(latest)),
+            style));
+    lines.add("");
+    return lines;
+  }
+
+  List<String> plain() {
+    return agents.stream()
+        .map(
+            it ->
+                ModelFields.plain(
+                    it.worksIn(),
+                    "failed-agent",
+                    it.id(),
+                    it.worksIn().run().orElseThrow(),
+                    it.message()))
+        .toList();
+  }
+
+  List<JsonFields> json() {
+    return agents.stream()
+        .map(
+            it ->
+                new JsonFields()
+                    .put("agent", it.id())
+                    .put("run", it.worksIn().run())
+                    .all(ModelFields.job(it.worksIn()))
+                    .put("at", it.endedAt())
+                    .put("message", it.message())
+                    .put("error", it.errorLine()))
+        .toList();
+  }
+}

@@ -1,0 +1,45 @@
+package io.agentsync.cli.stats;
+
+import io.agentsync.cli.text.ScopeOption;
+import io.agentsync.model.report.HealthProblem;
+import io.agentsync.model.report.HealthProblem.Kind;
+import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.text.Scope;
+import java.util.List;
+
+/** Chooses the commands that show more about the agents that a health check has reported. */
+public final class AgentAlarms {
+
+  private static final int MOST_JOBS = 3;
+
+  private AgentAlarms() {}
+
+  /**
+   * Returns the subcommands that together show all agents among some problems.
+   *
+   * @param checked the job or run to which the check was limited
+   */
+  public static List<String> commands(List<HealthProblem> problems, Scope checked) {
+    List<HealthProblem> agents = problems.stream().filter(it -> it.kind() == Kind.AGENT).toList();
+    boolean many =
+        agents.stream().flatMap(it -> it.fails().stream()).distinct().count() > MOST_JOBS;
+    return agents.stream()
+        .map(
+            it ->
+                many && it.fails().isPresent()
+                    ? "diagnose --all" + ScopeOption.of(checked)
+                    : command(it, checked))
+        .distinct()
+        .toList();
+  }
+
+  /**
+   * The story of a run may miss an agent that none of its waits names, but its diagnosis cannot.
+   */
+  public static String command(HealthProblem agent, Scope checked) {
+    return agent
+        .fails()
+        .map(it -> (it.isJob() ? "explain" : "diagnose") + ScopeOption.of(it))
+        .orElse("registry" + ScopeOption.of(ScopedName.registryOf(checked)));
+  }
+}

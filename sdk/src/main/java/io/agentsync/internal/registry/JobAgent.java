@@ -1,0 +1,56 @@
+package io.agentsync.internal.registry;
+
+import io.agentsync.model.AgentInfo;
+import io.agentsync.model.text.Scope;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * An agent's part in one job or run. Its latest registration there says how it has ended, because a
+ * restart makes up for an earlier failure.
+ *
+ * @param scope the job or run, or {@link Scope#NONE} for what the agent has done outside them
+ * @param stints its registrations there, oldest first; never empty
+ * @param info the agent as it is now, if it is still registered there
+ */
+public record JobAgent(String name, Scope scope, List<Stint> stints, Optional<AgentInfo> info) {
+
+  /**
+   * Divides an agent's registrations among the jobs or runs that they were made for.
+   *
+   * @param registry the job that owns the agent, or {@link Scope#NONE} if all runs share it
+   * @param info the agent as it is now, if it is registered
+   */
+  public static List<JobAgent> of(
+      String name, Scope registry, List<Stint> stints, Optional<AgentInfo> info) {
+    Map<Scope, List<Stint>> byScope = new LinkedHashMap<>();
+    for (Stint stint : stints) {
+      Scope scope = registry.isJob() ? registry : Scope.ofRun(stint.run());
+      byScope.computeIfAbsent(scope, any -> new ArrayList<>()).add(stint);
+    }
+    List<JobAgent> parts = new ArrayList<>();
+    byScope.forEach(
+        (scope, own) ->
+            parts.add(
+                new JobAgent(
+                    name, scope, own, info.filter(any -> own.get(own.size() - 1).current()))));
+    return parts;
+  }
+
+  public Stint latest() {
+    return stints.get(stints.size() - 1);
+  }
+
+  public Ending ending() {
+    return latest().ending(info);
+  }
+
+  /** Returns the last time at which the agent is known to have been at work. */
+  public Instant lastSign() {
+    return latest().lastSign(info);
+  }
+}

@@ -1,0 +1,165 @@
+package io.agentsync.internal.registry;
+
+import io.agentsync.internal.registry.AgentRecord.Deregister;
+import io.agentsync.internal.registry.AgentState.Change;
+import io.agentsync.model.AgentInfo;
+import io.agentsync.model.AgentStatus;
+import io.agentsync.model.Liveness;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * One registration of an agent for one run, from its beginning to its end.
+ *
+ * @param from when the agent was registered for this run
+ * @param changes the records that changed it, without the one that ended it
+ * @param end empty if it has not ended, or if the agent has not recorded its end itself
+ * @param current whether the agent is still registered with it
+ */
+public record Stint(Instant from, List<Change> changes, Optional<Change> end, boolean current) {
+
+  /** Divides the journals of an agent, oldest first, into its registrations. */
+  public static List<Stint> of(List<AgentState> journals) {
+    List<Stint> stints = new ArrayList<>();
+    List<Change> open = new ArrayList<>();
+    Instant from = Instant.MIN;
+    for (AgentState journal : journals) {
+      for (Change change : journal.changes()) {
+        Registration next = change.registration().orElse(null);
+        Registration held =
+            open.isEmpty() ? null : open.get(open.size() - 1).registration().orElseThrow();
+        if (held != null && (next == null || !continues(held, next))) {
+          boolean own = next == null ? !isCleanup(change, held, journal) : isHandover(held, next);
+          stints.add(
+              new Stint(
+                  from, List.copyOf(open), own ? Optional.of(change) : Optional.empty(), false));
+          open.clear();
+        }
+        if (next != null) {
+          if (open.isEmpty()) {
+            from = (held != null && isUpdate(held, next) ? change.at() : next.since()).wall();
+          }
+          open.add(change);
+        }
+      }
+    }
+    if (!open.isEmpty()) {
+      stints.add(new Stint(from, List.copyOf(open), Optional.empty(), true));
+    }
+    return stints;
+  }
+
+  /** A holder that registers its agent again keeps the time of the first registration. */
+  private static boolean isUpdate(Registration held, Registration next) {
+    return next.since().equals(held.since());
+  }
+
+  private static boolean continues(Registration held, Registration next) {
+    return isUpdate(held, next) && next.run().equals(held.run());
+  }
+
+  /** A cleanup may remove a dead agent days later, which says nothing about its work. */
+  private static boolean isCleanup(Change end, Registration held, AgentState journal) {
+    Deregister record =
+        journal.deregistered().filter(it -> it.registration().equals(held.op())).orElse(null);
+    if (record == null) {
+      return journal.removed().filter(it -> it.at().equals(end.at())).isPresent();
+    }
+    return record.op().startsWith(Deregister.BY_CLEANUP);
+  }
+
+  /**
+   * {@code exec} hands an agent to its command, which may hand it to a session. A session may
+   * register its agent for the next run.
+   */
+  private static boolean isHandover(Registration held, Registration next) {
+    return held.status() != AgentStatus.ERROR
+        && (held.session().isEmpty()
+            ? next.process().filter(AgentProcess::starter).isEmpty()
+            : isUpdate(held, next));
+  }
+
+  /**
+   * Returns how the registration has ended.
+   *
+   * @param info the agent as it is now; empty if it no longer counts as registered (R-2)
+   */
+  public Ending ending(Optional<AgentInfo> info) {
+    AgentFailure thrown = end.flatMap(Change::failure).orElse(null);
+    if (thrown != null) {
+      return thrown.passedOn().isPresent()
+          ? new Ending.PassedOn(lastRecord(), thrown)
+          : new Ending.Failed(lastRecord(), Optional.of(thrown), Optional.empty(), thrown.detail());
+    }
+    if (end.isPresent() || (current && info.isEmpty())) {
+      return new Ending.Finished();
+    }
+    Liveness now = current ? info.orElseThrow().liveness() : withoutItsEnd();
+    Optional<Ending.Failed> error = reportedError();
+    // A running agent may report ERROR too, but only a failed execution records an exception.
+    if (error.isPresent() && (now != Liveness.ALIVE || error.get().isException())) {
+      return error.get();
+    }
+    if (now == Liveness.DEAD) {
+      return new Ending.Died(last().action());
+    }
+    return current
+        ? new Ending.Running(error.isPresent(), now == Liveness.SUSPECT)
+        : new Ending.Finished();
+  }
+
+  /** Returns whether the records alone show that the agent has finished. */
+  public boolean hasFinished() {
+    return !current && ending(Optional.empty()) instanceof Ending.Finished;
+  }
+
+  /** Others end the registration of a session or a process only once that has died. */
+  private Liveness withoutItsEnd() {
+    Registration held = last();
+    boolean tied =
+        held.session().isPresent() || held.process().filter(it -> !it.starter()).isPresent();
+    return tied && !held.endsWithClient() ? Liveness.DEAD : Liveness.UNKNOWN;
+  }
+
+  /** Returns the error that the last status reports, whatever has become of the agent. */
+  public Optional<Ending.Failed> reportedError() {
+    Registration held = last();
+    return held.status() == AgentStatus.ERROR
+        ? Optional.of(
+            new Ending.Failed(held.reported().at(), Optional.empty(), held.action(), held.detail()))
+        : Optional.empty();
+  }
+
+  /** Returns the registration as its last record left it. */
+  public Registration last() {
+    return changes.get(changes.size() - 1).registration().orElseThrow();
+  }
+
+  /** Returns the last time at which the agent is known to have been at work with it. */
+  public Instant lastSign(Optional<AgentInfo> info) {
+    Ending ending = ending(info);
+    if (ending instanceof Ending.Failed failed) {
+      return failed.at();
+    }
+    return info.filter(any -> current && ending instanceof Ending.Died)
+        .map(AgentInfo::lastSeen)
+        .filter(lastRecord()::isBefore)
+        .orElse(lastRecord());
+  }
+
+  private Instant lastRecord() {
+    return end.orElse(changes.get(changes.size() - 1)).at().wall();
+  }
+
+  /** Returns the run that the agent was registered for, or has failed in. */
+  public Optional<String> run() {
+    return last().run().or(() -> end.flatMap(Change::failure).flatMap(AgentFailure::run));
+  }
+
+  /** Returns the gather, if the agent was registered only to deliver to it. */
+  public Optional<String> gather() {
+    return last().profile().assignment().flatMap(Assignment::gather);
+  }
+}

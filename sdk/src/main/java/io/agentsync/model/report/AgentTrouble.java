@@ -1,0 +1,62 @@
+package io.agentsync.model.report;
+
+import io.agentsync.model.Severity;
+import io.agentsync.model.text.Scope;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * An agent that has failed, died or stopped responding.
+ *
+ * @param worksIn the job or run for which it was registered, or {@link Scope#NONE}
+ * @param since when it was registered for that
+ * @param endedAt when it failed or was last seen, unless it is still running
+ * @param message the words that follow its name
+ * @param errorLine the error that it has printed or thrown, unless the message shows that
+ * @param reason equal for troubles with the {@link SameReason}
+ */
+public record AgentTrouble(
+    String id,
+    Scope worksIn,
+    Concern concern,
+    Instant since,
+    Optional<Instant> endedAt,
+    Severity severity,
+    String message,
+    Optional<String> errorLine,
+    String reason) {
+
+  /** Says whether the trouble matters. */
+  public enum Concern {
+    /** Its job or run has failed because of it, or will unless it is restarted (JOB-9). */
+    FAILS_ITS_JOB,
+    /** It fails no job or run, but needs attention for as long as it stays registered. */
+    UNHEALTHY,
+    /** A wait answers for it, or no one needs it any more. */
+    NONE
+  }
+
+  public ScopedName name() {
+    return ScopedName.ofAgent(id, worksIn);
+  }
+
+  /** Returns a key that identifies the registration. It is part of a state file's format. */
+  public String mark() {
+    return name().label() + " @" + since;
+  }
+
+  /** Returns text such as {@code agent lead (job 7): threw java.io.IOException}. */
+  public String sentence() {
+    return sentence(name().label(), message, errorLine.stream().toList());
+  }
+
+  public static String sentence(String label, String message, Collection<String> errors) {
+    return "agent "
+        + label
+        + ": "
+        + message
+        + errors.stream().map("; "::concat).collect(Collectors.joining());
+  }
+}
