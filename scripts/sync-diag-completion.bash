@@ -62,7 +62,7 @@ _sync_diag_values() {
     --monitor-duration) echo "?" ;;
     --notify) echo "?" ;;
     --older-than) echo "?" ;;
-    --outcome) echo "abandoned canceled failed good partial running" ;;
+    --outcome) echo "abandoned canceled completed failed partial running" ;;
     --outfile) echo "?" ;;
     --output) echo "html json jsonl nagios plain prometheus table" ;;
     --payload) echo "?" ;;
@@ -77,8 +77,8 @@ _sync_diag_values() {
     --sort) echo "age deadline id problems state" ;;
     --stale-after) echo "?" ;;
     --stale-agents) echo "?" ;;
-    --state) echo "COMPLETED ERROR READY SYNCING" ;;
-    --status) echo "ABSTAIN ACTIVE ERROR FAILED INACTIVE OK SYNCING UNKNOWN" ;;
+    --state) echo "ABANDONED ABORTED AGENT_LOST BLOCKED CANCELED COMPLETED DEADLOCK ERROR FAILED FORCED OPEN OVERDUE PARTIAL READY REOPENED SYNCING TIMED_OUT UNCOLLECTED completed error" ;;
+    --status) echo "ABSTAIN ACTIVE CANCELED ERROR FAILED INACTIVE OK SYNCING UNKNOWN" ;;
     --store) echo "?" ;;
     --text-file) echo "?" ;;
     --timeout) echo "?" ;;

@@ -11,7 +11,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.ArgSpec;
@@ -206,6 +205,8 @@ final class Guesses {
     }
     UNNAMED_OPTIONS.getOrDefault(line.command.name(), List.of()).stream()
         .filter(option -> !line.has(option))
+        // A few letters are more likely to be an ID than the start of a state.
+        .filter(option -> !line.command.name().equals("list") || word.length() > 3)
         .forEach(option -> guesses.add(line.replace(at, at, option)));
     if (line.command.name().equals("cancel")) {
       guesses.add(line.under("abort"));
@@ -276,12 +277,11 @@ final class Guesses {
   }
 
   private static List<String> choices(ArgSpec of) {
-    return Stream.of(of.auxiliaryTypes())
-        .map(Class::getEnumConstants)
-        .filter(Objects::nonNull)
-        .flatMap(Stream::of)
-        .map(choice -> choice.toString().toLowerCase(Locale.ROOT))
-        .toList();
+    List<String> choices = new ArrayList<>();
+    if (of.auxiliaryTypes()[0].isEnum()) {
+      of.completionCandidates().forEach(it -> choices.add(it.toLowerCase(Locale.ROOT)));
+    }
+    return choices;
   }
 
   /** Returns the names that a word abbreviates, then the names that it may be a typo for. */

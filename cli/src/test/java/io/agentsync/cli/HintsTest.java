@@ -50,7 +50,7 @@ class HintsTest {
         "list -verbose => list --verbose",
         "list --plain => list --output plain",
         "list --no-color => list --color never",
-        "list --status failed => list --state error",
+        "list --status failed => list --state failed",
         "list --watch => monitor",
         "list -n 5 => list --limit 5",
         "list error => list --state error",

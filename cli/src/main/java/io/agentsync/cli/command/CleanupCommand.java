@@ -7,13 +7,17 @@ import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.Subcommand;
 import io.agentsync.cli.render.CleanupSummary;
+import io.agentsync.cli.render.StateFilter;
 import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.CleanupReport;
 import io.agentsync.model.StoreBusyException;
 import io.agentsync.model.SyncState;
 import java.time.Duration;
+import java.util.Iterator;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -33,6 +37,8 @@ import picocli.CommandLine.Option;
 
         A job that has finished or was canceled moves to the history as a whole, with its results.
 
+        For --state, completed includes partial gathers, forced sync points and canceled jobs.
+        Narrower words, such as partial or timed_out, are refused.
         Every duration needs a unit here, so that a value meant as 7 days cannot be read as 7
         seconds.
 
@@ -53,10 +59,12 @@ final class CleanupCommand extends Subcommand<ExitCode> {
       split = ",",
       paramLabel = "STATE",
       defaultValue = "completed",
+      converter = FilterWords.OfState.class,
+      completionCandidates = Removable.class,
       description =
           "Remove sync points in these states: completed, error or both (default:"
               + " ${DEFAULT-VALUE}).")
-  Set<SyncState> states = Set.of();
+  Set<StateFilter> states = Set.of();
 
   @Option(
       names = "--stale-agents",
@@ -90,12 +98,21 @@ final class CleanupCommand extends Subcommand<ExitCode> {
   @Option(names = "--dry-run", description = "Show what would be removed without removing it.")
   boolean dryRun;
 
+  static final class Removable implements Iterable<String> {
+    @Override
+    public Iterator<String> iterator() {
+      return List.of("completed", "error").iterator();
+    }
+  }
+
   CleanupCommand(Invocation call) {
     super(call);
   }
 
   @Override
   public ExitCode call() {
+    Set<SyncState> removed =
+        states.stream().map(CleanupCommand::exactly).collect(Collectors.toSet());
     AgentSynchronizer opened;
     try {
       opened = call.store().open();
@@ -103,7 +120,7 @@ final class CleanupCommand extends Subcommand<ExitCode> {
       return orSilent(e.code(), e);
     }
     CleanupOptions options =
-        new CleanupOptions(olderThan, states, staleAgents, historyOlderThan, dryRun);
+        new CleanupOptions(olderThan, removed, staleAgents, historyOlderThan, dryRun);
     try (AgentSynchronizer synchronizer = opened) {
       call.store().requireJob(synchronizer);
       CleanupReport cleanup =
@@ -118,6 +135,32 @@ final class CleanupCommand extends Subcommand<ExitCode> {
     } catch (StoreBusyException e) {
       return orSilent(ExitCode.BUSY, e);
     }
+  }
+
+  /** A cleanup selects by the four basic states, so a narrower word would remove too much. */
+  private static SyncState exactly(StateFilter word) {
+    return switch (word) {
+      case COMPLETED -> SyncState.COMPLETED;
+      case ERROR, FAILED -> SyncState.ERROR;
+      case PARTIAL, FORCED ->
+          throw refusal(word, "--state completed removes them with all other completed ones");
+      case TIMED_OUT, ABORTED, AGENT_LOST ->
+          throw refusal(word, "--state error removes them with all other failed ones");
+      case CANCELED ->
+          throw refusal(word, "--state completed removes canceled jobs with all completed ones");
+      case ABANDONED, UNCOLLECTED, REOPENED ->
+          throw refusal(
+              word, "--uncollected-older-than removes all gathers that no lead has collected");
+      case READY, SYNCING, OPEN, BLOCKED, DEADLOCK, OVERDUE ->
+          throw CommandException.usage(
+              "cleanup can only remove sync points that have ended, but --state is %s; use COMPLETED, ERROR or both"
+                  .formatted(word));
+    };
+  }
+
+  private static CommandException refusal(StateFilter word, String alternative) {
+    return CommandException.usage(
+        "cleanup --state cannot select only the %s sync points; %s".formatted(word, alternative));
   }
 
   /**

@@ -29,6 +29,7 @@ import picocli.CommandLine.Option;
         The summary starts with what needs attention now and what is running. It then counts the
         jobs that have ended, including those that have been cleaned up, groups their failures by
         reason, and names the slowest. A job is partial if a gather has met only its minimum.
+        JSON and `-o plain` call a completed job GOOD, and --outcome accepts that word too.
 
         Long IDs are shortened to unique prefixes, which `explain --job` accepts. JSON and
         `-o plain` list every job with its full ID. The plain fields are the ID, job or run,
@@ -48,6 +49,7 @@ final class JobsCommand extends Subcommand<ExitCode> {
       names = "--outcome",
       split = ",",
       paramLabel = "OUTCOME",
+      converter = FilterWords.OfOutcome.class,
       description = "List the jobs with these outcomes: ${COMPLETION-CANDIDATES}.")
   Set<JobOutcome> outcomes = Set.of();
 

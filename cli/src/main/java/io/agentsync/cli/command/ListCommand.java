@@ -8,10 +8,11 @@ import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.Subcommand;
 import io.agentsync.cli.render.BusyStore;
 import io.agentsync.cli.render.ListReport;
+import io.agentsync.cli.render.StateFilter;
 import io.agentsync.cli.render.SyncPointOrder;
+import io.agentsync.cli.render.WaitingFor;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Names;
-import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.Survey;
 import io.agentsync.model.report.WaitStatus;
@@ -34,6 +35,9 @@ import picocli.CommandLine.Option;
 
         If more than 50 sync points have ended, the table summarizes them, unless you use --state,
         --limit or another sort order.
+
+        Every sync point is READY, SYNCING, COMPLETED or ERROR. For --state, these four words
+        include the more specific ones: COMPLETED also selects PARTIAL and FORCED sync points.
         """)
 final class ListCommand extends Subcommand<ExitCode> {
 
@@ -41,8 +45,9 @@ final class ListCommand extends Subcommand<ExitCode> {
       names = "--state",
       split = ",",
       paramLabel = "STATE",
+      converter = FilterWords.OfState.class,
       description = "Show only sync points in these states: ${COMPLETION-CANDIDATES}.")
-  Set<SyncState> states = Set.of();
+  Set<StateFilter> states = Set.of();
 
   @Option(
       names = "--agent",
@@ -78,7 +83,8 @@ final class ListCommand extends Subcommand<ExitCode> {
       if (byProblems && call.forPeople()) {
         sorted = new BusyStore(sorted).openFirst(sorted);
       }
-      List<WaitStatus> matching = sorted.stream().filter(this::wanted).toList();
+      List<WaitStatus> matching =
+          inStates(sorted, survey, now).stream().filter(this::hasAgent).toList();
       List<WaitStatus> shown = matching.subList(0, Math.min(most(), matching.size()));
       boolean summarize = byProblems && states.isEmpty() && limit.isEmpty();
       ListReport list =
@@ -116,15 +122,24 @@ final class ListCommand extends Subcommand<ExitCode> {
     return limit.orElse(Integer.MAX_VALUE);
   }
 
-  private boolean wanted(WaitStatus wait) {
+  private List<WaitStatus> inStates(List<WaitStatus> points, Survey survey, Instant now) {
+    if (states.isEmpty()) {
+      return points;
+    }
+    WaitingFor waits = new WaitingFor(points, survey.explanations());
+    return points.stream()
+        .filter(point -> states.stream().anyMatch(it -> it.selects(point, waits, now)))
+        .toList();
+  }
+
+  private boolean hasAgent(WaitStatus wait) {
     SyncStatus point = wait.status();
-    return (states.isEmpty() || states.contains(point.state()))
-        && agent
-            .map(
-                name ->
-                    point.required().contains(name)
-                        || point.arrived().contains(name)
-                        || wait.gather().filter(it -> involves(it, name)).isPresent())
-            .orElse(true);
+    return agent
+        .map(
+            name ->
+                point.required().contains(name)
+                    || point.arrived().contains(name)
+                    || wait.gather().filter(it -> involves(it, name)).isPresent())
+        .orElse(true);
   }
 }

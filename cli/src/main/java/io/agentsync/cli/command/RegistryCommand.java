@@ -13,7 +13,6 @@ import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.cli.render.RegistryReport;
 import io.agentsync.cli.render.ScopeLabels;
 import io.agentsync.model.AgentInfo;
-import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.AgentPlaces;
@@ -38,6 +37,7 @@ import picocli.CommandLine.Option;
     footer =
         """
         Problems come first. Agents that have ended in a job or run without an open wait come last.
+        An agent that is alive gets a check mark only if it has not failed, stalled or asked for input.
         In a run, `registry` shows the agents that were registered in it, are named after it, or
         are part of its waits.
         """)
@@ -53,13 +53,15 @@ final class RegistryCommand extends Subcommand<ExitCode> {
       names = "--status",
       split = ",",
       paramLabel = "STATUS",
+      converter = FilterWords.OfStatus.class,
       description = "Show only agents with one of these statuses: ${COMPLETION-CANDIDATES}.")
-  Set<AgentStatus> statuses = Set.of();
+  Set<StatusFilter> statuses = Set.of();
 
   @Option(
       names = "--liveness",
       split = ",",
       paramLabel = "LIVENESS",
+      converter = FilterWords.OfLiveness.class,
       description = "Show only agents whose liveness is one of these: ${COMPLETION-CANDIDATES}.")
   Set<Liveness> liveness = Set.of();
 
@@ -88,7 +90,7 @@ final class RegistryCommand extends Subcommand<ExitCode> {
               ? synchronizer.admin().reports().survey().points()
               : List.of();
       List<AgentEntry> own = AgentPlaces.in(waits).select(survey.agents(), call.scope());
-      List<AgentEntry> shown = own.stream().filter(it -> wanted(it.info())).toList();
+      List<AgentEntry> shown = own.stream().filter(this::wanted).toList();
       ProgressMark progress = new ProgressReader(synchronizer.admin(), call.now()).ofAgents(shown);
       Set<ScopedName> past =
           shown.stream()
@@ -141,8 +143,9 @@ final class RegistryCommand extends Subcommand<ExitCode> {
     }
   }
 
-  private boolean wanted(AgentInfo agent) {
-    return (statuses.isEmpty() || statuses.contains(agent.status()))
+  private boolean wanted(AgentEntry entry) {
+    AgentInfo agent = entry.info();
+    return (statuses.isEmpty() || statuses.stream().anyMatch(it -> it.selects(entry)))
         && (liveness.isEmpty() || liveness.contains(agent.liveness()))
         && capability.map(agent.syncCapabilities()::contains).orElse(true);
   }

@@ -65,7 +65,7 @@ record TimelineGathers(List<WaitStatus> gathers, Instant now) {
         item(
             "State",
             SyncPointMark.of(wait, now).word(point)
-                + (text.uncollected() ? "; no lead has collected the deliveries" : "")),
+                + (wait.uncollected() ? "; no lead has collected the deliveries" : "")),
         awaits ? item("Awaited", GatherPhrases.missing(gather, point, SHOWN)) : Html.NONE,
         failures(gather, wait.scope()),
         names("Unexpected", gather.unexpected()),

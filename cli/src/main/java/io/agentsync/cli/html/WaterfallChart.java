@@ -107,11 +107,8 @@ final class WaterfallChart {
         words.name(agent.name()),
         Html.of(
             "%s%s%s",
-            Html.each(
-                agent.spans(), it -> bar(it.kind().name(), it.from(), it.took(), words.span(it))),
-            Html.each(
-                deciding,
-                it -> bar("path " + it.kind().name(), it.from(), it.took(), words.span(it))),
+            Html.each(agent.spans(), it -> bar("", it)),
+            Html.each(deciding, it -> bar("path ", it)),
             Html.each(
                 errors,
                 it ->
@@ -123,6 +120,11 @@ final class WaterfallChart {
   private static Html row(String kind, String name, Html bars) {
     return Html.of(
         "<div class='row %s'><b title='%s'>%s</b><div>%s</div></div>", kind, name, name, bars);
+  }
+
+  private Html bar(String classes, Span span) {
+    String kind = story.stallOf(span).isPresent() ? "QUIET" : span.kind().name();
+    return bar(classes + kind, span.from(), span.took(), words.span(span));
   }
 
   private Html bar(String kind, Instant from, Duration took, String text) {

@@ -52,7 +52,7 @@ public final class WaterfallPage {
         <p class='note'>%s</p>
         %s
         <p class='legend'><i class='path'></i>decided the total time <i class='WORK'></i>working
-        <i class='WAIT'></i>waiting <em>&times;</em> error</p>
+        <i class='QUIET'></i>quiet <i class='WAIT'></i>waiting <em>&times;</em> error</p>
         %s
         %s
         </body>
@@ -88,8 +88,10 @@ public final class WaterfallPage {
     alike.values().forEach(it -> notes.add(error(it)));
     for (Wait wait : story.waits()) {
       words.cause(wait).ifPresent(it -> note.accept(words.name(wait) + ": " + it));
+      words.evidence(wait).ifPresent(note);
       wait.repairs().forEach(it -> note.accept(words.name(wait) + ": " + words.repair(it)));
     }
+    words.otherStalls().forEach(it -> note.accept(words.withAgent(it)));
     return notes;
   }
 

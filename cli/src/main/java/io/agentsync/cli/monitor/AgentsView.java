@@ -3,6 +3,7 @@ package io.agentsync.cli.monitor;
 import io.agentsync.cli.render.LivenessMark;
 import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.cli.render.ScopeLabels;
+import io.agentsync.cli.render.ShortNames;
 import io.agentsync.cli.render.SyncPointMark;
 import io.agentsync.cli.text.TextStyle;
 import io.agentsync.cli.text.TimeText;
@@ -13,6 +14,7 @@ import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.PastAgents;
 import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.text.FanOutNames;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -78,7 +80,8 @@ record AgentsView(
     for (int first = 0; first < shown.size(); first += columns) {
       ScreenRow row = new ScreenRow(size, style);
       for (AgentEntry agent : shown.subList(first, Math.min(first + columns, shown.size()))) {
-        row.cell(tone(agent), text(agent, nameWidth), size.columns() / columns - 2).gap(2);
+        int width = size.columns() / columns - 2;
+        row.cell(tone(agent), text(agent, nameWidth, width), width).gap(2);
       }
       lines.add(row.text());
     }
@@ -111,7 +114,6 @@ record AgentsView(
     return past.contains(agent.name());
   }
 
-  /** A hung agent is alive too, so being alive is not enough for a check mark. */
   private String symbol(AgentEntry agent) {
     if (agent.canceled()) {
       return SyncPointMark.CANCELED.symbol(style);
@@ -119,15 +121,9 @@ record AgentsView(
     if (isPast(agent)) {
       return SyncPointMark.ERROR.symbol(style);
     }
-    if (agent.info().liveness() == Liveness.ALIVE) {
-      if (!calm(agent) || blamed.contains(agent.name())) {
-        return "!";
-      }
-      if (progress.stalled(agent)) {
-        return LivenessMark.LATE.symbol(style);
-      }
-    }
-    return LivenessMark.of(agent.info().liveness()).symbol(style);
+    return agent.info().liveness() == Liveness.ALIVE && blamed.contains(agent.name())
+        ? "!"
+        : LivenessMark.of(agent, progress).symbol(style);
   }
 
   private Tone tone(AgentEntry agent) {
@@ -139,10 +135,12 @@ record AgentsView(
         : agent.info().liveness() == Liveness.SUSPECT ? Tone.WAITING : Tone.BAD;
   }
 
-  private String text(AgentEntry agent, int nameWidth) {
+  private String text(AgentEntry agent, int nameWidth, int width) {
     String name =
         labels.label(agent) + " ".repeat(Math.max(0, nameWidth - labels.label(agent).length()));
-    return "%s %s  %s".formatted(symbol(agent), name, does(agent));
+    String text = "%s %s  %s".formatted(symbol(agent), name, does(agent));
+    String id = agent.info().agentId();
+    return FanOutNames.hasDigest(id) ? ShortNames.inText(text, List.of(id), width) : text;
   }
 
   private String does(AgentEntry agent) {

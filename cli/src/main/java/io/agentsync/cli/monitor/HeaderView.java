@@ -147,11 +147,7 @@ record HeaderView(
     causes.sort(Comparator.comparing(store::isPast));
     for (Explanation found : causes.stream().limit(causesShown()).toList()) {
       Cause cause = found.cause();
-      lines.add(
-          line(
-              cause.over() ? Tone.PLAIN : Tone.of(cause.severity()),
-              BriefErrors.withoutPackages(
-                  CauseLines.headline(found, labels.scopes(), now, plain()))));
+      lines.add(line(cause.over() ? Tone.PLAIN : Tone.of(cause.severity()), headline(found)));
       if (!cause.over() && spare > 0) {
         List<String> evidence = evidence(found, spare);
         lines.addAll(evidence);
@@ -159,6 +155,16 @@ record HeaderView(
       }
     }
     return lines;
+  }
+
+  private String headline(Explanation found) {
+    String whole =
+        BriefErrors.withoutPackages(CauseLines.headline(found, labels.scopes(), now, plain()));
+    // The name of a job or run may leave no room for the reason.
+    return found.scope().run().isEmpty() || TextWidth.of(whole) <= size.columns()
+        ? whole
+        : CauseLines.brief(
+            found, labels.scopes(), now, plain().within(size.columns()), size.columns());
   }
 
   private List<String> evidence(Explanation found, int most) {

@@ -1,8 +1,12 @@
 package io.agentsync.cli.monitor;
 
+import io.agentsync.cli.render.BriefErrors;
 import io.agentsync.cli.render.ScopeLabels;
+import io.agentsync.cli.render.ShortNames;
 import io.agentsync.cli.text.TextStyle;
+import io.agentsync.cli.text.TextWidth;
 import io.agentsync.cli.text.Tone;
+import io.agentsync.model.text.FanOutNames;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -48,6 +52,10 @@ record LogView(List<StoreChange> log, ScopeLabels labels, ScreenSize size, TextS
     }
     String words =
         change.about().map(wait -> ScopeLabels.inText(change.words(), wait)).orElse(change.words());
+    if (TextWidth.of(words) > row.room()
+        && change.agents().stream().anyMatch(FanOutNames::hasDigest)) {
+      words = ShortNames.inText(BriefErrors.withoutPackages(words), change.agents(), row.room());
+    }
     return row.cell(change.tone(), words, row.room()).text();
   }
 

@@ -2,35 +2,78 @@ package io.agentsync.cli.render;
 
 import io.agentsync.model.Straggler;
 import io.agentsync.model.report.AgentFigures;
+import io.agentsync.model.report.AgentFigures.Place;
 import io.agentsync.model.report.CommonNames;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.WaitHistory;
+import io.agentsync.model.text.FanOutNames;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 
 /** Decides which agents share a row in the statistics for people, and what the row is called. */
-public record AgentLabels(CommonNames names, AgentRoles roles) {
-
-  /** The row of the agents whose names are new in each job or run. */
-  public static final String ONE_OFFS = "(names used once)";
+public record AgentLabels(
+    CommonNames names, CommonNames waits, Map<ScopedName, Place> places, AgentRoles roles) {
 
   private static final int MOST_ONE_OFFS = 5;
 
   public static AgentLabels of(WaitHistory history, AgentRoles roles) {
-    return new AgentLabels(new CommonNames(history.agents().participants()), roles);
+    return new AgentLabels(
+        new CommonNames(history.agents().participants()),
+        new CommonNames(history.byWait().keySet()),
+        history.agents().places(),
+        roles);
   }
 
-  /** Labels agents by name. If a table has many names that were used once, they share a row. */
+  /** Returns whether a name is unlikely to be used again, and so says little. */
+  public boolean isOneOff(ScopedName agent) {
+    return names.isOneOff(agent) || (isFanOutWorker(agent) && names.isUsedOnce(agent));
+  }
+
+  private static boolean isFanOutWorker(ScopedName agent) {
+    return agent.scope().isJob() && FanOutNames.hasDigest(agent.scope().shortName(agent.id()));
+  }
+
+  /**
+   * Labels agents by name. If a table has many names that were used once, they become {@code
+   * workers of findings}, or {@code agents of draft} at a barrier.
+   */
   public Function<ScopedName, String> byName(Collection<ScopedName> table) {
-    boolean many = table.stream().filter(names::isOneOff).distinct().count() > MOST_ONE_OFFS;
-    return agent -> many && names.isOneOff(agent) ? ONE_OFFS : names.of(agent);
+    List<ScopedName> oneOffs = table.stream().filter(this::isOneOff).distinct().toList();
+    if (oneOffs.size() <= MOST_ONE_OFFS) {
+      return names::of;
+    }
+    boolean manyWaits =
+        oneOffs.stream()
+                .flatMap(it -> waitOf(it).stream())
+                .filter(waits::isOneOff)
+                .distinct()
+                .count()
+            > MOST_ONE_OFFS;
+    return agent ->
+        waitOf(agent)
+            .filter(any -> isOneOff(agent))
+            .map(
+                it ->
+                    group(agent, manyWaits && waits.isOneOff(it) ? "various waits" : waits.of(it)))
+            .orElseGet(() -> names.of(agent));
+  }
+
+  private Optional<ScopedName> waitOf(ScopedName agent) {
+    return Optional.ofNullable(places.get(agent))
+        .map(it -> new ScopedName(it.syncId(), agent.scope()));
+  }
+
+  private String group(ScopedName agent, String wait) {
+    Place place = places.get(agent);
+    return (place != null && place.worker() ? "workers of " : "agents of ") + wait;
   }
 
   /** Does the same, but different names with one role become {@code researcher (40 agents)}. */
@@ -60,7 +103,8 @@ public record AgentLabels(CommonNames names, AgentRoles roles) {
   }
 
   private String role(ScopedName agent) {
-    return roles.byAgent().getOrDefault(agent.id(), "");
+    // A worker has its role only while it is registered, which would split its gather in two rows.
+    return isFanOutWorker(agent) ? "" : roles.byAgent().getOrDefault(agent.id(), "");
   }
 
   /** Adds up the delays of each row, and returns the costliest first. */

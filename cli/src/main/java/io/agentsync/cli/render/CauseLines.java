@@ -3,6 +3,7 @@ package io.agentsync.cli.render;
 import io.agentsync.cli.text.AdviceLines;
 import io.agentsync.cli.text.JsonFields;
 import io.agentsync.cli.text.TextStyle;
+import io.agentsync.cli.text.TextWidth;
 import io.agentsync.cli.text.TimeText;
 import io.agentsync.cli.text.Tone;
 import io.agentsync.model.Blocker;
@@ -12,6 +13,8 @@ import io.agentsync.model.Remedy;
 import io.agentsync.model.Severity;
 import io.agentsync.model.SyncDiagnosis;
 import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.JobSummary;
+import io.agentsync.model.text.FanOutNames;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
 import java.time.Duration;
@@ -61,9 +64,30 @@ public final class CauseLines {
     String message = withShortNames(cause.message(), found);
     boolean named =
         found.scope().isJob() || scopes.hasSeveral() || !message.equals(cause.message());
+    if (style.width().isPresent()
+        && cause.agents().size() > 1
+        && cause.agents().stream().allMatch(FanOutNames::hasDigest)) {
+      message = ShortNames.inText(message, cause.agents(), style.width().getAsInt());
+    }
     return style.paint(
             tone(cause), mark(cause, style) + " " + (named ? place(found, scopes) : "") + message)
         + style.plain(effect(cause, now));
+  }
+
+  /** Returns the headline in so many columns. Its reason is the last part to be cut. */
+  public static String brief(
+      Explanation found, ShortScopes scopes, Instant now, TextStyle style, int columns) {
+    Cause cause = found.cause();
+    String place = place(found, scopes);
+    if (style.width().isPresent()) {
+      place = place.replace(scopes.name(found.scope()), scopes.besideReason(found.scope()));
+    }
+    String start = mark(cause, style) + " " + place;
+    int room = columns - start.length();
+    String text = BriefErrors.fitting(JobSummary.Why.of(found), found.scope(), room);
+    String effect = effect(cause, now);
+    return style.paint(tone(cause), start + text)
+        + style.plain(TextWidth.of(text + effect) <= room ? effect : "");
   }
 
   /** Returns text such as {@code job 7: }. The message of a cancellation names its job itself. */

@@ -1,9 +1,7 @@
 package io.agentsync.cli.render;
 
 import io.agentsync.cli.text.TextStyle;
-import io.agentsync.cli.text.TextWidth;
 import io.agentsync.cli.text.Tone;
-import io.agentsync.model.Cause;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.JobSummary;
 import io.agentsync.model.report.WaitStatus;
@@ -115,14 +113,8 @@ final class CauseSections {
   }
 
   private String line(List<Explanation> same) {
-    Explanation first = same.get(0);
-    Cause cause = first.cause();
-    String start = CauseLines.mark(cause, style) + " " + CauseLines.place(first, scopes);
     String more = same.size() > 1 ? " (+" + (same.size() - 1) + " more)" : "";
-    int room = style.width().orElse(Integer.MAX_VALUE) - start.length() - more.length();
-    String text = BriefErrors.fitting(JobSummary.Why.of(first), first.scope(), room);
-    String effect = CauseLines.effect(cause, now);
-    return style.paint(CauseLines.tone(cause), start + text)
-        + style.plain((TextWidth.of(text + effect) <= room ? effect : "") + more);
+    int room = style.width().orElse(Integer.MAX_VALUE) - more.length();
+    return CauseLines.brief(same.get(0), scopes, now, style, room) + style.plain(more);
   }
 }

@@ -169,7 +169,7 @@ public final class DiagnosisText {
         worker ->
             Optional.ofNullable(byName.get(worker)).map(this::registration).orElse(Table.cell("-"));
     List<String> lines = new ArrayList<>(new WorkerRows(wait, awaited, verbose).lines(style));
-    if (hasFinding("uncollected-results") && GatherPhrases.awaitsCollection(wait)) {
+    if (hasFinding("uncollected-results") && wait.uncollected()) {
       lines.add("");
       lines.add(style.plain("No lead has collected these deliveries."));
       lines.addAll(new GatherNotes(store, List.of(wait), now, style).advice(List.of(wait)));

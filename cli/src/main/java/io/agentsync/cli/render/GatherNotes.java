@@ -37,9 +37,8 @@ record GatherNotes(
   /** Counts the gathers that {@link #lines} describes, for a screen that has no room for more. */
   List<String> counts() {
     Map<String, Integer> numbers = new LinkedHashMap<>();
-    numbers.put(
-        "uncollected", latest(it -> new GatherPhrases(it).uncollected() && !isReopened(it)).size());
-    numbers.put("reopened", latest(GatherNotes::isReopened).size());
+    numbers.put("uncollected", latestWaits(WaitStatus::uncollected).size());
+    numbers.put("reopened", latestWaits(WaitStatus::reopened).size());
     numbers.put("with unexpected workers", latest(it -> !it.unexpected().isEmpty()).size());
     numbers.put("with late workers", late().size());
     List<String> parts =
@@ -74,7 +73,7 @@ record GatherNotes(
     lines.addAll(
         paragraph(
             "Reopened gathers (start the lead and the workers again):",
-            latest(GatherNotes::isReopened),
+            latestWaits(WaitStatus::reopened),
             it -> "attempt " + it.point().generation() + ", " + new GatherPhrases(it).summary()));
     lines.addAll(uncollected());
     return lines;
@@ -89,7 +88,7 @@ record GatherNotes(
   }
 
   private List<String> uncollected() {
-    List<WaitStatus> found = latest(it -> new GatherPhrases(it).uncollected() && !isReopened(it));
+    List<WaitStatus> found = latestWaits(WaitStatus::uncollected);
     List<String> lines =
         paragraph(
             "Deliveries that no lead has collected:",
@@ -127,10 +126,6 @@ record GatherNotes(
     return scopes.size() == 1 && scopes.get(0).isJob() ? scopes.get(0) : Scope.NONE;
   }
 
-  private static boolean isReopened(GatherStatus gather) {
-    return gather.point().open() && gather.point().generation() > 1 && gather.expected().isEmpty();
-  }
-
   private String age(GatherStatus gather) {
     return gather
         .point()
@@ -140,8 +135,12 @@ record GatherNotes(
   }
 
   private List<WaitStatus> latest(Predicate<GatherStatus> wanted) {
+    return latestWaits(it -> it.gather().filter(wanted).isPresent());
+  }
+
+  private List<WaitStatus> latestWaits(Predicate<WaitStatus> wanted) {
     return gathers.stream()
-        .filter(it -> it.standing() != Standing.CANCELED && it.gather().filter(wanted).isPresent())
+        .filter(it -> it.standing() != Standing.CANCELED && wanted.test(it))
         .sorted(
             Comparator.comparing((WaitStatus it) -> it.gather().orElseThrow().changedAt())
                 .reversed())

@@ -7,11 +7,8 @@ import io.agentsync.model.GatherStatus;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.WorkerFailure.Kind;
-import io.agentsync.model.report.WaitStatus;
-import io.agentsync.model.report.WaitStatus.Standing;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
-import java.util.List;
 import java.util.Optional;
 
 /** The phrases that describe a gather, worded the same way on every screen. None is escaped. */
@@ -75,13 +72,6 @@ public record GatherPhrases(GatherStatus gather) {
     return tally() + lead().map(lead -> ", " + lead).orElse("");
   }
 
-  /** Returns whether workers have delivered something that no lead has or is waiting for. */
-  public boolean uncollected() {
-    return !gather.collected()
-        && !gather.point().arrived().isEmpty()
-        && (!gather.point().open() || gather.leads().isEmpty());
-  }
-
   /** Returns the missing workers of a gather in a given state, as in {@code a, b, 2 unnamed}. */
   public static String missing(GatherStatus gather, SyncStatus point, int most) {
     String named = Phrases.first(point.missing(), most);
@@ -110,19 +100,5 @@ public record GatherPhrases(GatherStatus gather) {
   private String some(Kind kind, String word) {
     long number = count(kind);
     return number == 0 ? "" : ", " + number + " " + word;
-  }
-
-  /**
-   * Returns whether a wait is a gather that is {@link #uncollected}, in a job that was not
-   * canceled.
-   */
-  public static boolean awaitsCollection(WaitStatus wait) {
-    return wait.standing() != Standing.CANCELED
-        && wait.gather().filter(it -> new GatherPhrases(it).uncollected()).isPresent();
-  }
-
-  /** Counts the gathers that are {@link #uncollected}, apart from those that were called off. */
-  public static long countUncollected(List<WaitStatus> waits) {
-    return waits.stream().filter(it -> !it.calledOff() && awaitsCollection(it)).count();
   }
 }

@@ -21,6 +21,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -45,6 +47,7 @@ final class JobStoryText {
   private final TextStyle style;
   private final boolean verbose;
   private final int width;
+  private final ShortNames agents;
   private final Map<String, List<Span>> spans = new HashMap<>();
 
   JobStoryText(JobStory story, TextStyle style, boolean verbose) {
@@ -52,6 +55,7 @@ final class JobStoryText {
     this.words = new StoryWords(story);
     this.style = style;
     this.verbose = verbose;
+    this.agents = new ShortNames(story.agents().stream().map(it -> words.name(it.name())).toList());
     this.width = Math.max(2 * INDENT.length(), style.width().orElse(WIDTH_OF_PIPES));
     story.agents().forEach(it -> spans.put(it.name(), it.spans()));
   }
@@ -109,6 +113,7 @@ final class JobStoryText {
     words.cancellation().ifPresent(it -> lines.addAll(fit("", Tone.PLAIN, it, 2)));
     lines.addAll(faults(Math.max(1, rows / 2)));
     words.slowest().ifPresent(it -> lines.addAll(fit("", Tone.PLAIN, it, 3)));
+    lines.addAll(stalls(Math.max(1, rows / 2)));
     lines.add("");
     int names = widest(waits.stream().map(words::name));
     for (Wait wait :
@@ -125,9 +130,11 @@ final class JobStoryText {
       lines.addAll(more(INDENT, wait.repairs().size() - most, "repair"));
       words
           .cause(wait)
+          .map(it -> verbose ? it : withRoomForReason(it, wait))
           .ifPresent(
               it ->
                   lines.addAll(fit(INDENT, Tone.of(wait.cause().orElseThrow().severity()), it, 2)));
+      words.evidence(wait).ifPresent(it -> lines.addAll(fit(INDENT + "  ", Tone.MUTED, it, 4)));
       if (most > 0) {
         lines.addAll(workers(wait, most));
       }
@@ -141,6 +148,11 @@ final class JobStoryText {
                   "Add --agent NAME for a whole result and its steps, or -v for every row.")));
     }
     return lines;
+  }
+
+  private String withRoomForReason(String cause, Wait wait) {
+    List<String> named = wait.cause().orElseThrow().agents().stream().map(words::name).toList();
+    return ShortNames.inText(cause, named, capacity(width - INDENT.length(), 2));
   }
 
   private List<String> faults(int most) {
@@ -164,6 +176,23 @@ final class JobStoryText {
       lines.addAll(frame("  ", it.getValue()));
     }
     lines.addAll(more("", faults.size() - most, "error"));
+    return lines;
+  }
+
+  /** Describes the stalled agents that have no row as a worker, and are not the slowest. */
+  private List<String> stalls(int most) {
+    Set<String> workers =
+        story.waits().stream()
+            .flatMap(it -> it.work().stream())
+            .map(Work::agent)
+            .collect(Collectors.toSet());
+    List<Span> stalled =
+        words.otherStalls().stream().filter(it -> !workers.contains(it.agent())).toList();
+    List<String> lines = new ArrayList<>();
+    stalled.stream()
+        .limit(most)
+        .forEach(it -> lines.addAll(fit("", Tone.PLAIN, words.withAgent(it), 3)));
+    lines.addAll(more("", stalled.size() - most, "quiet agent"));
     return lines;
   }
 
@@ -215,7 +244,11 @@ final class JobStoryText {
       lines.addAll(row(group.get(0), names));
       if (group.size() > 1) {
         List<String> others =
-            group.stream().skip(1).map(it -> words.name(it.agent())).distinct().toList();
+            group.stream()
+                .skip(1)
+                .map(it -> agents.distinct(words.name(it.agent()), LONGEST_NAME))
+                .distinct()
+                .toList();
         lines.addAll(
             fit(
                 INDENT + "  ",
@@ -250,7 +283,7 @@ final class JobStoryText {
     String start =
         "%s %6s  "
             .formatted(
-                column(words.name(work.agent()), names),
+                column(agents.distinct(words.name(work.agent()), names), names),
                 work.started() ? StoryWords.time(work.took()) : "-");
     if (work.fault().isPresent()) {
       String note =
@@ -272,7 +305,7 @@ final class JobStoryText {
     String line = start + String.join(": ", parts);
     return work.result().isPresent()
         ? List.of(INDENT + cut(line, width - INDENT.length()))
-        : fit(INDENT, Tone.PLAIN, line, 2);
+        : fit(INDENT, Tone.PLAIN, line, lastStep(work).flatMap(story::stallOf).isPresent() ? 4 : 2);
   }
 
   private Optional<Span> lastStep(Work work) {
@@ -305,8 +338,13 @@ final class JobStoryText {
   /** Shortens a text to about so many lines, unless the report is verbose. */
   private List<String> fit(String indent, Tone tone, String text, int lines) {
     int room = width - indent.length();
-    String kept = verbose ? text : TextWidth.withoutEnd(text, room + (lines - 1) * room * 3 / 4);
+    String kept = verbose ? text : TextWidth.withoutEnd(text, capacity(room, lines));
     return style.wrap(indent + style.paint(tone, kept), indent.length() + 2);
+  }
+
+  /** Returns how much text is likely to fit in some lines, after wrapping. */
+  private static int capacity(int room, int lines) {
+    return room + (lines - 1) * room * 3 / 4;
   }
 
   private String cut(String text, int columns) {

@@ -29,6 +29,10 @@ record JobsText(JobList list, ShortScopes ids, Instant now, TextStyle style) {
   private static final int SLOWEST = 3;
   private static final int MOST_WRAPPED = 3;
   private static final int WIDTH_TO_WRAP = 80;
+  private static final int LEAST_REASON = 30;
+
+  /** The length of a generated ID. Beside a longer one, the times give way to the reason. */
+  private static final int SHORT_ID = 12;
 
   /** Keeps a long error from filling a file or a mail. */
   private static final int WIDTH_OF_PIPE = 200;
@@ -59,21 +63,24 @@ record JobsText(JobList list, ShortScopes ids, Instant now, TextStyle style) {
   /** Returns one row for each job. */
   List<String> rows() {
     Table table = new Table("OUTCOME", header(list.jobs()), "ENDED", "TOOK", "AT", "WHY");
+    boolean longIds = list.jobs().stream().anyMatch(it -> ids.name(it.scope()).length() > SHORT_ID);
     for (JobSummary job : list.jobs()) {
       table.row(
           Table.cell(tone(job), symbol(job) + " " + job.outcome()),
-          Table.cell(Tone.STRONG, ids.name(job.scope())),
+          id(job),
           Table.cell(job.ended().map(it -> TimeText.ago(it, now)).orElse("-")),
           Table.cell(TimeText.exact(job.duration(now))),
           at(job),
-          whyCell("", job).atLeast(36));
+          whyCell("", job).atLeast(longIds ? LEAST_REASON : 36));
     }
     if (list.ended().isEmpty()) {
       table.hide("ENDED");
     }
     List<String> lines =
         new ArrayList<>(
-            width() < 60 ? table.lines(style, "AT", "TOOK", "ENDED") : table.lines(style, "AT"));
+            width() < 60 || longIds
+                ? table.lines(style, "AT", "TOOK", "ENDED")
+                : table.lines(style, "AT"));
     lines.add("");
     lines.addAll(style.wrap(style.plain(tally(list.jobs()))));
     return lines;
@@ -129,12 +136,12 @@ record JobsText(JobList list, ShortScopes ids, Instant now, TextStyle style) {
       JobSummary job = same.get(0);
       table.row(
           Table.cell(tone(job), symbol(job)),
-          Table.cell(Tone.STRONG, ids.name(job.scope())),
+          id(job),
           at(job),
           Table.cell(
               TimeText.since(job.at().flatMap(SyncStatus::startedAt).orElse(job.started()), now)),
           Table.cell(job.at().map(it -> ListColumns.left(it, now)).orElse("-")),
-          whyCell(same.size() > 1 ? same.size() + times() : "", job).atLeast(30));
+          whyCell(same.size() > 1 ? same.size() + times() : "", job).atLeast(LEAST_REASON));
     }
     // An error has a brief form. Any other reason ends with the agent's step, which a cut would
     // lose.
@@ -147,6 +154,7 @@ record JobsText(JobList list, ShortScopes ids, Instant now, TextStyle style) {
 
   private boolean isShortProse(JobSummary job) {
     return job.why().map(it -> it.error().isEmpty()).orElse(true)
+        && ids.name(job.scope()).length() <= ShortScopes.LONGEST
         && TextWidth.of(why(job, WIDTH_OF_PIPE)) < width();
   }
 
@@ -170,7 +178,13 @@ record JobsText(JobList list, ShortScopes ids, Instant now, TextStyle style) {
               + number
               + times()
               + (latest.outcome() == JobOutcome.PARTIAL ? "partial: " : "");
-      String end = " (" + (same.size() > 1 ? "latest " : "") + ids.name(latest.scope()) + ")";
+      String end =
+          " ("
+              + (same.size() > 1 ? "latest " : "")
+              + (style.width().isEmpty()
+                  ? ids.name(latest.scope())
+                  : ids.besideReason(latest.scope()))
+              + ")";
       lines.add(style.plain(start + why(latest, width() - start.length() - end.length()) + end));
     }
     int rest = failed.size() + partial.size() - shown.size();
@@ -244,6 +258,13 @@ record JobsText(JobList list, ShortScopes ids, Instant now, TextStyle style) {
         .distinct()
         .sorted()
         .collect(Collectors.joining("/"));
+  }
+
+  private Table.Cell id(JobSummary job) {
+    String name = ids.name(job.scope());
+    return name.length() > ShortScopes.LONGEST
+        ? Table.shortened(Tone.STRONG, name)
+        : Table.cell(Tone.STRONG, name);
   }
 
   private static Table.Cell at(JobSummary job) {

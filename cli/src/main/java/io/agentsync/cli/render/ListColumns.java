@@ -29,9 +29,6 @@ public record ListColumns(
   /** Leaves room for the job or run beside the ID and the missing agents. */
   private static final int BESIDE_A_RUN = 16;
 
-  /** The longest name of a job or run that is never cut in the middle. */
-  private static final int LONGEST_RUN = 26;
-
   public ListColumns(List<WaitStatus> points, WaitingFor waits, Instant now, TextStyle style) {
     this(points, waits, now, style, ShortScopes.of(points, style));
   }
@@ -84,7 +81,9 @@ public record ListColumns(
 
   private Table.Cell scope(Scope scope, boolean ofJobs) {
     String name = scope.isJob() == ofJobs ? scopes.name(scope) : "-";
-    return name.length() > LONGEST_RUN ? Table.shortened(Tone.PLAIN, name) : Table.cell(name);
+    return name.length() > ShortScopes.LONGEST
+        ? Table.shortened(Tone.PLAIN, name)
+        : Table.cell(name);
   }
 
   private static Table.Cell besideRun(Row row, Table.Cell cell) {

@@ -173,7 +173,7 @@ public record ListReport(
             style.wrap(
                 style.paint(mark.toneInList(), mark.symbol(style) + " " + number)
                     + style.plain(TextWidth.fitting(idsAcrossRuns(rest), Math.max(room, 12)))));
-        rest.forEach(it -> options.add(it.status().state().name().toLowerCase(Locale.ROOT)));
+        options.add(mark.name().toLowerCase(Locale.ROOT));
       }
     }
     String hint = "To see them all, use list with --state " + String.join(",", options) + ".";

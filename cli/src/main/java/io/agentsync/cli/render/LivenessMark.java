@@ -3,7 +3,10 @@ package io.agentsync.cli.render;
 import io.agentsync.cli.text.Table;
 import io.agentsync.cli.text.TextStyle;
 import io.agentsync.cli.text.Tone;
+import io.agentsync.model.AgentInfo;
+import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Liveness;
+import io.agentsync.model.report.AgentEntry;
 
 /** How the liveness of an agent is shown: symbol, word and color. The order is the urgency. */
 public enum LivenessMark {
@@ -27,12 +30,24 @@ public enum LivenessMark {
     return valueOf(liveness.name());
   }
 
+  /** A hung agent is alive too, so being alive is not enough for a check mark. */
+  public static LivenessMark of(AgentEntry agent, ProgressMark progress) {
+    AgentInfo info = agent.info();
+    if (info.liveness() != Liveness.ALIVE) {
+      return of(info.liveness());
+    }
+    if (info.status() == AgentStatus.ERROR || info.needs().isPresent()) {
+      return SUSPECT;
+    }
+    return progress.stalled(agent) ? LATE : ALIVE;
+  }
+
   Tone tone() {
     return tone;
   }
 
-  Table.Cell cell(TextStyle style) {
-    return Table.cell(tone, symbol(style) + " " + name());
+  Table.Cell cell(Liveness liveness, TextStyle style) {
+    return Table.cell(tone, symbol(style) + " " + liveness);
   }
 
   /** Returns the symbol, which is one column wide. */

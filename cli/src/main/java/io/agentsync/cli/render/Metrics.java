@@ -110,7 +110,7 @@ public final class Metrics {
   public Metrics withGathers(List<WaitStatus> gathers) {
     if (!gathers.isEmpty()) {
       gauge("uncollected_gathers", "Number of gathers with deliveries that no lead has collected.")
-          .sample(GatherPhrases.countUncollected(gathers));
+          .sample(gathers.stream().filter(WaitStatus::uncollected).count());
     }
     return this;
   }

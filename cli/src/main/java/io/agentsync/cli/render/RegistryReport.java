@@ -4,6 +4,7 @@ import io.agentsync.cli.text.JsonFields;
 import io.agentsync.cli.text.Table;
 import io.agentsync.cli.text.Table.Column;
 import io.agentsync.cli.text.TextStyle;
+import io.agentsync.cli.text.TextWidth;
 import io.agentsync.cli.text.TimeText;
 import io.agentsync.cli.text.Tone;
 import io.agentsync.model.AgentInfo;
@@ -12,13 +13,16 @@ import io.agentsync.model.Liveness;
 import io.agentsync.model.Problem;
 import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.text.FanOutNames;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -197,21 +201,24 @@ public record RegistryReport(
 
   /** Returns what the stalled agents are doing, followed by an empty line. */
   private List<String> evidence(TextStyle style) {
-    List<String> all =
-        agents.stream()
-            .filter(agent -> progress.stalled(agent))
-            .flatMap(
-                agent ->
-                    progress
-                        .around(agent)
-                        .evidence(agent.info())
-                        .map(it -> labels.label(agent) + ": " + it)
-                        .stream())
-            .toList();
+    Map<String, List<String>> alike = new LinkedHashMap<>();
+    for (AgentEntry agent : agents) {
+      if (progress.stalled(agent)) {
+        progress
+            .around(agent)
+            .evidence(agent.info())
+            .ifPresent(
+                it -> alike.computeIfAbsent(it, any -> new ArrayList<>()).add(labels.label(agent)));
+      }
+    }
     List<String> lines = new ArrayList<>();
-    all.stream().limit(MOST_EXPLAINED).forEach(line -> lines.addAll(style.wrap(style.plain(line))));
-    if (all.size() > MOST_EXPLAINED) {
-      String more = Phrases.count(all.size() - MOST_EXPLAINED, "more stalled agent");
+    alike.entrySet().stream()
+        .limit(MOST_EXPLAINED)
+        .map(it -> Phrases.first(it.getValue(), 1) + ": " + it.getKey())
+        .forEach(line -> lines.addAll(style.wrap(style.plain(line))));
+    int others = alike.values().stream().skip(MOST_EXPLAINED).mapToInt(List::size).sum();
+    if (others > 0) {
+      String more = Phrases.count(others, "more stalled agent");
       lines.addAll(style.wrap("and %s (use --json to see all)".formatted(more)));
     }
     if (!lines.isEmpty()) {
@@ -276,10 +283,7 @@ public record RegistryReport(
   private List<Column<AgentEntry>> columns(TextStyle style) {
     List<Column<AgentEntry>> columns = new ArrayList<>();
     columns.add(new Column<>("LIVENESS", agent -> liveness(agent, style)));
-    columns.add(
-        new Column<>(
-            "AGENT",
-            agent -> name(Tone.STRONG, agent.worksIn().shortName(agent.info().agentId()))));
+    columns.add(agentColumn());
     if (agents.stream().anyMatch(agent -> agent.scope().isJob())) {
       columns.add(new Column<>("JOB", agent -> scope(agent.scope())));
     }
@@ -319,6 +323,23 @@ public record RegistryReport(
     return columns;
   }
 
+  /** The names of a fan-out's workers give way to their progress. */
+  private Column<AgentEntry> agentColumn() {
+    Function<AgentEntry, String> name = it -> it.worksIn().shortName(it.info().agentId());
+    ShortNames names = new ShortNames(agents.stream().map(name).toList());
+    return new Column<>(
+        "AGENT",
+        name.andThen(
+            it ->
+                new Table.Cell(
+                    Tone.STRONG,
+                    it,
+                    columns -> names.distinct(it, columns),
+                    FanOutNames.hasDigest(it)
+                        ? START_OF_TEXT
+                        : Math.min(WHOLE_NAME, TextWidth.of(it)))));
+  }
+
   private boolean any(Function<AgentInfo, Optional<String>> value) {
     return agents.stream().anyMatch(agent -> value.apply(agent.info()).isPresent());
   }
@@ -329,7 +350,7 @@ public record RegistryReport(
   }
 
   private Table.Cell scope(Scope scope) {
-    return Table.shortened(Tone.PLAIN, labels.scopes().name(scope));
+    return Table.shortened(Tone.PLAIN, labels.scopes().name(scope)).atLeast(START_OF_TEXT);
   }
 
   private Table.Cell liveness(AgentEntry agent, TextStyle style) {
@@ -339,7 +360,7 @@ public record RegistryReport(
     }
     return agent.canceled()
         ? Table.cell(Tone.MUTED, SyncPointMark.CANCELED.symbol(style) + " " + liveness)
-        : LivenessMark.of(liveness).cell(style);
+        : LivenessMark.of(agent, progress).cell(liveness, style);
   }
 
   private static Table.Cell status(AgentEntry agent) {

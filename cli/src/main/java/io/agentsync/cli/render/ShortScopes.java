@@ -1,6 +1,7 @@
 package io.agentsync.cli.render;
 
 import io.agentsync.cli.text.TextStyle;
+import io.agentsync.cli.text.TextWidth;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Scope;
@@ -24,6 +25,9 @@ public final class ShortScopes {
   private static final int OF_RANDOM = 8;
 
   private static final int WORTH_SAVING = 4;
+
+  /** The longest name that is never cut in the middle. */
+  static final int LONGEST = 26;
 
   /** A holder class, because most names are short. */
   private static final class RandomPart {
@@ -66,6 +70,11 @@ public final class ShortScopes {
             ? Math.max(unique, random.start() + OF_RANDOM)
             : endOfWord(name, Math.max(unique, FITS));
     return end + WORTH_SAVING > name.length() ? name : name.substring(0, end);
+  }
+
+  /** Returns the short name, without its middle if it would leave no room for a reason. */
+  String besideReason(Scope scope) {
+    return TextWidth.withoutMiddle(name(scope), LONGEST);
   }
 
   /** Returns text such as {@code build (job 7d1c0b52)}. */

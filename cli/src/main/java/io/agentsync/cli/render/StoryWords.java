@@ -1,19 +1,23 @@
 package io.agentsync.cli.render;
 
+import io.agentsync.cli.text.TextWidth;
 import io.agentsync.cli.text.TimeText;
 import io.agentsync.model.Cause;
+import io.agentsync.model.CauseKind;
 import io.agentsync.model.Severity;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.JobStory;
 import io.agentsync.model.report.JobStory.Fault;
 import io.agentsync.model.report.JobStory.Repair;
 import io.agentsync.model.report.JobStory.Span;
+import io.agentsync.model.report.JobStory.Stall;
 import io.agentsync.model.report.JobStory.Wait;
 import io.agentsync.model.report.JobStory.Work;
 import io.agentsync.model.report.SameReason;
 import io.agentsync.model.text.Phrases;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -24,6 +28,12 @@ import java.util.stream.Collectors;
 public record StoryWords(JobStory story) {
   private static final Pattern PACKAGE =
       Pattern.compile("\\b(?:[a-z][a-z0-9_]*+\\.){1,12}+(?=[A-Z][\\w$]*(?:Exception|Error)\\b)");
+
+  private static final Set<CauseKind> LATE =
+      Set.of(CauseKind.DEADLINE_PASSED, CauseKind.TIMEOUT_TOO_SHORT, CauseKind.SILENT);
+
+  /** Leaves room for what a stalled agent is waiting for. */
+  private static final int LONGEST_STEP = 40;
 
   /** Returns a time with tenths of a second below a minute, such as {@code 14.3s}. */
   public static String time(Duration time) {
@@ -43,13 +53,14 @@ public record StoryWords(JobStory story) {
   }
 
   public String verdict() {
-    String outcome =
+    String preposition =
         switch (story.outcome()) {
-          case RUNNING -> "running for ";
-          case GOOD -> "completed in ";
-          case PARTIAL, FAILED, CANCELED, ABANDONED -> story.outcome() + " after ";
+          case RUNNING -> " for ";
+          case GOOD -> " in ";
+          case PARTIAL, FAILED, CANCELED, ABANDONED -> " after ";
         };
-    return outcome
+    return story.outcome()
+        + preposition
         + time(story.took())
         + story.usual().map(it -> " (usually " + time(it.took()) + ")").orElse("");
   }
@@ -79,7 +90,26 @@ public record StoryWords(JobStory story) {
         span.took().multipliedBy(2).compareTo(story.took()) < 0
             ? "Longest of %s in a row".formatted(Phrases.count(story.path().size(), "step"))
             : "Most time";
-    return Optional.of("%s: %s, %s".formatted(rank, name(span.agent()), span(span)));
+    return Optional.of(rank + ": " + withAgent(span));
+  }
+
+  /** Returns the spans in which agents have stalled, unless {@link #slowest} describes them. */
+  public List<Span> otherStalls() {
+    Optional<Span> slowest = story.slowest().filter(it -> story.stallOf(it).isPresent());
+    return story.agents().stream()
+        .flatMap(it -> it.spans().stream())
+        .filter(span -> story.stallOf(span).isPresent())
+        .filter(
+            span ->
+                slowest
+                    .filter(
+                        it -> it.agent().equals(span.agent()) && it.stall().equals(span.stall()))
+                    .isEmpty())
+        .toList();
+  }
+
+  public String withAgent(Span span) {
+    return name(span.agent()) + ", " + span(span);
   }
 
   /** Within one job, a failure stands out even though it is over. */
@@ -125,7 +155,25 @@ public record StoryWords(JobStory story) {
     return constant.toLowerCase(Locale.ROOT).replace('_', ' ');
   }
 
+  /** Returns what an agent did in a span, and for how long. */
   public String span(Span span) {
+    return story.stallOf(span).map(it -> stalled(span, it)).orElseGet(() -> ordinary(span));
+  }
+
+  private static String stalled(Span span, Stall stall) {
+    Duration quiet = span.during(stall.from(), span.to()).took();
+    boolean nearlyAll = quiet.compareTo(span.took().minus(span.took().dividedBy(10))) >= 0;
+    return "quiet for %s%s%s: %s"
+        .formatted(
+            time(quiet),
+            nearlyAll ? "" : " of " + time(span.took()),
+            span.label()
+                .map(it -> " in \"" + TextWidth.withoutEnd(it, LONGEST_STEP) + '"')
+                .orElse(""),
+            stall.evidence());
+  }
+
+  private String ordinary(Span span) {
     String what =
         switch (span.kind()) {
           case WORK -> span.label().map(it -> '"' + it + '"').orElse("working");
@@ -165,11 +213,30 @@ public record StoryWords(JobStory story) {
             .collect(Collectors.toSet());
     return wait.cause()
         .filter(it -> it.agents().isEmpty() || !failed.containsAll(it.agents()))
-        .map(this::withShortNames);
+        .map(it -> withShortNames(it.message(), it));
   }
 
-  private String withShortNames(Cause cause) {
-    String text = cause.message();
+  /**
+   * Returns what the waiting agents were told about a late agent, unless its stall says the same. A
+   * stall is missing if the agent has resumed since, or a cleanup has removed its samples.
+   */
+  public Optional<String> evidence(Wait wait) {
+    Cause cause = wait.cause().filter(it -> it.over() && LATE.contains(it.kind())).orElse(null);
+    if (cause == null) {
+      return Optional.empty();
+    }
+    List<Span> spans =
+        story.agents().stream()
+            .filter(it -> cause.agents().contains(it.name()))
+            .flatMap(it -> it.spans().stream())
+            .toList();
+    return spans.isEmpty() || spans.stream().anyMatch(it -> story.stallOf(it).isPresent())
+        ? Optional.empty()
+        : Optional.of(withShortNames(cause.evidence(), cause));
+  }
+
+  private String withShortNames(String whole, Cause cause) {
+    String text = whole;
     for (String agent : cause.agents()) {
       text = text.replace(agent, name(agent));
     }

@@ -12,6 +12,7 @@ import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.CauseTraits;
+import io.agentsync.model.text.FanOutNames;
 import io.agentsync.model.text.Phrases;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -85,7 +86,7 @@ public final class WaitingFor {
 
   /** Returns whether a gather counts as a failure that is over. */
   boolean failed(WaitStatus point) {
-    return GatherPhrases.awaitsCollection(point) && failed.contains(point.name());
+    return point.uncollected() && failed.contains(point.name());
   }
 
   /** Moves the sync points that need attention to the front, the worst first. */
@@ -122,6 +123,10 @@ public final class WaitingFor {
       String number = Phrases.count(unnamed + wait.missing().size(), "worker");
       return TextWidth.withoutEnd(unnamed > 0 ? number : full, columns);
     }
+    List<String> names = shortNames(wait, wait.missing());
+    if (names.stream().allMatch(FanOutNames::hasDigest)) {
+      return fittingWorkers(wait, names, columns);
+    }
     // The agent that is to blame matters more than the names of the others.
     String others = wait.missing().size() > 1 ? ", +" + (wait.missing().size() - 1) : "";
     return wait.missing().stream()
@@ -130,7 +135,22 @@ public final class WaitingFor {
         .map(agent -> wait.scope().shortName(agent) + " (" + reason(wait, agent) + ")" + others)
         .filter(text -> TextWidth.of(text) <= columns)
         .findFirst()
-        .orElseGet(() -> TextWidth.fitting(shortNames(wait, wait.missing()), columns));
+        .orElseGet(() -> TextWidth.fitting(names, columns));
+  }
+
+  /** Names the workers that have a reason, or else all of them. */
+  private String fittingWorkers(WaitStatus wait, List<String> workers, int columns) {
+    String reason =
+        workers.stream()
+            .map(it -> reason(wait, it))
+            .filter(it -> !it.isEmpty())
+            .findFirst()
+            .orElse("");
+    List<String> named = workers.stream().filter(it -> reason(wait, it).equals(reason)).toList();
+    String rest =
+        (reason.isEmpty() ? "" : " (" + reason + ")")
+            + (named.size() < workers.size() ? ", +" + (workers.size() - named.size()) : "");
+    return TextWidth.withoutEnd(ShortNames.first(named, columns - rest.length()) + rest, columns);
   }
 
   private String reason(WaitStatus wait, String agent) {
@@ -162,7 +182,7 @@ public final class WaitingFor {
     if (wait.unnamed() > 0) {
       wait.gather().flatMap(it -> new GatherPhrases(it).unnamed()).ifPresent(parts::add);
     }
-    if (parts.isEmpty() && GatherPhrases.awaitsCollection(wait)) {
+    if (parts.isEmpty() && wait.uncollected()) {
       parts.add("a lead to collect");
     }
     return parts.isEmpty() ? "-" : String.join(", ", parts);

@@ -30,12 +30,11 @@ final class CostliestAgent {
     List<ScopedName> agents = costs.stream().map(Cost::agent).toList();
     // A role says more than a name only if the name is not used again.
     Function<ScopedName, String> oneOffs =
-        labels.byRole(agents.stream().filter(labels.names()::isOneOff).toList());
+        labels.byRole(agents.stream().filter(labels::isOneOff).toList());
     Map<String, List<Cost>> rows = new TreeMap<>();
     for (Cost cost : costs) {
       ScopedName agent = cost.agent();
-      String label =
-          labels.names().isOneOff(agent) ? oneOffs.apply(agent) : labels.names().of(agent);
+      String label = labels.isOneOff(agent) ? oneOffs.apply(agent) : labels.names().of(agent);
       rows.computeIfAbsent(label, any -> new ArrayList<>()).add(cost);
     }
     Map<String, Duration> totals = new TreeMap<>();

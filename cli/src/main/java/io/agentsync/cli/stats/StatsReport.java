@@ -1,7 +1,6 @@
 package io.agentsync.cli.stats;
 
 import io.agentsync.cli.render.AgentRoles;
-import io.agentsync.cli.render.GatherPhrases;
 import io.agentsync.cli.render.Metrics;
 import io.agentsync.cli.render.ModelFields;
 import io.agentsync.cli.render.ProgressMark;
@@ -115,7 +114,9 @@ public record StatsReport(
         gathers.stream().filter(gather -> gather.status().open() && !gather.calledOff()).count();
     return "%s: %d open, %d with deliveries that no lead has collected"
         .formatted(
-            Phrases.count(gathers.size(), "gather"), open, GatherPhrases.countUncollected(gathers));
+            Phrases.count(gathers.size(), "gather"),
+            open,
+            gathers.stream().filter(WaitStatus::uncollected).count());
   }
 
   private StoreNumbers storeNumbers() {

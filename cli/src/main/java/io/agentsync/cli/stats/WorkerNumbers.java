@@ -2,6 +2,7 @@ package io.agentsync.cli.stats;
 
 import io.agentsync.cli.render.AgentLabels;
 import io.agentsync.cli.render.BriefErrors;
+import io.agentsync.cli.render.ShortNames;
 import io.agentsync.cli.text.JsonFields;
 import io.agentsync.cli.text.PlainLine;
 import io.agentsync.cli.text.Table;
@@ -11,6 +12,7 @@ import io.agentsync.cli.text.Tone;
 import io.agentsync.model.report.AgentFigures;
 import io.agentsync.model.report.FailingWorker;
 import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.text.FanOutNames;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -22,6 +24,9 @@ record WorkerNumbers(List<AgentFigures.Task> tasks) {
   /** About two lines of the last column, so that the table stays on the first screen. */
   private static final int LONGEST_ERROR = 90;
 
+  /** Has room for the words in the name of a fan-out's worker, but not for a digest after them. */
+  private static final int LONGEST_WORKER = 26;
+
   List<String> lines(TextStyle style, AgentLabels labels) {
     List<ScopedName> failed =
         tasks.stream().filter(it -> it.error().isPresent()).map(AgentFigures.Task::worker).toList();
@@ -32,7 +37,11 @@ record WorkerNumbers(List<AgentFigures.Task> tasks) {
     Table table = new Table("WORKER", "FAILED", "MOST COMMON ERROR");
     for (FailingWorker worker : workers.stream().limit(SHOWN).toList()) {
       table.row(
-          Table.shortened(Tone.STRONG, worker.name()),
+          ShortNames.cell(
+              Tone.STRONG,
+              style.width().isPresent() && FanOutNames.hasDigest(worker.name())
+                  ? ShortNames.of(worker.name(), LONGEST_WORKER)
+                  : worker.name()),
           Table.cell(worker.failures() + " of " + worker.gathers()),
           Table.cell(
               worker.withError()

@@ -5,6 +5,7 @@ import io.agentsync.internal.registry.ActivitySample;
 import io.agentsync.model.ProcessEvidence;
 import io.agentsync.model.ThreadEvidence;
 import io.agentsync.model.report.JobStory.Span;
+import io.agentsync.model.report.JobStory.Stall;
 import io.agentsync.model.report.JobStory.Stay;
 import io.agentsync.model.report.JobStory.Wait;
 import io.agentsync.model.report.JobStory.Work;
@@ -72,7 +73,7 @@ public final class AgentLane {
     List<Span> spans = new ArrayList<>();
     named.stream().filter(it -> it.took().isZero()).forEach(spans::add);
     lane.values()
-        .forEach(it -> spans.add(it.kind() == Span.Kind.WORK ? withPlace(it, samples) : it));
+        .forEach(it -> spans.add(it.kind() == Span.Kind.WORK ? withSamples(it, samples) : it));
     spans.sort(Comparator.comparing(Span::from));
     return spans;
   }
@@ -97,7 +98,7 @@ public final class AgentLane {
   }
 
   /** A sample is written only when it changes, so each one holds until the next. */
-  private static Span withPlace(Span span, List<Sampled> samples) {
+  private static Span withSamples(Span span, List<Sampled> samples) {
     List<Sampled> own =
         samples.stream()
             .filter(it -> it.at().isAfter(span.from()) && !it.at().isAfter(span.to()))
@@ -110,7 +111,21 @@ public final class AgentLane {
     }
     Optional<String> place =
         times.entrySet().stream().max(Map.Entry.comparingByValue()).map(Map.Entry::getKey);
-    return new Span(span.agent(), span.kind(), span.label(), span.from(), span.to(), place);
+    Optional<Stall> stall =
+        own.isEmpty() ? Optional.empty() : stall(span, own.get(own.size() - 1).sample());
+    return new Span(span.agent(), span.kind(), span.label(), span.from(), span.to(), place, stall);
+  }
+
+  private static Optional<Stall> stall(Span span, ActivitySample last) {
+    Optional<ThreadEvidence> thread = last.thread();
+    if (last.progressing()
+        || thread.filter(it -> it.state() == ThreadEvidence.State.AT_SYNC_POINT).isPresent()) {
+      return Optional.empty();
+    }
+    return thread
+        .map(ThreadEvidence::describe)
+        .or(() -> last.processes().map(ProcessEvidence::describe))
+        .map(it -> new Stall(Instants.later(span.from(), last.lastProgress()), span.to(), it));
   }
 
   private static Optional<String> place(ActivitySample sample) {

@@ -14,6 +14,7 @@ import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatistics;
 import io.agentsync.model.WaitTimes;
 import io.agentsync.model.report.AgentFigures;
+import io.agentsync.model.report.AgentFigures.Place;
 import io.agentsync.model.report.Outcomes;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.WaitHistory;
@@ -56,7 +57,7 @@ public final class Statistics {
   private final Map<ScopedName, Straggler> stragglers = new HashMap<>();
   private final Set<String> seen = new HashSet<>();
   private final Set<String> partial = new HashSet<>();
-  private final Set<ScopedName> participants = new HashSet<>();
+  private final Map<ScopedName, Place> places = new HashMap<>();
   private final List<AgentFigures.Task> tasks = new ArrayList<>();
   private final Map<ScopedName, WaitHistory.Count> byWait = new HashMap<>();
 
@@ -72,7 +73,7 @@ public final class Statistics {
       byWait.merge(name, new WaitHistory.Count(1, failed ? 1 : 0), WaitHistory.Count::plus);
       for (Set<String> agents :
           List.of(generation.arrived(), generation.missing(), generation.waiting())) {
-        agents.forEach(agent -> participants.add(new ScopedName(agent, name.scope())));
+        agents.forEach(agent -> addPlace(name, generation, agent));
       }
       if (!standing.calledOff()) {
         generation.asGather().ifPresent(gather -> countWorkers(name, gather));
@@ -110,7 +111,7 @@ public final class Statistics {
     List<AgentFigures.Delay> delays = new ArrayList<>();
     stragglers.forEach(
         (agent, it) -> delays.add(new AgentFigures.Delay(agent, it.timesLast(), it.cost())));
-    return new AgentFigures(Collections.unmodifiableSet(participants), delays, List.copyOf(tasks));
+    return new AgentFigures(delays, List.copyOf(tasks), Collections.unmodifiableMap(places));
   }
 
   /** Returns the numbers for all journals added so far. */
@@ -122,6 +123,14 @@ public final class Statistics {
     Optional<Instant> waitingSince = openSince.stream().findFirst();
     return new SyncStatistics(
         byState, byOutcome, waitTimes(), waitingSince, worstFirst, store, problems, failures);
+  }
+
+  private void addPlace(ScopedName wait, Generation generation, String agent) {
+    boolean worker = generation instanceof Gather && !generation.waiting().contains(agent);
+    places.merge(
+        new ScopedName(agent, wait.scope()),
+        new Place(wait.id(), worker),
+        (known, other) -> known.worker() || !other.worker() ? known : other);
   }
 
   private void countWorkers(ScopedName name, Gather gather) {

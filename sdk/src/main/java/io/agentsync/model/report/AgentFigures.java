@@ -3,6 +3,7 @@ package io.agentsync.model.report;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -10,9 +11,17 @@ import java.util.Set;
  * What each agent has done in the generations of a {@link WaitHistory}. Each name has the job or
  * run of the wait.
  *
- * @param participants the agents that any generation has required or seen
+ * @param places a wait of each participant: the gather that it has worked for, if there is one
  */
-public record AgentFigures(Set<ScopedName> participants, List<Delay> delays, List<Task> tasks) {
+public record AgentFigures(List<Delay> delays, List<Task> tasks, Map<ScopedName, Place> places) {
+
+  /** A wait in an agent's job or run, and whether the agent is one of its workers. */
+  public record Place(String syncId, boolean worker) {}
+
+  /** Returns the agents that any generation has required or seen. */
+  public Set<ScopedName> participants() {
+    return places.keySet();
+  }
 
   /** How often an agent was the last to arrive in one job or run. */
   public record Delay(ScopedName agent, long times, Duration cost) {}

@@ -27,9 +27,7 @@ public final class CommonNames {
       byStem.computeIfAbsent(stem(use), any -> new HashSet<>()).add(use.scope());
     }
     for (ScopedName use : uses) {
-      if (use.scope().run().isPresent()
-          && !recurs(byName, use.id())
-          && !recurs(byStem, stem(use))) {
+      if (isUsedOnce(use)) {
         oneOffs.add(use);
       }
     }
@@ -49,6 +47,11 @@ public final class CommonNames {
   /** Returns whether only one run uses a name, in a store where runs keep bringing new names. */
   public boolean isOneOff(ScopedName use) {
     return oneOffs.contains(use);
+  }
+
+  /** Returns whether a name is used in a run, and in no other. */
+  public boolean isUsedOnce(ScopedName use) {
+    return use.scope().run().isPresent() && !recurs(byName, use.id()) && !recurs(byStem, stem(use));
   }
 
   private static String stem(ScopedName use) {

@@ -17,6 +17,6 @@ public enum JobOutcome {
   /** Returns the word for people, such as {@code partial}. */
   @Override
   public String toString() {
-    return name().toLowerCase(Locale.ROOT);
+    return this == GOOD ? "completed" : name().toLowerCase(Locale.ROOT);
   }
 }

@@ -7,6 +7,7 @@ import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.StoredPayload;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -38,6 +39,39 @@ public record JobStory(
   /** Returns the longest span of the {@link #path}. */
   public Optional<Span> slowest() {
     return path.stream().max(Comparator.comparing(Span::took));
+  }
+
+  /**
+   * Returns the stall of a span, unless the agent got past it in time. Healthy agents wait for the
+   * network too, so a stall counts only if it continues, or ended in an error or a missed wait.
+   */
+  public Optional<Stall> stallOf(Span span) {
+    return span.stall().filter(it -> it.from().isBefore(span.to()) && heldUp(span.agent(), it));
+  }
+
+  private boolean heldUp(String agent, Stall stall) {
+    if (outcome == JobOutcome.RUNNING && !stall.to().isBefore(to)) {
+      return true;
+    }
+    List<Member> own = agents.stream().filter(it -> it.name().equals(agent)).toList();
+    Instant resumed =
+        own.stream()
+            .flatMap(it -> it.spans().stream())
+            .map(Span::from)
+            .filter(it -> !it.isBefore(stall.to()))
+            .findFirst()
+            .orElse(Instant.MAX);
+    List<Instant> setbacks = new ArrayList<>();
+    own.forEach(it -> it.faults().forEach(fault -> setbacks.add(fault.at())));
+    for (Wait wait : waits) {
+      if (wait.point().status().missing().contains(agent)) {
+        setbacks.add(wait.to());
+      }
+      wait.work().stream()
+          .filter(it -> it.agent().equals(agent))
+          .forEach(it -> it.fault().ifPresent(fault -> setbacks.add(fault.at())));
+    }
+    return setbacks.stream().anyMatch(it -> it.isAfter(stall.from()) && !it.isAfter(resumed));
   }
 
   /** Returns the time from the beginning of the job. */
@@ -132,10 +166,18 @@ public record JobStory(
   public record Member(String name, List<Span> spans, List<Fault> faults) {}
 
   /**
+   * A time without progress.
+   *
+   * @param evidence what the last sample shows, in the words of the diagnosis
+   */
+  public record Stall(Instant from, Instant to, String evidence) {}
+
+  /**
    * A time in which an agent did one thing.
    *
    * @param label the step that the agent reported, or the ID of the wait
    * @param place where the agent's samples found it for most of that time
+   * @param stall the pause that the agent was in at the end; reports use {@link JobStory#stallOf}
    */
   public record Span(
       String agent,
@@ -143,7 +185,19 @@ public record JobStory(
       Optional<String> label,
       Instant from,
       Instant to,
-      Optional<String> place) {
+      Optional<String> place,
+      Optional<Stall> stall) {
+
+    public Span(
+        String agent,
+        Kind kind,
+        Optional<String> label,
+        Instant from,
+        Instant to,
+        Optional<String> place) {
+      this(agent, kind, label, from, to, place, Optional.empty());
+    }
+
     /** What the agent did. */
     public enum Kind {
       WORK,
@@ -161,7 +215,7 @@ public record JobStory(
     }
 
     public Span during(Instant start, Instant end) {
-      return new Span(agent, kind, label, start, end, place);
+      return new Span(agent, kind, label, start, end, place, stall);
     }
   }
 }

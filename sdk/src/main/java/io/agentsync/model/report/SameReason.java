@@ -1,5 +1,6 @@
 package io.agentsync.model.report;
 
+import io.agentsync.model.text.FanOutNames;
 import io.agentsync.model.text.Scope;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -11,9 +12,6 @@ import java.util.regex.Pattern;
 public final class SameReason {
   private static final Pattern UUID =
       Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
-
-  /** The workers of a fan-out all run the same code, and are named after their inputs. */
-  private static final Pattern FAN_OUT_WORKER = Pattern.compile("(.*-)?[0-9a-hjkmnp-tv-z]{12}");
 
   private static final Pattern SERIAL = Pattern.compile("\\b(?=[a-f]*\\d)[0-9a-f]{6,}\\b|\\d{3,}");
 
@@ -67,7 +65,8 @@ public final class SameReason {
   /** Returns the key of an agent's name. */
   public static String ofAgent(String name, Scope scope) {
     String plain = UUID.matcher(scope.shortName(name)).replaceAll("#");
-    return scope.isJob() && FAN_OUT_WORKER.matcher(plain).matches() ? "#" : ofId(name, scope);
+    // The workers of a fan-out all run the same code, and are named after their inputs.
+    return scope.isJob() && FanOutNames.hasDigest(plain) ? "#" : ofId(name, scope);
   }
 
   /** Returns the key of the ID of a sync point or gather. */

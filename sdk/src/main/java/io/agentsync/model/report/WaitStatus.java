@@ -88,6 +88,26 @@ public record WaitStatus(
     return gather.isPresent() && Outcomes.isPartial(gather.get());
   }
 
+  /** Returns whether this is a later attempt of a gather, for which no lead has waited yet. */
+  public boolean reopened() {
+    return status.open()
+        && status.generation() > 1
+        && gather.filter(it -> it.expected().isEmpty()).isPresent();
+  }
+
+  /**
+   * Returns whether this gather holds deliveries that no lead has collected or is waiting for. A
+   * canceled gather does not count, and an abandoned one counts only if it holds a result (G-14).
+   */
+  public boolean uncollected() {
+    GatherStatus held = gather.orElse(null);
+    if (held == null || held.collected() || standing == Standing.CANCELED || reopened()) {
+      return false;
+    }
+    Set<String> delivered = standing == Standing.ABANDONED ? held.succeeded() : status.arrived();
+    return !delivered.isEmpty() && (!status.open() || held.leads().isEmpty());
+  }
+
   /** Returns the outcome for people, or the state of a wait that is open. */
   public String word() {
     return partial()

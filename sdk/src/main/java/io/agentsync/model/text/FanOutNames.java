@@ -1,0 +1,24 @@
+package io.agentsync.model.text;
+
+import java.util.regex.Pattern;
+
+/** Recognizes the names of a fan-out's workers, such as {@code solar-power-7k2m9x4qhd0c}. */
+public final class FanOutNames {
+
+  private static final int DIGEST = 12;
+  private static final Pattern WORKER = Pattern.compile("(.*-)?[0-9a-hjkmnp-tv-z]{" + DIGEST + "}");
+
+  private FanOutNames() {}
+
+  /** Returns whether a name ends in what looks like the digest of an input. */
+  public static boolean hasDigest(String name) {
+    return WORKER.matcher(name).matches();
+  }
+
+  /** Returns the words before the digest, or the whole name if it has no words or no digest. */
+  public static String withoutDigest(String name) {
+    return name.length() > DIGEST + 1 && hasDigest(name)
+        ? name.substring(0, name.length() - DIGEST - 1)
+        : name;
+  }
+}
