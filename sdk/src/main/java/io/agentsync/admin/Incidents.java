@@ -1,11 +1,15 @@
 package io.agentsync.admin;
 
+import io.agentsync.model.CauseKind;
+import io.agentsync.model.Severity;
+import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.report.AgentTrouble;
 import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.Incident;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.WaitStatus;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -39,7 +43,39 @@ final class Incidents {
         waits.stream()
             .map(it -> it.name().label() + " #" + it.decisiveGeneration())
             .collect(Collectors.toSet());
-    return new Incident(problem, problem.scope(), marks, problem.failedAt(), errors);
+    return new Incident(
+        problem, problem.scope(), marks, signs(problem, waits), problem.failedAt(), errors);
+  }
+
+  /** These keys are part of the state file's format. */
+  private static Set<String> signs(HealthProblem problem, List<WaitStatus> waits) {
+    Set<String> signs = new HashSet<>();
+    // An error at an open wait announces the failure, unless that has other culprits.
+    if (problem.severity() == Severity.ERROR) {
+      signs.add(blaming(problem.agents()));
+    }
+    // A wait whose agents have all died stays open until a cleanup notices its deadline.
+    if (waits.stream()
+        .allMatch(
+            it -> problem.failedAt().isPresent() ? endedAtDeadline(it) : isDeserted(it, problem))) {
+      signs.add("deadline");
+    }
+    return signs;
+  }
+
+  private static String blaming(Set<String> agents) {
+    return String.valueOf(agents.hashCode());
+  }
+
+  private static boolean endedAtDeadline(WaitStatus wait) {
+    SyncOutcome outcome = wait.status().outcome().orElse(null);
+    return outcome == SyncOutcome.TIMED_OUT
+        || (outcome == SyncOutcome.FORCED && wait.status().actor().isEmpty());
+  }
+
+  private static boolean isDeserted(WaitStatus wait, HealthProblem problem) {
+    return problem.cause().filter(it -> it.kind() == CauseKind.DIED_WAITING).isPresent()
+        && problem.agents().containsAll(wait.waiting());
   }
 
   static Incident ofAgent(AgentTrouble agent) {
@@ -60,6 +96,7 @@ final class Incidents {
         problem,
         agent.worksIn(),
         Set.of(agent.mark()),
+        agent.severity() == Severity.ERROR ? Set.of(blaming(Set.of())) : Set.of(),
         // An agent outside runs is a problem until it is restarted or removed.
         agent.endedAt().filter(any -> agent.worksIn().run().isPresent()),
         agent.errorLine().map(line -> Map.of(agent.id(), line)).orElse(Map.of()));

@@ -1,6 +1,5 @@
 package io.agentsync.admin;
 
-import io.agentsync.model.Severity;
 import io.agentsync.model.report.AgentTrouble;
 import io.agentsync.model.report.Incident;
 import java.time.Duration;
@@ -15,6 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Counts each failure once, and reports each reason at most once in 12 hours. A job that fails
@@ -75,18 +75,22 @@ public final class ReportedReasons {
 
   /** Notes an incident, and returns whether it is a failure that no earlier check has counted. */
   public boolean isNewFailure(Incident incident) {
-    // An error at an open wait announces the failure, unless that has other culprits.
-    String blamed = " " + incident.problem().agents().hashCode();
     if (incident.endedAt().isEmpty()) {
-      if (incident.problem().severity() == Severity.ERROR) {
-        incident.marks().forEach(it -> counted.put(it + blamed, now));
-      }
+      incident.marks().stream()
+          .flatMap(it -> announcements(it, incident))
+          .forEach(it -> counted.put(it, now));
       return false;
     }
     incident.marks().forEach(it -> counted.put(it, now));
     return incident.marks().stream()
         .anyMatch(
-            it -> !before.counted().containsKey(it) && !before.counted().containsKey(it + blamed));
+            it ->
+                Stream.concat(Stream.of(it), announcements(it, incident))
+                    .noneMatch(before.counted()::containsKey));
+  }
+
+  private static Stream<String> announcements(String mark, Incident incident) {
+    return incident.signs().stream().map(sign -> mark + " " + sign);
   }
 
   /** Notes the agents that have ended, so that none becomes news when its wait is cleaned up. */

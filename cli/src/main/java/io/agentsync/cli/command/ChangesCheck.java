@@ -29,6 +29,7 @@ import io.agentsync.model.StoreException;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.AgentEntry;
+import io.agentsync.model.report.AgentTrouble;
 import io.agentsync.model.report.Diagnoses;
 import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.HealthProblem.Kind;
@@ -307,6 +308,8 @@ final class ChangesCheck {
       fates.put(place(Kind.AGENT, agent.name().label()), agent.canceled() ? " (canceled)" : "");
     }
     Set<String> undecided = new HashSet<>();
+    Set<String> failed = new HashSet<>();
+    Set<Scope> failedScopes = new HashSet<>();
     for (WaitDiagnosis each : diagnosis.points()) {
       SyncStatus point = each.status();
       String place = place(Kind.SYNC_POINT, each.point().name().label());
@@ -316,9 +319,24 @@ final class ChangesCheck {
         // Agents may meet there again, but have not yet.
         undecided.add(place);
       }
+      if (each.point().countsAs(SyncState.ERROR)) {
+        // The failure of a wait does not resolve its findings.
+        failed.add(place);
+        failedScopes.add(each.point().scope());
+      }
+    }
+    for (AgentTrouble agent : diagnosis.agents()) {
+      // Nor does it resolve the trouble of an agent, although the wait is now reported instead.
+      if (agent.concern() != AgentTrouble.Concern.NONE || failedScopes.contains(agent.worksIn())) {
+        undecided.add(place(Kind.AGENT, agent.name().label()));
+      }
     }
     known.keep(
-        place -> undecided.contains(place) || (!complete && mayBeHidden(place)), health.now());
+        place ->
+            undecided.contains(place)
+                || failed.contains(subject(place))
+                || (!complete && mayBeHidden(place)),
+        health.now());
     known.finish(health.now()).forEach(this::end);
   }
 

@@ -14,6 +14,8 @@ import java.util.TreeSet;
  *
  * @param run where it happened, even for an agent that all runs share
  * @param marks identify the generations or the registration that it concerns
+ * @param signs say how the waits are going to fail or, once they have, what could have shown that
+ *     before. A failure is no news if one of its signs has been reported.
  * @param endedAt when it happened, if it is over
  * @param errors further errors by agent, which the problem's message does not show
  */
@@ -21,6 +23,7 @@ public record Incident(
     HealthProblem problem,
     Scope run,
     Set<String> marks,
+    Set<String> signs,
     Optional<Instant> endedAt,
     Map<String, String> errors) {
 
