@@ -62,6 +62,9 @@ record FinishedJobs(
     if (JobJudge.judge(facts).outcome() == JobOutcome.FAILED) {
       return wanted(job, SyncState.ERROR, "it has failed");
     }
+    if (waits.stream().anyMatch(it -> !it.completed())) {
+      return wanted(job, SyncState.ERROR, "it has ended with an aborted wait");
+    }
     if (job.newest().anyMatch(this::isCalledOff)) {
       return wanted(job, SyncState.COMPLETED, "it has ended with an abandoned gather");
     }

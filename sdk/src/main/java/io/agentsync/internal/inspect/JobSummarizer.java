@@ -62,6 +62,11 @@ record JobSummarizer(
                           Set.of()));
           case ABANDONED ->
               at(it -> it.standing() == Standing.ABANDONED, it -> "no lead waited for the outcome")
+                  .or(
+                      () ->
+                          at(
+                              it -> it.countsAs(SyncState.ERROR),
+                              it -> "its agents stopped waiting"))
                   .or(() -> at(it -> it.status().open(), it -> "cleaned up while it was open"));
           case GOOD ->
               at(

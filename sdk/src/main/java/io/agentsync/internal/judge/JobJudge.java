@@ -49,14 +49,14 @@ public final class JobJudge {
     if (anyWait(it -> it.countsAs(SyncState.SYNCING))) {
       return JobOutcome.RUNNING;
     }
-    if (anyWait(it -> it.countsAs(SyncState.ERROR))) {
+    if (job.waits().stream().anyMatch(JobWait::hasFailed)) {
       return JobOutcome.FAILED;
     }
     if (anyFailure) {
       // An agent that is still working may restart the one that has failed.
       return anyWorking ? JobOutcome.RUNNING : JobOutcome.FAILED;
     }
-    if (anyWait(it -> it.standing() == Standing.ABANDONED)) {
+    if (job.waits().stream().anyMatch(JobWait::isAbandoned)) {
       return JobOutcome.ABANDONED;
     }
     if (anyWorking || anyWait(it -> it.countsAs(SyncState.READY))) {

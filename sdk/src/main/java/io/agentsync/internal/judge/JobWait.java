@@ -2,8 +2,10 @@ package io.agentsync.internal.judge;
 
 import io.agentsync.internal.registry.Ending;
 import io.agentsync.internal.registry.JobAgent;
+import io.agentsync.internal.syncpoint.Barrier;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.WaitStatus;
 import java.util.Optional;
@@ -29,6 +31,22 @@ public record JobWait(WaitStatus status, Optional<Generation> generation, Set<St
     return generation.flatMap(Generation::asGather);
   }
 
+  /** Returns whether the wait has failed, and was not called off. */
+  public boolean hasFailed() {
+    return status.countsAs(SyncState.ERROR) && !isWithdrawn();
+  }
+
+  /** Returns whether everyone who was waiting has left on purpose (G-14, SP-6). */
+  public boolean isAbandoned() {
+    return status.standing() == WaitStatus.Standing.ABANDONED || isWithdrawn();
+  }
+
+  private boolean isWithdrawn() {
+    return generation
+        .filter(it -> it instanceof Barrier barrier && barrier.withdrawn())
+        .isPresent();
+  }
+
   /**
    * Returns whether the job no longer depends on an agent itself: this wait has continued without
    * the agent, has failed for lack of it, or is still to decide between the two.
@@ -39,7 +57,8 @@ public record JobWait(WaitStatus status, Optional<Generation> generation, Set<St
       return answersForWorker(gather, agent) || hasReplacedLead(gather, agent);
     }
     SyncStatus point = status.status();
-    return beganBeforeTheEnd(agent)
+    return !isWithdrawn()
+        && beganBeforeTheEnd(agent)
         && (point.excused().contains(agent.name())
             || (!point.open() && point.missing().contains(agent.name())));
   }
@@ -56,7 +75,7 @@ public record JobWait(WaitStatus status, Optional<Generation> generation, Set<St
         return false;
       }
     }
-    if (gather.open() && gather.plan().isEmpty()) {
+    if (gather.plan().isEmpty() && !hasFailed()) {
       // Only a lead can say which workers it can do without.
       return gather.hasWorker(name) && beganBeforeReopening(gather, agent);
     }

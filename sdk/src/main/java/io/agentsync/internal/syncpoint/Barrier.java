@@ -46,6 +46,7 @@ public final class Barrier extends Generation {
   private final Map<String, ArrivalFate> notCounted = new HashMap<>();
   private @Nullable Map<String, Object> finalPayloads;
   private Set<String> lostAgents = Set.of();
+  private boolean deserted;
 
   Barrier(long number, String nonce, Spec spec, boolean declared, Moment openedAt) {
     super(number, nonce, spec.timeout(), openedAt);
@@ -198,6 +199,7 @@ public final class Barrier extends Generation {
     }
     deadlines.allWithdrawn();
     if (!declared) {
+      deserted = true;
       Optional<String> reason = Optional.of("everyone withdrew");
       end = new End(SyncOutcome.ABORTED, reason, Optional.empty(), record.op(), record.at());
     }
@@ -285,5 +287,10 @@ public final class Barrier extends Generation {
       return "%d with OK can no longer be reached%s%s".formatted(quorum.least(), whyNot, without);
     }
     return names + " arrived with status FAILED";
+  }
+
+  /** Returns whether it has ended because all its arrivals were withdrawn (SP-6). */
+  public boolean withdrawn() {
+    return deserted;
   }
 }
