@@ -6,7 +6,7 @@ import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.internal.follow.ActivityReader;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.AgentReader;
-import io.agentsync.internal.inspect.AgentCleanup;
+import io.agentsync.internal.inspect.cleanup.AgentCleanup;
 import io.agentsync.internal.machine.ProcessProbe;
 import io.agentsync.internal.machine.ProcessTable;
 import io.agentsync.internal.machine.SystemTime;

@@ -1,7 +1,7 @@
 package io.agentsync.admin;
 
-import io.agentsync.internal.inspect.LaterSuccesses;
-import io.agentsync.internal.inspect.VanishedFailures;
+import io.agentsync.internal.inspect.health.LaterSuccesses;
+import io.agentsync.internal.inspect.health.VanishedFailures;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.model.Cause;
 import io.agentsync.model.Problem;

@@ -1,6 +1,6 @@
 package io.agentsync.admin;
 
-import io.agentsync.internal.inspect.JobListReader;
+import io.agentsync.internal.inspect.jobs.JobListReader;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.report.Audience;

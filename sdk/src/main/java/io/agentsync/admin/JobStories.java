@@ -1,7 +1,7 @@
 package io.agentsync.admin;
 
-import io.agentsync.internal.inspect.JobStoryReader;
-import io.agentsync.internal.inspect.RunNames;
+import io.agentsync.internal.inspect.jobs.JobStoryReader;
+import io.agentsync.internal.inspect.jobs.RunNames;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.model.NearNames;
 import io.agentsync.model.TimeSource;

@@ -2,6 +2,7 @@ package io.agentsync.admin;
 
 import io.agentsync.internal.inspect.OperatorRepairs;
 import io.agentsync.internal.inspect.StoreInspector;
+import io.agentsync.internal.inspect.health.StoreSurveyor;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.Space;
@@ -35,26 +36,28 @@ public final class Reports {
   private final Space space;
   private final Scope scope;
   private final StoreInspector inspector;
+  private final StoreSurveyor surveyor;
   private final OperatorRepairs repairs;
 
-  Reports(Space space, StoreInspector inspector, OperatorRepairs repairs) {
+  Reports(Space space, StoreInspector inspector, StoreSurveyor surveyor, OperatorRepairs repairs) {
 
     this.space = space;
     this.scope = SyncSpaces.scopeOf(space);
     this.inspector = inspector;
+    this.surveyor = surveyor;
     this.repairs = repairs;
   }
 
   public Survey survey() {
-    return inspector.survey(scope);
+    return surveyor.survey(scope);
   }
 
   Survey surveyWithAgents() {
-    return inspector.surveyWithAgents(scope);
+    return surveyor.surveyWithAgents(scope);
   }
 
   public Diagnoses diagnoseAll() {
-    return inspector.diagnoseAll(scope);
+    return surveyor.diagnoseAll(scope);
   }
 
   /**

@@ -11,8 +11,9 @@ import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.inspect.GatherReader;
 import io.agentsync.internal.inspect.OperatorRepairs;
 import io.agentsync.internal.inspect.StoreCheck;
-import io.agentsync.internal.inspect.StoreCleanup;
 import io.agentsync.internal.inspect.StoreInspector;
+import io.agentsync.internal.inspect.cleanup.StoreCleanup;
+import io.agentsync.internal.inspect.health.StoreSurveyor;
 import io.agentsync.internal.session.ArrivalLog;
 import io.agentsync.internal.session.StoreHandle;
 import io.agentsync.internal.syncpoint.Gather;
@@ -126,7 +127,9 @@ public final class StoreAdmin {
     this.agents = new AgentReader(store, this.time, scope());
     this.inspector = new StoreInspector(combined, this.time, audience);
     OperatorRepairs repairs = new OperatorRepairs(store, inspector, handle, this.time, operator);
-    this.reports = new Reports(space, inspector, repairs);
+    this.reports =
+        new Reports(
+            space, inspector, new StoreSurveyor(combined, this.time, audience, inspector), repairs);
   }
 
   /** Returns the run or job that this instance covers. */

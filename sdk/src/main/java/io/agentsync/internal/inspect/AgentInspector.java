@@ -29,7 +29,7 @@ public record AgentInspector(StoreView store, TimeSource time) {
 
   /** Returns the agents that a run or job uses or, without either, all agents in the store. */
   public Roster roster(Scope covered) {
-    KnownJobs jobs = new KnownJobs(store, covered);
+    JobIndex jobs = new JobIndex(store, covered);
     List<Scope> registries = new ArrayList<>(List.of(ScopedName.registryOf(covered)));
     if (covered.run().isEmpty()) {
       jobs.current().stream().sorted().map(Scope::ofJob).forEach(registries::add);

@@ -14,18 +14,18 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /** Reads the waits of runs that are in the history. Unlike a job, a run goes there wait by wait. */
-final class ArchivedWaits {
+public final class ArchivedWaits {
 
   private ArchivedWaits() {}
 
   /** Returns the names of a run's waits that are only in the history. */
-  static Set<JournalName> besides(List<Subject> current, Scope run, StoreView view) {
+  public static Set<JournalName> besides(List<Subject> current, Scope run, StoreView view) {
     Set<JournalName> names = new TreeSet<>(view.archived(SyncSpaces.syncPoints(run)));
     current.forEach(it -> names.remove(it.name()));
     return names;
   }
 
-  static List<Subject> read(
+  public static List<Subject> read(
       Set<JournalName> names, StoreView view, Moment now, Consumer<Problem> problems) {
     List<Subject> waits = new ArrayList<>();
     for (JournalName name : names) {

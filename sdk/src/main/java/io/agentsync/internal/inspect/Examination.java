@@ -28,7 +28,7 @@ import java.util.function.Consumer;
  * again. An alarm counts only if its waits were there both before and after that read (SP-22). The
  * runs of a remote store go through each of these steps together.
  */
-final class Examination {
+public final class Examination {
 
   /** How often to read again before leaving out an alarm whose waits keep changing. */
   private static final int MOST_CONFIRMATIONS = 3;
@@ -39,17 +39,17 @@ final class Examination {
   private final StoreView store;
   private final TimeSource time;
   private final SpaceReader reader;
-  private final KnownJobs jobs;
+  private final JobIndex jobs;
   private final Registries agents;
   private final Surroundings runs;
 
   /** Reads the sync points of some spaces from the given view of the store. */
-  interface SpaceReader {
+  public interface SpaceReader {
     List<InSpace> read(StoreView view, List<Space> spaces);
   }
 
   /** The sync points of a space with their causes, and the reasons why some are not among them. */
-  record Examined(
+  public record Examined(
       Space space,
       List<Subject> subjects,
       List<Problem> problems,
@@ -70,7 +70,7 @@ final class Examination {
     }
   }
 
-  Examination(StoreView store, TimeSource time, KnownJobs jobs, SpaceReader reader) {
+  public Examination(StoreView store, TimeSource time, JobIndex jobs, SpaceReader reader) {
     this.jobs = jobs;
     this.store = store.whole();
     this.time = time;
@@ -80,14 +80,14 @@ final class Examination {
   }
 
   /** Passes on the result for each space, in the given order. */
-  void examine(List<Space> spaces, Consumer<Examined> each) {
+  public void examine(List<Space> spaces, Consumer<Examined> each) {
     for (List<Space> group : store.groups(spaces, RUNS_AT_ONCE)) {
       examineTogether(group).values().forEach(each);
     }
   }
 
   /** Returns the agents that all runs share, which are read now unless a space has needed them. */
-  AgentFacts sharedAgents() {
+  public AgentFacts sharedAgents() {
     Space outside = SyncSpaces.syncPoints(Scope.NONE);
     return agents.withAllOf(List.of(outside)).in(outside);
   }

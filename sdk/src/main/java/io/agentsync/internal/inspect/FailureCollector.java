@@ -50,7 +50,7 @@ final class FailureCollector {
   private final Map<Space, List<Subject>> subjects = new HashMap<>();
   private final Map<Space, Diagnoser> diagnosers = new HashMap<>();
   private final Registries agents;
-  private final KnownJobs jobs;
+  private final JobIndex jobs;
   private final List<Space> spaces;
   private final Audience audience;
   private @Nullable JournalName lastName;
@@ -62,7 +62,7 @@ final class FailureCollector {
   FailureCollector(
       StoreView store,
       TimeSource time,
-      KnownJobs jobs,
+      JobIndex jobs,
       List<Space> spaces,
       Audience audience,
       Function<Space, List<Subject>> readAll) {

@@ -31,7 +31,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Reads all journals of a sync point, archived ones included, and writes nothing. */
-final class JournalHistory {
+public final class JournalHistory {
 
   /** Keeps a journal that is full of garbage from flooding the output. */
   private static final int MOST_DAMAGED = 100;
@@ -44,7 +44,7 @@ final class JournalHistory {
     this(SyncPointJournals.WITHOUT_PAYLOADS, store);
   }
 
-  JournalHistory(SyncPointJournals kind, StoreView store) {
+  public JournalHistory(SyncPointJournals kind, StoreView store) {
     this.kind = kind;
     this.store = store;
   }
@@ -55,10 +55,10 @@ final class JournalHistory {
    * @param journals the journals, the oldest first
    * @param unreadable the journals that cannot be read
    */
-  record Found(List<JournalTranscript> journals, List<Problem> unreadable) {
+  public record Found(List<JournalTranscript> journals, List<Problem> unreadable) {
 
     /** Returns the records that cannot be read. */
-    List<Problem> damaged() {
+    public List<Problem> damaged() {
       return journals.stream()
           .flatMap(journal -> journal.lines().stream())
           .flatMap(line -> line instanceof Damaged it ? Stream.of(it.problem()) : Stream.of())
@@ -74,7 +74,7 @@ final class JournalHistory {
     }
 
     /** Returns the state by the newest journal that has a generation, and those it continues. */
-    Optional<Reading<SyncPoint>> newest() {
+    public Optional<Reading<SyncPoint>> newest() {
       SyncPoint point = new SyncPoint();
       for (int i = journals.size() - 1; i >= 0; i--) {
         if (journals.get(i).counts()) {
@@ -114,7 +114,7 @@ final class JournalHistory {
     }
 
     /** Explains all that happened; empty if nothing is known. */
-    Optional<Story> story(JournalName name, Moment now, KnownJobs jobs, FailureCollector failures) {
+    Optional<Story> story(JournalName name, Moment now, JobIndex jobs, FailureCollector failures) {
       Set<Long> succeeded = new HashSet<>();
       for (JournalTranscript journal : journals) {
         if (journal.counts()) {
@@ -145,7 +145,7 @@ final class JournalHistory {
   }
 
   /** Reads the journals of one sync point. */
-  Found read(JournalName name) {
+  public Found read(JournalName name) {
     while (true) {
       List<JournalTranscript> journals = new ArrayList<>();
       List<Problem> unreadable = new ArrayList<>();

@@ -48,7 +48,7 @@ public final class StatisticsCollector {
 
   private final StoreView store;
   private final List<Space> spaces;
-  private final KnownJobs jobs;
+  private final JobIndex jobs;
   private final FailureCollector failures;
   private final Statistics statistics = new Statistics();
   private final List<Problem> problems = new ArrayList<>();
@@ -58,7 +58,7 @@ public final class StatisticsCollector {
   private long tombstones;
 
   StatisticsCollector(
-      StoreView store, List<Space> spaces, KnownJobs jobs, FailureCollector failures) {
+      StoreView store, List<Space> spaces, JobIndex jobs, FailureCollector failures) {
     this.jobs = jobs;
     this.store = store;
     this.spaces = spaces;

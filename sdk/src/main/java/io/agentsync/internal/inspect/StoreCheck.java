@@ -193,7 +193,7 @@ public record StoreCheck(JournalStore store, String kind, TimeSource time) {
                 Check.warning(
                     "ids",
                     "\"%s\"%s is the ID of both a gather and a sync point%s; reports show only the sync point"
-                        .formatted(first.id(), StoreCleanup.inRun(first), more),
+                        .formatted(first.id(), SyncSpaces.inRun(first), more),
                     "give one of the two another ID, and upgrade every agent that uses the store"));
   }
 

@@ -1,6 +1,5 @@
 package io.agentsync.internal.inspect;
 
-import io.agentsync.internal.diagnosis.RootCauses;
 import io.agentsync.internal.evidence.Registries;
 import io.agentsync.internal.evidence.Subject;
 import io.agentsync.internal.follow.JournalReader.Reading;
@@ -20,25 +19,20 @@ import io.agentsync.model.Problem;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.UnknownSyncPointException;
 import io.agentsync.model.UnreadableSyncPointException;
-import io.agentsync.model.report.AgentTrouble;
 import io.agentsync.model.report.Audience;
-import io.agentsync.model.report.Diagnoses;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.Story;
-import io.agentsync.model.report.Survey;
 import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Scope;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -87,39 +81,10 @@ public final class StoreInspector {
     return reader.read(point).flatMap(reading -> reading.state().newest());
   }
 
-  /** Returns the newest generations of all sync points in a run, a job or the whole store. */
-  public Survey survey(Scope scope) {
-    return survey(scope, Depth.STATUS);
-  }
-
-  /** Returns the same with the agents that are in trouble. */
-  public Survey surveyWithAgents(Scope scope) {
-    return survey(scope, Depth.AGENTS);
-  }
-
-  private Survey survey(Scope scope, Depth depth) {
-    List<WaitStatus> found = new ArrayList<>();
-    List<Explanation> causes = new ArrayList<>();
-    List<Problem> problems = new ArrayList<>();
-    List<AgentTrouble> agents =
-        examine(
-            scope,
-            depth,
-            read -> {
-              problems.addAll(read.problems());
-              for (Subject subject : read.subjects()) {
-                found.add(read.diagnoser().describe(subject, audience));
-                problems.addAll(subject.problems());
-              }
-              causes.addAll(read.causes());
-            });
-    return new Survey(scope.run(), found, worstFirst(causes), problems, agents);
-  }
-
   /** Returns the sync points of one ID in all runs and current jobs, and outside them. */
   public List<WaitStatus> everywhere(String id) {
     List<JournalName> names =
-        new KnownJobs(store, Scope.NONE).spaces().stream().map(space -> space.journal(id)).toList();
+        new JobIndex(store, Scope.NONE).spaces().stream().map(space -> space.journal(id)).toList();
     SyncPointReader batch = new SyncPointReader(store.prefetch(names));
     return names.stream()
         .flatMap(name -> batch.read(name).flatMap(it -> Subject.of(name, it, time.now())).stream())
@@ -177,6 +142,10 @@ public final class StoreInspector {
     return BlockedAgents.at(points, new Registries(view, time));
   }
 
+  public SubjectReader subjects() {
+    return subjects;
+  }
+
   public AgentInspector agents() {
     return new AgentInspector(store, time);
   }
@@ -190,7 +159,7 @@ public final class StoreInspector {
 
   /** Explains all records of a sync point, also of one that was cleaned up. */
   public Story story(JournalName point) {
-    KnownJobs jobs = jobsFor(point);
+    JobIndex jobs = jobsFor(point);
     return history
         .read(point)
         .story(point, time.now(), jobs, failures(store.whole(), jobs, List.of(point.space())))
@@ -199,17 +168,17 @@ public final class StoreInspector {
 
   /** Returns a collector for the statistics of a run, a job or the whole store. */
   public StatisticsCollector statistics(Scope scope) {
-    KnownJobs jobs = new KnownJobs(store, scope);
+    JobIndex jobs = new JobIndex(store, scope);
     List<Space> spaces = jobs.spacesWithHistory();
     StoreView view = store.wholeWithHistory();
     return new StatisticsCollector(view, spaces, jobs, failures(view, jobs, spaces));
   }
 
-  private KnownJobs jobsFor(JournalName point) {
-    return new KnownJobs(store, SyncSpaces.scopeOf(point.space()));
+  private JobIndex jobsFor(JournalName point) {
+    return new JobIndex(store, SyncSpaces.scopeOf(point.space()));
   }
 
-  private FailureCollector failures(StoreView view, KnownJobs jobs, List<Space> spaces) {
+  private FailureCollector failures(StoreView view, JobIndex jobs, List<Space> spaces) {
     return new FailureCollector(
         view,
         time,
@@ -217,71 +186,6 @@ public final class StoreInspector {
         spaces,
         audience.withoutDescription(),
         space -> subjects.read(view, space));
-  }
-
-  /** Diagnoses all sync points in a run, a job or the whole store. */
-  public Diagnoses diagnoseAll(Scope scope) {
-
-    List<WaitDiagnosis> found = new ArrayList<>();
-    List<Explanation> causes = new ArrayList<>();
-    List<Problem> problems = new ArrayList<>();
-    List<AgentTrouble> agents =
-        examine(
-            scope,
-            Depth.FINDINGS,
-            read -> {
-              problems.addAll(read.problems());
-              causes.addAll(read.causes());
-              found.addAll(diagnoseEach(read));
-            });
-    return new Diagnoses(found, worstFirst(causes), problems, agents);
-  }
-
-  private List<WaitDiagnosis> diagnoseEach(Examined read) {
-    Map<String, List<Explanation>> byPoint = new HashMap<>();
-    for (Explanation each : read.causes()) {
-      for (String id : each.cause().syncIds()) {
-        byPoint.computeIfAbsent(id, its -> new ArrayList<>()).add(each);
-      }
-    }
-    List<WaitDiagnosis> found = new ArrayList<>();
-    for (Subject subject : read.subjects()) {
-      List<Explanation> own = byPoint.getOrDefault(subject.name().id(), List.of());
-      found.add(read.diagnoser().diagnose(subject, own, false, audience));
-    }
-    return found;
-  }
-
-  /** How much a report on many sync points finds out. Each level includes the ones before it. */
-  private enum Depth {
-    STATUS,
-    AGENTS,
-    FINDINGS
-  }
-
-  /** Examines each space that a scope covers, and returns the agents that are in trouble. */
-  private List<AgentTrouble> examine(Scope scope, Depth depth, Consumer<Examined> each) {
-    KnownJobs jobs = new KnownJobs(store, scope);
-    StoreView whole = store.whole();
-    Examination examination =
-        new Examination(
-            whole,
-            time,
-            jobs,
-            (view, spaces) -> subjects.read(view, spaces, depth == Depth.FINDINGS));
-    if (depth == Depth.STATUS) {
-      examination.examine(jobs.spaces(), each);
-      return List.of();
-    }
-    TroubledAgents agents = new TroubledAgents(whole, time, scope, jobs);
-    examination.examine(jobs.spaces(), each.andThen(agents::add));
-    return agents.finish(examination);
-  }
-
-  private List<Explanation> worstFirst(List<Explanation> causes) {
-    return RootCauses.worstFirst(causes, time.now().wall()).stream()
-        .map(it -> it.to(audience))
-        .toList();
   }
 
   private WaitStatus statusOf(Subject subject) {

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** Reads all sync points of some spaces, except those that have not changed since the last read. */
-final class SubjectReader {
+public final class SubjectReader {
 
   /** With this many sync points or more, reading them in parallel pays off. */
   private static final int MANY = 256;
@@ -26,12 +26,12 @@ final class SubjectReader {
   private final KnownSyncPoints known = new KnownSyncPoints();
 
   /** The sync points of a space, and the reasons why some are not among them. */
-  record InSpace(Space space, List<Subject> subjects, List<Problem> problems) {}
+  public record InSpace(Space space, List<Subject> subjects, List<Problem> problems) {}
 
   /** A sync point, or the problems because of which nothing is known of it. */
   private record Result(Optional<Subject> subject, List<Problem> problems) {}
 
-  SubjectReader(TimeSource time) {
+  public SubjectReader(TimeSource time) {
     this.time = time;
   }
 
@@ -49,7 +49,7 @@ final class SubjectReader {
    *
    * @param whole whether the sync points are diagnosed themselves
    */
-  synchronized List<InSpace> read(StoreView store, List<Space> spaces, boolean whole) {
+  public synchronized List<InSpace> read(StoreView store, List<Space> spaces, boolean whole) {
     List<Update> updates = spaces.stream().map(it -> known.update(store, it, whole)).toList();
     StoreView batch = store.prefetch(updates.stream().flatMap(it -> it.unread().stream()).toList());
     List<InSpace> found = new ArrayList<>();

@@ -1,12 +1,13 @@
 /**
  * Implements what operators do with a store, behind {@code StoreAdmin} and {@code sync-diag}.
- * Nothing here participates in a sync point.
+ * Nothing here participates in a sync point. The subpackages cover jobs, health and the cleanup.
  *
  * <ul>
  *   <li>{@code StoreInspector}, {@code JournalHistory} and {@code StatisticsCollector} read the
  *       status, diagnosis, history and statistics. {@code StoreCheck} runs the checks for {@code
- *       sync-diag doctor}.
- *   <li>{@code OperatorRepairs} repairs generations, and {@code StoreCleanup} removes old data.
+ *       sync-diag doctor}, and {@code OperatorRepairs} repairs generations.
+ *   <li>The reports on many waits share {@code JobIndex}, which knows the jobs, {@code
+ *       SubjectReader}, which reads the waits, and {@code Examination}, which finds their causes.
  * </ul>
  */
 @NullMarked

@@ -30,6 +30,14 @@ public final class SyncSpaces {
     return new Scope(space.run(), space.inJob());
   }
 
+  /**
+   * Returns the words that name the run or job of a journal, with a leading space, if it has one.
+   */
+  public static String inRun(JournalName name) {
+    Scope scope = scopeOf(name.space());
+    return scope.run().map(it -> " in " + scope.noun() + " " + it).orElse("");
+  }
+
   /** Returns the space for the gathers of a scope. */
   public static Space gathers(Scope scope) {
     return new Space(scope.isJob() ? JOB_GATHERS : GATHERS, scope.run());

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.agentsync.Agent;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.internal.follow.AgentReader;
+import io.agentsync.internal.inspect.health.StoreSurveyor;
 import io.agentsync.internal.machine.SystemTime;
 import io.agentsync.internal.session.ScriptedStore;
 import io.agentsync.internal.view.RemoteStore;
@@ -200,11 +201,13 @@ class ConfirmedCausesTest {
     JournalStore seen = remote ? new RemoteStore(store.scripted()).store() : store.scripted();
     StoreInspector inspector =
         new StoreInspector(StoreView.of(seen), SystemTime.INSTANCE, Audience.ANYONE);
+    StoreSurveyor surveyor =
+        new StoreSurveyor(StoreView.of(seen), SystemTime.INSTANCE, Audience.ANYONE, inspector);
     List<Cause> causes =
         switch (read) {
-          case SURVEY, SURVEY_IN_BATCHES -> inspector.survey(Scope.NONE).causes();
+          case SURVEY, SURVEY_IN_BATCHES -> surveyor.survey(Scope.NONE).causes();
           case DIAGNOSE, DIAGNOSE_IN_BATCHES -> inspector.diagnose(SPACE.journal("p")).causes();
-          case DIAGNOSE_ALL -> inspector.diagnoseAll(Scope.NONE).causes();
+          case DIAGNOSE_ALL -> surveyor.diagnoseAll(Scope.NONE).causes();
         };
     return causes.stream().filter(Cause::urgent).toList();
   }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.AgentReader;
-import io.agentsync.internal.inspect.AgentCleanup;
+import io.agentsync.internal.inspect.cleanup.AgentCleanup;
 import io.agentsync.internal.machine.ProcessTable;
 import io.agentsync.internal.registry.AgentProcess;
 import io.agentsync.internal.registry.Profile;

@@ -7,7 +7,7 @@ import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.session.watch.AgentLives.AgentLife;
-import io.agentsync.internal.session.watch.JobTraces.FailedArrival;
+import io.agentsync.internal.session.watch.ArrivalsInJob.FailedArrival;
 import io.agentsync.internal.session.watch.LostAgentMonitor.Loss;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.journal.JournalName;
@@ -37,14 +37,14 @@ final class JobFailures {
   private static final Duration FIRST_PAUSE = Duration.ofSeconds(5);
   private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
 
-  private final JobTraces traces;
+  private final ArrivalsInJob traces;
   private Duration pause = FIRST_PAUSE;
   private @Nullable Moment lastRead;
   private boolean unconfirmed;
   private boolean readable;
 
   JobFailures(JournalStore store, JournalName point) {
-    this.traces = new JobTraces(store, point);
+    this.traces = new ArrivalsInJob(store, point);
   }
 
   /**
@@ -113,7 +113,7 @@ final class JobFailures {
     // of each sync point.
     boolean restarted =
         life.last()
-            .map(it -> JobTraces.isAfter(it.since(), arrival.at()))
+            .map(it -> ArrivalsInJob.isAfter(it.since(), arrival.at()))
             .orElseGet(() -> traces.wasLostHere(agent, arrival.at()));
     if (restarted || isRecent(arrival.at(), grace, now) || !counts(agent, arrival.at())) {
       return Optional.empty();

@@ -418,7 +418,7 @@ final class LostAgentMonitor {
   private static boolean isFromEarlierAttempt(FailedBlock failed, Generation open) {
     return open instanceof Gather
         && open.number() > Gather.NUMBER
-        && !JobTraces.isAfter(failed.at(), open.openedAt());
+        && !ArrivalsInJob.isAfter(failed.at(), open.openedAt());
   }
 
   private Lost record(Generation open, Map<String, Loss> gone, String id, Moment now) {

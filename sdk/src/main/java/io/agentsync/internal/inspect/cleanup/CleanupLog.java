@@ -1,0 +1,65 @@
+package io.agentsync.internal.inspect.cleanup;
+
+import io.agentsync.model.CleanupReport.Item;
+import io.agentsync.model.CleanupReport.Kind;
+import io.agentsync.model.Problem;
+import io.agentsync.model.StoreException;
+import io.agentsync.model.StoreUnreachableException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Notes what a cleanup did, and which sessions are still in use. */
+final class CleanupLog {
+
+  final List<Item> removed = new ArrayList<>();
+  final List<Item> skipped = new ArrayList<>();
+  final List<Problem> problems = new ArrayList<>();
+  final Set<String> warnings = new LinkedHashSet<>();
+
+  /** The sessions that journals still refer to. */
+  final Set<String> sessionsInUse = new HashSet<>();
+
+  /** Whether a journal could not be read, which may refer to any session. */
+  boolean unreadJournals;
+
+  void removed(Kind kind, String id, String reason) {
+    removed.add(new Item(kind, id, reason));
+  }
+
+  void skipped(Kind kind, String id, String reason) {
+    skipped.add(new Item(kind, id, reason));
+  }
+
+  void removedJob(Kind kind, String job, String reason) {
+    removed.add(Item.ofJob(kind, job, reason));
+  }
+
+  void skippedJob(String job, String reason) {
+    skipped.add(Item.ofJob(Kind.SYNC_POINT, job, reason));
+  }
+
+  /**
+   * Runs a step whose failure need not stop the others. An outage would fail them all, one by one.
+   */
+  void attempt(Runnable step) {
+    try {
+      step.run();
+    } catch (StoreUnreachableException e) {
+      throw e;
+    } catch (StoreException e) {
+      unreadJournal(e);
+    }
+  }
+
+  void problem(StoreException e) {
+    problems.add(new Problem(e.place(), e.reason()));
+  }
+
+  void unreadJournal(StoreException e) {
+    unreadJournals = true;
+    problem(e);
+  }
+}

@@ -1,0 +1,79 @@
+package io.agentsync.internal.inspect.cleanup;
+
+import io.agentsync.internal.follow.SignsOfLifeReader;
+import io.agentsync.internal.registry.AgentLiveness;
+import io.agentsync.internal.registry.Registration;
+import io.agentsync.internal.registry.SignsOfLife;
+import io.agentsync.internal.registry.SignsOfLife.ProcessLife;
+import io.agentsync.internal.registry.SignsOfLife.SessionLife;
+import io.agentsync.journal.JournalStore;
+import io.agentsync.journal.JournalStore.Life;
+import io.agentsync.journal.SessionState;
+import io.agentsync.model.AgentInfo;
+import io.agentsync.model.Liveness;
+import io.agentsync.model.Moment;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Finds out whether any process is still at work in some jobs. It reads their sessions together.
+ */
+final class JobLivenessCheck {
+
+  private final Map<String, SessionState> sessions;
+  private final SignsOfLifeReader signs;
+  private final Moment now;
+
+  JobLivenessCheck(JournalStore store, List<StoredJob> jobs, Moment now) {
+    Set<String> ids = jobs.stream().flatMap(StoredJob::sessions).collect(Collectors.toSet());
+    this.sessions = ids.isEmpty() ? Map.of() : store.readSessions(ids);
+    this.signs = new SignsOfLifeReader(store);
+    this.now = now;
+  }
+
+  boolean anyWaiting(StoredJob job) {
+    return job.waitingSessions().anyMatch(this::mayLive);
+  }
+
+  /** Returns the name of an agent that may be running. */
+  Optional<String> runningAgent(StoredJob job) {
+    return job.agents().entrySet().stream()
+        .filter(it -> it.getValue().registration().filter(this::mayRun).isPresent())
+        .map(it -> it.getKey().id())
+        .findFirst();
+  }
+
+  private boolean mayRun(Registration agent) {
+    if (agent.session().isPresent()) {
+      return mayLive(agent.session().get());
+    }
+    SignsOfLife found = signs.probe(agent);
+    Liveness liveness = AgentLiveness.of(agent, found, now).liveness();
+    return found.provenAlive() || liveness == Liveness.ALIVE || liveness == Liveness.LATE;
+  }
+
+  /** Returns an agent with its liveness; empty if it no longer counts as registered. */
+  Optional<AgentInfo> info(String name, Registration agent) {
+    SignsOfLife found =
+        agent
+            .session()
+            .map(it -> mayLive(it) ? SessionLife.ALIVE : SessionLife.DEAD)
+            .map(
+                it ->
+                    new SignsOfLife(
+                        Optional.of(it), Optional.empty(), Optional.empty(), ProcessLife.UNKNOWN))
+            .orElseGet(() -> signs.probe(agent));
+    return agent.endedWithClient(found)
+        ? Optional.empty()
+        : Optional.of(agent.info(name, found, now));
+  }
+
+  /** A version without jobs deletes dead sessions even though a job refers to them. */
+  boolean mayLive(String session) {
+    SessionState state = sessions.get(session);
+    return state != null && state.info().life() != Life.DEAD;
+  }
+}

@@ -1,0 +1,110 @@
+package io.agentsync.internal.inspect.cleanup;
+
+import io.agentsync.internal.follow.ActivityJournals;
+import io.agentsync.internal.follow.AgentJournals;
+import io.agentsync.internal.follow.JobJournals;
+import io.agentsync.internal.follow.JournalFollower;
+import io.agentsync.internal.follow.JournalKind;
+import io.agentsync.internal.follow.SyncPointJournals;
+import io.agentsync.internal.state.JournalState;
+import io.agentsync.internal.state.JournalState.JournalHead;
+import io.agentsync.internal.view.StoreView;
+import io.agentsync.journal.JournalName;
+import io.agentsync.journal.JournalStore;
+import io.agentsync.journal.Space;
+import io.agentsync.model.text.Scope;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Deletes what is left of jobs whose journals have been removed: the history, the samples, the
+ * tombstones that no running process needs (J-7), and the cancellation last (JOB-8).
+ */
+record JobRemnantCleanup(JournalStore store, TombstoneNeeds needs, CleanupLog log) {
+
+  /** Returns the jobs of which the store holds anything besides a line in the index or a list. */
+  static Set<String> allJobs(StoreView view) {
+    Set<String> jobs = new TreeSet<>();
+    JobJournals.KINDS.forEach(
+        kind -> view.spaces(kind).forEach(it -> it.run().ifPresent(jobs::add)));
+    view.list(JobJournals.CANCELED).forEach(it -> jobs.add(it.id()));
+    return jobs;
+  }
+
+  /** Leaves any job that has been used again. */
+  void delete(List<String> candidates) {
+    StoreView view = StoredJob.viewFor(store, candidates);
+    Set<Space> withHistory = new HashSet<>();
+    List<String> jobs = new ArrayList<>();
+    for (String job : candidates) {
+      log.attempt(
+          () -> {
+            if (isUnused(view, job)) {
+              JobJournals.spaces(job).stream()
+                  .filter(it -> !view.archived(it).isEmpty())
+                  .forEach(withHistory::add);
+              jobs.add(job);
+            }
+          });
+    }
+    if (!withHistory.isEmpty()) {
+      store.prune(Duration.ZERO, withHistory::contains, false);
+    }
+    needs.delete(JournalFollower.LOCK_TIMEOUT, pass -> deleteTombstones(jobs, pass));
+  }
+
+  private static boolean isUnused(StoreView view, String job) {
+    return StoredJob.journals(view, job).isEmpty() && !JobJournals.isCurrent(view, job);
+  }
+
+  private void deleteTombstones(List<String> jobs, TombstoneNeeds.Pass pass) {
+    StoreView view = StoredJob.viewFor(store, jobs);
+    List<JournalName> tombstones = new ArrayList<>();
+    List<JournalName> journals = new ArrayList<>();
+    for (String job : jobs) {
+      log.attempt(
+          () -> {
+            if (!isUnused(view, job)) {
+              return;
+            }
+            journals.addAll(view.list(ActivityJournals.in(Scope.ofJob(job))));
+            List<JournalName> its =
+                JobJournals.spaces(job).stream()
+                    .flatMap(it -> view.tombstones(it).stream())
+                    .toList();
+            // The pass has to see every tombstone, so that it asks about all of them.
+            List<JournalName> needed = its.stream().filter(it -> isNeeded(view, it, pass)).toList();
+            if (needed.isEmpty()) {
+              tombstones.addAll(its);
+              journals.add(JobJournals.CANCELED.journal(job));
+            }
+          });
+    }
+    store.deleteTombstones(tombstones);
+    store.deleteJournals(journals);
+  }
+
+  private static boolean isNeeded(StoreView view, JournalName tombstone, TombstoneNeeds.Pass pass) {
+    String kind = tombstone.space().kind();
+    if (!pass.anyRunning() || kind.equals(ActivityJournals.OF_JOBS)) {
+      return false;
+    }
+    JournalHead head =
+        kind.equals(AgentJournals.OF_JOBS)
+            ? head(AgentJournals.KIND, view, tombstone)
+            : head(SyncPointJournals.KIND, view, tombstone);
+    // New history is a stale journal, which a session may have opened after its statement.
+    return view.archived(tombstone.space()).isEmpty()
+        ? pass.keeps(tombstone, head)
+        : pass.isWitnessed(head);
+  }
+
+  private static <R, S extends JournalState<R>> JournalHead head(
+      JournalKind<R, S> kind, StoreView view, JournalName name) {
+    return kind.head(kind.expectedHead(view, name));
+  }
+}

@@ -1,0 +1,381 @@
+package io.agentsync.internal.inspect.cleanup;
+
+import io.agentsync.internal.engine.SharedDirectory;
+import io.agentsync.internal.follow.AgentJournals;
+import io.agentsync.internal.follow.JobJournals;
+import io.agentsync.internal.follow.JournalReader.Reading;
+import io.agentsync.internal.follow.SyncPointReader;
+import io.agentsync.internal.session.GroupRemoval;
+import io.agentsync.internal.session.StoreSession;
+import io.agentsync.internal.session.watch.EarlierBoots;
+import io.agentsync.internal.syncpoint.DeadlineClock;
+import io.agentsync.internal.syncpoint.DiscardOperation;
+import io.agentsync.internal.syncpoint.Gather;
+import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.syncpoint.IsOpenOperation;
+import io.agentsync.internal.syncpoint.SyncPoint;
+import io.agentsync.internal.view.StoreView;
+import io.agentsync.internal.view.SyncSpaces;
+import io.agentsync.journal.JournalName;
+import io.agentsync.journal.JournalStore;
+import io.agentsync.journal.JournalStore.Life;
+import io.agentsync.journal.JournalStore.SessionInfo;
+import io.agentsync.journal.JournalStore.StoreLock;
+import io.agentsync.journal.PrunedHistory;
+import io.agentsync.journal.Space;
+import io.agentsync.model.CleanupOptions;
+import io.agentsync.model.CleanupReport;
+import io.agentsync.model.CleanupReport.Kind;
+import io.agentsync.model.Durations;
+import io.agentsync.model.Moment;
+import io.agentsync.model.StoreBusyException;
+import io.agentsync.model.StoreException;
+import io.agentsync.model.SyncOutcome;
+import io.agentsync.model.TimeSource;
+import io.agentsync.model.text.Scope;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * Implements {@code sync-diag cleanup}: removes finished sync points, gathers and jobs, stale
+ * agents, old history, and whatever dead processes have left behind (W-3).
+ *
+ * <p>A cleanup can run while agents are using the store. It never removes an open sync point or
+ * anything that it cannot read, and it checks each sync point and agent again as it removes it.
+ */
+public final class StoreCleanup {
+
+  /** The name of the lock of every cleanup. */
+  public static final String LOCK = "cleanup";
+
+  private static final Duration REMOVAL_TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration HISTORY_AGE = Duration.ofDays(30);
+  private static final Duration LEFTOVER_AGE = Duration.ofDays(30);
+
+  /** Keeps one request that deletes sessions or tombstones small. */
+  static final int DELETED_AT_ONCE = 2_000;
+
+  private final JournalStore store;
+  private final StoreView current;
+  private final Set<Space> spaces = new LinkedHashSet<>();
+  private final CleanupOptions options;
+  private final UncollectedGathers uncollected;
+  private final Supplier<StoreSession> session;
+  private final GroupRemoval together;
+  private final Moment now;
+  private final Map<JournalName, Generation> ended = new LinkedHashMap<>();
+  private final Set<String> prunedHistory = new HashSet<>();
+  private final CleanupLog log = new CleanupLog();
+  private final Scope scope;
+  private final JobCleanup jobs;
+  private final TombstoneNeeds tombstones;
+
+  /** Prepares a cleanup that keeps all uncollected gathers. */
+  public StoreCleanup(
+      JournalStore store,
+      List<Space> spaces,
+      CleanupOptions options,
+      Supplier<StoreSession> session,
+      Moment now) {
+    this(store, Scope.NONE, spaces, options, Optional.empty(), session, () -> now);
+  }
+
+  /**
+   * Prepares a cleanup.
+   *
+   * @param scope a job, to touch nothing else; a run, to touch no job; or neither
+   * @param spaces the spaces of the sync points outside jobs. The gathers of their runs are
+   *     included.
+   * @param uncollectedOlderThan the age from which uncollected gathers are removed, if any
+   * @param session gives the session of this process, once something has to be written
+   */
+  public StoreCleanup(
+      JournalStore store,
+      Scope scope,
+      List<Space> spaces,
+      CleanupOptions options,
+      Optional<Duration> uncollectedOlderThan,
+      Supplier<StoreSession> session,
+      TimeSource time) {
+    this.now = time.now();
+    this.scope = scope;
+    this.store = store;
+    this.current = StoreView.of(store);
+    this.spaces.addAll(spaces);
+    spaces.forEach(space -> this.spaces.add(SyncSpaces.gathers(space)));
+    this.uncollected = new UncollectedGathers(store, uncollectedOlderThan, now);
+    this.options = options;
+    this.session = session;
+    this.together = new GroupRemoval(store, session);
+    this.tombstones = new TombstoneNeeds(store, session);
+    this.jobs = new JobCleanup(store, options, uncollected, tombstones, this::keep, time, log);
+  }
+
+  /**
+   * Runs the cleanup.
+   *
+   * @throws StoreBusyException if another process runs a cleanup
+   */
+  public CleanupReport run() {
+    if (scope.isJob() && options.dryRun()) {
+      cleanOneJob();
+    } else if (scope.isJob()) {
+      try (StoreLock lock = store.lock(LOCK, Duration.ZERO)) {
+        cleanOneJob();
+      }
+    } else if (options.dryRun()) {
+      cleanAll();
+    } else {
+      try (StoreLock lock = store.lock(LOCK, Duration.ZERO)) {
+        cleanAll();
+      }
+    }
+    return new CleanupReport(
+        options.dryRun(),
+        log.removed,
+        log.skipped,
+        log.problems.stream().distinct().toList(),
+        List.copyOf(log.warnings));
+  }
+
+  private void cleanAll() {
+    // First, because it frees space on a full disk, which all other steps may need.
+    pruneHistory();
+    // Before the journals: these then include everything that the dead sessions have written.
+    List<SessionInfo> sessions = store.sessions();
+    log.attempt(scope.run().isPresent() ? jobs::keepSessions : this::cleanJobs);
+    clean();
+    // What has just been archived may already be old enough.
+    options
+        .historyOlderThan()
+        .filter(age -> age.compareTo(HISTORY_AGE) < 0 && !options.dryRun())
+        .ifPresent(this::pruneEarly);
+    removeSessions(sessions);
+    TombstoneCleanup unneeded = new TombstoneCleanup(store, spaces, log);
+    if (options.dryRun()) {
+      unneeded.preview(prunedHistory);
+    } else {
+      unneeded.run(tombstones);
+    }
+    for (String file : removeLeftovers()) {
+      log.removed(Kind.LEFTOVER, file, "older than " + Durations.format(LEFTOVER_AGE));
+    }
+  }
+
+  private List<String> removeLeftovers() {
+    if (!options.dryRun()) {
+      return store.deleteLeftovers(LEFTOVER_AGE);
+    }
+    return store instanceof SharedDirectory directory
+        ? directory.leftovers(LEFTOVER_AGE)
+        : List.of();
+  }
+
+  /** Deletes old history. Runs in use keep theirs for the usual time, whatever the options say. */
+  private void pruneHistory() {
+    Duration age = options.historyOlderThan().orElse(HISTORY_AGE);
+    if (age.compareTo(HISTORY_AGE) >= 0) {
+      pruneHistory(age, space -> true);
+    } else {
+      pruneHistory(HISTORY_AGE, pruneEarly(age).negate());
+    }
+  }
+
+  /** Deletes history before the usual time, and returns the spaces to which that applied. */
+  private Predicate<Space> pruneEarly(Duration age) {
+    RunsInUse runs = new RunsInUse(current.whole(), age, now);
+    Predicate<Space> where = space -> selected(space) && !runs.contains(space);
+    pruneHistory(age, where);
+    return where;
+  }
+
+  private boolean selected(Space space) {
+    return spaces.contains(space) || space.equals(AgentJournals.SPACE);
+  }
+
+  private void pruneHistory(Duration age, Predicate<Space> where) {
+    String reason = "older than " + Durations.format(age);
+    try {
+      PrunedHistory pruned = store.prune(age, where, options.dryRun());
+      pruned.deleted().forEach(file -> log.removed(Kind.LEFTOVER, file, reason));
+      prunedHistory.addAll(pruned.deleted());
+      log.warnings.addAll(pruned.warnings());
+    } catch (StoreException e) {
+      log.problem(e);
+    }
+  }
+
+  private void clean() {
+    StoreView view = current.whole();
+    for (List<Space> runs : current.groups(spaces, Math.max(1, spaces.size()))) {
+      SyncPointReader lister = new SyncPointReader(view);
+      List<JournalName> names = runs.stream().flatMap(run -> lister.list(run).stream()).toList();
+      SyncPointReader reader = new SyncPointReader(view.prefetch(names));
+      for (JournalName name : names) {
+        try {
+          reader.read(name).ifPresent(reading -> clean(name, reading));
+        } catch (StoreException e) {
+          log.unreadJournal(e);
+        }
+      }
+    }
+    removeEnded();
+    agents().clean();
+  }
+
+  private void cleanOneJob() {
+    log.attempt(this::cleanJobs);
+    if (options.staleAgents().isPresent()
+        && log.removed.isEmpty()
+        && JobJournals.isCurrent(current, scope.job().orElseThrow())) {
+      agents().clean();
+    }
+  }
+
+  private void cleanJobs() {
+    jobs.run(scope.job(), options.historyOlderThan().orElse(HISTORY_AGE));
+  }
+
+  private AgentCleanup agents() {
+    return new AgentCleanup(
+        store,
+        scope,
+        () -> session.get().agents(),
+        together,
+        options.staleAgents(),
+        options.dryRun(),
+        now,
+        log);
+  }
+
+  private void clean(JournalName name, Reading<SyncPoint> reading) {
+    log.problems.addAll(reading.problems());
+    Generation newest = reading.state().newest().orElse(null);
+    if (newest instanceof Gather gather && uncollected.contains(gather)) {
+      cleanUncollected(name, gather);
+    } else if (newest != null && newest.open()) {
+      keep(name, newest);
+    } else if (newest != null && wanted(newest)) {
+      remove(name, newest);
+    }
+  }
+
+  private void cleanUncollected(JournalName name, Gather gather) {
+    if (!uncollected.old(gather)) {
+      keepSessions(gather);
+      log.skipped(Kind.SYNC_POINT, name.id(), uncollected.describe(gather, SyncSpaces.inRun(name)));
+    } else if (!gather.open()
+        || options.dryRun()
+        || session.get().run(name, new DiscardOperation(gather.lastOp()))) {
+      remove(name, gather);
+    } else {
+      report(name, gather, false);
+    }
+  }
+
+  private void remove(JournalName name, Generation newest) {
+    ended.put(name, newest);
+    if (ended.size() == current.groupSize(GroupRemoval.SIZE)) {
+      removeEnded();
+    }
+  }
+
+  private void keepSessions(Generation generation) {
+    generation.claims().forEach(claim -> claim.session().ifPresent(log.sessionsInUse::add));
+  }
+
+  /** Keeps an open generation, but ends it if it is overdue or from an earlier boot. */
+  private void keep(JournalName name, Generation open) {
+    keepSessions(open);
+    boolean overdue = new DeadlineClock().judge(open, now).isPresent();
+    boolean earlierBoot = new EarlierBoots(store).left(open, now);
+    if (overdue || earlierBoot) {
+      String why = overdue ? "it was overdue" : "it was left open before a reboot";
+      if (!options.dryRun() && session.get().run(name, new IsOpenOperation())) {
+        return;
+      }
+      String then = options.dryRun() ? " and would be ended" : " and has now been ended";
+      log.skipped(
+          Kind.SYNC_POINT,
+          name.id(),
+          why + then + (name.space().inJob() ? SyncSpaces.inRun(name) : ""));
+    }
+  }
+
+  private boolean wanted(Generation generation) {
+    return generation
+        .end()
+        .filter(
+            end ->
+                options.states().contains(generation.state())
+                    && end.at().elapsedUntil(now).compareTo(options.olderThan()) >= 0)
+        .isPresent();
+  }
+
+  private void removeEnded() {
+    Map<JournalName, Generation> group = new LinkedHashMap<>(ended);
+    ended.clear();
+    Set<JournalName> removed = options.dryRun() ? Set.of() : together.removeSyncPoints(group);
+    group.forEach(
+        (name, newest) -> {
+          try {
+            boolean gone = options.dryRun() || removed.contains(name) || removeAlone(name, newest);
+            report(name, newest, gone);
+          } catch (StoreException e) {
+            log.unreadJournal(e);
+          }
+        });
+  }
+
+  private boolean removeAlone(JournalName name, Generation seen) {
+    Predicate<Generation> still =
+        seen instanceof Gather ? newest -> GroupRemoval.unchanged(seen, newest) : this::wanted;
+    return session.get().remove(name, still, REMOVAL_TIMEOUT);
+  }
+
+  private void report(JournalName name, Generation newest, boolean removed) {
+    String run = SyncSpaces.inRun(name);
+    if (!removed) {
+      log.skipped(Kind.SYNC_POINT, name.id(), "it is in use again" + run);
+    } else if (newest instanceof Gather gather && !gather.collected()) {
+      log.removed(Kind.SYNC_POINT, name.id(), uncollected.describe(gather, run));
+    } else {
+      SyncOutcome outcome = newest.end().orElseThrow().outcome();
+      String what = newest instanceof Gather ? "the gather" : "generation " + newest.number();
+      log.removed(Kind.SYNC_POINT, name.id(), "%s ended with %s%s".formatted(what, outcome, run));
+    }
+  }
+
+  private void removeSessions(List<SessionInfo> sessions) {
+    if (log.unreadJournals) {
+      log.skipped(Kind.LEFTOVER, "sessions", "unreadable journals may still refer to them");
+      return;
+    }
+    List<SessionInfo> unused =
+        sessions.stream()
+            .filter(trace -> trace.life() == Life.DEAD && !log.sessionsInUse.contains(trace.id()))
+            .toList();
+    for (List<SessionInfo> group : current.groups(unused, DELETED_AT_ONCE)) {
+      try {
+        if (!options.dryRun()) {
+          store.deleteSessions(group.stream().map(SessionInfo::id).toList());
+        }
+        for (SessionInfo trace : group) {
+          String why =
+              trace.ended().isPresent() ? "it has ended" : "its process is no longer running";
+          log.removed(Kind.LEFTOVER, "session " + trace.id(), why);
+        }
+      } catch (StoreException e) {
+        log.problem(e);
+      }
+    }
+  }
+}

@@ -1,0 +1,179 @@
+package io.agentsync.internal.inspect.health;
+
+import io.agentsync.internal.follow.AgentJournals;
+import io.agentsync.internal.follow.JournalReader;
+import io.agentsync.internal.follow.SyncPointReader;
+import io.agentsync.internal.inspect.JobIndex;
+import io.agentsync.internal.registry.AgentRecord;
+import io.agentsync.internal.registry.AgentState;
+import io.agentsync.internal.registry.JobAgent;
+import io.agentsync.internal.registry.Stint;
+import io.agentsync.internal.syncpoint.Gather;
+import io.agentsync.internal.syncpoint.SyncPoint;
+import io.agentsync.internal.view.StoreView;
+import io.agentsync.internal.view.SyncSpaces;
+import io.agentsync.journal.JournalName;
+import io.agentsync.journal.Space;
+import io.agentsync.model.GatherStatus;
+import io.agentsync.model.StoreException;
+import io.agentsync.model.StoreUnreachableException;
+import io.agentsync.model.SyncState;
+import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.report.WaitStatus;
+import io.agentsync.model.text.Scope;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds out whether an ID has succeeded in another run since a failure. It reads the history only
+ * if the current waits show no such success. This class is not thread-safe.
+ */
+public final class LaterSuccesses {
+  private final StoreView source;
+  private final Map<String, List<Success>> current = new HashMap<>();
+  private final Map<String, Search> waits = new HashMap<>();
+  private final Map<String, Search> agents = new HashMap<>();
+  private @Nullable Listed listed;
+
+  private record Success(Scope scope, Instant at) {
+    boolean follows(Scope failed, Instant time) {
+      return scope.run().isPresent() && !scope.equals(failed) && at.isAfter(time);
+    }
+  }
+
+  private record Listed(StoreView view, List<Space> spaces) {}
+
+  /** Reads the journals of one ID, as far as the questions so far have needed. */
+  private record Search(
+      Iterator<JournalName> unread,
+      Function<JournalName, List<Success>> read,
+      List<Success> found) {
+    boolean finds(Scope failed, Instant time) {
+      List<Success> next = found;
+      while (next.stream().noneMatch(it -> it.follows(failed, time))) {
+        if (!unread.hasNext()) {
+          return false;
+        }
+        try {
+          next = read.apply(unread.next());
+          found.addAll(next);
+        } catch (StoreUnreachableException e) {
+          throw e;
+        } catch (StoreException unreadable) {
+          // Without proof of a success, the failure still counts.
+          next = List.of();
+        }
+      }
+      return true;
+    }
+  }
+
+  public LaterSuccesses(StoreView store, List<WaitStatus> points) {
+    this.source = store;
+    for (WaitStatus point : points) {
+      if (point.countsAs(SyncState.COMPLETED)
+          && point.gather().map(GatherStatus::collected).orElse(true)) {
+        current
+            .computeIfAbsent(key(point.name()), any -> new ArrayList<>())
+            .add(new Success(point.scope(), point.status().endedAt().orElse(Instant.MIN)));
+      }
+    }
+  }
+
+  /** Returns whether a sync point has completed, or a gather has succeeded and been collected. */
+  public boolean ofWait(ScopedName failed, Instant time) {
+    return current.getOrDefault(key(failed), List.of()).stream()
+            .anyMatch(it -> it.follows(failed.scope(), time))
+        || waits.computeIfAbsent(key(failed), this::searchWaits).finds(failed.scope(), time);
+  }
+
+  /** Returns whether an agent of that name has finished without an error. */
+  public boolean ofAgent(ScopedName failed, Instant time) {
+    return agents.computeIfAbsent(key(failed), this::searchAgents).finds(failed.scope(), time);
+  }
+
+  private Search searchWaits(String key) {
+    List<JournalName> names =
+        listed().spaces().stream()
+            .filter(it -> it.run().isPresent())
+            .flatMap(this::journals)
+            .filter(it -> key(it).equals(key))
+            .toList();
+    SyncPointReader reader = new SyncPointReader(listed().view().prefetch(names));
+    return new Search(names.iterator(), name -> successes(reader, name), new ArrayList<>());
+  }
+
+  private static List<Success> successes(SyncPointReader reader, JournalName name) {
+    List<SyncPoint> journals = new ArrayList<>();
+    reader
+        .readAll(name, past -> journals.add(past.state()))
+        .ifPresent(it -> journals.add(it.state()));
+    return journals.stream()
+        .flatMap(it -> it.generations().stream())
+        .filter(
+            it ->
+                it.state() == SyncState.COMPLETED
+                    && it.asGather().map(Gather::collected).orElse(true))
+        .map(
+            it -> new Success(SyncSpaces.scopeOf(name.space()), it.end().orElseThrow().at().wall()))
+        .toList();
+  }
+
+  private Search searchAgents(String key) {
+    // Outside jobs, only the journal says which part of a name is its run.
+    List<JournalName> names =
+        Stream.concat(
+                Stream.of(Scope.NONE),
+                listed().spaces().stream().map(SyncSpaces::scopeOf).filter(Scope::isJob))
+            .map(AgentJournals::in)
+            .flatMap(this::journals)
+            .filter(it -> it.id().contains(key))
+            .toList();
+    JournalReader<AgentRecord, AgentState> reader =
+        new JournalReader<>(AgentJournals.KIND, listed().view().prefetch(names));
+    return new Search(
+        names.iterator(),
+        name ->
+            finished(name, Stint.of(AgentJournals.readAll(reader, name)))
+                .filter(it -> key(new ScopedName(name.id(), it.scope())).equals(key))
+                .toList(),
+        new ArrayList<>());
+  }
+
+  private static Stream<Success> finished(JournalName name, List<Stint> stints) {
+    return JobAgent.of(name.id(), SyncSpaces.scopeOf(name.space()), stints, Optional.empty())
+        .stream()
+        .filter(it -> it.latest().hasFinished() && it.latest().end().isPresent())
+        .map(it -> new Success(it.scope(), it.latest().from()));
+  }
+
+  private Stream<JournalName> journals(Space space) {
+    StoreView view = listed().view();
+    return Stream.concat(view.list(space).stream(), view.archived(space).stream()).distinct();
+  }
+
+  private Listed listed() {
+    if (listed == null) {
+      listed =
+          new Listed(
+              source.wholeWithHistory(), new JobIndex(source, Scope.NONE).spacesWithHistory());
+    }
+    return listed;
+  }
+
+  private static String key(JournalName name) {
+    return key(new ScopedName(name.id(), SyncSpaces.scopeOf(name.space())));
+  }
+
+  private static String key(ScopedName name) {
+    return name.scope().shortName(name.id());
+  }
+}

@@ -1,0 +1,220 @@
+package io.agentsync.internal.inspect.health;
+
+import io.agentsync.internal.evidence.AgentFacts;
+import io.agentsync.internal.evidence.Subject;
+import io.agentsync.internal.inspect.ArchivedWaits;
+import io.agentsync.internal.inspect.Examination;
+import io.agentsync.internal.inspect.Examination.Examined;
+import io.agentsync.internal.inspect.JobIndex;
+import io.agentsync.internal.judge.JobFacts;
+import io.agentsync.internal.judge.JobJudge;
+import io.agentsync.internal.judge.JobVerdict;
+import io.agentsync.internal.judge.JobWait;
+import io.agentsync.internal.registry.AgentFailure;
+import io.agentsync.internal.registry.Ending;
+import io.agentsync.internal.registry.JobAgent;
+import io.agentsync.internal.syncpoint.Gather;
+import io.agentsync.internal.view.StoreView;
+import io.agentsync.internal.view.SyncSpaces;
+import io.agentsync.journal.JournalName;
+import io.agentsync.model.AgentInfo;
+import io.agentsync.model.Liveness;
+import io.agentsync.model.Severity;
+import io.agentsync.model.TimeSource;
+import io.agentsync.model.report.AgentTrouble;
+import io.agentsync.model.report.AgentTrouble.Concern;
+import io.agentsync.model.report.SameReason;
+import io.agentsync.model.text.Scope;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Finds the agents that have failed, died or stopped responding, and asks the judge which of them
+ * fail their job or run. It uses what an {@link Examination} has read, so a healthy store costs no
+ * further reads. An instance serves one report.
+ */
+final class TroubledAgents {
+
+  private final StoreView store;
+  private final TimeSource time;
+  private final Scope covered;
+  private final JobIndex jobs;
+  private final List<AgentTrouble> ofJobs = new ArrayList<>();
+
+  /** The current waits of the runs that have troubled agents. */
+  private final Map<Scope, List<Subject>> waitsOfRuns = new HashMap<>();
+
+  /** When each worker was last seen in an abandoned gather outside jobs, which no one needs. */
+  private final Map<String, Instant> abandoned = new HashMap<>();
+
+  TroubledAgents(StoreView store, TimeSource time, Scope covered, JobIndex jobs) {
+    this.store = store;
+    this.time = time;
+    this.covered = covered;
+    this.jobs = jobs;
+  }
+
+  /** Takes the waits of one job or run, or those outside them. */
+  void add(Examined read) {
+    Scope scope = SyncSpaces.scopeOf(read.space());
+    List<JobAgent> troubled = troubled(read.diagnoser().unfinishedAgents(scope));
+    if (!scope.isJob()) {
+      read.subjects()
+          .forEach(it -> it.gather().filter(Gather::abandoned).ifPresent(this::noteWorkers));
+    }
+    if (troubled.isEmpty()) {
+      return;
+    }
+    if (scope.isJob()) {
+      addJob(troubled, judge(scope, read.subjects(), troubled));
+    } else {
+      waitsOfRuns.put(scope, read.subjects());
+    }
+  }
+
+  private static List<JobAgent> troubled(List<JobAgent> agents) {
+    return agents.stream().filter(it -> it.ending().needsAttention()).toList();
+  }
+
+  private void noteWorkers(Gather gather) {
+    gather
+        .workersSeen()
+        .forEach(
+            (worker, at) -> {
+              if (!gather.hasCountedSuccess(worker)) {
+                abandoned.merge(worker, at.wall(), BinaryOperator.maxBy(Comparator.naturalOrder()));
+              }
+            });
+  }
+
+  private void addJob(List<JobAgent> troubled, JobVerdict verdict) {
+    Map<String, Concern> concerns = new HashMap<>();
+    verdict.failed().forEach(it -> concerns.put(it.name(), Concern.FAILS_ITS_JOB));
+    verdict.working().forEach(it -> concerns.put(it.name(), Concern.UNHEALTHY));
+    troubled.forEach(it -> ofJobs.add(trouble(it, concerns.getOrDefault(it.name(), Concern.NONE))));
+  }
+
+  private JobVerdict judge(Scope scope, List<Subject> waits, List<JobAgent> agents) {
+    boolean canceled = jobs.cancellation(scope).isPresent();
+    // The diagnosis reports the gathers that have lost their lead, so no session is read here.
+    List<JobWait> judged =
+        waits.stream().map(it -> it.forJudge(canceled, time.now(), session -> false)).toList();
+    return JobJudge.judge(new JobFacts(canceled, false, judged, agents));
+  }
+
+  /** Returns the agents that all runs share, followed by those of jobs. */
+  List<AgentTrouble> finish(Examination examination) {
+    if (covered.isJob()) {
+      return ofJobs;
+    }
+    AgentFacts registry = examination.sharedAgents();
+    Map<Scope, List<JobAgent>> shared = new HashMap<>();
+    registry.scopes().forEach(it -> shared.put(it, troubled(registry.unfinishedIn(it))));
+    Map<Scope, Set<String>> failed = failuresOfRuns(shared);
+    Stream<AgentTrouble> outside =
+        shared.values().stream()
+            .flatMap(List::stream)
+            .sorted(Comparator.comparing(JobAgent::name).thenComparing(JobAgent::lastSign))
+            .map(it -> trouble(it, concernOfShared(it, failed.getOrDefault(it.scope(), Set.of()))));
+    return Stream.concat(outside, ofJobs.stream()).toList();
+  }
+
+  /** A shared agent that stays registered is a problem, whatever its run has made of it. */
+  private Concern concernOfShared(JobAgent agent, Set<String> failed) {
+    if (failed.contains(agent.name())) {
+      return Concern.FAILS_ITS_JOB;
+    }
+    Instant notNeeded = abandoned.getOrDefault(agent.name(), Instant.MIN);
+    return agent.info().filter(it -> it.registeredAt().isAfter(notNeeded)).isPresent()
+        ? Concern.UNHEALTHY
+        : Concern.NONE;
+  }
+
+  /** Reads the history only for the runs whose current waits leave a failure unanswered. */
+  private Map<Scope, Set<String>> failuresOfRuns(Map<Scope, List<JobAgent>> agents) {
+    Map<Scope, Set<String>> failed = new HashMap<>();
+    Map<Scope, Set<JournalName>> archived = new HashMap<>();
+    agents.forEach(
+        (run, own) -> {
+          if (run.run().isPresent() && (covered.run().isEmpty() || covered.equals(run))) {
+            List<Subject> waits = waitsOfRuns.getOrDefault(run, List.of());
+            Set<String> names = failuresOfRun(run, waits, own);
+            failed.put(run, names);
+            if (!names.isEmpty() && waitsOfRuns.containsKey(run)) {
+              archived.put(run, ArchivedWaits.besides(waits, run, store));
+            }
+          }
+        });
+    archived.values().removeIf(Set::isEmpty);
+    StoreView history =
+        store.prefetchWithHistory(archived.values().stream().flatMap(Set::stream).toList());
+    archived.forEach(
+        (run, names) -> {
+          // The statistics report the journals in the history that cannot be read.
+          List<Subject> waits = ArchivedWaits.read(names, history, time.now(), problem -> {});
+          // Whoever has cleaned up a failed wait has dismissed the failure of its run.
+          boolean dismissed = !waits.stream().allMatch(Subject::hasSucceeded);
+          waits.addAll(waitsOfRuns.getOrDefault(run, List.of()));
+          failed.put(
+              run,
+              dismissed
+                  ? Set.of()
+                  : failuresOfRun(run, waits, agents.getOrDefault(run, List.of())));
+        });
+    return failed;
+  }
+
+  /** A worker may outlast the history of its gather, which has answered for it. */
+  private Set<String> failuresOfRun(Scope run, List<Subject> waits, List<JobAgent> agents) {
+    Set<String> ids = waits.stream().map(it -> it.name().id()).collect(Collectors.toSet());
+    return judge(run, waits, agents).failed().stream()
+        .filter(
+            it -> it.info().isPresent() || it.latest().gather().stream().allMatch(ids::contains))
+        .map(JobAgent::name)
+        .collect(Collectors.toSet());
+  }
+
+  private static AgentTrouble trouble(JobAgent agent, Concern concern) {
+    Ending ending = agent.ending();
+    Optional<Ending.Failed> error =
+        ending instanceof Ending.Failed it ? Optional.of(it) : agent.latest().reportedError();
+    Optional<String> thrown = error.flatMap(Ending.Failed::thrown).map(AgentFailure::error);
+    Optional<String> action = error.flatMap(Ending.Failed::action);
+    String message;
+    if (error.isEmpty()) {
+      message = agent.info().map(it -> it.liveness() + ": " + it.evidence()).orElse("died");
+    } else {
+      message =
+          thrown
+              .map("threw "::concat)
+              .orElse("reported status ERROR" + action.map(": "::concat).orElse(""));
+    }
+    // The registry no longer shows the run of such an agent.
+    String run =
+        agent.info().isPresent() || agent.scope().isJob()
+            ? ""
+            : agent.scope().run().map(" (in run %s)"::formatted).orElse("");
+    Liveness liveness = agent.info().map(AgentInfo::liveness).orElse(Liveness.DEAD);
+    return new AgentTrouble(
+        agent.name(),
+        agent.scope(),
+        concern,
+        agent.latest().from(),
+        Optional.of(agent.lastSign()).filter(any -> ending.isFailure()),
+        error.isPresent() || ending.isFailure() ? Severity.ERROR : Severity.WARNING,
+        message + run,
+        error.flatMap(it -> it.detail().errorLine()).filter(line -> !message.contains(line)),
+        error.isEmpty()
+            ? liveness.name()
+            : SameReason.ofError(thrown.or(() -> action).orElse(""), agent.scope()));
+  }
+}

@@ -1,0 +1,190 @@
+package io.agentsync.internal.inspect.health;
+
+import io.agentsync.internal.codec.DamagedRecordException;
+import io.agentsync.internal.codec.UnknownFormatException;
+import io.agentsync.internal.diagnosis.FailedWaits;
+import io.agentsync.internal.diagnosis.facts.TrackRecord;
+import io.agentsync.internal.evidence.Diagnoser;
+import io.agentsync.internal.evidence.Registries;
+import io.agentsync.internal.evidence.Subject;
+import io.agentsync.internal.follow.JobJournals;
+import io.agentsync.internal.follow.SyncPointJournals;
+import io.agentsync.internal.follow.SyncPointReader;
+import io.agentsync.internal.inspect.JobIndex;
+import io.agentsync.internal.syncpoint.Gather;
+import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.syncpoint.SyncRecord;
+import io.agentsync.internal.view.StoreView;
+import io.agentsync.internal.view.SyncSpaces;
+import io.agentsync.journal.JournalName;
+import io.agentsync.journal.Space;
+import io.agentsync.model.Problem;
+import io.agentsync.model.StoreException;
+import io.agentsync.model.StoreUnreachableException;
+import io.agentsync.model.SyncState;
+import io.agentsync.model.TimeSource;
+import io.agentsync.model.report.Audience;
+import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.WaitStatus;
+import io.agentsync.model.text.Scope;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Finds recent failures that the current state no longer shows, because their waits have been
+ * repeated, reopened or cleaned up. This class is not thread-safe.
+ */
+public final class VanishedFailures {
+  private final StoreView store;
+  private final TimeSource time;
+  private final Scope covered;
+  private final Instant since;
+  private final JobIndex jobs;
+
+  /** A failure, with the generation in which it happened. */
+  public record Found(Explanation explanation, WaitStatus point) {}
+
+  public VanishedFailures(StoreView store, TimeSource time, Scope covered, Instant since) {
+    this.store = store.whole();
+    this.time = time;
+    this.covered = covered;
+    this.since = since;
+    this.jobs = new JobIndex(store, covered);
+  }
+
+  /** Returns the failures, and adds what cannot be read to {@code problems}. */
+  public List<Found> besides(List<WaitStatus> current, Collection<Problem> problems) {
+    Map<JournalName, Long> shown = new HashMap<>();
+    Set<JournalName> names = removed();
+    for (WaitStatus point : current) {
+      JournalName name = SyncSpaces.syncPoints(point.scope()).journal(point.status().syncId());
+      shown.put(name, point.decisiveGeneration());
+      if (point.status().generation() > 1
+          && !point.status().endedAt().orElse(since).isBefore(since)) {
+        names.add(name);
+      }
+    }
+    SyncPointReader reader = new SyncPointReader(store.prefetchWithHistory(names));
+    Map<JournalName, List<Generation>> suspects = new LinkedHashMap<>();
+    for (JournalName name : names) {
+      try {
+        suspects.put(
+            name,
+            recent(reader, name).stream()
+                .filter(
+                    it ->
+                        it.number() < shown.getOrDefault(name, Long.MAX_VALUE) && mayHaveFailed(it))
+                .toList());
+      } catch (StoreUnreachableException e) {
+        throw e;
+      } catch (StoreException e) {
+        problems.add(new Problem(e.place(), e.reason()));
+      }
+    }
+    suspects.values().removeIf(List::isEmpty);
+    suspects.keySet().removeIf(it -> jobs.cancellation(SyncSpaces.scopeOf(it.space())).isPresent());
+    Registries agents =
+        new Registries(store, time)
+            .withAllOf(suspects.keySet().stream().map(JournalName::space).toList());
+    suspects.keySet().stream()
+        .map(JournalName::space)
+        .filter(it -> !it.inJob() && it.run().isPresent())
+        .findAny()
+        .ifPresent(run -> agents.in(run).recallRemovedSince(since));
+    List<Found> found = new ArrayList<>();
+    suspects.forEach(
+        (name, generations) -> {
+          Diagnoser diagnoser =
+              new Diagnoser(List.of(), agents.in(name.space()), id -> List.of(), time.now());
+          generations.forEach(it -> explain(diagnoser, name, it).ifPresent(found::add));
+        });
+    return found;
+  }
+
+  private boolean mayHaveFailed(Generation wait) {
+    return wait.end().filter(end -> end.at().wall().isBefore(since)).isEmpty()
+        && (wait.state() == SyncState.ERROR
+            || (wait instanceof Gather gather && !gather.collected()));
+  }
+
+  private Optional<Found> explain(Diagnoser diagnoser, JournalName name, Generation wait) {
+    // A cleanup aborts a gather that has never had a lead, which is no failure in itself.
+    Optional<Explanation> cause =
+        wait instanceof Gather gather
+                && (gather.state() != SyncState.ERROR
+                    || gather.abandoned()
+                    || (gather.plan().isEmpty() && !gather.reopened()))
+            ? diagnoser.lostLead(name, gather)
+            : diagnoser
+                .failure(name, wait, TrackRecord.NONE)
+                .map(it -> FailedWaits.explain(List.of(it)).get(0));
+    return cause
+        .filter(it -> it.isFailure() && !it.cause().since().orElse(since).isBefore(since))
+        .map(
+            it ->
+                new Found(
+                    it,
+                    Subject.of(name, wait, time.now())
+                        .describe(false, time.now(), Audience.ANYONE)));
+  }
+
+  /** Reads the whole history only if the current journal does not go back far enough. */
+  private Collection<Generation> recent(SyncPointReader reader, JournalName name) {
+    List<Generation> latest =
+        reader.read(name).map(it -> it.state().generations()).orElse(List.of());
+    if (!latest.isEmpty()
+        && (latest.get(0).number() == 1 || latest.get(0).openedAt().wall().isBefore(since))) {
+      return latest;
+    }
+    Map<Long, Generation> all = new TreeMap<>();
+    reader.readAll(
+        name,
+        past ->
+            past.state().generations().stream()
+                .filter(this::mayHaveFailed)
+                .forEach(it -> all.put(it.number(), it)));
+    latest.forEach(it -> all.put(it.number(), it));
+    return all.values();
+  }
+
+  /** Returns the waits that cleanups have moved to the history recently. */
+  private Set<JournalName> removed() {
+    Map<String, Instant> moves =
+        covered.run().isPresent() ? Map.of() : JobJournals.moves(store, damage -> {});
+    Set<JournalName> names = new TreeSet<>();
+    for (Space space : jobs.spacesWithHistory()) {
+      if (!space.inJob()) {
+        store
+            .readTombstones(space, store.tombstones(space))
+            .forEach(
+                (name, tombstone) -> {
+                  if (isRecent(tombstone)) {
+                    names.add(name);
+                  }
+                });
+      } else if (!moves.getOrDefault(space.run().orElseThrow(), Instant.MIN).isBefore(since)) {
+        names.addAll(store.list(space));
+      }
+    }
+    return names;
+  }
+
+  private boolean isRecent(byte[] tombstone) {
+    try {
+      return SyncPointJournals.KIND.decode(tombstone) instanceof SyncRecord.Head head
+          && head.at().filter(at -> at.wall().isBefore(since)).isEmpty();
+    } catch (DamagedRecordException | UnknownFormatException e) {
+      // Reading the sync point reports the damage.
+      return true;
+    }
+  }
+}

@@ -1,0 +1,215 @@
+package io.agentsync.internal.inspect.jobs;
+
+import io.agentsync.internal.follow.AgentJournals;
+import io.agentsync.internal.follow.AgentReader;
+import io.agentsync.internal.follow.JournalReader;
+import io.agentsync.internal.follow.SignsOfLifeReader;
+import io.agentsync.internal.registry.AgentRecord;
+import io.agentsync.internal.registry.AgentState;
+import io.agentsync.internal.registry.JobAgent;
+import io.agentsync.internal.registry.Registration;
+import io.agentsync.internal.registry.Stint;
+import io.agentsync.internal.view.StoreView;
+import io.agentsync.internal.view.SyncSpaces;
+import io.agentsync.journal.JournalName;
+import io.agentsync.journal.Space;
+import io.agentsync.model.AgentInfo;
+import io.agentsync.model.Moment;
+import io.agentsync.model.Problem;
+import io.agentsync.model.StoreException;
+import io.agentsync.model.StoreUnreachableException;
+import io.agentsync.model.TimeSource;
+import io.agentsync.model.text.Scope;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the past and present registrations of the agents of jobs and runs. This class is not
+ * thread-safe.
+ */
+final class JobAgentReader {
+  /**
+   * All runs share one registry, so only this many agents are searched for one that no wait names.
+   */
+  private static final int MOST_SEARCHED = 50;
+
+  private final StoreView store;
+  private final TimeSource time;
+  private final Map<JournalName, Read> known = new HashMap<>();
+  private @Nullable List<String> shared;
+
+  /**
+   * The registrations of one agent.
+   *
+   * @param since the time before which its archived journals have not been read
+   * @param removed whether a cleanup has removed the agent, so that only its history is left
+   */
+  record Read(List<Stint> stints, Instant since, boolean removed, List<Problem> problems) {
+
+    Optional<Registration> registration() {
+      return stints.stream().filter(Stint::current).map(Stint::last).findFirst();
+    }
+
+    /** Removing an agent from a job that stays is how an operator dismisses its failure. */
+    List<JobAgent> parts(String name, Scope registry, Optional<AgentInfo> info) {
+      return removed && registry.isJob() ? List.of() : JobAgent.of(name, registry, stints, info);
+    }
+  }
+
+  JobAgentReader(StoreView store, TimeSource time) {
+    this.store = store;
+    this.time = time;
+  }
+
+  /**
+   * Reads all agents of some registries together, and returns them by job or run.
+   *
+   * @param registries jobs, or {@link Scope#NONE} for the registry that all runs share
+   */
+  Map<Scope, List<JobAgent>> readAll(Collection<Scope> registries, Consumer<Problem> problems) {
+    Set<JournalName> names = new TreeSet<>();
+    for (Scope registry : registries) {
+      names.addAll(AgentJournals.all(store, registry, problems));
+      if (!registry.isJob()) {
+        names.addAll(store.archived(AgentJournals.SPACE));
+      }
+    }
+    StoreView batch = store.prefetch(names);
+    Map<JournalName, Read> agents = new LinkedHashMap<>();
+    // Runs share their agents, so an archived journal may be all that is left of one run.
+    names.forEach(
+        it -> agents.put(it, read(batch, it, it.space().inJob() ? Instant.MAX : Instant.MIN)));
+    Map<JournalName, AgentInfo> infos = infos(agents);
+    Map<Scope, List<JobAgent>> found = new HashMap<>();
+    agents.forEach(
+        (name, read) -> {
+          read.problems().forEach(problems);
+          read.parts(
+                  name.id(), SyncSpaces.scopeOf(name.space()), Optional.ofNullable(infos.get(name)))
+              .forEach(it -> found.computeIfAbsent(it.scope(), any -> new ArrayList<>()).add(it));
+        });
+    return found;
+  }
+
+  /** Returns the agents that are still registered, with their liveness. */
+  Map<JournalName, AgentInfo> infos(Map<JournalName, Read> agents) {
+    Map<JournalName, Registration> standing = new HashMap<>();
+    agents.forEach((name, read) -> read.registration().ifPresent(it -> standing.put(name, it)));
+    return new AgentReader(store, time).infosByName(standing, new SignsOfLifeReader(store));
+  }
+
+  /**
+   * Searches for the agents that may belong to one job or run, and reads each agent once.
+   *
+   * @param named the agents that its waits name
+   * @param since how far back to read these agents
+   */
+  Map<JournalName, Read> search(Scope scope, Set<String> named, Instant since) {
+    Set<String> own = new TreeSet<>(named);
+    Set<String> all = new TreeSet<>();
+    if (scope.isJob()) {
+      own.addAll(names(scope));
+    } else {
+      List<String> names = shared == null ? names(scope) : shared;
+      shared = names;
+      names.stream().filter(it -> !scope.shortName(it).equals(it)).forEach(own::add);
+      names.stream().limit(MOST_SEARCHED).forEach(all::add);
+    }
+    all.addAll(own);
+    List<JournalName> unread =
+        all.stream()
+            .map(AgentJournals.in(scope)::journal)
+            .filter(it -> !known.containsKey(it))
+            .toList();
+    StoreView batch = store.prefetch(unread);
+    unread.forEach(
+        it -> known.put(it, read(batch, it, own.contains(it.id()) ? since : Instant.MAX)));
+    Map<JournalName, Read> found = new TreeMap<>();
+    all.stream()
+        .map(AgentJournals.in(scope)::journal)
+        .forEach(it -> found.put(it, Objects.requireNonNull(known.get(it))));
+    return found;
+  }
+
+  /** Returns the runs in which the agents that have been read were working. */
+  List<Scope> runs() {
+    return known.values().stream()
+        .flatMap(it -> it.stints().stream())
+        .sorted(Comparator.comparing(Stint::from).reversed())
+        .map(Stint::run)
+        .filter(Optional::isPresent)
+        .distinct()
+        .map(Scope::ofRun)
+        .toList();
+  }
+
+  /** Puts the shortest names first, because a name that is made for one run is longer. */
+  private List<String> names(Scope scope) {
+    Space space = AgentJournals.in(scope);
+    return Stream.concat(store.list(space).stream(), store.archived(space).stream())
+        .map(JournalName::id)
+        .distinct()
+        .sorted(Comparator.comparingInt(String::length))
+        .toList();
+  }
+
+  private static Read read(StoreView batch, JournalName name, Instant since) {
+    JournalReader<AgentRecord, AgentState> reader = new JournalReader<>(AgentJournals.KIND, batch);
+    NavigableMap<Long, AgentState> journals = new TreeMap<>();
+    List<Problem> problems = new ArrayList<>();
+    boolean removed = false;
+    boolean whole = false;
+    try {
+      Optional<JournalReader.Reading<AgentState>> current = reader.read(name);
+      removed = current.isEmpty();
+      current.ifPresent(
+          it -> {
+            journals.put(it.state().epoch(), it.state());
+            problems.addAll(it.problems());
+          });
+      int newest = since.equals(Instant.MIN) ? Integer.MAX_VALUE : 1;
+      while (!whole && !beginning(journals).isBefore(since)) {
+        int before = journals.size();
+        reader.history(name, newest, it -> journals.put(it.epoch(), it));
+        whole = journals.size() == before || newest == Integer.MAX_VALUE;
+        newest *= 4;
+      }
+    } catch (StoreUnreachableException e) {
+      throw e;
+    } catch (StoreException e) {
+      problems.add(new Problem(e.place(), e.reason()));
+    }
+    return new Read(
+        Stint.of(List.copyOf(journals.values())),
+        whole ? Instant.MIN : beginning(journals),
+        removed,
+        problems);
+  }
+
+  private static Instant beginning(NavigableMap<Long, AgentState> journals) {
+    return journals.isEmpty()
+        ? Instant.MAX
+        : journals
+            .firstEntry()
+            .getValue()
+            .head()
+            .flatMap(AgentRecord.Head::at)
+            .map(Moment::wall)
+            .orElse(Instant.MIN);
+  }
+}

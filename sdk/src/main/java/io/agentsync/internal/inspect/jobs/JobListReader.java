@@ -1,0 +1,202 @@
+package io.agentsync.internal.inspect.jobs;
+
+import io.agentsync.internal.diagnosis.CanceledJob;
+import io.agentsync.internal.diagnosis.RootCauses;
+import io.agentsync.internal.evidence.Subject;
+import io.agentsync.internal.follow.JobJournals;
+import io.agentsync.internal.inspect.Examination;
+import io.agentsync.internal.inspect.Examination.Examined;
+import io.agentsync.internal.inspect.JobIndex;
+import io.agentsync.internal.inspect.jobs.JobFactsReader.Job;
+import io.agentsync.internal.inspect.jobs.JobSummarizer.Note;
+import io.agentsync.internal.judge.JobWait;
+import io.agentsync.internal.registry.JobAgent;
+import io.agentsync.internal.view.StoreView;
+import io.agentsync.internal.view.SyncSpaces;
+import io.agentsync.journal.Space;
+import io.agentsync.model.Cause;
+import io.agentsync.model.CauseKind;
+import io.agentsync.model.Problem;
+import io.agentsync.model.Severity;
+import io.agentsync.model.SyncOutcome;
+import io.agentsync.model.TimeSource;
+import io.agentsync.model.report.Audience;
+import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.JobList;
+import io.agentsync.model.report.JobSummary;
+import io.agentsync.model.report.JobSummary.Why;
+import io.agentsync.model.text.Scope;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Sums up the jobs and runs of a store, including those that a cleanup has moved to the history.
+ * Most jobs are good, so it diagnoses only the others. An instance serves one report.
+ */
+public final class JobListReader {
+
+  private final StoreView store;
+  private final TimeSource time;
+  private final Audience audience;
+  private final Scope covered;
+  private final JobIndex jobs;
+  private final JobFactsReader reader;
+  private final Set<Problem> problems = new LinkedHashSet<>();
+  private final List<JobSummary> found = new ArrayList<>();
+  private final List<Explanation> outside = new ArrayList<>();
+
+  /** Creates a reader for one job or run, or for the whole store. */
+  public JobListReader(StoreView store, TimeSource time, Audience audience, Scope covered) {
+    this.store = store.whole();
+    this.time = time;
+    this.audience = audience;
+    this.covered = covered;
+    this.jobs = new JobIndex(this.store, covered).withHistory();
+    this.reader = new JobFactsReader(this.store, time, jobs, problems::add);
+  }
+
+  /** Returns the jobs that are running, or have ended at or after a time. */
+  public JobList read(Instant since) {
+    Set<Scope> known = new LinkedHashSet<>();
+    store.spaces(SyncSpaces.SYNC_POINTS).forEach(it -> known.add(SyncSpaces.scopeOf(it)));
+    jobs.current().forEach(id -> known.add(Scope.ofJob(id)));
+    // A job is moved to the history after its end.
+    Set<Scope> tooOld = new HashSet<>();
+    JobJournals.moves(store, problems::add)
+        .forEach(
+            (id, at) -> {
+              if (known.add(Scope.ofJob(id)) && at.isBefore(since)) {
+                tooOld.add(Scope.ofJob(id));
+              }
+            });
+    Map<Scope, List<JobAgent>> ofRuns =
+        new JobAgentReader(store, time)
+            .readAll(covered.isJob() ? List.of() : List.of(Scope.NONE), problems::add);
+    known.addAll(ofRuns.keySet());
+    List<Scope> wanted =
+        covered.run().isPresent()
+            ? List.of(covered)
+            : known.stream().filter(it -> !tooOld.contains(it)).toList();
+
+    Map<Space, Job> unclear = new LinkedHashMap<>();
+    reader.read(
+        wanted,
+        ofRuns,
+        job -> {
+          if (job.waits().stream().allMatch(JobListReader::isGood)) {
+            add(job, List.of());
+          } else {
+            unclear.put(SyncSpaces.syncPoints(job.scope()), job);
+          }
+        });
+    diagnose(unclear);
+
+    found.removeIf(it -> it.ended().orElse(since).isBefore(since));
+    known.remove(Scope.NONE);
+    return new JobList(found, List.copyOf(known), List.copyOf(outside), List.copyOf(problems));
+  }
+
+  private static boolean isGood(Subject wait) {
+    return wait.hasSucceeded()
+        && wait.status().outcome().equals(Optional.of(SyncOutcome.COMPLETED));
+  }
+
+  private void diagnose(Map<Space, Job> unclear) {
+    new Examination(store, time, jobs, reader::readWaits)
+        .examine(
+            List.copyOf(unclear.keySet()),
+            read -> {
+              Job job = Objects.requireNonNull(unclear.get(read.space()));
+              add(job, notes(job, read));
+              if (job.scope().run().isEmpty()) {
+                read.causes().stream()
+                    .filter(it -> it.cause().urgent() && !it.cause().over())
+                    .forEach(it -> outside.add(it.to(audience)));
+              }
+            });
+  }
+
+  private List<Note> notes(Job job, Examined read) {
+    List<Note> notes = new ArrayList<>();
+    Set<String> calledOff = ids(job.facts().waits().stream().filter(it -> it.status().calledOff()));
+    Set<String> withoutLead = ids(job.verdict().withoutLead().stream());
+    List<Subject> waits =
+        read.subjects().stream()
+            .map(Subject::decisive)
+            .filter(it -> !isGood(it) && !calledOff.contains(it.name().id()))
+            .sorted(Comparator.comparing(it -> it.status().endedAt().orElse(Instant.MAX)))
+            .toList();
+    // The first failure of a job tends to explain the later ones.
+    for (Subject wait : waits) {
+      wait.newest()
+          .flatMap(it -> read.diagnoser().failure(wait.name(), it, wait.past()))
+          .ifPresent(it -> notes.add(note(it.explanation())));
+    }
+    for (Explanation each : RootCauses.worstFirst(read.causes(), time.now().wall())) {
+      // Damage is reported as a problem, and does not change how a job has ended.
+      if ((each.isFailure() && withoutLead.contains(each.cause().syncId()))
+          || waits.stream()
+              .anyMatch(
+                  it ->
+                      each.cause().concerns(it.status())
+                          && (each.cause().kind() != CauseKind.DAMAGED || it.status().open()))) {
+        notes.add(note(each));
+      }
+    }
+    for (Subject wait : waits) {
+      if (wait.status().open()) {
+        notes.addAll(findings(read, wait));
+      }
+    }
+    return notes;
+  }
+
+  private static Set<String> ids(Stream<JobWait> waits) {
+    return waits.map(JobWait::id).collect(Collectors.toSet());
+  }
+
+  private List<Note> findings(Examined read, Subject wait) {
+    List<Explanation> own =
+        read.causes().stream().filter(it -> it.cause().concerns(wait.status())).toList();
+    return read.diagnoser().diagnose(wait, own, false, audience).unexplained().stream()
+        .filter(it -> it.severity() != Severity.INFO)
+        .map(
+            it ->
+                new Note(
+                    Optional.of(wait.name().id()),
+                    false,
+                    Why.of(wait.scope(), it.severity(), it.message(), it.agents())))
+        .toList();
+  }
+
+  private static Note note(Explanation found) {
+    Cause cause = found.cause();
+    return new Note(Optional.of(cause.syncId()), cause.over(), Why.of(found));
+  }
+
+  private void add(Job job, List<Note> notes) {
+    if (job.scope().run().isEmpty()) {
+      return;
+    }
+    boolean cleanedUp =
+        job.scope().isJob()
+            ? job.facts().cleanedUp()
+            : !job.waits().isEmpty()
+                && job.waits().stream().allMatch(it -> reader.isArchived(it.name()))
+                && job.verdict().working().isEmpty();
+    new JobSummarizer(job, cleanedUp, jobs.cancellation(job.scope()).map(CanceledJob::by), notes)
+        .summary()
+        .ifPresent(found::add);
+  }
+}

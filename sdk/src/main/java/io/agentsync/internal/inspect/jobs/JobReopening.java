@@ -1,0 +1,201 @@
+package io.agentsync.internal.inspect.jobs;
+
+import io.agentsync.internal.follow.JournalReader;
+import io.agentsync.internal.follow.SyncPointJournals;
+import io.agentsync.internal.follow.SyncPointReader;
+import io.agentsync.internal.session.StoreHandle;
+import io.agentsync.internal.syncpoint.DeadlineClock;
+import io.agentsync.internal.syncpoint.Gather;
+import io.agentsync.internal.syncpoint.GatherPlan;
+import io.agentsync.internal.syncpoint.Operation.Step;
+import io.agentsync.internal.syncpoint.ReopenOperation;
+import io.agentsync.internal.syncpoint.ReopenOperation.Result;
+import io.agentsync.internal.syncpoint.SyncPoint;
+import io.agentsync.internal.view.StoreView;
+import io.agentsync.internal.view.SyncSpaces;
+import io.agentsync.journal.JournalName;
+import io.agentsync.journal.JournalStore;
+import io.agentsync.journal.JournalStore.Life;
+import io.agentsync.journal.Space;
+import io.agentsync.model.InvalidRequestException;
+import io.agentsync.model.Moment;
+import io.agentsync.model.Names;
+import io.agentsync.model.Problem;
+import io.agentsync.model.StoreException;
+import io.agentsync.model.TimeSource;
+import io.agentsync.model.report.ReopenReport;
+import io.agentsync.model.report.ReopenReport.Effect;
+import io.agentsync.model.report.ReopenReport.Item;
+import io.agentsync.model.report.Reopened;
+import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Scope;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Gives the failed gathers of a job a new attempt in the name of an operator, or previews that
+ * (JOB-4).
+ */
+public record JobReopening(
+    JournalStore store, StoreHandle handle, TimeSource time, String job, String operator) {
+
+  private static final String PREVIEW = "preview";
+
+  /** What to do to one gather, and what that would lead to. */
+  private record Plan(
+      JournalName name,
+      ReopenOperation operation,
+      Set<String> workers,
+      Optional<Integer> quorum,
+      Result expected) {}
+
+  /** Reopens one gather, or all that have failed. Nothing is written unless all can be read. */
+  public ReopenReport run(Optional<String> gatherId, boolean dryRun) {
+    List<JournalName> names = select(gatherId);
+    StoreView batch = StoreView.of(store).prefetch(names);
+    List<Plan> plans =
+        names.stream().flatMap(it -> plan(batch, it, gatherId.isPresent()).stream()).toList();
+    List<Item> expected = plans.stream().map(it -> item(it, it.expected())).toList();
+    if (dryRun
+        || expected.stream()
+            .map(Item::effect)
+            .noneMatch(it -> it == Effect.REOPENED || it == Effect.ALREADY_OPEN)) {
+      return new ReopenReport(job, dryRun, expected);
+    }
+    handle.session().jobs().enter(job);
+    List<Item> done = plans.stream().map(this::apply).toList();
+    // A cleanup may have moved the job to the history before its gathers were open.
+    handle.session().jobs().enter(job);
+    return new ReopenReport(job, false, done);
+  }
+
+  /** Returns the newest attempt of each gather that has been reopened. */
+  public List<Reopened> past() {
+    List<JournalName> names = select(Optional.empty());
+    SyncPointReader reader =
+        new SyncPointReader(
+            SyncPointJournals.WITHOUT_PAYLOADS, StoreView.of(store).prefetch(names));
+    List<Reopened> found = new ArrayList<>();
+    for (JournalName name : names) {
+      reader
+          .read(name)
+          .flatMap(it -> it.state().gather())
+          .filter(it -> it.number() > Gather.NUMBER)
+          .ifPresent(it -> found.add(new Reopened(name.id(), it.number(), it.openedAt().wall())));
+    }
+    return found;
+  }
+
+  private List<JournalName> select(Optional<String> gatherId) {
+    Space space = SyncSpaces.gathers(Scope.ofJob(job));
+    List<JournalName> all = store.list(space);
+    JournalName wanted = gatherId.map(space::journal).orElse(null);
+    if (wanted == null || all.contains(wanted)) {
+      return wanted == null ? all : List.of(wanted);
+    }
+    String place = space.in(store.location());
+    if (SyncSpaces.isUsed(store, SyncSpaces.syncPoint(wanted))) {
+      throw new InvalidRequestException(
+          "\"%s\" in %s is a sync point, and only a gather can be reopened. To retry it, restart its agents."
+              .formatted(wanted.id(), place));
+    }
+    String known =
+        all.isEmpty()
+            ? "The job has no gathers."
+            : "The job has %s.".formatted(Phrases.some(all.stream().map(JournalName::id).toList()));
+    throw new InvalidRequestException(
+        "There is no gather \"%s\" in %s. %s".formatted(wanted.id(), place, known));
+  }
+
+  /** Takes the steps on a copy of the state that no other process sees. */
+  private Optional<Plan> plan(StoreView view, JournalName name, boolean partial) {
+    SyncPoint point = read(view, name);
+    Gather newest = point.gather().orElse(null);
+    if (newest == null) {
+      return Optional.empty();
+    }
+    Moment now = time.now();
+    ReopenOperation operation =
+        ReopenOperation.of(
+            operator,
+            partial,
+            isUnattended(newest) ? Optional.of(newest.lastOp()) : Optional.empty());
+    new DeadlineClock()
+        .judge(newest, now)
+        .ifPresent(passed -> point.accept(newest.endAtDeadline(passed, PREVIEW + "-timeout", now)));
+    Step<Result> step = operation.next(point, now, PREVIEW);
+    if (step instanceof Step.Append<Result> append) {
+      point.accept(append.record());
+      step = append.then().next(point, now, PREVIEW);
+    }
+    // An attempt without a lead does not know its workers yet.
+    Set<String> workers = new TreeSet<>(newest.spec().required());
+    if (newest.plan().isEmpty()) {
+      point.attempt(newest.number() - 1).ifPresent(it -> workers.addAll(it.spec().required()));
+    }
+    Optional<Integer> quorum =
+        newest.plan().filter(it -> it.endRules().quorum()).flatMap(GatherPlan::atLeast);
+    return Optional.of(
+        new Plan(name, operation, workers, quorum, ((Step.Done<Result>) step).result()));
+  }
+
+  private static SyncPoint read(StoreView view, JournalName name) {
+    JournalReader.Reading<SyncPoint> reading = new SyncPointReader(view).read(name).orElse(null);
+    if (reading != null && !reading.state().known() && !reading.problems().isEmpty()) {
+      Problem first = reading.problems().get(0);
+      throw new StoreException(first.path(), first.reason(), null);
+    }
+    return reading == null ? new SyncPoint() : reading.state();
+  }
+
+  private boolean isUnattended(Gather gather) {
+    return gather.open()
+        && gather.claims().stream()
+            .flatMap(claim -> claim.session().stream())
+            .noneMatch(session -> store.probe(session) == Life.ALIVE);
+  }
+
+  private Item apply(Plan plan) {
+    if (plan.expected().effect() != ReopenOperation.Effect.REOPENED) {
+      return item(plan, plan.expected());
+    }
+    Result result = handle.session().run(plan.name(), plan.operation());
+    if (result.attempt() == plan.expected().attempt()) {
+      return item(plan, result);
+    }
+    // If a record has counted since the gather was read, the decision has to be made again.
+    return plan(StoreView.of(store), plan.name(), plan.operation().partial())
+        .filter(
+            next ->
+                result.effect() == ReopenOperation.Effect.ALREADY_OPEN
+                    && !next.operation().equals(plan.operation()))
+        .map(this::apply)
+        .orElseGet(() -> item(plan, result));
+  }
+
+  private Item item(Plan plan, Result result) {
+    Effect effect =
+        switch (result.effect()) {
+          case REOPENED -> Effect.REOPENED;
+          case ALREADY_OPEN -> Effect.ALREADY_OPEN;
+          case PARTIAL -> Effect.PARTIAL;
+          case COMPLETE -> Effect.COMPLETE;
+          case GONE ->
+              throw new InvalidRequestException(
+                  "A cleanup has just deleted job %s in %s, so it cannot be reopened. Start a job with a new ID."
+                      .formatted(job, store.location()));
+        };
+    Set<String> remaining = new TreeSet<>(plan.workers());
+    remaining.removeAll(result.succeeded());
+    return new Item(
+        plan.name().id(),
+        effect,
+        result.attempt(),
+        Names.sorted(result.succeeded()),
+        Names.sorted(remaining),
+        plan.quorum().filter(it -> it <= result.succeeded().size()));
+  }
+}

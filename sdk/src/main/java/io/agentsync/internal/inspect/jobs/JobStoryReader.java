@@ -1,0 +1,171 @@
+package io.agentsync.internal.inspect.jobs;
+
+import io.agentsync.internal.diagnosis.CanceledJob;
+import io.agentsync.internal.follow.ActivityJournals;
+import io.agentsync.internal.follow.SyncPointJournals;
+import io.agentsync.internal.history.AgentLane;
+import io.agentsync.internal.history.CriticalPath;
+import io.agentsync.internal.inspect.JobIndex;
+import io.agentsync.internal.inspect.jobs.JobAgentReader.Read;
+import io.agentsync.internal.inspect.jobs.JobFactsReader.Job;
+import io.agentsync.internal.registry.ActivityRecord.Sampled;
+import io.agentsync.internal.view.StoreView;
+import io.agentsync.journal.JournalName;
+import io.agentsync.model.AgentInfo;
+import io.agentsync.model.Problem;
+import io.agentsync.model.StoreException;
+import io.agentsync.model.StoreUnreachableException;
+import io.agentsync.model.TimeSource;
+import io.agentsync.model.report.Cancellation;
+import io.agentsync.model.report.JobOutcome;
+import io.agentsync.model.report.JobStory;
+import io.agentsync.model.report.JobStory.Member;
+import io.agentsync.model.report.JobStory.Wait;
+import io.agentsync.model.report.JobStory.Work;
+import io.agentsync.model.text.Scope;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Reads the story of one job or run. This class serves one report, and is not thread-safe. */
+public final class JobStoryReader {
+  private final StoreView store;
+  private final TimeSource time;
+  private final Scope scope;
+  private final JobAgentReader registry;
+
+  public JobStoryReader(StoreView store, TimeSource time, Scope scope) {
+    this.store = store;
+    this.time = time;
+    this.scope = scope;
+    this.registry = new JobAgentReader(store, time);
+  }
+
+  /** Returns whether an agent was registered for the run, which may not have any wait. */
+  public boolean hasAgents() {
+    return registry.search(scope, Set.of(), Instant.MAX).values().stream()
+        .anyMatch(this::hasWorkedHere);
+  }
+
+  public JobStory read() {
+    StoryWaits waits =
+        StoryWaits.read(
+            store, scope, StoryWaits.names(store, scope), SyncPointJournals.KIND, time.now());
+    List<Problem> problems = new ArrayList<>(waits.problems());
+    List<StoryAgent> agents = agents(waits, problems);
+    JobIndex jobs = new JobIndex(store, scope);
+    Optional<Cancellation> canceled = jobs.cancellation(scope).map(CanceledJob::by);
+    Job job =
+        new JobFactsReader(store, time, jobs, problems::add)
+            .judge(
+                scope,
+                waits.newest(),
+                it -> waits.isArchived(store, it),
+                agents.stream().flatMap(it -> it.part().stream()).toList());
+    JobOutcome outcome = job.verdict().outcome();
+    NavigableSet<Instant> times = waits.times();
+    agents.stream().flatMap(StoryAgent::times).forEach(times::add);
+    if (outcome == JobOutcome.RUNNING || times.isEmpty()) {
+      times.add(canceled.map(Cancellation::at).orElse(time.now().wall()));
+    }
+    Instant from = times.first();
+    Instant to = times.last();
+    List<Wait> explained = waits.explained(store, time, job, to);
+    List<Member> members = members(agents, explained, from, to);
+    return new JobStory(
+        scope,
+        outcome,
+        from,
+        to,
+        canceled,
+        explained,
+        members,
+        new CriticalPath(members, explained).since(from),
+        new UsualTime(store, registry, waits, outcome, time.now()).find(),
+        problems);
+  }
+
+  private List<StoryAgent> agents(StoryWaits waits, List<Problem> problems) {
+    Set<String> named = waits.agents();
+    Instant since =
+        scope.isJob() ? Instant.EPOCH : waits.times().stream().findFirst().orElse(Instant.EPOCH);
+    Map<JournalName, Read> found = registry.search(scope, named, since);
+    found
+        .entrySet()
+        .removeIf(
+            it ->
+                !scope.isJob()
+                    && !named.contains(it.getKey().id())
+                    && !hasWorkedHere(it.getValue()));
+    Map<JournalName, AgentInfo> infos = registry.infos(found);
+    StoreView batch =
+        store.prefetch(
+            found.keySet().stream()
+                .map(it -> ActivityJournals.in(scope).journal(it.id()))
+                .toList());
+    List<StoryAgent> agents = new ArrayList<>();
+    found.forEach(
+        (name, read) -> {
+          problems.addAll(read.problems());
+          agents.add(
+              StoryAgent.of(
+                  name.id(),
+                  read,
+                  scope,
+                  named.contains(name.id()),
+                  Optional.ofNullable(infos.get(name)),
+                  samples(batch, name.id(), problems)));
+        });
+    return agents;
+  }
+
+  private boolean hasWorkedHere(Read agent) {
+    return agent.stints().stream().anyMatch(it -> it.run().equals(scope.run()));
+  }
+
+  private List<Sampled> samples(StoreView batch, String agent, List<Problem> problems) {
+    try {
+      return ActivityJournals.read(batch, scope, agent).stream()
+          .filter(Sampled.class::isInstance)
+          .map(Sampled.class::cast)
+          .toList();
+    } catch (StoreUnreachableException e) {
+      throw e;
+    } catch (StoreException e) {
+      problems.add(new Problem(e.place(), e.reason()));
+      return List.of();
+    }
+  }
+
+  private static List<Member> members(
+      List<StoryAgent> agents, List<Wait> waits, Instant from, Instant to) {
+    Map<String, AgentLane> lanes = new HashMap<>();
+    for (Wait wait : waits) {
+      wait.stays().forEach(it -> lanes.computeIfAbsent(it.agent(), AgentLane::new).add(wait, it));
+    }
+    Map<String, List<Work>> work =
+        waits.stream()
+            .flatMap(it -> it.work().stream())
+            .collect(Collectors.groupingBy(Work::agent));
+    List<Member> members = new ArrayList<>();
+    for (StoryAgent agent : agents) {
+      AgentLane lane = lanes.computeIfAbsent(agent.name(), AgentLane::new);
+      List<Work> tries = work.getOrDefault(agent.name(), List.of());
+      tries.forEach(lane::add);
+      members.add(
+          new Member(
+              agent.name(),
+              lane.spans(agent.steps(from, to, tries), agent.samples()),
+              agent.faults(tries)));
+    }
+    members.sort(Comparator.comparing(it -> it.spans().isEmpty() ? to : it.spans().get(0).from()));
+    return members;
+  }
+}

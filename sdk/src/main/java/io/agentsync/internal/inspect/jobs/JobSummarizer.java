@@ -1,0 +1,217 @@
+package io.agentsync.internal.inspect.jobs;
+
+import io.agentsync.internal.evidence.Subject;
+import io.agentsync.internal.inspect.jobs.JobFactsReader.Job;
+import io.agentsync.internal.judge.JobWait;
+import io.agentsync.internal.registry.Ending;
+import io.agentsync.internal.registry.JobAgent;
+import io.agentsync.model.AgentInfo;
+import io.agentsync.model.Severity;
+import io.agentsync.model.SyncOutcome;
+import io.agentsync.model.SyncState;
+import io.agentsync.model.report.Cancellation;
+import io.agentsync.model.report.JobOutcome;
+import io.agentsync.model.report.JobSummary;
+import io.agentsync.model.report.JobSummary.Why;
+import io.agentsync.model.report.WaitStatus;
+import io.agentsync.model.report.WaitStatus.Standing;
+import io.agentsync.model.text.Phrases;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Sums up one job or run that has been judged, with the most important reason for its outcome.
+ *
+ * @param notes what the diagnosis says about the waits, the worst first
+ */
+record JobSummarizer(
+    Job job, boolean cleanedUp, Optional<Cancellation> cancellation, List<Note> notes) {
+
+  /** A cause or a finding, with the wait that it concerns. */
+  record Note(Optional<String> syncId, boolean over, Why why) {}
+
+  /** Returns the summary; empty if nothing has happened in the job. */
+  Optional<JobSummary> summary() {
+    List<Instant> times = times();
+    if (times.isEmpty()) {
+      return Optional.empty();
+    }
+    JobOutcome outcome = job.verdict().outcome();
+    Optional<Note> note =
+        switch (outcome) {
+          case RUNNING -> ofRunning();
+          case FAILED ->
+              error()
+                  .or(this::failedAgent)
+                  .or(() -> at(it -> it.countsAs(SyncState.ERROR), it -> "ended with " + it.word()))
+                  .or(() -> at(this::hasLostItsLead, it -> "its lead has died"));
+          case PARTIAL -> ofPartial();
+          case CANCELED ->
+              cancellation.map(
+                  it ->
+                      note(
+                          Severity.INFO,
+                          "canceled by " + it.actor() + it.reason().map(": "::concat).orElse(""),
+                          Set.of()));
+          case ABANDONED ->
+              at(it -> it.standing() == Standing.ABANDONED, it -> "no lead waited for the outcome")
+                  .or(
+                      () ->
+                          at(
+                              it -> it.countsAs(SyncState.ERROR),
+                              it -> "its agents stopped waiting"))
+                  .or(() -> at(it -> it.status().open(), it -> "cleaned up while it was open"));
+          case GOOD ->
+              at(
+                  it -> it.status().outcome().equals(Optional.of(SyncOutcome.FORCED)),
+                  it -> "forced" + it.status().actor().map(" by "::concat).orElse(""));
+        };
+    Optional<String> syncId = note.flatMap(Note::syncId);
+    return Optional.of(
+        new JobSummary(
+            job.scope(),
+            outcome,
+            cleanedUp,
+            Collections.min(times),
+            outcome == JobOutcome.RUNNING ? Optional.empty() : Optional.of(Collections.max(times)),
+            waits()
+                .map(WaitStatus::status)
+                .filter(it -> syncId.equals(Optional.of(it.syncId())))
+                .findFirst(),
+            note.map(Note::why)));
+  }
+
+  private Optional<Note> error() {
+    return first(it -> it.why().severity() == Severity.ERROR);
+  }
+
+  private Optional<Note> ofRunning() {
+    return first(it -> !it.over() && it.why().severity() != Severity.INFO)
+        .or(this::error)
+        .or(this::failedAgent)
+        .or(this::troubledAgent)
+        .or(() -> first(it -> !it.over()))
+        .or(this::workingAgents)
+        .or(
+            () ->
+                at(
+                    it -> it.countsAs(SyncState.READY),
+                    it ->
+                        it.gather().isPresent()
+                            ? "no lead has come yet"
+                            : "no agent has arrived yet"))
+        .or(() -> at(it -> it.countsAs(SyncState.SYNCING), it -> "still waiting"));
+  }
+
+  private Optional<Note> ofPartial() {
+    Optional<Note> plain =
+        at(WaitStatus::partial, it -> it.status().reason().orElse("met its minimum"));
+    return first(it -> it.syncId().equals(plain.flatMap(Note::syncId))).or(() -> plain);
+  }
+
+  private Optional<Note> failedAgent() {
+    return job.verdict().failed().stream().findFirst().map(this::ofFailure);
+  }
+
+  private Note ofFailure(JobAgent agent) {
+    String words = "died" + inParentheses(agent.latest().last().action());
+    String error = "";
+    if (agent.ending() instanceof Ending.Failed failed) {
+      error = failed.error().orElse("");
+      words =
+          "has failed"
+              + inParentheses(
+                  failed.error().map(failed.thrown().isPresent() ? "threw "::concat : ""::concat));
+    }
+    Why why = Why.of(job.scope(), Severity.ERROR, agent.name() + " " + words, Set.of(agent.name()));
+    return new Note(Optional.empty(), true, why.withError(error));
+  }
+
+  private static String inParentheses(Optional<String> text) {
+    return text.map(" (%s)"::formatted).orElse("");
+  }
+
+  private boolean hasLostItsLead(WaitStatus wait) {
+    return job.verdict().withoutLead().stream().anyMatch(it -> it.status().equals(wait));
+  }
+
+  private Optional<Note> troubledAgent() {
+    for (JobAgent agent : job.verdict().working()) {
+      if (agent.ending() instanceof Ending.Running running && running.needsAttention()) {
+        Set<String> name = Set.of(agent.name());
+        return Optional.of(
+            running.reportsError()
+                ? note(
+                    Severity.ERROR,
+                    agent.name()
+                        + " reports an error"
+                        + inParentheses(agent.latest().last().action()),
+                    name)
+                : note(Severity.WARNING, agent.name() + " has stopped sending heartbeats", name));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private Optional<Note> workingAgents() {
+    List<AgentInfo> working =
+        job.verdict().working().stream().flatMap(it -> it.info().stream()).toList();
+    if (working.isEmpty()) {
+      return Optional.empty();
+    }
+    List<String> names = working.stream().map(AgentInfo::agentId).toList();
+    String doing =
+        working.size() > 1
+            ? " are running"
+            : " is running" + inParentheses(working.get(0).lastAction());
+    return Optional.of(note(Severity.INFO, Phrases.some(names) + doing, Set.copyOf(names)));
+  }
+
+  private Optional<Note> first(Predicate<Note> wanted) {
+    return notes.stream().filter(wanted).findFirst();
+  }
+
+  private Optional<Note> at(Predicate<WaitStatus> wanted, Function<WaitStatus, String> words) {
+    return waits()
+        .filter(wanted)
+        .findFirst()
+        .map(
+            it ->
+                new Note(
+                    Optional.of(it.status().syncId()),
+                    !it.status().open(),
+                    Why.of(job.scope(), Severity.INFO, words.apply(it), Set.of())));
+  }
+
+  private Note note(Severity severity, String message, Set<String> agents) {
+    return new Note(Optional.empty(), false, Why.of(job.scope(), severity, message, agents));
+  }
+
+  private Stream<WaitStatus> waits() {
+    return job.facts().waits().stream().map(JobWait::status);
+  }
+
+  /** Returns when things have happened in the job. What a cleanup has written does not count. */
+  private List<Instant> times() {
+    List<Instant> times = new ArrayList<>();
+    for (Subject subject : job.waits()) {
+      subject.newest().ifPresent(it -> times.add(it.openedAt().wall()));
+      subject.seen().values().forEach(it -> times.add(it.at()));
+    }
+    waits()
+        .filter(it -> !it.calledOff())
+        .forEach(it -> it.status().endedAt().ifPresent(times::add));
+    job.facts()
+        .agents()
+        .forEach(it -> times.addAll(List.of(it.stints().get(0).from(), it.lastSign())));
+    cancellation.ifPresent(it -> times.add(it.at()));
+    return times;
+  }
+}

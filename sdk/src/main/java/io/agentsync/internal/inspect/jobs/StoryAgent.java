@@ -1,0 +1,150 @@
+package io.agentsync.internal.inspect.jobs;
+
+import io.agentsync.internal.history.AgentSteps;
+import io.agentsync.internal.history.Instants;
+import io.agentsync.internal.inspect.jobs.JobAgentReader.Read;
+import io.agentsync.internal.registry.ActivityRecord.Sampled;
+import io.agentsync.internal.registry.Ending;
+import io.agentsync.internal.registry.JobAgent;
+import io.agentsync.internal.registry.Stint;
+import io.agentsync.model.AgentInfo;
+import io.agentsync.model.ErrorDetail;
+import io.agentsync.model.report.JobStory.Fault;
+import io.agentsync.model.report.JobStory.Span;
+import io.agentsync.model.report.JobStory.Work;
+import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.text.Scope;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * What the registry knows of one agent's part in a job or run.
+ *
+ * @param part the agent as the judge sees it; empty if it does not count there
+ * @param own the registrations that were made for the job or run
+ * @param shared the registrations for any run, of which only the time of this run counts
+ * @param info the agent as it is now, if it is registered
+ */
+record StoryAgent(
+    String name,
+    Optional<JobAgent> part,
+    List<Stint> own,
+    List<Stint> shared,
+    Optional<AgentInfo> info,
+    List<Sampled> samples) {
+
+  /**
+   * Selects the registrations that concern a job or run. Its waits may or may not name the agent.
+   */
+  static StoryAgent of(
+      String name,
+      Read read,
+      Scope scope,
+      boolean named,
+      Optional<AgentInfo> info,
+      List<Sampled> samples) {
+    List<Stint> own = new ArrayList<>();
+    List<Stint> shared = new ArrayList<>();
+    for (Stint stint : read.stints()) {
+      if (scope.isJob() || stint.run().equals(scope.run())) {
+        own.add(stint);
+      } else if (named && stint.run().isEmpty()) {
+        shared.add(stint);
+      }
+    }
+    Optional<JobAgent> part =
+        read.parts(name, ScopedName.registryOf(scope), info).stream()
+            .filter(it -> it.scope().equals(scope))
+            .findFirst();
+    return new StoryAgent(name, part, own, shared, info, samples);
+  }
+
+  private Optional<Fault> fault(Stint stint) {
+    Ending ending = stint.ending(info);
+    if (ending instanceof Ending.Died died) {
+      String step = died.action().map(" (%s)"::formatted).orElse("");
+      String words = stint.current() ? "died" : "did not record its end";
+      return Optional.of(new Fault(lastSign(stint), words + step, ErrorDetail.NONE));
+    }
+    // An error is worth showing even if the agent has continued, or has left properly.
+    return (ending instanceof Ending.Failed failed ? Optional.of(failed) : stint.reportedError())
+        .map(it -> new Fault(it.at(), words(it), it.detail()));
+  }
+
+  private static String words(Ending.Failed failed) {
+    return failed
+        .thrown()
+        .map(it -> "threw " + it.error())
+        .orElse("failed" + failed.action().map(": "::concat).orElse(""));
+  }
+
+  /** Returns its errors, except those that only repeat a failed wait or one of its failed tries. */
+  List<Fault> faults(List<Work> tries) {
+    return own.stream()
+        .filter(it -> !(it.ending(info) instanceof Ending.PassedOn))
+        .filter(
+            it ->
+                tries.stream()
+                    .noneMatch(
+                        work ->
+                            work.fault().isPresent()
+                                && !work.to().isBefore(it.from())
+                                && !work.from().isAfter(lastSign(it))))
+        .flatMap(it -> fault(it).stream())
+        .toList();
+  }
+
+  /** Returns the times at which it is known to have been at work in this job. */
+  Stream<Instant> times() {
+    return own.stream().flatMap(it -> Stream.of(it.from(), lastSign(it)));
+  }
+
+  private Instant lastSign(Stint stint) {
+    Instant last = stint.lastSign(info);
+    if (stint.end().isEmpty() && stint.reportedError().isEmpty()) {
+      for (Sampled sample : samples) {
+        if (sample.registeredAt().toEpochMilli() == stint.last().since().wall().toEpochMilli()) {
+          last = Instants.later(last, sample.at());
+        }
+      }
+    }
+    return last;
+  }
+
+  private boolean runs(Stint stint) {
+    return stint.ending(info) instanceof Ending.Running;
+  }
+
+  /** Returns its steps between the beginning and the end of the job. */
+  List<Span> steps(Instant from, Instant to, List<Work> tries) {
+    return Stream.concat(shared.stream(), own.stream())
+        .flatMap(
+            it ->
+                AgentSteps.of(it, name, endOfWork(it, runs(it) ? to : lastSign(it), tries))
+                    .stream())
+        .filter(it -> !it.to().isBefore(from) && !it.from().isAfter(to))
+        .map(it -> it.during(Instants.later(from, it.from()), Instants.earlier(to, it.to())))
+        .toList();
+  }
+
+  /** A worker is done when it delivers, although a fan-out deregisters it later, in a batch. */
+  private static Instant endOfWork(Stint stint, Instant end, List<Work> tries) {
+    if (stint.gather().isEmpty()) {
+      return end;
+    }
+    return tries.stream()
+        .filter(
+            it ->
+                it.result().isPresent()
+                    || it.state() == Work.State.DELIVERED
+                    || it.state() == Work.State.FAILED)
+        .map(Work::to)
+        .filter(it -> it.isAfter(stint.from()) && !it.isAfter(end))
+        .max(Comparator.naturalOrder())
+        .orElse(end);
+  }
+}
