@@ -20,6 +20,7 @@ import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import io.agentsync.internal.syncpoint.CauseFacts;
+import io.agentsync.model.AgentStatus;
 import io.agentsync.model.text.Secrets;
 import io.agentsync.model.text.ShellWord;
 import java.io.File;
@@ -46,6 +47,7 @@ class ArchitectureTest {
   private static final String DEADLOCK = ROOT + "deadlock..";
   private static final String DIAGNOSIS = ROOT + "diagnosis..";
   private static final String HISTORY = ROOT + "history..";
+  private static final String JUDGE = ROOT + "judge..";
   private static final String VIEW = ROOT + "view..";
   private static final String CODEC = ROOT + "codec..";
   private static final String FOLLOW = ROOT + "follow..";
@@ -58,7 +60,7 @@ class ArchitectureTest {
   private static final String ENGINE = ROOT + "engine..";
   private static final String MACHINE = ROOT + "machine..";
   private static final String[] PURE = {
-    MODEL, STATE, SYNCPOINT, REGISTRY, DEADLOCK, DIAGNOSIS, HISTORY
+    MODEL, STATE, SYNCPOINT, REGISTRY, DEADLOCK, DIAGNOSIS, HISTORY, JUDGE
   };
   private static final String[] VALUES = {
     "java.lang..",
@@ -84,6 +86,22 @@ class ArchitectureTest {
   @ArchTest static final ArchRule diagnosisDependsOnPurePackages = pure(DIAGNOSIS, PURE);
 
   @ArchTest static final ArchRule historyDependsOnPurePackages = pure(HISTORY, PURE);
+
+  @ArchTest static final ArchRule theJudgeDependsOnPurePackages = pure(JUDGE, PURE);
+
+  /**
+   * {@code Stint} decides how an agent has ended. The cleanup of agents only asks whether one may
+   * still run.
+   */
+  @ArchTest
+  static final ArchRule reportsDoNotInterpretTheStatusError =
+      noClasses()
+          .that()
+          .resideInAnyPackage(INSPECT, JUDGE)
+          .and()
+          .doNotHaveSimpleName("AgentCleanup")
+          .should()
+          .accessField(AgentStatus.class, "ERROR");
 
   @ArchTest
   static void theDiagnosisHasLayers(JavaClasses all) {
