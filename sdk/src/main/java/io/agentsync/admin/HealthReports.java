@@ -64,14 +64,9 @@ public final class HealthReports {
    * @throws StoreException if part of the store cannot be read
    */
   public static Details details(StoreAdmin admin, Duration forgetAfter) {
-    Survey survey = admin.reports().surveyWithAgents();
-    StoreAdmin.requireReadable(survey.problems());
-    HealthCheck check =
-        new HealthCheck(Optional.empty(), Optional.empty(), admin.time.now().wall());
     List<String> causes = new ArrayList<>();
     List<String> failures = new ArrayList<>();
-    for (Incident each :
-        of(admin).stillCounting(check.incidents(survey), survey.points(), forgetAfter)) {
+    for (Incident each : read(admin, forgetAfter)) {
       HealthProblem problem = each.problem();
       Cause cause = problem.cause().orElse(null);
       if (cause != null && cause.over()) {
@@ -84,6 +79,23 @@ public final class HealthReports {
       }
     }
     return new Details(causes, failures.stream().limit(MOST_FAILURES).toList());
+  }
+
+  /**
+   * Reads the urgent causes that still count.
+   *
+   * @throws StoreException if part of the store cannot be read
+   */
+  public static List<Cause> currentCauses(StoreAdmin admin, Duration forgetAfter) {
+    return read(admin, forgetAfter).stream().flatMap(it -> it.problem().cause().stream()).toList();
+  }
+
+  private static List<Incident> read(StoreAdmin admin, Duration forgetAfter) {
+    Survey survey = admin.reports().surveyWithAgents();
+    StoreAdmin.requireReadable(survey.problems());
+    HealthCheck check =
+        new HealthCheck(Optional.empty(), Optional.empty(), admin.time.now().wall());
+    return of(admin).stillCounting(check.incidents(survey), survey.points(), forgetAfter);
   }
 
   /** Returns the problems that still count. */

@@ -50,9 +50,10 @@ final class Incidents {
   /** These keys are part of the state file's format. */
   private static Set<String> signs(HealthProblem problem, List<WaitStatus> waits) {
     Set<String> signs = new HashSet<>();
-    // An error at an open wait announces the failure, unless that has other culprits.
+    // An error at an open wait announces the failure, unless that has only other culprits.
     if (problem.severity() == Severity.ERROR) {
       signs.add(blaming(problem.agents()));
+      problem.agents().forEach(it -> signs.add(blaming(Set.of(it))));
     }
     // A wait whose agents have all died stays open until a cleanup notices its deadline.
     if (waits.stream()
