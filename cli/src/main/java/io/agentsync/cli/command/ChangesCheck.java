@@ -180,7 +180,7 @@ final class ChangesCheck {
   private ExitCode compare(AgentSynchronizer synchronizer, Duration forgetAfter) {
     StoreAdmin admin = synchronizer.admin();
     Diagnoses diagnosis = admin.reports().diagnoseAll();
-    Roster agents = admin.reports().agents();
+    Roster agents = diagnosis.roster();
     Set<Problem> problems = new LinkedHashSet<>(diagnosis.problems());
     problems.addAll(agents.problems());
     // A script may have written journals by hand, without a store around them.

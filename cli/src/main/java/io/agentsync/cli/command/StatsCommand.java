@@ -3,6 +3,7 @@ package io.agentsync.cli.command;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.admin.HealthCheck;
 import io.agentsync.admin.HealthReports;
+import io.agentsync.admin.Reports;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.DurationConverter;
 import io.agentsync.cli.invocation.EmptyReport;
@@ -112,9 +113,10 @@ final class StatsCommand extends Subcommand<Object> {
         check || warnAfter.isPresent() || failAfter.isPresent() || forgetAfter.isPresent();
     try (AgentSynchronizer synchronizer =
         checks ? call.store().openExactly() : call.store().openForReport()) {
-      Roster agents = synchronizer.admin().reports().agents();
+      Reports reports = synchronizer.admin().reports();
       Optional<Diagnoses> diagnosis =
-          checks ? Optional.of(synchronizer.admin().reports().diagnoseAll()) : Optional.empty();
+          checks ? Optional.of(reports.diagnoseAll()) : Optional.empty();
+      Roster agents = diagnosis.map(Diagnoses::roster).orElseGet(reports::agents);
       Optional<List<HealthProblem>> checked =
           diagnosis.map(found -> unhealthy(synchronizer, found));
       List<Explanation> causes;
@@ -123,7 +125,7 @@ final class StatsCommand extends Subcommand<Object> {
         causes = diagnosis.get().explanations();
         points = diagnosis.get().waits();
       } else {
-        Survey survey = synchronizer.admin().reports().survey();
+        Survey survey = reports.survey();
         causes = survey.explanations();
         points = survey.points();
       }

@@ -12,17 +12,23 @@ import io.agentsync.journal.JournalName;
 import io.agentsync.journal.Space;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Problem;
+import io.agentsync.model.RegistrySurvey;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.TimeSource;
+import io.agentsync.model.report.AgentEntry;
+import io.agentsync.model.report.Roster;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.text.Scope;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -53,6 +59,7 @@ public final class Registries {
   private final SignsOfLifeReader statuses;
   private final AgentExits exits;
   private final Map<Scope, AgentFacts> facts = new HashMap<>();
+  private final Map<Scope, RegistrySurvey> surveys = new HashMap<>();
   private final Map<JournalName, Registration> registrations = new HashMap<>();
   private final Map<JournalName, AgentHistory> histories = new HashMap<>();
   private final Map<JournalName, Long> versions = new HashMap<>();
@@ -94,15 +101,13 @@ public final class Registries {
     return ScopedName.registryOf(SyncSpaces.scopeOf(space));
   }
 
-  /**
-   * Reads all agents of some spaces in one pass, except in the registries that are in use already.
-   */
+  /** Reads all agents of some spaces in one pass, unless that has been done before. */
   public Registries withAllOf(Collection<Space> spaces) {
     List<Scope> unread =
         spaces.stream()
             .map(Registries::registryOf)
             .distinct()
-            .filter(it -> !facts.containsKey(it))
+            .filter(it -> !surveys.containsKey(it))
             .toList();
     if (!unread.isEmpty()) {
       Map<JournalName, List<Stint>> unfinished = new HashMap<>();
@@ -116,10 +121,37 @@ public final class Registries {
                   unfinished.put(name, stints);
                 }
               })
-          .forEach((scope, survey) -> in(scope).take(survey));
+          .forEach(
+              (scope, survey) -> {
+                surveys.put(scope, survey);
+                in(scope).take(survey);
+              });
       unfinished.forEach((name, stints) -> in(name.space()).take(name.id(), stints));
     }
     return this;
+  }
+
+  /**
+   * Returns the registered agents of some registries.
+   *
+   * @param canceled tests whether a job was canceled
+   */
+  public Roster roster(List<Scope> registries, Predicate<Scope> canceled) {
+    withAllOf(registries.stream().map(SyncSpaces::syncPoints).toList());
+    List<AgentEntry> agents = new ArrayList<>();
+    List<Problem> problems = new ArrayList<>();
+    for (Scope scope : registries) {
+      RegistrySurvey survey = Objects.requireNonNull(surveys.get(scope));
+      for (AgentInfo agent : survey.agents()) {
+        Optional<String> run =
+            registration(in(scope).journal(agent.agentId())).flatMap(Registration::run);
+        agents.add(
+            new AgentEntry(
+                agent, scope, canceled.test(scope), scope.isJob() ? scope : Scope.ofRun(run)));
+      }
+      problems.addAll(survey.problems());
+    }
+    return new Roster(agents, problems);
   }
 
   /**

@@ -15,6 +15,7 @@ import io.agentsync.model.Cause;
 import io.agentsync.model.Problem;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.Roster;
 import io.agentsync.model.text.Scope;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -84,6 +85,11 @@ public final class Examination {
     for (List<Space> group : store.groups(spaces, RUNS_AT_ONCE)) {
       examineTogether(group).values().forEach(each);
     }
+  }
+
+  /** Returns the registered agents. Those of the examined spaces are not read again. */
+  public Roster roster() {
+    return jobs.roster(agents);
   }
 
   /** Returns the agents that all runs share, which are read now unless a space has needed them. */

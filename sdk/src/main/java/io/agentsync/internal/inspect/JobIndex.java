@@ -1,6 +1,7 @@
 package io.agentsync.internal.inspect;
 
 import io.agentsync.internal.diagnosis.CanceledJob;
+import io.agentsync.internal.evidence.Registries;
 import io.agentsync.internal.follow.JobJournals;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.view.StoreView;
@@ -8,8 +9,11 @@ import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.Space;
 import io.agentsync.model.report.Cancellation;
+import io.agentsync.model.report.Roster;
+import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.WaitStatus.Standing;
 import io.agentsync.model.text.Scope;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -80,6 +84,15 @@ public final class JobIndex {
             store.spaces(SyncSpaces.SYNC_POINTS).stream(),
             new TreeSet<>(jobs.get()).stream().map(id -> SyncSpaces.syncPoints(Scope.ofJob(id))))
         .toList();
+  }
+
+  /** Returns the agents that the report covers, from a reader that may have read them already. */
+  Roster roster(Registries agents) {
+    List<Scope> registries = new ArrayList<>(List.of(ScopedName.registryOf(covered)));
+    if (covered.run().isEmpty()) {
+      current().stream().sorted().map(Scope::ofJob).forEach(registries::add);
+    }
+    return agents.roster(registries, it -> cancellation(it).isPresent());
   }
 
   public Optional<CanceledJob> cancellation(Scope scope) {

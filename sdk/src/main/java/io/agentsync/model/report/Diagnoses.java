@@ -12,12 +12,14 @@ import java.util.List;
  *
  * @param explanations the causes, the worst first
  * @param agents the agents that have failed, died or stopped responding
+ * @param roster all registered agents
  */
 public record Diagnoses(
     List<WaitDiagnosis> points,
     List<Explanation> explanations,
     List<Problem> problems,
-    List<AgentTrouble> agents) {
+    List<AgentTrouble> agents,
+    Roster roster) {
 
   public List<Cause> causes() {
     return Explanation.causes(explanations);

@@ -10,7 +10,6 @@ import io.agentsync.internal.inspect.SubjectReader;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.model.Problem;
 import io.agentsync.model.TimeSource;
-import io.agentsync.model.report.AgentTrouble;
 import io.agentsync.model.report.Audience;
 import io.agentsync.model.report.Diagnoses;
 import io.agentsync.model.report.Explanation;
@@ -43,31 +42,35 @@ public final class StoreSurveyor {
 
   /** Returns the newest generations of all sync points in a run, a job or the whole store. */
   public Survey survey(Scope scope) {
-    return survey(scope, Depth.STATUS);
+    return survey(scope, false);
   }
 
   /** Returns the same with the agents that are in trouble. */
   public Survey surveyWithAgents(Scope scope) {
-    return survey(scope, Depth.AGENTS);
+    return survey(scope, true);
   }
 
-  private Survey survey(Scope scope, Depth depth) {
+  private Survey survey(Scope scope, boolean withAgents) {
     List<WaitStatus> found = new ArrayList<>();
     List<Explanation> causes = new ArrayList<>();
     List<Problem> problems = new ArrayList<>();
-    List<AgentTrouble> agents =
-        examine(
-            scope,
-            depth,
-            read -> {
-              problems.addAll(read.problems());
-              for (Subject subject : read.subjects()) {
-                found.add(read.diagnoser().describe(subject, audience));
-                problems.addAll(subject.problems());
-              }
-              causes.addAll(read.causes());
-            });
-    return new Survey(scope.run(), found, worstFirst(causes), problems, agents);
+    Pass pass = new Pass(scope, false);
+    Consumer<Examined> each =
+        read -> {
+          problems.addAll(read.problems());
+          for (Subject subject : read.subjects()) {
+            found.add(read.diagnoser().describe(subject, audience));
+            problems.addAll(subject.problems());
+          }
+          causes.addAll(read.causes());
+        };
+    pass.examine(withAgents ? each.andThen(pass.agents::add) : each);
+    return new Survey(
+        scope.run(),
+        found,
+        worstFirst(causes),
+        problems,
+        withAgents ? pass.agents.finish(pass.examination) : List.of());
   }
 
   /** Diagnoses all sync points in a run, a job or the whole store. */
@@ -76,16 +79,20 @@ public final class StoreSurveyor {
     List<WaitDiagnosis> found = new ArrayList<>();
     List<Explanation> causes = new ArrayList<>();
     List<Problem> problems = new ArrayList<>();
-    List<AgentTrouble> agents =
-        examine(
-            scope,
-            Depth.FINDINGS,
-            read -> {
-              problems.addAll(read.problems());
-              causes.addAll(read.causes());
-              found.addAll(diagnoseEach(read));
-            });
-    return new Diagnoses(found, worstFirst(causes), problems, agents);
+    Pass pass = new Pass(scope, true);
+    pass.examine(
+        read -> {
+          problems.addAll(read.problems());
+          causes.addAll(read.causes());
+          found.addAll(diagnoseEach(read));
+          pass.agents.add(read);
+        });
+    return new Diagnoses(
+        found,
+        worstFirst(causes),
+        problems,
+        pass.agents.finish(pass.examination),
+        pass.examination.roster());
   }
 
   private List<WaitDiagnosis> diagnoseEach(Examined read) {
@@ -103,30 +110,26 @@ public final class StoreSurveyor {
     return found;
   }
 
-  /** How much a report on many sync points finds out. Each level includes the ones before it. */
-  private enum Depth {
-    STATUS,
-    AGENTS,
-    FINDINGS
-  }
+  /** The readers of one pass over the spaces that a scope covers. */
+  private final class Pass {
 
-  /** Examines each space that a scope covers, and returns the agents that are in trouble. */
-  private List<AgentTrouble> examine(Scope scope, Depth depth, Consumer<Examined> each) {
-    JobIndex jobs = new JobIndex(store, scope);
-    StoreView whole = store.whole();
-    Examination examination =
-        new Examination(
-            whole,
-            time,
-            jobs,
-            (view, spaces) -> subjects.read(view, spaces, depth == Depth.FINDINGS));
-    if (depth == Depth.STATUS) {
-      examination.examine(jobs.spaces(), each);
-      return List.of();
+    final JobIndex jobs;
+    final Examination examination;
+    final TroubledAgents agents;
+
+    /** Prepares a pass, given whether the sync points are diagnosed themselves. */
+    Pass(Scope scope, boolean diagnoses) {
+      StoreView whole = store.whole();
+      jobs = new JobIndex(store, scope);
+      examination =
+          new Examination(
+              whole, time, jobs, (view, spaces) -> subjects.read(view, spaces, diagnoses));
+      agents = new TroubledAgents(whole, time, scope, jobs);
     }
-    TroubledAgents agents = new TroubledAgents(whole, time, scope, jobs);
-    examination.examine(jobs.spaces(), each.andThen(agents::add));
-    return agents.finish(examination);
+
+    void examine(Consumer<Examined> each) {
+      examination.examine(jobs.spaces(), each);
+    }
   }
 
   private List<Explanation> worstFirst(List<Explanation> causes) {

@@ -3,6 +3,7 @@ package io.agentsync.internal.inspect.jobs;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.AgentReader;
 import io.agentsync.internal.follow.JournalReader;
+import io.agentsync.internal.follow.JournalReader.Reading;
 import io.agentsync.internal.follow.SignsOfLifeReader;
 import io.agentsync.internal.registry.AgentRecord;
 import io.agentsync.internal.registry.AgentState;
@@ -35,6 +36,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -91,9 +93,7 @@ final class JobAgentReader {
     }
     StoreView batch = store.prefetch(names);
     Map<JournalName, Read> agents = new LinkedHashMap<>();
-    // Runs share their agents, so an archived journal may be all that is left of one run.
-    names.forEach(
-        it -> agents.put(it, read(batch, it, it.space().inJob() ? Instant.MAX : Instant.MIN)));
+    names.forEach(it -> agents.put(it, read(batch, it)));
     Map<JournalName, AgentInfo> infos = infos(agents);
     Map<Scope, List<JobAgent>> found = new HashMap<>();
     agents.forEach(
@@ -138,7 +138,7 @@ final class JobAgentReader {
             .toList();
     StoreView batch = store.prefetch(unread);
     unread.forEach(
-        it -> known.put(it, read(batch, it, own.contains(it.id()) ? since : Instant.MAX)));
+        it -> known.put(it, readBackTo(batch, it, own.contains(it.id()) ? since : Instant.MAX)));
     Map<JournalName, Read> found = new TreeMap<>();
     all.stream()
         .map(AgentJournals.in(scope)::journal)
@@ -168,37 +168,72 @@ final class JobAgentReader {
         .toList();
   }
 
-  private static Read read(StoreView batch, JournalName name, Instant since) {
+  /** Reads an agent's current journal and, outside jobs, its whole history. */
+  private static Read read(StoreView batch, JournalName name) {
+    JournalReader<AgentRecord, AgentState> reader = new JournalReader<>(AgentJournals.KIND, batch);
+    List<AgentState> journals = new ArrayList<>();
+    List<Problem> problems = new ArrayList<>();
+    // Runs share their agents, so an archived journal may be all that is left of one run.
+    Optional<Reading<AgentState>> current =
+        attempt(
+            () ->
+                name.space().inJob()
+                    ? reader.read(name)
+                    : reader.readAll(name, past -> journals.add(past.state())),
+            problems);
+    current.ifPresent(
+        it -> {
+          journals.add(it.state());
+          problems.addAll(it.problems());
+        });
+    journals.sort(Comparator.comparingLong(AgentState::epoch));
+    return new Read(Stint.of(journals), Instant.MIN, current.isEmpty(), problems);
+  }
+
+  /** Reads an agent's current journal, and as few archived ones as go back to a time. */
+  private static Read readBackTo(StoreView batch, JournalName name, Instant since) {
     JournalReader<AgentRecord, AgentState> reader = new JournalReader<>(AgentJournals.KIND, batch);
     NavigableMap<Long, AgentState> journals = new TreeMap<>();
     List<Problem> problems = new ArrayList<>();
-    boolean removed = false;
-    boolean whole = false;
-    try {
-      Optional<JournalReader.Reading<AgentState>> current = reader.read(name);
-      removed = current.isEmpty();
-      current.ifPresent(
-          it -> {
-            journals.put(it.state().epoch(), it.state());
-            problems.addAll(it.problems());
-          });
-      int newest = since.equals(Instant.MIN) ? Integer.MAX_VALUE : 1;
-      while (!whole && !beginning(journals).isBefore(since)) {
-        int before = journals.size();
-        reader.history(name, newest, it -> journals.put(it.epoch(), it));
-        whole = journals.size() == before || newest == Integer.MAX_VALUE;
-        newest *= 4;
+    Optional<Reading<AgentState>> current = attempt(() -> reader.read(name), problems);
+    current.ifPresent(
+        it -> {
+          journals.put(it.state().epoch(), it.state());
+          problems.addAll(it.problems());
+        });
+    Instant reached =
+        attempt(() -> Optional.of(addHistory(reader, name, since, journals)), problems)
+            .orElse(beginning(journals));
+    return new Read(Stint.of(List.copyOf(journals.values())), reached, current.isEmpty(), problems);
+  }
+
+  /**
+   * Returns the time to which the journals go back, or {@link Instant#MIN} if there are no more.
+   */
+  private static Instant addHistory(
+      JournalReader<AgentRecord, AgentState> reader,
+      JournalName name,
+      Instant since,
+      NavigableMap<Long, AgentState> journals) {
+    for (int newest = 1; !beginning(journals).isBefore(since); newest *= 4) {
+      int before = journals.size();
+      reader.history(name, newest, it -> journals.put(it.epoch(), it));
+      if (journals.size() == before) {
+        return Instant.MIN;
       }
+    }
+    return beginning(journals);
+  }
+
+  private static <T> Optional<T> attempt(Supplier<Optional<T>> read, List<Problem> problems) {
+    try {
+      return read.get();
     } catch (StoreUnreachableException e) {
       throw e;
     } catch (StoreException e) {
       problems.add(new Problem(e.place(), e.reason()));
+      return Optional.empty();
     }
-    return new Read(
-        Stint.of(List.copyOf(journals.values())),
-        whole ? Instant.MIN : beginning(journals),
-        removed,
-        problems);
   }
 
   private static Instant beginning(NavigableMap<Long, AgentState> journals) {
