@@ -57,6 +57,26 @@ class OldFailuresTest {
   }
 
   @Test
+  void job09_anAgentThatFailsItsJobOutsideAnyWaitIsShown() {
+    try (ConfigurableApplicationContext context = start("")) {
+      AgentSynchronizer sync = context.getBean(AgentSynchronizer.class);
+      assertThatThrownBy(
+              () ->
+                  sync.job("nightly")
+                      .agent("lead")
+                      .run(
+                          me -> {
+                            throw new IllegalStateException("upload refused");
+                          }))
+          .hasMessage("upload refused");
+
+      assertThat(StoreCondition.of(sync, null, Duration.ofDays(1)).details().get("failures"))
+          .asString()
+          .contains("lead (job nightly)", "upload refused");
+    }
+  }
+
+  @Test
   void anAgeWithoutAUnitStopsTheStart() {
     assertThatThrownBy(() -> start("7")).hasStackTraceContaining("forget-after is \"7\"");
   }
