@@ -8,8 +8,10 @@ import io.agentsync.cli.Tool.Ran;
 import io.agentsync.model.text.Scope;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -96,6 +98,36 @@ class FailedLeadsTest {
   }
 
   @Test
+  void aRunStaysFailedWhenItsAgentStartsAgainForAnotherRun() {
+    tool.run("register", "boss", "--run", "first");
+    tool.run("status", "boss", "error", "--action", "upload refused");
+    clock.pass(Duration.ofSeconds(1));
+
+    tool.run("register", "boss", "--run", "second");
+
+    assertThat(outcomes("--run")).containsExactly("FAILED", "FAILED");
+  }
+
+  @Test
+  void anAgentThatIsRemovedFromItsJobCountsInNeitherReport() {
+    tool.run("arrive", "p", "--agent", "a", "--with", "a", "--job", "first");
+    fail(in("first", true));
+
+    in("first", true).registry().cleanupStaleAgents(Duration.ZERO);
+
+    assertThat(outcomes("--job")).containsExactly("GOOD", "GOOD");
+  }
+
+  /** Returns the outcome of the first job or run, according to the list and to its story. */
+  private List<String> outcomes(String option) {
+    return Stream.of(
+            tool.run("jobs", "--json", option, "first").json().get("jobs").get(0),
+            tool.run("explain", "--json", option, "first").json())
+        .map(it -> it.get("outcome").asString())
+        .toList();
+  }
+
+  @Test
   void aFailureOutsideJobsAndRunsIsNoAlarm() {
     fail(sync);
 
@@ -122,7 +154,7 @@ class FailedLeadsTest {
     PrintedAlarms alarms = PrintedAlarms.of(tool.run("stats", "--check", "-q"));
 
     assertThat(alarms.commands()).hasSize(1);
-    assertThat(alarms.follow(tool)).contains("(job job1)", "(job job8)");
+    assertThat(alarms.follow(tool)).contains("job job1: lead", "job job8: lead");
   }
 
   @Test

@@ -8,7 +8,6 @@ import io.agentsync.model.Problem;
 import io.agentsync.model.Severity;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.TimeSource;
-import io.agentsync.model.report.AgentTrouble;
 import io.agentsync.model.report.Diagnoses;
 import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.HealthProblem.Kind;
@@ -27,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Tells what is wrong now from what is over. A failure stops counting once it has reached a certain
@@ -74,8 +74,9 @@ public final class HealthReports {
       } else if (cause != null) {
         causes.add(cause.message());
       } else if (problem.fails().isPresent()) {
-        failures.add(
-            AgentTrouble.sentence(problem.name(), problem.message(), each.errors().values()));
+        String errors =
+            each.errors().values().stream().map("; "::concat).collect(Collectors.joining());
+        failures.add("agent " + problem.name() + ": " + problem.message() + errors);
       }
     }
     return new Details(causes, failures.stream().limit(MOST_FAILURES).toList());

@@ -9,6 +9,7 @@ import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.Incident;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.WaitStatus;
+import io.agentsync.model.text.Scope;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -80,19 +81,28 @@ final class Incidents {
   }
 
   static Incident ofAgent(AgentTrouble agent) {
+    Optional<Scope> fails =
+        Optional.of(agent.worksIn())
+            .filter(any -> agent.concern() == AgentTrouble.Concern.FAILS_ITS_JOB);
+    // Unlike the name of a job's agent, the name of a shared agent does not say where it failed.
+    String run =
+        fails
+            .filter(it -> !it.isJob())
+            .flatMap(Scope::run)
+            .map(" (in run %s)"::formatted)
+            .orElse("");
     HealthProblem problem =
         new HealthProblem(
             HealthProblem.Kind.AGENT,
             agent.id(),
             agent.name().scope(),
             agent.severity(),
-            agent.message(),
+            agent.message() + run,
             "",
             Set.of(),
             Optional.empty(),
             agent.reason(),
-            Optional.of(agent.worksIn())
-                .filter(any -> agent.concern() == AgentTrouble.Concern.FAILS_ITS_JOB));
+            fails);
     return new Incident(
         problem,
         agent.worksIn(),

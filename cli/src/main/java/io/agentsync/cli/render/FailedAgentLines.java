@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Shows the agents that have failed their job or run outside its waits, the latest first. */
 record FailedAgentLines(String store, List<AgentTrouble> agents) {
@@ -33,18 +34,31 @@ record FailedAgentLines(String store, List<AgentTrouble> agents) {
     }
     List<String> lines = new ArrayList<>();
     for (AgentTrouble agent : agents.subList(0, Math.min(most, agents.size()))) {
-      String when = agent.endedAt().map(it -> " (" + TimeText.ago(it, now) + ")").orElse("");
-      lines.addAll(style.wrap(style.paint(Tone.BAD, "Failed " + agent.sentence()) + when));
+      Scope job = agent.worksIn();
+      lines.addAll(
+          style.wrap(
+              style.plain(
+                  "%s %s %s: %s %s%s"
+                      .formatted(
+                          SyncPointMark.ERROR.symbol(style),
+                          job.noun(),
+                          job.run().orElseThrow(),
+                          agent.id(),
+                          agent.died() ? "died" : "has failed",
+                          agent.endedAt().map(it -> ", " + TimeText.ago(it, now)).orElse("")))));
+      Stream.concat(Stream.of(agent.message()), agent.errorLine().stream())
+          .forEach(it -> lines.addAll(style.wrap(style.paint(Tone.MUTED, "  " + it))));
     }
     if (agents.size() > most) {
       lines.add("and %d more, which --all shows".formatted(agents.size() - most));
     }
     Scope latest = agents.get(0).worksIn();
+    lines.add("");
     lines.addAll(
         AdviceLines.of(
             "",
-            "To see what happened in the %s: sync-diag --store %s explain%s"
-                .formatted(latest.noun(), ShellWord.of(store), ScopeOption.of(latest)),
+            "To see what happened: sync-diag --store %s explain%s"
+                .formatted(ShellWord.of(store), ScopeOption.of(latest)),
             style));
     lines.add("");
     return lines;

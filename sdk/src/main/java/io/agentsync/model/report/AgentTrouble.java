@@ -3,9 +3,7 @@ package io.agentsync.model.report;
 import io.agentsync.model.Severity;
 import io.agentsync.model.text.Scope;
 import java.time.Instant;
-import java.util.Collection;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * An agent that has failed, died or stopped responding.
@@ -13,6 +11,7 @@ import java.util.stream.Collectors;
  * @param worksIn the job or run for which it was registered, or {@link Scope#NONE}
  * @param since when it was registered for that
  * @param endedAt when it failed or was last seen, unless it is still running
+ * @param died whether it has ended without recording anything
  * @param message the words that follow its name
  * @param errorLine the error that it has printed or thrown, unless the message shows that
  * @param reason equal for troubles with the {@link SameReason}
@@ -23,6 +22,7 @@ public record AgentTrouble(
     Concern concern,
     Instant since,
     Optional<Instant> endedAt,
+    boolean died,
     Severity severity,
     String message,
     Optional<String> errorLine,
@@ -45,18 +45,5 @@ public record AgentTrouble(
   /** Returns a key that identifies the registration. It is part of a state file's format. */
   public String mark() {
     return name().label() + " @" + since;
-  }
-
-  /** Returns text such as {@code agent lead (job 7): threw java.io.IOException}. */
-  public String sentence() {
-    return sentence(name().label(), message, errorLine.stream().toList());
-  }
-
-  public static String sentence(String label, String message, Collection<String> errors) {
-    return "agent "
-        + label
-        + ": "
-        + message
-        + errors.stream().map("; "::concat).collect(Collectors.joining());
   }
 }

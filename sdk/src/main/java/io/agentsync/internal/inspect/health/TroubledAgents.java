@@ -198,11 +198,6 @@ final class TroubledAgents {
               .map("threw "::concat)
               .orElse("reported status ERROR" + action.map(": "::concat).orElse(""));
     }
-    // The registry no longer shows the run of such an agent.
-    String run =
-        agent.info().isPresent() || agent.scope().isJob()
-            ? ""
-            : agent.scope().run().map(" (in run %s)"::formatted).orElse("");
     Liveness liveness = agent.info().map(AgentInfo::liveness).orElse(Liveness.DEAD);
     return new AgentTrouble(
         agent.name(),
@@ -210,8 +205,9 @@ final class TroubledAgents {
         concern,
         agent.latest().from(),
         Optional.of(agent.lastSign()).filter(any -> ending.isFailure()),
+        ending instanceof Ending.Died,
         error.isPresent() || ending.isFailure() ? Severity.ERROR : Severity.WARNING,
-        message + run,
+        message,
         error.flatMap(it -> it.detail().errorLine()).filter(line -> !message.contains(line)),
         error.isEmpty()
             ? liveness.name()
