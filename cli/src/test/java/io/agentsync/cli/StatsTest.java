@@ -126,8 +126,12 @@ class StatsTest {
     assertThat(quiet.out()).isEmpty();
     assertThat(quiet.err())
         .matches(
-            "sync-diag: sync point z: b .*cannot compile.*\nsync-diag: agent d: reported status ERROR\n"
-                + ".* diagnose\n.* registry\n");
+            """
+            sync-diag: sync point z: b .*cannot compile.*
+            sync-diag: agent d: reported status ERROR
+            .* diagnose
+            .* registry
+            """);
     assertThat(tool.run("stats").code()).isZero();
     JsonNode answer = tool.run("stats", "--check", "--json").json();
     assertThat(answer.get("healthy").asBoolean()).isFalse();

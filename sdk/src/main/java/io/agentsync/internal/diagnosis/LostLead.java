@@ -45,8 +45,8 @@ public record LostLead(
     return !gather.collected() && (gather.state() != SyncState.ERROR || gather.abandoned());
   }
 
-  /** Ctrl-C abandons a gather, and also kills processes or gives them an exit code (G-14). */
-  public static boolean isMoreThanAStop(Ending ending) {
+  /** Only an exception shows that a lead has left because of an error (G-14). */
+  private static boolean hasThrown(Ending ending) {
     return ending instanceof Ending.PassedOn
         || (ending instanceof Ending.Failed failed && failed.isException());
   }
@@ -84,7 +84,7 @@ public record LostLead(
             && gather.waiting().isEmpty()
             && agent.lastSign().isBefore(gather.openedAt().wall());
     return !beforeReopening
-        && (!gather.abandoned() || isMoreThanAStop(agent.ending()))
+        && (!gather.abandoned() || hasThrown(agent.ending()))
         && !gather.hasWorker(agent.name())
         // A gather that has not failed decides for itself whether it can do without a worker.
         && gathers.stream()

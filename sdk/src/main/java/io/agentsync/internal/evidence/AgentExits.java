@@ -11,6 +11,7 @@ import io.agentsync.internal.view.StoreView;
 import io.agentsync.journal.JournalStore.SessionInfo;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Moment;
+import io.agentsync.model.text.ExitCodes;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -18,7 +19,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,9 +27,6 @@ import org.jspecify.annotations.Nullable;
  * not thread-safe.
  */
 final class AgentExits {
-
-  /** SIGINT and SIGTERM are requests to stop, as in a rolling restart. */
-  private static final Set<Long> ASKED_TO_STOP = Set.of(130L, 143L);
 
   private final StoreView store;
   private @Nullable Map<String, Moment> sessionStarts;
@@ -59,7 +56,7 @@ final class AgentExits {
       }
       boolean recorded =
           running != null && running.since().equals(next.since()) && code(running).isPresent();
-      if (!recorded && code(next).filter(code -> !ASKED_TO_STOP.contains(code)).isPresent()) {
+      if (!recorded && code(next).filter(code -> !ExitCodes.isRequestToStop(code)).isPresent()) {
         exits.add(new AgentExit(next.since().wall(), at, true, code(next), next.detail()));
       }
       running = next;

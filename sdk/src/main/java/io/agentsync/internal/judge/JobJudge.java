@@ -1,6 +1,7 @@
 package io.agentsync.internal.judge;
 
 import io.agentsync.internal.diagnosis.LostLead;
+import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.internal.registry.Ending;
 import io.agentsync.internal.registry.JobAgent;
 import io.agentsync.internal.syncpoint.Gather;
@@ -8,6 +9,7 @@ import io.agentsync.model.SyncState;
 import io.agentsync.model.report.JobOutcome;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.report.WaitStatus.Standing;
+import io.agentsync.model.text.ExitCodes;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
@@ -73,7 +75,17 @@ public final class JobJudge {
   }
 
   private boolean failsTheJob(Ending ending) {
-    return ending.isFailure() && (!abandoned || LostLead.isMoreThanAStop(ending));
+    return ending.isFailure() && !(abandoned && wasAskedToStop(ending));
+  }
+
+  /** The Ctrl-C that abandons a gather also ends the commands around its lead (G-14). */
+  private static boolean wasAskedToStop(Ending ending) {
+    return ending instanceof Ending.Failed failed
+        && failed
+            .action()
+            .flatMap(StoredReasons::exitCode)
+            .filter(ExitCodes::isRequestToStop)
+            .isPresent();
   }
 
   private boolean hasLostItsLead(JobWait wait) {

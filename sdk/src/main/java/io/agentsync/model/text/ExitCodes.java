@@ -8,7 +8,9 @@ public final class ExitCodes {
 
   private static final int SIGNAL_BASE = 128;
   private static final int LAST_SIGNAL = 31;
+  private static final int SIGINT = 2;
   private static final int SIGKILL = 9;
+  private static final int SIGTERM = 15;
 
   /** Only the signals that have the same number on Linux and macOS. */
   private static final Map<Long, String> NAMES =
@@ -32,6 +34,11 @@ public final class ExitCodes {
 
   public static boolean isSignal(long code) {
     return code > SIGNAL_BASE && code <= SIGNAL_BASE + LAST_SIGNAL;
+  }
+
+  /** SIGINT and SIGTERM are requests to stop, as with Ctrl-C or in a rolling restart. */
+  public static boolean isRequestToStop(long code) {
+    return code == SIGNAL_BASE + SIGINT || code == SIGNAL_BASE + SIGTERM;
   }
 
   /** Returns a name such as {@code SIGTERM}; empty for an ordinary exit code or a rare signal. */
