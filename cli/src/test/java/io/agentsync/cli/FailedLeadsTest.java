@@ -128,6 +128,28 @@ class FailedLeadsTest {
   }
 
   @Test
+  void aFailureOfARunStaysForgottenAfterACleanup() {
+    tool.run("arrive", "p", "--agent", "a", "--with", "a", "--run", "first");
+    fail(in("first", false));
+    clock.pass(Duration.ofDays(1));
+    tool.run("arrive", "p", "--agent", "a", "--with", "a", "--run", "second");
+
+    tool.run("cleanup");
+
+    assertThat(check()).isZero();
+  }
+
+  @Test
+  void aFailureOfARunIsForgottenWhileItsAgentServesALaterRun() {
+    fail(in("first", false));
+    clock.pass(Duration.ofDays(1));
+
+    in("second", false).registry().registerAgent("lead", "", List.of());
+
+    assertThat(check()).isZero();
+  }
+
+  @Test
   void aFailureOutsideJobsAndRunsIsNoAlarm() {
     fail(sync);
 

@@ -132,7 +132,8 @@ public final class HealthReports {
       return haveSucceeded(problem.ids(), failure.run(), at, later);
     }
     // Later runs may have no agent of that name.
-    return (!waitsOfItsRun.isEmpty() && haveSucceeded(waitsOfItsRun, failure.run(), at, later))
+    Set<String> waits = waitsOfItsRun.isEmpty() ? later.waitsOf(failure.run()) : waitsOfItsRun;
+    return (!waits.isEmpty() && haveSucceeded(waits, failure.run(), at, later))
         || later.ofAgent(new ScopedName(problem.id(), failure.run()), at);
   }
 

@@ -28,7 +28,9 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -95,7 +97,7 @@ public final class LaterSuccesses {
         || waits.computeIfAbsent(key(failed), this::searchWaits).finds(failed.scope(), time);
   }
 
-  /** Returns whether an agent of that name has finished without an error. */
+  /** Returns whether an agent of that name has finished without an error, or has been restarted. */
   public boolean ofAgent(ScopedName failed, Instant time) {
     return agents.computeIfAbsent(key(failed), this::searchAgents).finds(failed.scope(), time);
   }
@@ -151,8 +153,20 @@ public final class LaterSuccesses {
   private static Stream<Success> finished(JournalName name, List<Stint> stints) {
     return JobAgent.of(name.id(), SyncSpaces.scopeOf(name.space()), stints, Optional.empty())
         .stream()
-        .filter(it -> it.latest().hasFinished() && it.latest().end().isPresent())
+        .filter(it -> hasSucceeded(it.latest(), stints.size() > 1 && !it.scope().isJob()))
         .map(it -> new Success(it.scope(), it.latest().from()));
+  }
+
+  /** A shared agent that was restarted may serve its next run for as long as its service lives. */
+  private static boolean hasSucceeded(Stint stint, boolean restarted) {
+    return stint.current()
+        ? restarted && stint.reportedError().isEmpty()
+        : stint.hasFinished() && stint.end().isPresent();
+  }
+
+  /** Returns the IDs of a run's waits, including those in the history. */
+  public Set<String> waitsOf(Scope run) {
+    return journals(SyncSpaces.syncPoints(run)).map(JournalName::id).collect(Collectors.toSet());
   }
 
   private Stream<JournalName> journals(Space space) {
