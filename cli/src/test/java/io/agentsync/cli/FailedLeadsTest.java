@@ -150,6 +150,39 @@ class FailedLeadsTest {
   }
 
   @Test
+  void job09_anEarlierRoundAnswersForAnAgentThatItContinuedWithout() {
+    fail(in("first", true));
+    clock.pass(Duration.ofSeconds(1));
+    tool.run("arrive", "p", "--agent", "a", "--with", "lead", "--job", "first");
+    tool.run("excuse", "p", "lead", "--job", "first");
+
+    tool.run("arrive", "p", "--agent", "a", "--with", "a", "--round", "2", "--job", "first");
+
+    assertThat(tool.run("list", "--json").out()).containsPattern("\"generation\": ?2");
+    assertThat(outcomes("--job")).containsExactly("GOOD", "GOOD");
+  }
+
+  @Test
+  void aRunRaisesNoAlarmOnceItsHistoryMayHaveExpired() {
+    fail(in("first", false));
+
+    clock.pass(Duration.ofDays(30));
+
+    assertThat(check()).isZero();
+  }
+
+  @Test
+  void theListShowsWhyASecondRunHasFailedBeforeItsGather() {
+    tool.run("deliver", "g", "--agent", "w", "--fail", "oops", "--job", "first");
+    tool.run("gather", "g", "--agent", "lead", "--from", "w", "--job", "first");
+    tool.run("reopen", "--job", "first");
+
+    fail(in("first", true));
+
+    assertThat(tool.run("jobs").out()).contains("upload refused");
+  }
+
+  @Test
   void aFailureOutsideJobsAndRunsIsNoAlarm() {
     fail(sync);
 

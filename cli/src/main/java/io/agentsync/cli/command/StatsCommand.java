@@ -155,11 +155,11 @@ final class StatsCommand extends Subcommand<Object> {
   }
 
   private void printUnhealthy(String store, List<HealthProblem> unhealthy) {
-    List<String> steps = new ArrayList<>();
-    if (unhealthy.stream().anyMatch(it -> it.kind() == HealthProblem.Kind.SYNC_POINT)) {
-      steps.add("diagnose" + ScopeOption.of(call.scope()));
+    List<String> steps = new ArrayList<>(AgentAlarms.commands(unhealthy, call.scope()));
+    if (unhealthy.stream().anyMatch(it -> it.kind() == HealthProblem.Kind.SYNC_POINT)
+        && !AgentAlarms.areMany(unhealthy)) {
+      steps.add(0, "diagnose" + ScopeOption.of(call.scope()));
     }
-    steps.addAll(AgentAlarms.commands(unhealthy, call.scope()));
     HealthSummary summary = HealthSummary.of(unhealthy, MOST_LINES - 2 - steps.size(), call.now());
     summary.rows().forEach(each -> call.messages().printError(each.sentence()));
     if (summary.hidden() > 0) {

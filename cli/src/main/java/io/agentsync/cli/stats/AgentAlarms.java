@@ -21,8 +21,7 @@ public final class AgentAlarms {
    */
   public static List<String> commands(List<HealthProblem> problems, Scope checked) {
     List<HealthProblem> agents = problems.stream().filter(it -> it.kind() == Kind.AGENT).toList();
-    boolean many =
-        agents.stream().flatMap(it -> it.fails().stream()).distinct().count() > MOST_JOBS;
+    boolean many = areMany(problems);
     return agents.stream()
         .map(
             it ->
@@ -31,6 +30,11 @@ public final class AgentAlarms {
                     : command(it, checked))
         .distinct()
         .toList();
+  }
+
+  /** Returns whether agents have failed so many jobs that the whole diagnosis is suggested. */
+  public static boolean areMany(List<HealthProblem> problems) {
+    return problems.stream().flatMap(it -> it.fails().stream()).distinct().count() > MOST_JOBS;
   }
 
   /**

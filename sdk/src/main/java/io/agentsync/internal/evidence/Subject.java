@@ -167,6 +167,7 @@ public record Subject(
     return new JobWait(
         wait.describe(canceled, now, Audience.ANYONE),
         wait.newest,
+        past.leftOut(),
         awaitingCollection().map(it -> it.died(dead)).orElse(Set.of()));
   }
 

@@ -173,6 +173,7 @@ record SavedSyncPoints(
         && status.arrived().equals(status.required())
         && status.arrived().equals(subject.seen().keySet())
         && status.excused().isEmpty()
+        && subject.past().leftOut().isEmpty()
         && status.deadline().isEmpty()
         && status.reason().isEmpty()
         && status.actor().isEmpty()

@@ -8,6 +8,8 @@ import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.WaitStatus;
+import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -15,16 +17,22 @@ import java.util.Set;
  * A sync point or gather of a job, in the generation that decides about the job.
  *
  * @param generation empty if the status says all that there is to know
+ * @param leftOutEarlier the agents without which earlier generations of a sync point have ended,
+ *     and when
  * @param deadLeads the leads of an uncollected gather whose processes are dead
  */
-public record JobWait(WaitStatus status, Optional<Generation> generation, Set<String> deadLeads) {
+public record JobWait(
+    WaitStatus status,
+    Optional<Generation> generation,
+    Map<String, Instant> leftOutEarlier,
+    Set<String> deadLeads) {
 
   public String id() {
     return status.status().syncId();
   }
 
   public JobWait with(WaitStatus other) {
-    return new JobWait(other, generation, deadLeads);
+    return new JobWait(other, generation, leftOutEarlier, deadLeads);
   }
 
   Optional<Gather> gather() {
@@ -55,6 +63,9 @@ public record JobWait(WaitStatus status, Optional<Generation> generation, Set<St
     Gather gather = gather().orElse(null);
     if (gather != null) {
       return answersForWorker(gather, agent) || hasReplacedLead(gather, agent);
+    }
+    if (!agent.latest().from().isAfter(leftOutEarlier.getOrDefault(agent.name(), Instant.MIN))) {
+      return true;
     }
     SyncStatus point = status.status();
     return !isWithdrawn()

@@ -293,4 +293,11 @@ public final class Barrier extends Generation {
   public boolean withdrawn() {
     return deserted;
   }
+
+  /** Returns the agents without which it has succeeded or failed. */
+  public List<String> leftOut() {
+    return open() || deserted
+        ? List.of()
+        : spec.required().stream().filter(it -> !claims.agents().contains(it)).toList();
+  }
 }

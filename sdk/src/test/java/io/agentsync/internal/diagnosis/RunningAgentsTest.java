@@ -296,6 +296,7 @@ class RunningAgentsTest {
             Set.of("b"),
             Optional.of(Duration.ofMinutes(usualMinutes)),
             Optional.empty(),
+            Map.of(),
             TrackRecord.Usage.NONE);
 
     assertThat(stored().cause().kind()).isEqualTo(kind);

@@ -1,10 +1,12 @@
 package io.agentsync.internal.diagnosis.facts;
 
+import io.agentsync.internal.syncpoint.Barrier;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.model.SyncOutcome;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -21,6 +23,8 @@ import java.util.TreeSet;
  * @param usual the median time from the first arrival to the end of the completed generations;
  *     empty if there are fewer than three
  * @param previous the last of them, unless all agents had arrived there and it was completed
+ * @param leftOut the agents without which a generation has ended, each with the time of the last
+ *     such end
  * @param usage how the sync point has been used; known only while a generation is open
  */
 public record TrackRecord(
@@ -28,11 +32,12 @@ public record TrackRecord(
     Set<String> missing,
     Optional<Duration> usual,
     Optional<Generation> previous,
+    Map<String, Instant> leftOut,
     Usage usage) {
 
   /** A past of which nothing is known. */
   public static final TrackRecord NONE =
-      new TrackRecord(0, Set.of(), Optional.empty(), Optional.empty(), Usage.NONE);
+      new TrackRecord(0, Set.of(), Optional.empty(), Optional.empty(), Map.of(), Usage.NONE);
 
   /** Fewer generations than this are not a pattern. */
   private static final int ENOUGH = 3;
@@ -87,7 +92,18 @@ public record TrackRecord(
         usual(generations),
         previous.filter(
             last -> !last.completed() || !last.arrived().equals(last.spec().required())),
+        leftOut(generations),
         Usage.NONE);
+  }
+
+  private static Map<String, Instant> leftOut(List<Generation> generations) {
+    Map<String, Instant> agents = new HashMap<>();
+    for (Generation generation : generations) {
+      if (generation instanceof Barrier barrier) {
+        barrier.leftOut().forEach(it -> agents.put(it, barrier.end().orElseThrow().at().wall()));
+      }
+    }
+    return agents;
   }
 
   /** Adds how a sync point has been used, if it is open. */
@@ -107,6 +123,7 @@ public record TrackRecord(
         missing,
         usual,
         previous,
+        leftOut,
         new Usage(passes, since, point.boundSpec().isPresent()));
   }
 

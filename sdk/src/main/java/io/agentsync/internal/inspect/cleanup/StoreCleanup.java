@@ -57,7 +57,7 @@ public final class StoreCleanup {
   public static final String LOCK = "cleanup";
 
   private static final Duration REMOVAL_TIMEOUT = Duration.ofSeconds(5);
-  private static final Duration HISTORY_AGE = Duration.ofDays(30);
+  public static final Duration HISTORY_AGE = Duration.ofDays(30);
   private static final Duration LEFTOVER_AGE = Duration.ofDays(30);
 
   /** Keeps one request that deletes sessions or tombstones small. */

@@ -6,6 +6,7 @@ import io.agentsync.internal.inspect.ArchivedWaits;
 import io.agentsync.internal.inspect.Examination;
 import io.agentsync.internal.inspect.Examination.Examined;
 import io.agentsync.internal.inspect.JobIndex;
+import io.agentsync.internal.inspect.cleanup.StoreCleanup;
 import io.agentsync.internal.judge.JobFacts;
 import io.agentsync.internal.judge.JobJudge;
 import io.agentsync.internal.judge.JobVerdict;
@@ -173,12 +174,16 @@ final class TroubledAgents {
     return failed;
   }
 
-  /** A worker may outlast the history of its gather, which has answered for it. */
+  /** An agent's journal may outlast the history of the wait that has answered for it. */
   private Set<String> failuresOfRun(Scope run, List<Subject> waits, List<JobAgent> agents) {
     Set<String> ids = waits.stream().map(it -> it.name().id()).collect(Collectors.toSet());
+    Instant oldest = time.now().wall().minus(StoreCleanup.HISTORY_AGE);
     return judge(run, waits, agents).failed().stream()
         .filter(
-            it -> it.info().isPresent() || it.latest().gather().stream().allMatch(ids::contains))
+            it ->
+                it.info().isPresent()
+                    || (it.lastSign().isAfter(oldest)
+                        && it.latest().gather().stream().allMatch(ids::contains)))
         .map(JobAgent::name)
         .collect(Collectors.toSet());
   }
@@ -191,7 +196,11 @@ final class TroubledAgents {
     Optional<String> action = error.flatMap(Ending.Failed::action);
     String message;
     if (error.isEmpty()) {
-      message = agent.info().map(it -> it.liveness() + ": " + it.evidence()).orElse("died");
+      message =
+          agent
+              .info()
+              .map(it -> it.liveness() + ": " + it.evidence())
+              .orElse("DEAD: its process is no longer running");
     } else {
       message =
           thrown

@@ -48,7 +48,8 @@ record JobSummarizer(
         switch (outcome) {
           case RUNNING -> ofRunning();
           case FAILED ->
-              error()
+              failedRerun()
+                  .or(this::error)
                   .or(this::failedAgent)
                   .or(() -> at(it -> it.countsAs(SyncState.ERROR), it -> "ended with " + it.word()))
                   .or(() -> at(this::hasLostItsLead, it -> "its lead has died"));
@@ -118,6 +119,19 @@ record JobSummarizer(
 
   private Optional<Note> failedAgent() {
     return job.verdict().failed().stream().findFirst().map(this::ofFailure);
+  }
+
+  /** A second run may fail before it reaches the gather that was reopened for it. */
+  private Optional<Note> failedRerun() {
+    return job.waits().stream()
+        .flatMap(it -> it.gather().stream())
+        .filter(it -> it.attemptToRepeat().isPresent())
+        .flatMap(
+            reopened ->
+                job.verdict().failed().stream()
+                    .filter(it -> it.latest().from().isAfter(reopened.openedAt().wall())))
+        .findFirst()
+        .map(this::ofFailure);
   }
 
   private Note ofFailure(JobAgent agent) {
