@@ -1,6 +1,7 @@
 package io.agentsync;
 
 import io.agentsync.admin.StoreAdmin;
+import io.agentsync.internal.naming.ShortIds;
 import io.agentsync.internal.session.ArrivalLog;
 import io.agentsync.internal.session.ArrivalLog.Call;
 import io.agentsync.internal.session.StoreHandle;

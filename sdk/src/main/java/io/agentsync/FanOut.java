@@ -1,5 +1,6 @@
 package io.agentsync;
 
+import io.agentsync.internal.naming.WorkerNames;
 import io.agentsync.model.AgentConflictException;
 import io.agentsync.model.Arguments;
 import io.agentsync.model.GatherFailedException;

@@ -1,5 +1,6 @@
 package io.agentsync;
 
+import io.agentsync.internal.naming.WorkerNames;
 import io.agentsync.internal.session.context.Ticker;
 import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.internal.syncpoint.LeadOperation.Answer;

@@ -1,5 +1,6 @@
 package io.agentsync;
 
+import io.agentsync.internal.naming.WorkerNames;
 import io.agentsync.internal.registry.Assignment;
 import io.agentsync.internal.registry.Profile;
 import io.agentsync.internal.session.AgentLease;

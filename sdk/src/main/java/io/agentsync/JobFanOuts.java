@@ -1,6 +1,7 @@
 package io.agentsync;
 
 import io.agentsync.admin.Courier;
+import io.agentsync.internal.naming.WorkerNames;
 import io.agentsync.internal.session.context.Ticker;
 import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.internal.syncpoint.LeadOperation.Request;

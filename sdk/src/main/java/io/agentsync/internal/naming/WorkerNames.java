@@ -1,4 +1,4 @@
-package io.agentsync;
+package io.agentsync.internal.naming;
 
 import io.agentsync.model.Names;
 import java.nio.file.Path;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * ends in a digest of the gather's ID and the input, because results are stored by name. It does
  * not depend on the input's position. This class is thread-safe.
  */
-final class WorkerNames {
+public final class WorkerNames {
 
   /** The lead's record lists all names, and has to fit in 256 KiB. */
   private static final int ROOM = 225_000;
@@ -30,7 +30,7 @@ final class WorkerNames {
   /** The quotes and the comma around a name in that record. */
   private static final int PUNCTUATION = 3;
 
-  static final int MOST = ROOM / (ShortIds.LENGTH + PUNCTUATION);
+  public static final int MOST = ROOM / (ShortIds.LENGTH + PUNCTUATION);
 
   private static final int LONGEST_LABEL = 24;
   private static final Pattern ACCENTS = Pattern.compile("\\p{M}");
@@ -39,13 +39,13 @@ final class WorkerNames {
   private final Map<Object, String> instances =
       Collections.synchronizedMap(new IdentityHashMap<>());
 
-  static String ofLead(String gatherId) {
+  public static String ofLead(String gatherId) {
     String name = gatherId + "-lead";
     return Names.allowed(name) ? name : "lead-" + id(gatherId);
   }
 
   /** Returns a different name for each input, even for duplicates. */
-  List<String> of(String gatherId, List<?> inputs) {
+  public List<String> of(String gatherId, List<?> inputs) {
     int room =
         Math.min(
             LONGEST_LABEL, ROOM / Math.max(1, inputs.size()) - PUNCTUATION - ShortIds.LENGTH - 1);

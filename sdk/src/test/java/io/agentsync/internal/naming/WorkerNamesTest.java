@@ -1,7 +1,10 @@
-package io.agentsync;
+package io.agentsync.internal.naming;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.AgentSynchronizer;
+import io.agentsync.Gathers;
+import io.agentsync.SyncJob;
 import io.agentsync.model.Names;
 import java.util.Collections;
 import java.util.HashSet;

@@ -1,4 +1,4 @@
-package io.agentsync;
+package io.agentsync.internal.naming;
 
 import java.io.File;
 import java.lang.reflect.Array;

@@ -1,9 +1,9 @@
-package io.agentsync;
+package io.agentsync.internal.naming;
 
 import java.security.SecureRandom;
 
 /** Writes 60 bits as an ID that is easy to read and to type. */
-final class ShortIds {
+public final class ShortIds {
 
   static final int LENGTH = 12;
 
@@ -12,7 +12,7 @@ final class ShortIds {
 
   private ShortIds() {}
 
-  static String random() {
+  public static String random() {
     return of(new SecureRandom().nextLong());
   }
 
