@@ -79,7 +79,7 @@ public final class Agent implements AutoCloseable {
   private final AgentSynchronizer synchronizer;
   private final String name;
   private final Set<String> others;
-  private final JoinedAgent joined;
+  final JoinedAgent joined;
 
   Agent(AgentSynchronizer synchronizer, String name, Set<String> others, JoinedAgent joined) {
     this.synchronizer = synchronizer;

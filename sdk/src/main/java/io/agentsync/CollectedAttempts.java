@@ -66,6 +66,14 @@ final class CollectedAttempts {
     }
   }
 
+  void forgetAll() {
+    newest.clear();
+  }
+
+  void forget(String gatherId) {
+    newest.remove(gatherId);
+  }
+
   /** A retry runs the same code again, so each earlier step may be replayed once. */
   private synchronized void forgetBefore(Reopened reopened) {
     if (seen.add(reopened)) {

@@ -81,6 +81,7 @@ public final class FanOut<I extends @Nullable Object, T> {
   private final Set<String> passed = ConcurrentHashMap.newKeySet();
 
   private List<?> keys;
+  private boolean step;
   private Optional<Executor> executor = Optional.empty();
   private Optional<BiConsumer<Integer, ? super T>> callback = Optional.empty();
 
@@ -214,7 +215,12 @@ public final class FanOut<I extends @Nullable Object, T> {
    * gather open.
    */
   public CompletableFuture<Gathered<T>> awaitAsync() {
-    return lead().awaitAsync();
+    try {
+      return lead().awaitAsync();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return CompletableFuture.failedFuture(e);
+    }
   }
 
   /**
@@ -232,23 +238,42 @@ public final class FanOut<I extends @Nullable Object, T> {
     return gathered;
   }
 
-  private FanOutLead<T> lead() {
+  /**
+   * Makes this fan-out follow its inputs even outside {@code resume}, and replay any number of
+   * times.
+   */
+  FanOut<I, T> asStep() {
+    step = true;
+    return this;
+  }
+
+  private FanOutLead<T> lead() throws InterruptedException {
     job.requireOpen();
     FanOutLead<T> lead = polled == null ? newLead() : polled;
     polled = null;
     return lead;
   }
 
-  private FanOutLead<T> newLead() {
+  private FanOutLead<T> newLead() throws InterruptedException {
+    boolean replaces = step || job.isResumed();
     Map<String, Integer> positions = new HashMap<>();
     Map<String, FanOutWorker.Task> tasks = new LinkedHashMap<>();
-    for (String name : job.names.of(gatherId, keys)) {
+    for (String name : replaces ? lastingNames() : job.names.of(gatherId, keys)) {
       int index = positions.size();
       positions.put(name, index);
-      tasks.put(name, me -> checked(name, worker.call(me, inputs.get(index))));
+      tasks.put(
+          name,
+          JobFanOuts.onBehalfOfCaller(me -> checked(name, worker.call(me, inputs.get(index)))));
     }
-    FanOutLead<T> lead = new FanOutLead<>(job, gatherId, type, tasks, executor);
+    FanOutLead<T> lead = new FanOutLead<>(job, gatherId, type, tasks, executor, replaces);
     options.forEach(option -> option.accept(lead.gathering));
+    if (step) {
+      job.attempts.forget(gatherId);
+    }
+    // A nested fan-out with its parent's ID would wait for itself, so it gets the usual conflict.
+    if (replaces && !tasks.isEmpty() && !job.isRunning(gatherId)) {
+      job.view.admin().job().makeWayFor(gatherId, lead.gathering.plan());
+    }
     if (callback.isPresent()) {
       lead.onResult(
           (name, result) -> {
@@ -259,6 +284,18 @@ public final class FanOut<I extends @Nullable Object, T> {
           });
     }
     return lead;
+  }
+
+  /** Returns names that the next run will find again, and whose stored results can be read. */
+  private List<String> lastingNames() {
+    for (Object key : keys) {
+      if (!WorkerNames.isRecognizable(key)) {
+        throw new InvalidRequestException(FanOutText.unrecognizable(gatherId, step, key));
+      }
+    }
+    return new ReadableNames(
+            job.view.scope().inLog(gatherId), type, job.view.admin().job().results(gatherId))
+        .of(job.names.of(gatherId, keys));
   }
 
   /** As a success, an unusable result would count toward a quorum, and could never be repeated. */

@@ -37,6 +37,7 @@ final class FanOutLead<T> implements GatherOwner {
   private final JobFanOuts job;
   private final Map<String, FanOutWorker.Task> tasks;
   private final Optional<Executor> executor;
+  private final boolean replaces;
   private final BlockingQueue<Runnable> forCaller = new LinkedBlockingQueue<>();
 
   /** Has a thread only while there is news. The common pool may be full of workers or leads. */
@@ -59,8 +60,10 @@ final class FanOutLead<T> implements GatherOwner {
       String gatherId,
       ResultType<T> type,
       Map<String, FanOutWorker.Task> tasks,
-      Optional<Executor> executor) {
+      Optional<Executor> executor,
+      boolean replaces) {
     this.job = job;
+    this.replaces = replaces;
     this.tasks = tasks;
     this.executor = executor;
     this.gathering =
@@ -227,6 +230,6 @@ final class FanOutLead<T> implements GatherOwner {
 
   @Override
   public Optional<String> warning(GatherSnapshot gather) {
-    return FanOutText.unusedResults(gather);
+    return replaces ? Optional.empty() : FanOutText.unusedResults(gather);
   }
 }

@@ -45,7 +45,8 @@ final class FanOutTeam implements Need {
   private final Optional<Executor> executor;
   private final BooleanSupplier storeIsFailing;
   private final List<FanOutWorker> workers;
-  private final AgentLease lead;
+  private final String gatherId;
+  private final Optional<AgentLease> lead;
   private final WorkerStarts starts;
   private final WorkerReleases releases = new WorkerReleases();
   private final StopWatcher watcher;
@@ -59,20 +60,26 @@ final class FanOutTeam implements Need {
    * Registers all agents, including the queued workers. Otherwise, the lead could lose a queued
    * worker through a registration that a killed process has left.
    *
+   * @param open whether the attempt is open. Any number of leads may replay one that has ended, so
+   *     they register no agent.
    * @param tasks the blocks to run, by worker
    */
   FanOutTeam(
       AgentSynchronizer synchronizer,
       String gatherId,
+      boolean open,
       Map<String, FanOutWorker.Task> tasks,
       Optional<Executor> executor) {
+    this.gatherId = gatherId;
     this.executor = executor;
     this.storeIsFailing = () -> isFailing(synchronizer.gathers(), gatherId);
     this.starts = new WorkerStarts(synchronizer.gathers(), gatherId, this, tasks.size());
     List<String> names = List.copyOf(tasks.keySet());
     List<AgentLease> leases =
-        register(synchronizer, gatherId, names, executor.isPresent() ? 0 : MOST_THREADS);
-    this.lead = leases.get(0);
+        open
+            ? register(synchronizer, gatherId, names, executor.isPresent() ? 0 : MOST_THREADS)
+            : List.of();
+    this.lead = leases.stream().findFirst();
     this.workers =
         IntStream.range(0, names.size())
             .mapToObj(
@@ -244,7 +251,7 @@ final class FanOutTeam implements Need {
       } else {
         WorkerReleases.withdrawWaits(workers);
       }
-      releases.release(workers, Optional.of(lead));
+      releases.release(workers, lead);
       ended = true;
     }
   }
@@ -267,6 +274,10 @@ final class FanOutTeam implements Need {
     while (!done.isDone() && end - Ticker.SYSTEM.nanos() > 0 && !storeIsFailing.getAsBoolean()) {
       Threads.await(STEP_NANOS, done);
     }
+  }
+
+  boolean isRunningAt(String id) {
+    return gatherId.equals(id) && lead.isPresent() && !ended;
   }
 
   /** Returns whether there is nothing left to stop or to wait for. */

@@ -2,8 +2,10 @@ package io.agentsync;
 
 import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.model.SyncStatus;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Explains a changed fan-out in terms of its inputs, because its caller never names a worker. */
 final class FanOutText {
@@ -15,18 +17,24 @@ final class FanOutText {
 
   static String mismatch(GatherSnapshot gather, Set<String> workers) {
     SyncStatus point = gather.status().point();
-    String wayOut =
-        gather.result().filter(it -> !it.success()).isPresent()
-                && !gather.status().failures().isEmpty()
-            ? "reopen the job first"
-            : "give this fan-out a new ID";
+
     if (workers.equals(point.required())) {
-      return "this fan-out was first run with another atLeast or quorum. Use the same options, or "
-          + wayOut;
+      return "this fan-out was first run with another atLeast or quorum. Use the same options, or run the job inside job.resume(...)";
     }
     long same = workers.stream().filter(point.required()::contains).count();
-    return "this fan-out was first run with other inputs (%d unchanged, %d new, %d missing). %s Pass the original inputs, or %s"
-        .formatted(same, workers.size() - same, point.required().size() - same, USE_KEYS, wayOut);
+    return "this fan-out was first run with other inputs (%d unchanged, %d new, %d missing). %s Pass the original inputs, or run the job inside job.resume(...), which works on the new inputs and keeps the other results"
+        .formatted(same, workers.size() - same, point.required().size() - same, USE_KEYS);
+  }
+
+  static String unrecognizable(String gatherId, boolean step, @Nullable Object input) {
+    return "%s of \"%s\" (a %s) cannot be recognized in another run, so its work would be repeated every time. It contains something that cannot be read, such as a lambda, a connection or a class whose module is not open to io.agentsync. %s"
+        .formatted(
+            step ? "The input" : "An input",
+            gatherId,
+            Objects.requireNonNull(input).getClass().getName(),
+            step
+                ? "Pass only the data that the result depends on."
+                : "Identify the inputs with keyedBy.");
   }
 
   static Optional<String> unusedResults(GatherSnapshot gather) {

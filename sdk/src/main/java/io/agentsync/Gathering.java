@@ -349,7 +349,7 @@ public final class Gathering<T> {
   /** Checks the options before it begins a session, so that an invalid call creates no store. */
   private LeadCall call(boolean stays) {
     SyncOptions settings = options.build();
-    GatherPlan plan = plan(settings.timeout().orElse(gathers.shared.timeout));
+    GatherPlan plan = plan();
     Request request =
         new Request(
             name.id(),
@@ -399,7 +399,9 @@ public final class Gathering<T> {
         new CancellationException());
   }
 
-  private GatherPlan plan(Duration timeout) {
+  /** Returns the plan, once the options have been checked. */
+  GatherPlan plan() {
+    Duration timeout = options.build().timeout().orElse(gathers.shared.timeout);
     int count =
         size.orElseThrow(
             () ->

@@ -8,7 +8,9 @@ import io.agentsync.internal.syncpoint.LeadOperation.Request;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.GatherStatus;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -22,6 +24,9 @@ final class JobFanOuts {
   /** How long closing waits for interrupted blocks, which may still return a result. */
   private static final Duration TO_UNWIND = Duration.ofSeconds(1);
 
+  /** The jobs whose {@code resume} this thread is working for, each with its store. */
+  private static final ThreadLocal<Set<List<String>>> WORKS_FOR = ThreadLocal.withInitial(Set::of);
+
   /** Owns the waits of the leads. */
   final AgentSynchronizer view;
 
@@ -31,11 +36,77 @@ final class JobFanOuts {
   private final AgentSynchronizer lasting;
   private final Set<FanOutTeam> teams = ConcurrentHashMap.newKeySet();
   private final AtomicBoolean closed = new AtomicBoolean();
+  private volatile boolean resumed;
+
+  /** Ends a call's time inside {@code resume}. */
+  interface Resumed extends AutoCloseable {
+    @Override
+    void close();
+  }
 
   JobFanOuts(AgentSynchronizer view, AgentSynchronizer lasting) {
     this.view = view;
     this.lasting = lasting;
     this.attempts = new CollectedAttempts(view);
+  }
+
+  /** Lets the fan-outs that begin from now on replace attempts that had other inputs (JOB-10). */
+  Resumed resumed() {
+    Set<List<String>> before = WORKS_FOR.get();
+    Set<List<String>> now = new HashSet<>(before);
+    now.add(key());
+    WORKS_FOR.set(now);
+    // The block replays what an earlier call has collected.
+    attempts.forgetAll();
+    resumed = true;
+    return () -> {
+      resumed = false;
+      restore(before);
+    };
+  }
+
+  boolean isResumed() {
+    return resumed;
+  }
+
+  /**
+   * Returns whether this thread runs a block of {@code resume} for this job, or one of its workers.
+   */
+  boolean isOwnWork() {
+    return WORKS_FOR.get().contains(key());
+  }
+
+  /**
+   * Returns a task that counts as work for the same calls of {@code resume} as this thread does.
+   */
+  static FanOutWorker.Task onBehalfOfCaller(FanOutWorker.Task task) {
+    Set<List<String>> caller = WORKS_FOR.get();
+    return me -> {
+      Set<List<String>> before = WORKS_FOR.get();
+      WORKS_FOR.set(caller);
+      try {
+        return task.call(me);
+      } finally {
+        restore(before);
+      }
+    };
+  }
+
+  private static void restore(Set<List<String>> jobs) {
+    if (jobs.isEmpty()) {
+      WORKS_FOR.remove();
+    } else {
+      WORKS_FOR.set(jobs);
+    }
+  }
+
+  private List<String> key() {
+    return List.of(view.location(), view.run().orElseThrow());
+  }
+
+  /** Returns whether one of this object's own fan-outs is running under an ID. */
+  boolean isRunning(String gatherId) {
+    return teams.stream().anyMatch(it -> it.isRunningAt(gatherId));
   }
 
   /** Registers a lead and the workers that still have work to do. */
@@ -50,7 +121,8 @@ final class JobFanOuts {
       left.clear();
     }
     known.ifPresent(it -> it.status().succeeded().forEach(left::remove));
-    FanOutTeam team = new FanOutTeam(lasting, lead.id(), left, executor);
+    boolean ended = known.filter(it -> !it.status().point().open()).isPresent();
+    FanOutTeam team = new FanOutTeam(lasting, lead.id(), !ended, left, executor);
     teams.removeIf(FanOutTeam::isOver);
     teams.add(team);
     try {

@@ -102,6 +102,13 @@ final class JoinedAgent {
     lease.update(AgentStatus.ACTIVE, FreeText.action(action), expected);
   }
 
+  /** Records that the agent has reached the end of its work, which a stop does not. */
+  void conclude() {
+    if (!closed.get()) {
+      lease.update(AgentStatus.INACTIVE, "finished", Optional.empty());
+    }
+  }
+
   void close(Optional<AgentFailure> failure) {
     if (closed.compareAndSet(false, true)) {
       try (lease) {

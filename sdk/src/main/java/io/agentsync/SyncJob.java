@@ -1,11 +1,14 @@
 package io.agentsync;
 
 import io.agentsync.admin.JobAdmin;
+import io.agentsync.model.Arguments;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Names;
 import io.agentsync.model.ResultType;
 import io.agentsync.model.text.Scope;
+import java.time.Duration;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -26,9 +29,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The job lives in the store, and this object is only a handle. Another process participates by
  * opening the same {@link #id} with {@link AgentSynchronizer#job(String)}, or by setting {@code
- * AGENT_SYNC_JOB}. A program that is restarted with the same ID continues where it stopped. After a
- * failure, {@link #reopen()} lets it repeat only what failed, and {@link #cancel()} ends the job
- * from anywhere.
+ * AGENT_SYNC_JOB}. A program that runs inside {@link #resume} can be run again with the same ID
+ * after any failure or crash, and repeats only what is missing. {@link #cancel()} ends the job from
+ * anywhere.
  *
  * <p>This class is thread-safe.
  */
@@ -55,6 +58,91 @@ public final class SyncJob implements AutoCloseable {
   /** Returns the ID, with which another process opens the same job. */
   public String id() {
     return id;
+  }
+
+  /**
+   * Runs the whole job, so that running it again always works. Whatever went wrong, fix it and call
+   * this method with the same job ID: the block finishes, and repeats only the work that is missing
+   * or whose input has changed.
+   *
+   * <pre>{@code
+   * try (SyncJob job = sync.job("report-42")) {
+   *   Duration limit = Duration.ofMinutes(2);
+   *   String report = job.resume(lead -> {
+   *     String plan = job.step("plan", "energy", String.class, limit, (me, question) -> "wind,tides");
+   *     Gathered<String> found =
+   *         job.fanOut("findings", List.of(plan.split(",")), String.class, (me, topic) -> "All about " + topic)
+   *             .within(limit)
+   *             .await();
+   *     List<String> findings = List.copyOf(found.values().values());
+   *     return job.step("summary", findings, String.class, limit, (me, all) -> String.join(". ", all));
+   *   });
+   * }
+   * }</pre>
+   *
+   * <p><b>What is repeated.</b> The block itself runs every time, so put expensive work into a
+   * {@link #step} or a {@link #fanOut} of this object. Their stored results are replayed. A gather
+   * that has failed, or has met only its minimum, gets one new attempt for each call. A gather that
+   * its quorum, an excuse or an operator has ended keeps its outcome until you {@link
+   * #reopen(String)} it. A fan-out works on any inputs that are new, and repeats those whose
+   * results no longer fit its type.
+   *
+   * <p><b>What is not noticed.</b> Only the inputs are compared. If you change the code, a variable
+   * that it captures or a file that it reads, the stored results are still replayed, so use a new
+   * job ID.
+   *
+   * <p><b>Duplicates.</b> The block runs as the agent {@code resume:lead}, and an exception in it
+   * fails the job. A second caller, in any process, waits for the first and then replays the block,
+   * so both get the same outcome. If the first dies or is stopped, the second takes over. Each
+   * input gets one stored result, but its work may run twice if a process has lost its connection
+   * to the store.
+   *
+   * @throws InvalidRequestException if the job is canceled, or this call is nested in another one
+   *     for the same job
+   * @throws InterruptedException if the thread is interrupted, which the next call recovers from
+   */
+  public <T extends @Nullable Object, E extends Exception> T resume(Agent.Task<T, E> block)
+      throws E, InterruptedException {
+    Arguments.require("block", block);
+    begun = true;
+    return new ResumedRun<>(fanOuts, block).call();
+  }
+
+  /**
+   * Does one piece of work on another thread, stores its result and returns it. With the same ID
+   * and input, the step replays that result. With another input, it runs again. After a failure,
+   * {@link #resume} gives it a new attempt.
+   *
+   * @param stepId names the step, which is a {@link FanOut} with one input
+   * @param input everything that the result depends on; it is compared by its contents
+   * @param type the class of the result, which is stored as JSON
+   * @param timeout the time after which the work is interrupted, and the step fails
+   * @return the result, which is null only if the type is {@code Void} or {@code Object}
+   * @throws GatherFailedException if the work has failed or timed out, or the job is canceled
+   * @throws InvalidRequestException if the input cannot be compared, as with a lambda or a
+   *     connection
+   */
+  public <I extends @Nullable Object, T> T step(
+      String stepId,
+      I input,
+      Class<T> type,
+      Duration timeout,
+      FanOut.Worker<? super I, ? extends T> work)
+      throws InterruptedException {
+    return step(stepId, input, ResultType.of(type), timeout, work);
+  }
+
+  /** Like the other form, for generic results such as {@code List<String>}. */
+  @SuppressWarnings("NullAway") // Callers with any other type should not have to check for null.
+  public <I extends @Nullable Object, T> T step(
+      String stepId,
+      I input,
+      ResultType<T> type,
+      Duration timeout,
+      FanOut.Worker<? super I, ? extends T> work)
+      throws InterruptedException {
+    FanOut<I, T> one = fanOut(stepId, Collections.singletonList(input), type, work);
+    return one.asStep().within(timeout).await().value(0).orElse(null);
   }
 
   /**

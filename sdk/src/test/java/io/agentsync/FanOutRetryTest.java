@@ -62,7 +62,8 @@ class FanOutRetryTest extends SyncJobTestBase {
             "g",
             ResultType.of(String.class),
             Map.of(),
-            Optional.empty());
+            Optional.empty(),
+            false);
     GatherOwner overtaken =
         new GatherOwner() {
           @Override
@@ -97,18 +98,18 @@ class FanOutRetryTest extends SyncJobTestBase {
   }
 
   @Test
-  void otherInputsAfterASuccessNeedANewId() throws Exception {
+  void otherInputsAfterASuccessNeedResume() throws Exception {
     fanOut(this::echo).await();
 
     assertThatThrownBy(withOtherInputs()::await)
-        .hasMessageContainingAll("1 unchanged, 1 new, 2 missing", "keyedBy", "a new ID");
+        .hasMessageContainingAll("1 unchanged, 1 new, 2 missing", "keyedBy", "job.resume");
   }
 
   @Test
-  void otherInputsAfterAFailureNeedAReopening() throws Exception {
+  void otherInputsAfterAFailureNeedResume() throws Exception {
     fanOut((me, input) -> input.equals("a") ? broken() : input).awaitOutcome();
 
-    assertThatThrownBy(withOtherInputs()::await).hasMessageContaining("reopen the job first");
+    assertThatThrownBy(withOtherInputs()::await).hasMessageContaining("job.resume");
     job.reopen();
     assertThat(withOtherInputs().await().warnings())
         .singleElement()

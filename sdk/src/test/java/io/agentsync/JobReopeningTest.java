@@ -47,7 +47,7 @@ class JobReopeningTest {
     assertThat(reopen())
         .isEqualTo(
             new ReopenReport.Item(
-                "g", Effect.REOPENED, 2, Set.of("a"), Set.of("b"), Optional.empty()));
+                "g", Effect.REOPENED, 2, Set.of("a"), Set.of("b"), Optional.empty(), Map.of()));
     jobs.in("j").gathers().deliver("g", "b", "B");
     assertThat(lead(jobs.in("j")).await().values()).isEqualTo(Map.of("a", "A", "b", "B"));
   }
@@ -60,7 +60,7 @@ class JobReopeningTest {
     assertThat(reopen())
         .isEqualTo(
             new ReopenReport.Item(
-                "g", Effect.ALREADY_OPEN, 2, Set.of("a"), Set.of("b"), Optional.empty()));
+                "g", Effect.ALREADY_OPEN, 2, Set.of("a"), Set.of("b"), Optional.empty(), Map.of()));
   }
 
   @Test

@@ -6,8 +6,12 @@ import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.inspect.jobs.JobCanceling;
 import io.agentsync.internal.inspect.jobs.JobReopening;
+import io.agentsync.internal.inspect.jobs.JobResuming;
+import io.agentsync.internal.naming.WorkerNames;
 import io.agentsync.internal.session.StoreHandle;
+import io.agentsync.internal.syncpoint.GatherPlan;
 import io.agentsync.internal.syncpoint.GatherSnapshot;
+import io.agentsync.internal.syncpoint.ReopenOperation.Retry;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
@@ -26,14 +30,18 @@ import io.agentsync.model.report.Stop;
 import io.agentsync.model.report.StopWatcher;
 import io.agentsync.model.text.FreeText;
 import io.agentsync.model.text.Scope;
+import io.agentsync.model.text.StoredPayload;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Cancels, reopens and watches one job, for both the SDK and {@code sync-diag}. This class is
- * thread-safe.
+ * Cancels, reopens, resumes and watches one job, for both the SDK and {@code sync-diag}. This class
+ * is thread-safe.
  */
 public final class JobAdmin {
 
@@ -44,6 +52,7 @@ public final class JobAdmin {
   private final String id;
   private final JobCanceling canceling;
   private final JobReopening reopening;
+  private final JobResuming resuming;
 
   JobAdmin(
       JournalStore store,
@@ -59,6 +68,7 @@ public final class JobAdmin {
     this.id = id;
     this.canceling = new JobCanceling(store, handle, time, id, operator);
     this.reopening = new JobReopening(store, handle, time, id, operator);
+    this.resuming = new JobResuming(reopening);
   }
 
   public String id() {
@@ -125,13 +135,66 @@ public final class JobAdmin {
   public ReopenReport reopen(Optional<String> gatherId, boolean dryRun) {
     gatherId.ifPresent(it -> Names.require("gather ID", it));
     requireKnown();
+    requireNotCanceled("reopened");
+    return reopening.run(gatherId.isPresent() ? Retry.NAMED : Retry.FAILED, gatherId, dryRun);
+  }
+
+  /**
+   * Refuses to continue a canceled job.
+   *
+   * @param how what cannot be done to such a job, as in {@code reopened}
+   */
+  public void requireNotCanceled(String how) {
     Optional<Cancellation> canceled = cancellation();
     if (canceled.isPresent()) {
       throw new InvalidRequestException(
-          "Job %s in %s was canceled by %s, so it cannot be reopened. Start a job with a new ID."
-              .formatted(id, store.location(), canceled.get().actor()));
+          "Job %s in %s was canceled by %s, so it cannot be %s. Start a job with a new ID."
+              .formatted(id, store.location(), canceled.get().actor(), how));
     }
-    return reopening.run(gatherId, dryRun);
+  }
+
+  /**
+   * Prepares the job for its program to run again (JOB-10). This does nothing to an unknown job.
+   *
+   * @throws InvalidRequestException if the job is canceled
+   */
+  public ReopenReport resume() throws InterruptedException {
+    requireNotCanceled("resumed");
+    return resuming.resume();
+  }
+
+  /** Returns whether the previous holder of an agent's name has died or was stopped. */
+  public boolean wasCutShort(String holder) {
+    return resuming.wasCutShort(holder);
+  }
+
+  /**
+   * Waits until no other lead is waiting at a gather, and then reopens it if it has another plan,
+   * or else renews its deadline.
+   */
+  @SuppressWarnings("exports")
+  public void makeWayFor(String gatherId, GatherPlan plan) throws InterruptedException {
+    resuming.makeWayFor(gatherId, plan);
+  }
+
+  /**
+   * Does the same for a step of the tool, and returns the names of its lead and its worker.
+   *
+   * @param input the texts that the step's result depends on
+   */
+  public StepAgents makeWayForStep(String gatherId, List<String> input, Duration timeout)
+      throws InterruptedException {
+    String worker = new WorkerNames().of(Names.require("step ID", gatherId), List.of(input)).get(0);
+    makeWayFor(gatherId, new GatherPlan(Set.of(worker), 1, Optional.empty(), timeout));
+    return new StepAgents(WorkerNames.ofLead(gatherId), worker);
+  }
+
+  /** The lead and the only worker of a step. */
+  public record StepAgents(String lead, String worker) {}
+
+  /** Returns the stored results of all workers that have ever succeeded at a gather. */
+  public Map<String, Optional<StoredPayload>> results(String gatherId) {
+    return resuming.results(gatherId);
   }
 
   /** Returns the newest attempt of each gather that has been reopened. */

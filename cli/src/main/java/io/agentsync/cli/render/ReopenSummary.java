@@ -23,7 +23,10 @@ public record ReopenSummary(String store, ReopenReport report, UnaryOperator<Str
   @Override
   public List<String> table(TextStyle style) {
     List<String> lines = new ArrayList<>(List.of(style.plain("Store: " + store)));
-    report.gathers().forEach(gather -> lines.addAll(AdviceLines.of("", sentence(gather), style)));
+    for (ReopenReport.Item gather : report.gathers()) {
+      lines.addAll(AdviceLines.of("", sentence(gather), style));
+      gather.toStop().ifPresent(it -> lines.addAll(AdviceLines.of("", it, style)));
+    }
     if (report.reopened().isEmpty()) {
       lines.addAll(
           AdviceLines.of(
@@ -72,6 +75,13 @@ public record ReopenSummary(String store, ReopenReport report, UnaryOperator<Str
               "%s succeeded with %s.%s To reopen it anyway, run: %s"
                   .formatted(
                       gather.id(), results, remaining, JobText.reopen(report.job(), gather.id())));
+      case EXTENDED ->
+          "%s is still open with %s, and has a whole timeout again."
+              .formatted(gather.id(), results);
+      case ABORTED ->
+          commands.apply(
+              "An operator has ended %s as a failure. To reopen it anyway, run: %s"
+                  .formatted(gather.id(), JobText.reopen(report.job(), gather.id())));
       case COMPLETE -> "%s has all of its results.".formatted(gather.id());
     };
   }

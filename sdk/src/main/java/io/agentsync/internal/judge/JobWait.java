@@ -8,6 +8,7 @@ import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.WaitStatus;
+import io.agentsync.model.text.FanOutNames;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -62,7 +63,9 @@ public record JobWait(
   boolean answersFor(JobAgent agent) {
     Gather gather = gather().orElse(null);
     if (gather != null) {
-      return answersForWorker(gather, agent) || hasReplacedLead(gather, agent);
+      return answersForWorker(gather, agent)
+          || hasReplacedLead(gather, agent)
+          || hasOutlivedItsLead(gather, agent);
     }
     if (!agent.latest().from().isAfter(leftOutEarlier.getOrDefault(agent.name(), Instant.MIN))) {
       return true;
@@ -101,6 +104,13 @@ public record JobWait(
         && gather.hasLedOnlyEarlier(agent.name())
         && agent.ending().isFailure()
         && gather.first().filter(lead -> lead.at().wall().isBefore(agent.lastSign())).isEmpty();
+  }
+
+  /** A fan-out that replays its outcome does not register its lead again. */
+  private boolean hasOutlivedItsLead(Gather gather, JobAgent agent) {
+    return gather.collected()
+        && agent.ending() instanceof Ending.Died
+        && agent.name().equals(FanOutNames.ofLead(id()));
   }
 
   private static boolean beganBeforeReopening(Gather gather, JobAgent agent) {

@@ -1,6 +1,7 @@
 package io.agentsync.internal.naming;
 
 import io.agentsync.model.Names;
+import io.agentsync.model.text.FanOutNames;
 import java.nio.file.Path;
 import java.text.Normalizer;
 import java.util.ArrayList;
@@ -40,7 +41,7 @@ public final class WorkerNames {
       Collections.synchronizedMap(new IdentityHashMap<>());
 
   public static String ofLead(String gatherId) {
-    String name = gatherId + "-lead";
+    String name = FanOutNames.ofLead(gatherId);
     return Names.allowed(name) ? name : "lead-" + id(gatherId);
   }
 
@@ -60,6 +61,17 @@ public final class WorkerNames {
       names.add(label.isEmpty() || label.endsWith("-") ? label + id : label + "-" + id);
     }
     return List.copyOf(names);
+  }
+
+  /** Returns the name under which a worker repeats its work, because a success is final (G-5). */
+  public static String successorOf(String worker) {
+    return worker.substring(0, worker.length() - ShortIds.LENGTH) + id(worker);
+  }
+
+  /** Returns whether an input would get the same name in another JVM. */
+  public static boolean isRecognizable(@Nullable Object input) {
+    return InputDigest.of(input, any -> ShortIds.random())
+        .equals(InputDigest.of(input, any -> ShortIds.random()));
   }
 
   private static String id(String... parts) {

@@ -27,6 +27,7 @@ import io.agentsync.model.Names;
 import io.agentsync.model.Straggler;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.WorkerFailure;
+import io.agentsync.model.text.StoredPayload;
 import io.agentsync.model.text.WaitKind;
 import java.time.Duration;
 import java.time.Instant;
@@ -306,6 +307,27 @@ public final class Gather extends Generation {
     return hasBegun() ? tally().isHopeless() : workers.anyGivenUp();
   }
 
+  boolean hasFailedWorker() {
+    return !workers.placed(it -> it.is(FAILED) || it.is(LOST)).isEmpty();
+  }
+
+  /** Returns whether its quorum, its excuses or an operator have ended it without some workers. */
+  boolean endedOnPurpose() {
+    return end != null
+        && (end.outcome() == SyncOutcome.COMPLETED
+            || end.actor().isPresent()
+            || (completed()
+                && excused().size() + workers.successes() == plan().orElseThrow().size()));
+  }
+
+  /** Returns the result of every worker that has succeeded, whether or not it counts here. */
+  public Map<String, Optional<StoredPayload>> allResults() {
+    Map<String, Optional<StoredPayload>> results = new HashMap<>();
+    workers.allSuccesses().forEach((worker, fate) -> results.put(worker, fate.result()));
+    lateSuccesses.forEach((worker, fate) -> results.put(worker, fate.result()));
+    return results;
+  }
+
   /** Returns whether every worker of the plan has succeeded. */
   boolean hasAllResults() {
     return plan().filter(it -> it.size() == workers.successes()).isPresent();
@@ -566,7 +588,8 @@ public final class Gather extends Generation {
     counted(record.op(), record.at(), Optional.empty());
   }
 
-  boolean accepts(GatherPlan other) {
+  /** Returns whether a lead with this plan shares the outcome of this attempt (G-3). */
+  public boolean accepts(GatherPlan other) {
     return plan().map(other::agreesWith).orElse(true);
   }
 
@@ -600,7 +623,10 @@ public final class Gather extends Generation {
     }
     if (open()) {
       Optional<String> reason =
-          Optional.of("workers had failed, and it was reopened without a lead");
+          Optional.of(
+              hasFailedWorker()
+                  ? "workers had failed, and it was reopened without a lead"
+                  : "it had no lead, and was reopened for other workers");
       end = new End(SyncOutcome.ABORTED, reason, Optional.empty(), record.op(), record.at());
     }
     Gather next = new Gather(record, attempts, receipts);

@@ -8,24 +8,39 @@ import java.util.Set;
 /**
  * Gives a gather a new attempt (JOB-4).
  *
- * @param partial whether a gather that succeeded without some of its workers is reopened too
  * @param unattendedAt the {@linkplain Gather#lastOp last record} as of which the caller has found
  *     no living lead, if it has found none
  * @param written the record that was appended; empty before that
  */
 public record ReopenOperation(
-    String actor, boolean partial, Optional<String> unattendedAt, Optional<Reopen> written)
+    String actor, Purpose purpose, Optional<String> unattendedAt, Optional<Reopen> written)
     implements Operation<ReopenOperation.Result> {
+
+  /** Why the caller wants a new attempt, which decides whether the gather gets one. */
+  public sealed interface Purpose {}
+
+  /** A new attempt for the workers that have no result. */
+  public enum Retry implements Purpose {
+    /** Only after a failure. */
+    FAILED,
+    /** Also after a success without some workers. */
+    NAMED,
+    /** Whenever the workers are missing by accident, and not by someone's decision (JOB-10). */
+    RESUMED
+  }
+
+  /** A new attempt for other workers, unless the newest attempt admits their plan (JOB-10). */
+  public record Replace(GatherPlan plan) implements Purpose {}
 
   /** What the operation has found. Only {@code REOPENED} is a change. */
   public enum Effect {
     REOPENED,
     ALREADY_OPEN,
-    /**
-     * It has succeeded without some workers, and the caller did not ask to reopen such a gather.
-     */
+    /** It has succeeded without some workers, and the caller's purpose leaves it at that. */
     PARTIAL,
-    /** Every worker has succeeded. */
+    /** An operator has ended it as a failure, which only {@code reopen} undoes. */
+    ABORTED,
+    /** Every worker has succeeded, or the attempt has the plan that the caller wants. */
     COMPLETE,
     /** The gather has no journal, or its journal has been closed. */
     GONE
@@ -35,8 +50,8 @@ public record ReopenOperation(
   public record Result(Effect effect, long attempt, Set<String> succeeded) {}
 
   /** Returns the operation before its first step. */
-  public static ReopenOperation of(String actor, boolean partial, Optional<String> unattendedAt) {
-    return new ReopenOperation(actor, partial, unattendedAt, Optional.empty());
+  public static ReopenOperation of(String actor, Purpose purpose, Optional<String> unattendedAt) {
+    return new ReopenOperation(actor, purpose, unattendedAt, Optional.empty());
   }
 
   @Override
@@ -57,19 +72,33 @@ public record ReopenOperation(
     Optional<String> after = newest.open() ? unattendedAt : Optional.empty();
     Reopen record = new Reopen(freshOp, newest.number() + 1, after, actor, now);
     return new Step.Append<>(
-        record, new ReopenOperation(actor, partial, unattendedAt, Optional.of(record)));
+        record, new ReopenOperation(actor, purpose, unattendedAt, Optional.of(record)));
   }
 
   /** Returns what the operation would do to the newest attempt of a gather. */
   public Effect effectOn(Gather newest) {
     if (newest.open()) {
       boolean unattended = unattendedAt.equals(Optional.of(newest.lastOp()));
-      return unattended && newest.isFailing() ? Effect.REOPENED : Effect.ALREADY_OPEN;
+      return unattended && endsOpenAttempt(newest) ? Effect.REOPENED : Effect.ALREADY_OPEN;
+    }
+    if (purpose instanceof Replace replace) {
+      return newest.accepts(replace.plan()) ? Effect.COMPLETE : Effect.REOPENED;
     }
     if (newest.hasAllResults()) {
       return Effect.COMPLETE;
     }
-    return newest.completed() && !partial ? Effect.PARTIAL : Effect.REOPENED;
+    if (purpose == Retry.RESUMED && newest.endedOnPurpose()) {
+      return newest.completed() ? Effect.PARTIAL : Effect.ABORTED;
+    }
+    return newest.completed() && purpose == Retry.FAILED ? Effect.PARTIAL : Effect.REOPENED;
+  }
+
+  private boolean endsOpenAttempt(Gather open) {
+    if (purpose instanceof Replace replace) {
+      return !open.accepts(replace.plan());
+    }
+    // With a minimum, a stale failure could end the attempt before its worker has started again.
+    return open.isFailing() || (purpose == Retry.RESUMED && open.hasFailedWorker());
   }
 
   private static Step<Result> done(Effect effect, Gather attempt) {

@@ -1,5 +1,6 @@
 package io.agentsync.internal.thread;
 
+import java.time.Duration;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
@@ -113,6 +114,10 @@ public final class Threads {
   /** Sleeps, even if the thread is interrupted. */
   public static void pause(long nanos) {
     uninterruptibly(nanos, new CountDownLatch(1)::await);
+  }
+
+  public static void pauseInterruptibly(Duration time) throws InterruptedException {
+    boolean unused = new CountDownLatch(1).await(time.toNanos(), TimeUnit.NANOSECONDS);
   }
 
   /** Shuts an executor down, and waits at most ten seconds for its work. */

@@ -1,6 +1,8 @@
 package io.agentsync.model.report;
 
+import io.agentsync.model.text.Phrases;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -11,10 +13,14 @@ import java.util.Set;
  */
 public record ReopenReport(String job, boolean dryRun, List<Item> gathers) {
 
-  /** What became of a gather. Only {@code REOPENED} is a change. */
+  /** What became of a gather. Only {@code REOPENED} and {@code EXTENDED} are changes. */
   public enum Effect {
     REOPENED,
     ALREADY_OPEN,
+    /** It is open without a live lead, and {@code resume} has given it a whole timeout again. */
+    EXTENDED,
+    /** An operator has ended it as a failure, so {@code resume} leaves it alone. */
+    ABORTED,
     /** It has succeeded without some workers, so it is reopened only by its ID. */
     PARTIAL,
     /** Every worker has succeeded. */
@@ -28,6 +34,8 @@ public record ReopenReport(String job, boolean dryRun, List<Item> gathers) {
    * @param succeeded the workers whose results are kept
    * @param remaining the workers without a result, as far as their names are known
    * @param reachedQuorum the quorum of the attempt that was found, if these results reach it
+   * @param running the remaining workers that have outlived the previous attempt, each with its
+   *     process
    */
   public record Item(
       String id,
@@ -35,7 +43,26 @@ public record ReopenReport(String job, boolean dryRun, List<Item> gathers) {
       long attempt,
       Set<String> succeeded,
       Set<String> remaining,
-      Optional<Integer> reachedQuorum) {}
+      Optional<Integer> reachedQuorum,
+      Map<String, String> running) {
+
+    public Item as(Effect other) {
+      return new Item(id, other, attempt, succeeded, remaining, reachedQuorum, running);
+    }
+
+    /** Says which processes keep their workers from starting again, if there are any. */
+    public Optional<String> toStop() {
+      List<String> names =
+          running.entrySet().stream()
+              .map(it -> "%s (%s)".formatted(it.getKey(), it.getValue()))
+              .toList();
+      return names.isEmpty()
+          ? Optional.empty()
+          : Optional.of(
+              "Still running from the previous attempt of %s: %s. Such a worker can still deliver, but cannot start a second time. If it hangs, stop its process first."
+                  .formatted(id, Phrases.some(names)));
+    }
+  }
 
   /** Returns the IDs of the gathers that got a new attempt. */
   public List<String> reopened() {

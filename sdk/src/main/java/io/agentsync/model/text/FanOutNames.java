@@ -21,4 +21,9 @@ public final class FanOutNames {
         ? name.substring(0, name.length() - DIGEST - 1)
         : name;
   }
+
+  /** Returns the name of a fan-out's lead, unless the gather's ID is too long for it. */
+  public static String ofLead(String gatherId) {
+    return gatherId + "-lead";
+  }
 }

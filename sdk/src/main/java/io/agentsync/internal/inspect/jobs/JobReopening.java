@@ -1,15 +1,21 @@
 package io.agentsync.internal.inspect.jobs;
 
+import io.agentsync.internal.follow.AgentReader;
 import io.agentsync.internal.follow.JournalReader;
+import io.agentsync.internal.follow.SignsOfLifeReader;
 import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.follow.SyncPointReader;
+import io.agentsync.internal.registry.Assignment;
+import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.session.StoreHandle;
 import io.agentsync.internal.syncpoint.DeadlineClock;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherPlan;
 import io.agentsync.internal.syncpoint.Operation.Step;
 import io.agentsync.internal.syncpoint.ReopenOperation;
+import io.agentsync.internal.syncpoint.ReopenOperation.Purpose;
 import io.agentsync.internal.syncpoint.ReopenOperation.Result;
+import io.agentsync.internal.syncpoint.ReopenOperation.Retry;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
@@ -18,6 +24,7 @@ import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.JournalStore.Life;
 import io.agentsync.journal.Space;
 import io.agentsync.model.InvalidRequestException;
+import io.agentsync.model.Liveness;
 import io.agentsync.model.Moment;
 import io.agentsync.model.Names;
 import io.agentsync.model.Problem;
@@ -29,10 +36,14 @@ import io.agentsync.model.report.ReopenReport.Item;
 import io.agentsync.model.report.Reopened;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -44,20 +55,24 @@ public record JobReopening(
 
   private static final String PREVIEW = "preview";
 
-  /** What to do to one gather, and what that would lead to. */
+  /**
+   * What to do to one gather, and what that would lead to.
+   *
+   * @param endedAt when the attempt that was read had ended, unless it was open
+   */
   private record Plan(
       JournalName name,
       ReopenOperation operation,
       Set<String> workers,
       Optional<Integer> quorum,
+      Optional<Instant> endedAt,
       Result expected) {}
 
-  /** Reopens one gather, or all that have failed. Nothing is written unless all can be read. */
-  public ReopenReport run(Optional<String> gatherId, boolean dryRun) {
-    List<JournalName> names = select(gatherId);
-    StoreView batch = StoreView.of(store).prefetch(names);
-    List<Plan> plans =
-        names.stream().flatMap(it -> plan(batch, it, gatherId.isPresent()).stream()).toList();
+  /**
+   * Reopens one gather, or all that suit the purpose. Nothing is written unless all can be read.
+   */
+  public ReopenReport run(Purpose purpose, Optional<String> gatherId, boolean dryRun) {
+    List<Plan> plans = plans(purpose, gatherId);
     List<Item> expected = plans.stream().map(it -> item(it, it.expected())).toList();
     if (dryRun
         || expected.stream()
@@ -70,6 +85,21 @@ public record JobReopening(
     // A cleanup may have moved the job to the history before its gathers were open.
     handle.session().jobs().enter(job);
     return new ReopenReport(job, false, done);
+  }
+
+  private List<Plan> plans(Purpose purpose, Optional<String> gatherId) {
+    List<JournalName> names = select(gatherId);
+    StoreView batch = StoreView.of(store).prefetch(names);
+    return names.stream().flatMap(it -> plan(batch, it, purpose).stream()).toList();
+  }
+
+  /**
+   * Returns whether a gather to resume has ended after a time, and its workers are still running.
+   */
+  boolean hasWorkersSince(Instant since) {
+    return plans(Retry.RESUMED, Optional.empty()).stream()
+        .filter(it -> it.endedAt().filter(since::isBefore).isPresent())
+        .anyMatch(it -> !item(it, it.expected()).running().isEmpty());
   }
 
   /** Returns the newest attempt of each gather that has been reopened. */
@@ -111,7 +141,7 @@ public record JobReopening(
   }
 
   /** Takes the steps on a copy of the state that no other process sees. */
-  private Optional<Plan> plan(StoreView view, JournalName name, boolean partial) {
+  private Optional<Plan> plan(StoreView view, JournalName name, Purpose purpose) {
     SyncPoint point = read(view, name);
     Gather newest = point.gather().orElse(null);
     if (newest == null) {
@@ -121,11 +151,16 @@ public record JobReopening(
     ReopenOperation operation =
         ReopenOperation.of(
             operator,
-            partial,
-            isUnattended(newest) ? Optional.of(newest.lastOp()) : Optional.empty());
-    new DeadlineClock()
-        .judge(newest, now)
-        .ifPresent(passed -> point.accept(newest.endAtDeadline(passed, PREVIEW + "-timeout", now)));
+            purpose,
+            newest.open() && !isAttended(newest) ? Optional.of(newest.lastOp()) : Optional.empty());
+    Optional<Instant> endedAt = newest.end().map(it -> it.at().wall());
+    // A gather that is resumed gets a new deadline instead.
+    if (purpose != Retry.RESUMED || isAttended(newest)) {
+      new DeadlineClock()
+          .judge(newest, now)
+          .ifPresent(
+              passed -> point.accept(newest.endAtDeadline(passed, PREVIEW + "-timeout", now)));
+    }
     Step<Result> step = operation.next(point, now, PREVIEW);
     if (step instanceof Step.Append<Result> append) {
       point.accept(append.record());
@@ -139,7 +174,7 @@ public record JobReopening(
     Optional<Integer> quorum =
         newest.plan().filter(it -> it.endRules().quorum()).flatMap(GatherPlan::atLeast);
     return Optional.of(
-        new Plan(name, operation, workers, quorum, ((Step.Done<Result>) step).result()));
+        new Plan(name, operation, workers, quorum, endedAt, ((Step.Done<Result>) step).result()));
   }
 
   private static SyncPoint read(StoreView view, JournalName name) {
@@ -151,11 +186,12 @@ public record JobReopening(
     return reading == null ? new SyncPoint() : reading.state();
   }
 
-  private boolean isUnattended(Gather gather) {
+  /** Returns whether a gather is open, and a live lead is waiting there. */
+  boolean isAttended(Gather gather) {
     return gather.open()
         && gather.claims().stream()
             .flatMap(claim -> claim.session().stream())
-            .noneMatch(session -> store.probe(session) == Life.ALIVE);
+            .anyMatch(session -> store.probe(session) == Life.ALIVE);
   }
 
   private Item apply(Plan plan) {
@@ -167,7 +203,7 @@ public record JobReopening(
       return item(plan, result);
     }
     // If a record has counted since the gather was read, the decision has to be made again.
-    return plan(StoreView.of(store), plan.name(), plan.operation().partial())
+    return plan(StoreView.of(store), plan.name(), plan.operation().purpose())
         .filter(
             next ->
                 result.effect() == ReopenOperation.Effect.ALREADY_OPEN
@@ -182,6 +218,7 @@ public record JobReopening(
           case REOPENED -> Effect.REOPENED;
           case ALREADY_OPEN -> Effect.ALREADY_OPEN;
           case PARTIAL -> Effect.PARTIAL;
+          case ABORTED -> Effect.ABORTED;
           case COMPLETE -> Effect.COMPLETE;
           case GONE ->
               throw new InvalidRequestException(
@@ -196,6 +233,37 @@ public record JobReopening(
         result.attempt(),
         Names.sorted(result.succeeded()),
         Names.sorted(remaining),
-        plan.quorum().filter(it -> it <= result.succeeded().size()));
+        plan.quorum().filter(it -> it <= result.succeeded().size()),
+        effect == Effect.REOPENED && plan.endedAt().isPresent()
+            ? running(plan.name().id(), remaining)
+            : Map.of());
+  }
+
+  /** Returns the processes of the workers that are still registered for a gather, and alive. */
+  private Map<String, String> running(String gatherId, Set<String> workers) {
+    AgentReader reader = new AgentReader(store, time, Scope.ofJob(job));
+    Map<String, Registration> assigned = new HashMap<>();
+    // The next start of a worker reports that it cannot be read.
+    reader
+        .registrations(workers, (worker, unreadable) -> {})
+        .forEach(
+            (worker, held) ->
+                held.filter(
+                        it ->
+                            it.profile()
+                                .assignment()
+                                .flatMap(Assignment::gather)
+                                .equals(Optional.of(gatherId)))
+                    .ifPresent(it -> assigned.put(worker, it)));
+    Map<String, String> running = new TreeMap<>();
+    reader
+        .infos(assigned, new SignsOfLifeReader(store))
+        .forEach(
+            (worker, agent) ->
+                agent
+                    .process()
+                    .filter(any -> agent.liveness() != Liveness.DEAD)
+                    .ifPresent(it -> running.put(worker, it)));
+    return running;
   }
 }

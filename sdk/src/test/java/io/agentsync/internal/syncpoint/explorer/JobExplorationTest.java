@@ -44,7 +44,9 @@ class JobExplorationTest {
   private static final EndRules FAIL_FAST = new EndRules(false, true, Optional.empty());
   private static final EndRules QUORUM = new EndRules(true, true, Optional.empty());
   private static final Operation<?> REOPEN =
-      ReopenOperation.of("operator", false, Optional.empty());
+      ReopenOperation.of("operator", ReopenOperation.Retry.FAILED, Optional.empty());
+  private static final Operation<?> RESUME =
+      ReopenOperation.of(JobInvariants.RESUMING, ReopenOperation.Retry.RESUMED, Optional.empty());
   private static final Operation<?> LEAD = lead(EndRules.USUAL, 1, "a");
 
   private static final Script RETRYING = Script.of("a", failure("a"), start("a"), result("a"));
@@ -109,6 +111,36 @@ class JobExplorationTest {
   }
 
   @Test
+  void job10_aPartialGatherIsResumedWhileItsWorkersDeliver() {
+    Operation<?> lead = lead(EndRules.USUAL, 1, "a", "b");
+
+    assertThat(
+            explore(
+                0,
+                Set.of(),
+                Script.of("a", failure("a"), result("a")),
+                worker("b"),
+                leading(lead, RESUME, lead)))
+        .isEmpty();
+  }
+
+  @Test
+  void job10_twoProgramsWithDifferentInputsReplaceEachOthersAttempts() {
+    assertThat(explore(0, Set.of(), step("one", "a"), step("other", "b"))).isEmpty();
+  }
+
+  @Test
+  void job10_aStepWithAnotherInputIsKilledAtAnyPoint() {
+    assertThat(
+            explore(
+                1,
+                Set.of(),
+                leading(
+                    result("a"), LEAD, replace("b"), result("b"), lead(EndRules.USUAL, 1, "b"))))
+        .isEmpty();
+  }
+
+  @Test
   void job02_givingUpHasToNameTheFailure() {
     Script failingTwice = Script.of("a", failure("a"), start("a"), failure("a"));
 
@@ -167,6 +199,16 @@ class JobExplorationTest {
     }
     System.out.printf("%,d states with %s%n", seen.size(), hazards);
     return Optional.empty();
+  }
+
+  private static Script step(String name, String worker) {
+    return Script.of(name, replace(worker), result(worker), lead(EndRules.USUAL, 1, worker));
+  }
+
+  private static Operation<?> replace(String worker) {
+    GatherPlan plan = new GatherPlan(Set.of(worker), 1, Optional.empty(), Duration.ofSeconds(30));
+    return ReopenOperation.of(
+        JobInvariants.RESUMING, new ReopenOperation.Replace(plan), Optional.empty());
   }
 
   private static Script worker(String name) {

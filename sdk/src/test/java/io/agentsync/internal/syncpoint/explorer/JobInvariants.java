@@ -22,6 +22,9 @@ import java.util.Set;
 
 /** What must hold in every state of a {@link JobWorld}. Each check names what is broken. */
 final class JobInvariants {
+  /** The actor that may reopen a success, for missing results or for another plan (JOB-10). */
+  static final String RESUMING = "resume";
+
   private final JobWorld world;
   private final SyncPoint before;
   private final SyncPoint after;
@@ -60,7 +63,9 @@ final class JobInvariants {
       require(
           earlier.open() || outcome((Gather) earlier).equals(outcome(now)),
           "an outcome was changed");
-      require(!now.completed() || now.number() == newest.number(), "a success was reopened");
+      require(
+          !now.completed() || now.number() == newest.number() || isResumed(now),
+          "a success was reopened");
     }
     if (before.attempt(newest.number()).map(Gather::open).orElse(true)) {
       checkResults();
@@ -69,6 +74,15 @@ final class JobInvariants {
     }
     world.told().forEach(this::checkLead);
     return broken.stream().findFirst();
+  }
+
+  private boolean isResumed(Gather attempt) {
+    return world.journal().stream()
+        .anyMatch(
+            it ->
+                it instanceof GatherRecord.Reopen reopen
+                    && reopen.attempt() == attempt.number() + 1
+                    && reopen.actor().equals(RESUMING));
   }
 
   /** Each worker's first result in the whole journal counts, however late it came. */
@@ -80,7 +94,13 @@ final class JobInvariants {
       }
     }
     GatherStatus status = status(newest);
+    require(newest.allResults().keySet().equals(first.keySet()), "a result was not carried over");
     first.keySet().removeAll(status.unexpected());
+    // The results for other inputs stay in the store, but must not count.
+    newest
+        .plan()
+        .filter(it -> !it.workers().isEmpty())
+        .ifPresent(it -> first.keySet().retainAll(it.workers()));
     require(first.equals(newest.payloads()), "a result was lost or replaced");
     require(newest.successesAfter(0).size() == first.size(), "a result was counted twice");
     require(

@@ -167,7 +167,7 @@ record JobWorld(
           fails ? call : DeliverOperation.of(it.worker(), it.scope(), Optional.of(own)), null);
     }
     if (call instanceof ReopenOperation it && !hasWaitingLead()) {
-      call = ReopenOperation.of(it.actor(), it.partial(), point.gather().map(Gather::lastOp));
+      call = ReopenOperation.of(it.actor(), it.purpose(), point.gather().map(Gather::lastOp));
     }
     return canceled ? script.at(script.calls().size()) : script.with(call, null);
   }
@@ -188,9 +188,11 @@ record JobWorld(
     }
     Object result = ((Step.Done<T>) step).result();
     Set<Told> more = new HashSet<>(told);
-    if (operation instanceof LeadOperation lead) {
-      SyncResult got =
-          ((Answer) ((Optional<?>) result).orElseThrow()).gather().result().orElseThrow();
+    // A lead with another plan is refused, and gets no outcome.
+    if (operation instanceof LeadOperation lead
+        && ((Optional<?>) result).orElseThrow() instanceof Answer answer
+        && answer.mismatch().isEmpty()) {
+      SyncResult got = answer.gather().result().orElseThrow();
       more.add(
           new Told(lead.written(), got.generation(), got.outcome(), Map.copyOf(got.payloads())));
     }

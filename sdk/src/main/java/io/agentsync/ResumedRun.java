@@ -1,0 +1,102 @@
+package io.agentsync;
+
+import io.agentsync.admin.JobAdmin;
+import io.agentsync.internal.thread.Threads;
+import io.agentsync.model.AgentConflictException;
+import io.agentsync.model.InvalidRequestException;
+import io.agentsync.model.report.ReopenReport;
+import io.agentsync.model.report.ReopenReport.Item;
+import io.agentsync.model.text.Phrases;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.Collections;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One call of {@link SyncJob#resume}. Its block runs as an agent with a reserved name, which keeps
+ * out a second caller, and records how the block has ended (JOB-10).
+ */
+final class ResumedRun<T extends @Nullable Object, E extends Exception> {
+
+  private static final Logger LOG = LoggerFactory.getLogger(SyncJob.class);
+
+  private static final String HOLDER = "resume:lead";
+  private static final Duration FIRST_PAUSE = Duration.ofMillis(20);
+  private static final Duration LONGEST_PAUSE = Duration.ofMillis(500);
+
+  private final JobFanOuts fanOuts;
+  private final AgentSynchronizer view;
+  private final JobAdmin job;
+  private final Agent.Task<T, E> block;
+  private boolean waited;
+  private boolean entered;
+
+  ResumedRun(JobFanOuts fanOuts, Agent.Task<T, E> block) {
+    this.fanOuts = fanOuts;
+    this.view = fanOuts.view;
+    this.job = view.admin().job();
+    this.block = block;
+  }
+
+  T call() throws E, InterruptedException {
+    if (fanOuts.isOwnWork()) {
+      throw new InvalidRequestException(
+          "This code is already running inside resume for job %s, and would wait for itself. Call resume once, around the whole job, or use another job ID."
+              .formatted(job.id()));
+    }
+    Duration pause = FIRST_PAUSE;
+    while (true) {
+      fanOuts.requireOpen();
+      job.requireNotCanceled("resumed");
+      try {
+        return view.agent(HOLDER).role("lead").call(this::hold);
+      } catch (AgentConflictException conflict) {
+        if (entered) {
+          throw conflict;
+        }
+        announce(conflict);
+      }
+      Threads.pauseInterruptibly(pause);
+      pause = Collections.min(List.of(pause.multipliedBy(2), LONGEST_PAUSE));
+    }
+  }
+
+  private void announce(AgentConflictException conflict) {
+    if (!waited) {
+      LOG.info(
+          "Job {} is already being run by {}, since {}. Waiting to share its outcome.",
+          job.id(),
+          conflict.process().orElse("another caller"),
+          conflict.since().truncatedTo(ChronoUnit.SECONDS));
+    }
+    waited = true;
+  }
+
+  private T hold(Agent me) throws E, InterruptedException {
+    entered = true;
+    // Otherwise, ten duplicates of a failing request would be ten retries.
+    if (!waited || job.wasCutShort(HOLDER)) {
+      job.resume().gathers().forEach(this::log);
+    }
+    T result;
+    try (JobFanOuts.Resumed unused = fanOuts.resumed()) {
+      result = block.call(me);
+    }
+    me.joined.conclude();
+    return result;
+  }
+
+  private void log(Item gather) {
+    if (gather.effect() == ReopenReport.Effect.REOPENED) {
+      LOG.info(
+          "The gather {} has been reopened as attempt {}, and keeps {}.",
+          view.scope().inLog(gather.id()),
+          gather.attempt(),
+          Phrases.count(gather.succeeded().size(), "result"));
+    }
+    gather.toStop().ifPresent(sentence -> LOG.warn("{}", sentence));
+  }
+}

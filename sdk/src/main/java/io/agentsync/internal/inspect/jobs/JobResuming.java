@@ -1,0 +1,162 @@
+package io.agentsync.internal.inspect.jobs;
+
+import io.agentsync.internal.follow.AgentJournals;
+import io.agentsync.internal.follow.JobJournals;
+import io.agentsync.internal.follow.JournalReader;
+import io.agentsync.internal.follow.SyncPointJournals;
+import io.agentsync.internal.follow.SyncPointReader;
+import io.agentsync.internal.registry.Ending;
+import io.agentsync.internal.registry.Stint;
+import io.agentsync.internal.syncpoint.DeadlineClock;
+import io.agentsync.internal.syncpoint.Gather;
+import io.agentsync.internal.syncpoint.GatherPlan;
+import io.agentsync.internal.syncpoint.ReopenOperation.Replace;
+import io.agentsync.internal.syncpoint.ReopenOperation.Retry;
+import io.agentsync.internal.syncpoint.RepairOperation;
+import io.agentsync.internal.thread.Threads;
+import io.agentsync.internal.view.StoreView;
+import io.agentsync.internal.view.SyncSpaces;
+import io.agentsync.journal.JournalName;
+import io.agentsync.journal.JournalStore;
+import io.agentsync.model.AgentStatus;
+import io.agentsync.model.SyncRepair;
+import io.agentsync.model.TimeSource;
+import io.agentsync.model.report.ReopenReport;
+import io.agentsync.model.report.ReopenReport.Effect;
+import io.agentsync.model.report.ReopenReport.Item;
+import io.agentsync.model.text.Scope;
+import io.agentsync.model.text.StoredPayload;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Prepares the gathers of a job for a program that is run again (JOB-10). */
+public final class JobResuming {
+
+  /** The time within which {@code exec} notices the end of a gather and kills its command. */
+  private static final Duration TO_STOP = Duration.ofSeconds(10);
+
+  private static final Duration POLL = Duration.ofSeconds(1);
+
+  /** A deadline that is this close to a whole timeout is not worth a record. */
+  private static final Duration LEAST_EXTENSION = Duration.ofSeconds(1);
+
+  private final JobReopening reopening;
+  private final JournalStore store;
+  private final TimeSource time;
+  private final Scope scope;
+
+  public JobResuming(JobReopening reopening) {
+    this.reopening = reopening;
+    this.store = reopening.store();
+    this.time = reopening.time();
+    this.scope = Scope.ofJob(reopening.job());
+  }
+
+  /** Reopens every gather that lacks results by accident, and renews the deadlines of open ones. */
+  public ReopenReport resume() throws InterruptedException {
+    // Counting the polls keeps the wait short even if the store's clock stands still.
+    for (long polls = TO_STOP.dividedBy(POLL);
+        polls > 0 && reopening.hasWorkersSince(time.now().wall().minus(TO_STOP));
+        polls--) {
+      Threads.pauseInterruptibly(POLL);
+    }
+    ReopenReport report = reopening.run(Retry.RESUMED, Optional.empty(), false);
+    List<Item> items = new ArrayList<>();
+    for (Item item : report.gathers()) {
+      boolean extended =
+          item.effect() == Effect.ALREADY_OPEN
+              && read(item.id())
+                  .filter(it -> renewDeadline(it, item.id(), it.spec().timeout()))
+                  .isPresent();
+      items.add(extended ? item.as(Effect.EXTENDED) : item);
+    }
+    return new ReopenReport(report.job(), false, items);
+  }
+
+  /**
+   * Lets a lead with this plan get its own results. If another lead is waiting at the gather, this
+   * first waits until that lead is gone or the attempt has ended.
+   */
+  public void makeWayFor(String gatherId, GatherPlan plan) throws InterruptedException {
+    Gather newest = read(gatherId).orElse(null);
+    while (newest != null
+        && reopening.isAttended(newest)
+        && new DeadlineClock().judge(newest, time.now()).isEmpty()) {
+      Threads.pauseInterruptibly(POLL);
+      newest = read(gatherId).orElse(null);
+    }
+    if (newest == null) {
+      return;
+    }
+    if (newest.accepts(plan)) {
+      renewDeadline(newest, gatherId, plan.timeout());
+    } else if (JobJournals.cancellation(StoreView.of(store), reopening.job()).isEmpty()) {
+      reopening.run(new Replace(plan), Optional.of(gatherId), false);
+    }
+  }
+
+  /** Returns the stored results of all workers that have ever succeeded at a gather. */
+  public Map<String, Optional<StoredPayload>> results(String gatherId) {
+    return read(SyncPointJournals.KIND, gatherId).map(Gather::allResults).orElse(Map.of());
+  }
+
+  /** Gives an open gather without a live lead a whole timeout again. */
+  private boolean renewDeadline(Gather gather, String id, Duration whole) {
+    Duration left = new DeadlineClock().untilNext(gather, time.now()).orElse(null);
+    if (left == null || reopening.isAttended(gather)) {
+      return false;
+    }
+
+    boolean overdue = left.compareTo(Duration.ZERO) <= 0;
+    // The extension of a deadline that has passed counts from now.
+    Duration by = overdue ? whole : whole.minus(left).truncatedTo(ChronoUnit.MILLIS);
+    if (!overdue && by.compareTo(LEAST_EXTENSION) < 0) {
+      return false;
+    }
+    JournalName name = name(id);
+    SyncRepair extension = new SyncRepair.Extend(by, Optional.of("the job was resumed"));
+    return reopening
+        .handle()
+        .session()
+        .run(
+            name,
+            RepairOperation.of(
+                id, name.space().in(store.location()), extension, reopening.operator()))
+        .effective();
+  }
+
+  /**
+   * Returns whether the agent that held a name before its present holder has died or was stopped. A
+   * holder that reaches its end says so by throwing, or by becoming inactive.
+   */
+  public boolean wasCutShort(String holder) {
+    List<Stint> stints =
+        new JournalReader<>(AgentJournals.KIND, store)
+            .read(AgentJournals.of(scope, holder))
+            .map(it -> Stint.of(List.of(it.state())))
+            .orElse(List.of());
+    if (stints.size() < 2) {
+      return false;
+    }
+    Stint previous = stints.get(stints.size() - 2);
+    Ending ending = previous.ending(Optional.empty());
+    return (ending instanceof Ending.Died || ending instanceof Ending.Finished)
+        && previous.last().status() != AgentStatus.INACTIVE;
+  }
+
+  private Optional<Gather> read(String gatherId) {
+    return read(SyncPointJournals.WITHOUT_PAYLOADS, gatherId);
+  }
+
+  private Optional<Gather> read(SyncPointJournals kind, String gatherId) {
+    return new SyncPointReader(kind, store).read(name(gatherId)).flatMap(it -> it.state().gather());
+  }
+
+  private JournalName name(String gatherId) {
+    return SyncSpaces.gathers(scope).journal(gatherId);
+  }
+}
