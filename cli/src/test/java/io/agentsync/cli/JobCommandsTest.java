@@ -125,6 +125,17 @@ class JobCommandsTest {
   }
 
   @Test
+  void reopeningNamesTheGathersThatEndedLater() {
+    run("deliver plan --agent a");
+    run("gather plan --agent lead --from a");
+    oneOfTwoFails(" --at-least 1");
+    run("deliver summary --agent a");
+    run("gather summary --agent lead --from a");
+
+    assertThat(run("reopen g").out()).contains("summary ended later than g").doesNotContain("plan");
+  }
+
+  @Test
   void job04_waitShowsEachAttempt() {
     oneOfTwoFails("");
     run("reopen");

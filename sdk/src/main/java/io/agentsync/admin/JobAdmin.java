@@ -7,6 +7,7 @@ import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.inspect.jobs.JobCanceling;
 import io.agentsync.internal.inspect.jobs.JobReopening;
 import io.agentsync.internal.inspect.jobs.JobResuming;
+import io.agentsync.internal.inspect.jobs.JobStages;
 import io.agentsync.internal.naming.WorkerNames;
 import io.agentsync.internal.session.StoreHandle;
 import io.agentsync.internal.syncpoint.GatherPlan;
@@ -32,6 +33,7 @@ import io.agentsync.model.text.FreeText;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.StoredPayload;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -136,7 +138,24 @@ public final class JobAdmin {
     gatherId.ifPresent(it -> Names.require("gather ID", it));
     requireKnown();
     requireNotCanceled("reopened");
-    return reopening.run(gatherId.isPresent() ? Retry.NAMED : Retry.FAILED, gatherId, dryRun);
+    JobStages stages = new JobStages(reopening.store(), id);
+    ReopenReport report =
+        reopening.run(gatherId.isPresent() ? Retry.NAMED : Retry.FAILED, gatherId, dryRun);
+    return new ReopenReport(
+        id,
+        dryRun,
+        report.gathers().stream()
+            .map(
+                it ->
+                    it.effect() == ReopenReport.Effect.REOPENED
+                        ? it.before(stages.endedAfter(it.id()))
+                        : it)
+            .toList());
+  }
+
+  /** Returns the other gathers that had ended before a time, and have gained a result since. */
+  public Set<String> changedSince(String gatherId, Instant end) {
+    return new JobStages(reopening.store(), id).changedSince(gatherId, end);
   }
 
   /**

@@ -25,6 +25,7 @@ public record ReopenSummary(String store, ReopenReport report, UnaryOperator<Str
     List<String> lines = new ArrayList<>(List.of(style.plain("Store: " + store)));
     for (ReopenReport.Item gather : report.gathers()) {
       lines.addAll(AdviceLines.of("", sentence(gather), style));
+      gather.outdated().ifPresent(it -> lines.addAll(AdviceLines.of("", it, style)));
       gather.toStop().ifPresent(it -> lines.addAll(AdviceLines.of("", it, style)));
     }
     if (report.reopened().isEmpty()) {

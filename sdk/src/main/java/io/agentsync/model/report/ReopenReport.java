@@ -36,6 +36,7 @@ public record ReopenReport(String job, boolean dryRun, List<Item> gathers) {
    * @param reachedQuorum the quorum of the attempt that was found, if these results reach it
    * @param running the remaining workers that have outlived the previous attempt, each with its
    *     process
+   * @param endedLater the gathers whose results may be out of date once this one gains a result
    */
   public record Item(
       String id,
@@ -44,10 +45,35 @@ public record ReopenReport(String job, boolean dryRun, List<Item> gathers) {
       Set<String> succeeded,
       Set<String> remaining,
       Optional<Integer> reachedQuorum,
-      Map<String, String> running) {
+      Map<String, String> running,
+      Set<String> endedLater) {
+
+    public Item(
+        String id,
+        Effect effect,
+        long attempt,
+        Set<String> succeeded,
+        Set<String> remaining,
+        Optional<Integer> reachedQuorum,
+        Map<String, String> running) {
+      this(id, effect, attempt, succeeded, remaining, reachedQuorum, running, Set.of());
+    }
+
+    public Item before(Set<String> later) {
+      return new Item(id, effect, attempt, succeeded, remaining, reachedQuorum, running, later);
+    }
+
+    /** Says which gathers may be out of date, if there are any. */
+    public Optional<String> outdated() {
+      return endedLater.isEmpty()
+          ? Optional.empty()
+          : Optional.of(
+              "%s ended later than %s, and may now be out of date. A step runs again if its input changes, but other stored results stay until you use a new job ID."
+                  .formatted(Phrases.some(endedLater), id));
+    }
 
     public Item as(Effect other) {
-      return new Item(id, other, attempt, succeeded, remaining, reachedQuorum, running);
+      return new Item(id, other, attempt, succeeded, remaining, reachedQuorum, running, endedLater);
     }
 
     /** Says which processes keep their workers from starting again, if there are any. */
