@@ -26,9 +26,11 @@ _sync_diag_options() {
     register) echo "--capability --color --help --job --json --meta --no-input --outfile --output --quiet --role --run --store --verbose --version" ;;
     registry) echo "--capability --color --help --job --json --liveness --no-input --outfile --output --quiet --run --stale-after --status --store --verbose --version" ;;
     reopen) echo "--color --dry-run --help --job --json --no-input --outfile --output --quiet --run --store --verbose --version" ;;
+    resume) echo "--color --help --job --json --no-input --outfile --output --quiet --run --store --verbose --version" ;;
     setup) echo "--allow --color --dry-run --help --job --json --no-input --outfile --output --quiet --remove --run --store --user --verbose --version" ;;
     stats) echo "--changes --check --color --fail-after --forget-after --help --job --json --no-input --outfile --output --quiet --run --store --verbose --version --warn-after" ;;
     status) echo "--action --color --expect --help --job --json --no-input --outfile --output --quiet --run --store --verbose --version" ;;
+    step) echo "--color --help --job --json --no-input --outfile --output --quiet --run --stdin --store --timeout --verbose --version" ;;
     sync) echo "--agent --at-least --color --fail-fast --help --job --json --loss-grace --no-input --outfile --output --payload --quiet --quorum --round --run --status --store --timeout --verbose --version --with" ;;
     wait) echo "--color --help --job --json --no-input --outfile --output --quiet --results-dir --run --store --timeout --verbose --version" ;;
     withdraw) echo "--agent --color --help --job --json --no-input --outfile --output --quiet --run --store --verbose --version" ;;
@@ -132,13 +134,13 @@ _sync_diag() {
       --store | --job | --run) place+=("${words[i]}" "${words[i+1]/#~\//$HOME/}") ;;
       --store=* | --job=* | --run=*) place+=("${words[i]}") ;;
     esac
-    [[ -z $subcommand && " abort arrive cancel cleanup deliver deregister diagnose doctor excuse exec explain extend force gather heartbeat help jobs list mcp monitor register registry reopen setup stats status sync wait withdraw " == *" ${words[i]#--} "* ]] && subcommand=${words[i]#--}
+    [[ -z $subcommand && " abort arrive cancel cleanup deliver deregister diagnose doctor excuse exec explain extend force gather heartbeat help jobs list mcp monitor register registry reopen resume setup stats status step sync wait withdraw " == *" ${words[i]#--} "* ]] && subcommand=${words[i]#--}
   done
   case $cur in
     --*=*)
       prev=${cur%%=*}
       cur=${cur#*=}
-      [[ -z $subcommand && " abort arrive cancel cleanup deliver deregister diagnose doctor excuse exec explain extend force gather heartbeat help jobs list mcp monitor register registry reopen setup stats status sync wait withdraw " == *" ${prev#--} "* ]] && subcommand=${prev#--}
+      [[ -z $subcommand && " abort arrive cancel cleanup deliver deregister diagnose doctor excuse exec explain extend force gather heartbeat help jobs list mcp monitor register registry reopen resume setup stats status step sync wait withdraw " == *" ${prev#--} "* ]] && subcommand=${prev#--}
       ;;
   esac
   local values
@@ -157,8 +159,8 @@ _sync_diag() {
   elif [[ $cur == -* ]]; then
     _sync_diag_offer "$(_sync_diag_options "$subcommand")" "$cur"
   elif [[ -z $subcommand ]]; then
-    _sync_diag_offer "abort arrive cancel cleanup deliver deregister diagnose doctor excuse exec explain extend force gather heartbeat help jobs list mcp monitor register registry reopen setup stats status sync wait withdraw" "$cur"
-  elif [[ " abort arrive deliver diagnose excuse explain extend force gather reopen sync wait " == *" $subcommand "* && ${prev#--} == "$subcommand" ]]; then
+    _sync_diag_offer "abort arrive cancel cleanup deliver deregister diagnose doctor excuse exec explain extend force gather heartbeat help jobs list mcp monitor register registry reopen resume setup stats status step sync wait withdraw" "$cur"
+  elif [[ " abort arrive deliver diagnose excuse explain extend force gather reopen step sync wait " == *" $subcommand "* && ${prev#--} == "$subcommand" ]]; then
     _sync_diag_offer "$("${words[0]}" "${place[@]}" __complete 2>/dev/null)" "$cur"
   fi
   # Readline treats the part before a colon as a word of its own.

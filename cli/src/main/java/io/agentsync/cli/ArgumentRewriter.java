@@ -1,5 +1,6 @@
 package io.agentsync.cli;
 
+import io.agentsync.cli.command.CommandTree;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.TypedArguments;
 import java.util.ArrayList;
@@ -15,7 +16,8 @@ import picocli.CommandLine.Model.PositionalParamSpec;
 
 /**
  * Rewrites the arguments into the form that the parser reads. Users may spell a subcommand as a
- * flag anywhere among the options, and omit {@code --} before the command of {@code exec}.
+ * flag anywhere among the options, and omit {@code --} before the command of {@code exec} or {@code
+ * step}.
  */
 final class ArgumentRewriter {
 
@@ -38,13 +40,16 @@ final class ArgumentRewriter {
 
   /**
    * Returns the arguments with the subcommand as a word, {@code list} for {@code --list}, and
-   * {@code --} before the command of {@code exec}.
+   * {@code --} before the command of {@code exec} or {@code step}.
    */
   static List<String> rewrite(CommandLine line, List<String> args) {
     List<String> separated = args;
-    CommandLine exec = line.getSubcommands().get("exec");
-    if (exec != null) {
-      separated = withSeparator(args, withValue(exec), line.getSubcommands().keySet());
+    for (String name : CommandTree.RUN_A_COMMAND) {
+      CommandLine runner = line.getSubcommands().get(name);
+      if (runner != null) {
+        separated =
+            withSeparator(separated, name, withValue(runner), line.getSubcommands().keySet());
+      }
     }
     int end = separated.indexOf(END_OF_OPTIONS);
     TypedArguments.refuseLost(end < 0 ? separated : separated.subList(0, end));
@@ -52,30 +57,32 @@ final class ArgumentRewriter {
   }
 
   /**
-   * Returns the arguments with {@code --} before the command. The first word after the agent that
-   * is not an option starts the command, and everything after it belongs to the command.
+   * Returns the arguments with {@code --} before the command. The first word after the name that is
+   * not an option starts the command, and everything after it belongs to the command.
    *
+   * @param runner the subcommand that takes a command
    * @param withValue the options that take the next argument as their value
    * @param subcommands the names of all subcommands, which may also be given as {@code
    *     --SUBCOMMAND}
    */
   private static List<String> withSeparator(
-      List<String> arguments, Set<String> withValue, Set<String> subcommands) {
-    // Where the subcommand, the agent, the command and its arguments are.
+      List<String> arguments, String runner, Set<String> withValue, Set<String> subcommands) {
+    // Where the subcommand, the name, the command and its arguments are.
     List<Integer> words = new ArrayList<>();
     for (int i = 0; i < arguments.size() && !arguments.get(i).equals(END_OF_OPTIONS); i++) {
       String argument = arguments.get(i);
       if (withValue.contains(argument)) {
         i++;
-      } else if (argument.startsWith("--exec=")) {
+      } else if (argument.startsWith("--" + runner + "=")) {
         words.addAll(List.of(i, i));
-      } else if (argument.equals("--exec") || !argument.startsWith("-")) {
+      } else if (argument.equals("--" + runner) || !argument.startsWith("-")) {
         words.add(i);
       } else if (words.isEmpty() && subcommands.contains(argument.replaceAll("(?s)^--|=.*", ""))) {
         return arguments;
       }
     }
-    if (words.size() < 3 || !arguments.get(words.get(0)).matches("(?s)exec|--exec(=.*)?")) {
+    if (words.size() < 3
+        || !arguments.get(words.get(0)).matches("(?s)%1$s|--%1$s(=.*)?".formatted(runner))) {
       return arguments;
     }
     List<String> separated = new ArrayList<>(arguments);

@@ -32,9 +32,9 @@ record ErrorMessages(Console console, GlobalOptions options, boolean nagios, Mis
 
   /** Returns whether arguments request the Nagios format, even if they are otherwise invalid. */
   static boolean forNagios(List<String> arguments) {
-    // What follows may belong to the command of exec.
+    // What follows may belong to the command of exec or step.
     List<String> own =
-        arguments.stream().takeWhile(argument -> !argument.matches("--|(--)?exec")).toList();
+        arguments.stream().takeWhile(argument -> !argument.matches("--|(--)?(exec|step)")).toList();
     return FOR_NAGIOS.matcher(String.join("\n", own)).find();
   }
 

@@ -36,7 +36,7 @@ final class Guesses {
           entry("run|start", "exec"),
           entry("clean|prune|purge|gc", "cleanup"),
           entry("kill|stop", "abort"),
-          entry("retry|rerun|resume|restart|redrive", "reopen"),
+          entry("retry|rerun|restart|redrive", "reopen"),
           entry("skip", "excuse"),
           entry("release|unblock", "force"),
           entry("leave", "withdraw"),

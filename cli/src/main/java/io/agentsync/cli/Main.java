@@ -32,12 +32,14 @@ public final class Main {
   /** Not an exit code: asks for the arguments to be parsed again with all subcommands. */
   private static final int NEEDS_ALL_SUBCOMMANDS = -1;
 
-  /** exec relies on signals, and the hook that setup installs is a shell script. */
+  /** exec and step rely on signals, and the hook that setup installs is a shell script. */
   private static final Map<String, String> NEED_POSIX_SHELL =
       Map.of(
           "exec",
           "exec is not available on Windows. Run the command directly and let it call sync-diag"
               + " sync or sync-diag deliver, or run all agents in WSL.",
+          "step",
+          "step is not available on Windows. Use SyncJob.step in Java, or run the script in WSL.",
           "setup",
           "setup is not available on Windows. Add an MCP server with the command"
               + " \"cmd /c sync-diag mcp\" to your client's settings, or run the client in WSL.");
@@ -131,12 +133,12 @@ public final class Main {
    * In {@code exec -- make test}, the parser takes "make" for the agent, and would run "test". The
    * agent may come after "--", but not if it is the name of a program.
    */
-  private static void refuseExecWithoutAgent(ParseResult parsed, CommandLine subcommand) {
-    if (subcommand.getCommandName().equals("exec")
+  private static void refuseCommandWithoutName(ParseResult parsed, CommandLine subcommand) {
+    if (CommandTree.RUN_A_COMMAND.contains(subcommand.getCommandName())
         && new TypedLine(parsed.commandSpec(), parsed.originalArgs()).arguments.isEmpty()) {
-      PositionalParamSpec agent = subcommand.getCommandSpec().positionalParameters().get(0);
-      if (isProgram(agent.getValue())) {
-        throw new MissingParameterException(subcommand, agent, "exec needs an agent");
+      PositionalParamSpec name = subcommand.getCommandSpec().positionalParameters().get(0);
+      if (isProgram(name.getValue())) {
+        throw new MissingParameterException(subcommand, name, "the command needs a name");
       }
     }
   }
@@ -168,7 +170,7 @@ public final class Main {
     if (refusal != null && UserShell.ofPlatform() != UserShell.POSIX) {
       return errors.print(ExitCode.USAGE, refusal);
     }
-    refuseExecWithoutAgent(parsed, subcommand);
+    refuseCommandWithoutName(parsed, subcommand);
     if (options.contradictory()) {
       throw new ParameterException(
           parsed.commandSpec().commandLine(),

@@ -1,6 +1,7 @@
 package io.agentsync.cli;
 
 import io.agentsync.RunName;
+import io.agentsync.cli.command.CommandTree;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.SuggestedCommand;
@@ -114,8 +115,8 @@ record UsageErrors(ErrorMessages errors) implements IParameterExceptionHandler {
     if (typed.has("--help") || typed.has("-h")) {
       return typed.words;
     }
-    if (name.equals("exec")) {
-      return completedExec(typed);
+    if (CommandTree.RUN_A_COMMAND.contains(name)) {
+      return completedCommand(typed);
     }
     if (name.equals("status") && typed.arguments.isEmpty()) {
       // In other tools, "status" shows the current state, which is what list does here.
@@ -144,7 +145,7 @@ record UsageErrors(ErrorMessages errors) implements IParameterExceptionHandler {
         : line.words;
   }
 
-  private static List<String> completedExec(TypedLine typed) {
+  private static List<String> completedCommand(TypedLine typed) {
     TypedLine line = typed;
     if (line.end == line.words.size()) {
       int first = line.arguments.isEmpty() ? line.end : line.arguments.get(0);
@@ -152,10 +153,14 @@ record UsageErrors(ErrorMessages errors) implements IParameterExceptionHandler {
       line = line.with(line.replace(at, at, "--"));
     }
     if (line.arguments.isEmpty()) {
-      line = line.with(line.replace(line.end, line.end, "AGENT"));
+      line = line.with(line.replace(line.end, line.end, nameLabel(line)));
     }
     int size = line.words.size();
     return line.end == size - 1 ? line.replace(size, size, "COMMAND") : line.words;
+  }
+
+  private static String nameLabel(TypedLine line) {
+    return line.command.positionalParameters().get(0).paramLabel();
   }
 
   private static Mistake mistake(TypedLine line, ParameterException failure) {
@@ -168,8 +173,9 @@ record UsageErrors(ErrorMessages errors) implements IParameterExceptionHandler {
       return unmatched(line, unmatched);
     }
     if (failure instanceof MissingParameterException missing && lacksArguments(line, failure)) {
-      boolean noAgent = line.command.name().equals("exec") && line.arguments.isEmpty();
-      String label = noAgent ? "AGENT" : missing.getMissing().get(0).paramLabel();
+      boolean noName =
+          CommandTree.RUN_A_COMMAND.contains(line.command.name()) && line.arguments.isEmpty();
+      String label = noName ? nameLabel(line) : missing.getMissing().get(0).paramLabel();
       return new Mistake(
           "%s is missing the %s argument".formatted(line.command.name(), label), List.of());
     }

@@ -83,6 +83,7 @@ class FormatsTest {
       case "monitor" -> "monitor --count 1".split(" ", -1);
       case "register" -> "register !".split(" ", -1);
       case "exec" -> "exec ! true".split(" ", -1);
+      case "step" -> "step ! true".split(" ", -1);
       case "setup" -> "setup codex --dry-run".split(" ", -1);
       case "force", "abort", "diagnose", "explain", "wait" -> new String[] {mode, "p"};
       case "excuse" -> "excuse p a".split(" ", -1);

@@ -60,6 +60,13 @@ class JobCommandsTest {
         "exec a --job j --stop-when-ended true | needs --deliver-to",
         "exec a --deliver-to g --stop-when-ended true | --stop-when-ended needs a job",
         "exec a --kill-after 1s true | --kill-after needs a job",
+        "resume | resume needs a job",
+        "step p true | step needs a job",
+        "step p --job j | step is missing the COMMAND argument",
+        "step --job j -- sh script | step is missing the ID argument",
+        "step a*b --job j true | not a valid step ID",
+        "step p --job j --timeout 0 true | A timeout of 0s is out of range",
+        "step p --job j --json true | step does not support -o json",
         "setup claude --job j --dry-run | setup does not accept --job",
       })
   void aMistakeIsAUsageError_andChangesNothing(String call, String says) {

@@ -121,6 +121,50 @@ class JobProcessesTest {
   }
 
   @Test
+  void job10_duplicateStepsRunTheCommandOnce() throws Exception {
+    write("work", "echo $$ >>pids; echo answer");
+    assertExit(0, start("for i in 1 2 3 4; do sync-diag step s work >>out & done; wait"));
+    assertThat(text("out").lines()).containsExactly("answer", "answer", "answer", "answer");
+    assertThat(text("pids").lines()).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"KILL", "TERM"})
+  void job10_aDuplicateTakesOverFromAKilledStep(String signal) throws Exception {
+    write("work", "[ -e pids ] || { echo $$ >pids; exec sleep 600; }; echo answer");
+    Process first = start("exec sync-diag step s --timeout 5m work");
+    pids(1);
+    Process second = start("sync-diag step s --timeout 5m work >out");
+    start("kill -s %s %d".formatted(signal, first.pid()));
+    assertExit(0, second);
+    assertThat(text("out")).isEqualTo("answer");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"exec w --deliver-to g", "step s --timeout 5m"})
+  void aSignalLeavesNoDescendantRunning(String call) throws Exception {
+    // Without its environment, only its parent shows that the child belongs to the command.
+    write("work", "env -i sh -c 'echo $$ >pids; exec sleep 600'; echo done");
+    Process tool = start("exec sync-diag %s work".formatted(call));
+    long child = pids(1).get(0);
+    tool.destroy();
+    assertExit(143, tool);
+    assertThat(ProcessProbe.ofPlatform().usage(child)).isEmpty();
+  }
+
+  @Test
+  void aHungWorkerThatBlocksItsRetryIsNamed() throws Exception {
+    write("work", "echo $$ >pids; exec sleep 600");
+    Process hung = start("exec sync-diag exec w --deliver-to g work");
+    pids(1);
+    run("gather g --agent lead --from w --timeout 1ms");
+    String process = "pid " + hung.pid();
+    assertThat(run("reopen --json").json().at("/gathers/0/running/0/process").asString())
+        .contains(process);
+    assertThat(run("exec w --deliver-to g true").err()).contains(process, "stop it first");
+  }
+
+  @Test
   void job01_jobsWithTheSameNamesRunAtTheSameTime() throws Exception {
     int jobs = Integer.getInteger("agentsync.test.jobs", 4);
     write(

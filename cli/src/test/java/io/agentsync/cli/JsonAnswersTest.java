@@ -104,6 +104,7 @@ class JsonAnswersTest {
     "explain --job j, explain-job",
     "cancel --job j --reason why, cancel",
     "reopen --job j, reopen",
+    "resume --job j, reopen",
     "deliver g --job j --agent b, deliver",
     "gather g --job j --agent a --from x, gather",
     "sync p --job j --agent a --with a, sync",
@@ -187,7 +188,7 @@ class JsonAnswersTest {
   @Test
   void everyModeIsTried() {
     List<String> rows = calls();
-    Set<String> others = Set.of("monitor", "exec", "mcp", "setup");
+    Set<String> others = Set.of("monitor", "exec", "step", "mcp", "setup");
     for (String mode : Modes.all().keySet()) {
       assertThat(rows)
           .as(mode)

@@ -50,6 +50,7 @@ class LocationTest {
           "arrive p --agent a --with b",
           "register a",
           "exec a true",
+          "step s --job j true",
           "deliver g --agent a",
           "gather g --agent a --from b --timeout 1ms");
 
@@ -125,8 +126,8 @@ class LocationTest {
 
   @Test
   void everyModeIsTried() {
-    // SetupTest tries the store that setup creates.
-    Set<String> tried = new TreeSet<>(Set.of("setup"));
+    // SetupTest tries the store that setup creates, and ResumeCommandTest a missing one.
+    Set<String> tried = new TreeSet<>(Set.of("setup", "resume"));
     READ_ONLY.keySet().forEach(call -> tried.add(call.replaceFirst(" .*", "")));
     CREATING.forEach(call -> tried.add(call.replaceFirst(" .*", "")));
     // Its tools do, in AgentToolsTest.

@@ -250,6 +250,8 @@ final class RotatedStore implements AutoCloseable {
     run("deliver g --job j --agent a --fail broken --json");
     run("gather g --job j --agent z --from a --json");
     run("reopen --job j --json");
+    run("resume --job j --json");
+    run("step s --job j echo a");
     run("cancel --job j --json");
   }
 

@@ -63,6 +63,8 @@ class ZooKeeperToolTest {
           Map.entry("diagnose nobody", 3),
           Map.entry("gather g --job j --agent a --from b --timeout 1ms", 1),
           Map.entry("reopen --job j", 0),
+          Map.entry("resume --job j", 0),
+          Map.entry("step s --job j true", 0),
           Map.entry("cancel --job j", 0),
           Map.entry("deregister a", 0));
 

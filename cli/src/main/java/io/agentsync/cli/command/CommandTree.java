@@ -5,6 +5,7 @@ import io.agentsync.cli.command.agent.DeliverCommand;
 import io.agentsync.cli.command.agent.ExecCommand;
 import io.agentsync.cli.command.agent.GatherCommand;
 import io.agentsync.cli.command.agent.RegistrationCommand;
+import io.agentsync.cli.command.agent.StepCommand;
 import io.agentsync.cli.command.agent.SyncCommand;
 import io.agentsync.cli.command.agent.WaitCommand;
 import io.agentsync.cli.command.agent.WithdrawCommand;
@@ -45,6 +46,8 @@ public final class CommandTree {
           "withdraw",
           "deliver",
           "gather",
+          "step",
+          "resume",
           "force",
           "abort",
           "excuse",
@@ -63,6 +66,9 @@ public final class CommandTree {
           "doctor",
           "help",
           "__complete");
+
+  /** The subcommands whose arguments are a name, and then a command to run. */
+  public static final List<String> RUN_A_COMMAND = List.of("exec", "step");
 
   private CommandTree() {}
 
@@ -131,6 +137,8 @@ public final class CommandTree {
       case "withdraw" -> new WithdrawCommand(call);
       case "deliver" -> new DeliverCommand(call);
       case "gather" -> new GatherCommand(call);
+      case "step" -> new StepCommand(call);
+      case "resume" -> new ResumeCommand(call);
       case "cancel" -> new CancelCommand(call);
       case "reopen" -> new ReopenCommand(call);
       case "force" -> new RepairCommand.Force(call);

@@ -28,7 +28,8 @@ import picocli.CommandLine.Spec;
         """
         Requires --job or $$AGENT_SYNC_JOB. A new attempt keeps every result, including late ones,
         and its deadline starts with its first lead. `reopen` starts nothing: run your script again,
-        and `exec --deliver-to` skips the workers that have a result.
+        and `exec --deliver-to` skips the workers that have a result. In a script, use `resume`
+        instead.
 
         It is safe to repeat, and exits with 0 even if there is nothing to reopen. Exits with 1 if
         the job is canceled, and with 3 if there is no such job or gather.
@@ -81,9 +82,14 @@ final class ReopenCommand extends Subcommand<ExitCode> {
     try {
       return job.reopen(id, dryRun);
     } catch (InvalidRequestException e) {
-      throw new CommandException(
-          job.cancellation().isPresent() ? ExitCode.FINDINGS : ExitCode.UNKNOWN,
-          String.valueOf(e.getMessage()));
+      throw refusal(job, e);
     }
+  }
+
+  /** A job is refused either because it is canceled, or because it or its gather is unknown. */
+  static CommandException refusal(JobAdmin job, InvalidRequestException e) {
+    return new CommandException(
+        job.cancellation().isPresent() ? ExitCode.FINDINGS : ExitCode.UNKNOWN,
+        String.valueOf(e.getMessage()));
   }
 }

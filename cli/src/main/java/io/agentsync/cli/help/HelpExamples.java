@@ -85,6 +85,14 @@ final class HelpExamples {
       sync-diag gather findings --job j1 --agent a --expect 5 --timeout 10m --json
       Continue with the first result
       sync-diag gather findings --job j1 --agent lead --from w1,w2,w3 --quorum 1
+      Print the plan of the job j1, and run ./plan only if there is none yet
+      sync-diag step plan --job j1 --timeout 2m -- ./plan
+      Summarize standard input, unless the same input has been summarized
+      sync-diag step summary --job j1 --stdin -- ./summarize
+      At the top of a script, prepare the job j1 for this run
+      sync-diag resume --job j1
+      Also show the state of each gather, as JSON
+      sync-diag resume --job j1 --json
       Preview the effect
       sync-diag cancel --job j1 --dry-run
       End the job j1 and stop its commands

@@ -67,6 +67,15 @@ public final class TypedArguments {
         : inShell(EXEC, command.stream());
   }
 
+  /**
+   * Returns words that differ whenever the bytes of two commands do.
+   *
+   * @throws CommandException if a part of the command is lost for good
+   */
+  public static List<String> identifying(List<String> command) {
+    return command.stream().anyMatch(TypedArguments::isLost) ? fromBytes(command) : command;
+  }
+
   /** env reads any word with "=" as an assignment and "-" as an option, so it cannot run those. */
   private static boolean envCanRun(List<String> command) {
     return command.stream()

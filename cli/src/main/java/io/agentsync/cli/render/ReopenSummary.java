@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * What {@code reopen} did or would do.
+ * What {@code reopen} or {@code resume} did, or would do.
  *
  * @param commands adds the store to the commands in a text
  */
@@ -43,6 +43,24 @@ public record ReopenSummary(String store, ReopenReport report, UnaryOperator<Str
               "",
               "Run job %s again. Workers that have a result are skipped.".formatted(report.job()),
               style));
+    }
+    return lines;
+  }
+
+  /** Returns what needs the user and, unless {@code quiet}, what has changed. */
+  public List<String> news(boolean quiet) {
+    List<String> lines = new ArrayList<>();
+    for (ReopenReport.Item gather : report.gathers()) {
+      boolean isNews =
+          switch (gather.effect()) {
+            case REOPENED, EXTENDED -> !quiet;
+            case ABORTED -> true;
+            case ALREADY_OPEN, PARTIAL, COMPLETE -> false;
+          };
+      if (isNews) {
+        lines.add(sentence(gather));
+      }
+      gather.toStop().ifPresent(lines::add);
     }
     return lines;
   }
@@ -117,6 +135,11 @@ public record ReopenSummary(String store, ReopenReport report, UnaryOperator<Str
         .put("effect", gather.effect().name())
         .put("attempt", gather.attempt())
         .names("succeeded", gather.succeeded())
-        .names("remaining", gather.remaining());
+        .names("remaining", gather.remaining())
+        .put(
+            "running",
+            gather.running().entrySet().stream()
+                .map(it -> new JsonFields().put("agent", it.getKey()).put("process", it.getValue()))
+                .toList());
   }
 }

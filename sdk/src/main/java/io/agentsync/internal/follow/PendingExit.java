@@ -39,13 +39,16 @@ record PendingExit(AgentProcess starter, boolean ofOwnCommand) {
     return Optional.empty();
   }
 
-  /** Returns whether the starter is an {@code exec} that is running and not suspended. */
+  /**
+   * Returns whether the starter is an {@code exec} or {@code step} that is running and not
+   * suspended.
+   */
   boolean isExecRunning() {
     if (ProcessTable.life(starter) != ProcessLife.RUNNING) {
       return false;
     }
     List<String> words = ProcessTable.arguments(starter.pid());
-    return (words.contains("exec") || words.contains("--exec"))
+    return words.stream().anyMatch(it -> it.matches("(--)?(exec|step)"))
         && words.stream().anyMatch(it -> it.contains("sync-diag") || it.contains("agentsync.cli"))
         && !ProcessTable.isStopped(starter.label());
   }

@@ -49,7 +49,7 @@ final class ProgramRoles {
   private static Role ofTool(List<String> words) {
     boolean arrives =
         words.stream()
-            .takeWhile(word -> !word.equals("exec") && !word.equals("--exec"))
+            .takeWhile(word -> !word.matches("(--)?(exec|step)"))
             .anyMatch(ARRIVALS::contains);
     return arrives ? Role.ARRIVAL : Role.TOOL;
   }

@@ -32,6 +32,11 @@ interface CommandResult extends AutoCloseable {
 
   default void commandEnded() throws InterruptedException {}
 
+  /** Returns the signal that came before the end of the output, if that was captured. */
+  default Optional<String> signal() {
+    return Optional.empty();
+  }
+
   /** Returns the end of the standard output, with secrets masked, if that was captured. */
   default String endOfOutput() {
     return "";

@@ -126,7 +126,7 @@ public final class DeliverCommand extends Subcommand<ExitCode> {
       delivered = delivery.status() == Delivery.Status.RECORDED;
       return delivery;
     } finally {
-      text.settle(worker, delivered);
+      text.settle(worker, delivered, call.console().out());
     }
   }
 

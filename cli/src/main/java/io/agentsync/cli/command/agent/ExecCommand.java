@@ -1,34 +1,16 @@
 package io.agentsync.cli.command.agent;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.SynchronizedAgentRegistry;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.DurationConverter;
-import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.Subcommand;
 import io.agentsync.cli.invocation.SuggestedCommand;
-import io.agentsync.cli.invocation.TypedArguments;
-import io.agentsync.cli.live.SignalHandlers;
-import io.agentsync.cli.render.DroppedDetails;
-import io.agentsync.internal.machine.InheritedDescriptors;
-import io.agentsync.model.AgentConflictException;
-import io.agentsync.model.AgentInfo;
-import io.agentsync.model.AgentStatus;
-import io.agentsync.model.AgentSyncException;
-import io.agentsync.model.Liveness;
 import io.agentsync.model.Names;
-import io.agentsync.model.report.Stop;
-import io.agentsync.model.text.ExitCodes;
-import java.io.File;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -73,19 +55,14 @@ import picocli.CommandLine.Spec;
         as ssh-agent. No failure is recorded, and if the command still writes the file of --payload
         and exits with 0, its result is stored.
 
+        SIGINT, SIGTERM and SIGHUP are passed on to the command. In a job, once the command has then
+        ended, exec stops its descendants in the same way.
+
         In a job, a worker whose gather has ended is not started either. If the gather has failed
         and this worker had failed, died or not finished in it, exec exits with 1; use `reopen` to
         try again. Otherwise, exec exits with 0, as it does after a late result.
         """)
 public final class ExecCommand extends Subcommand<Integer> {
-
-  /** Short enough to keep the agent from being considered late, which happens after 30 seconds. */
-  static final long HEARTBEAT_SECONDS = 20;
-
-  private static final Duration KILL_AFTER = Duration.ofSeconds(5);
-
-  private static final int CANNOT_RUN = 126;
-  private static final int NOT_FOUND = 127;
 
   @Spec CommandSpec spec = CommandSpec.create();
 
@@ -175,54 +152,22 @@ public final class ExecCommand extends Subcommand<Integer> {
     checkResultOptions();
     gatherId.ifPresent(id -> Names.require("gather ID", id));
     checkJobOptions();
-    boolean keepsStderr = keepsStderr();
-    CompletableFuture<Process> started = new CompletableFuture<>();
+    CommandRun.Settings settings =
+        new CommandRun.Settings(
+            agent,
+            role,
+            capabilities,
+            gatherId,
+            keepsStderr(),
+            stopWhenEnded,
+            killAfter.orElse(ExecJob.KILL_AFTER),
+            CommandRun.AfterSignal.RECORD_EXIT);
     try (CommandResult result = result();
-        ExecStderr stderr = new ExecStderr(call, result::endOfOutput);
-        AgentSynchronizer synchronizer = call.store().openOrCreate();
-        SignalHandlers unused = SignalHandlers.forwardingTo(started, result::signaled)) {
-      SynchronizedAgentRegistry registry = synchronizer.registry();
-      Optional<ExecWorker> worker =
-          gatherId.map(id -> new ExecWorker(call, synchronizer, id, agent, result, stderr));
-      Optional<ExecJob> job =
-          call.scope()
-              .job()
-              .map(any -> new ExecJob(call, synchronizer, agent, killAfter.orElse(KILL_AFTER)));
-      ProcessBuilder builder = builder();
-      job.ifPresent(it -> it.prepare(builder));
-      if (keepsStderr) {
-        stderr.attachTo(builder);
-      }
-      Optional<AgentInfo> earlier =
-          capabilities.isEmpty() ? Optional.empty() : registration(registry);
-      Process process =
-          worker.isPresent()
-              ? worker.get().start(role, capabilities, builder)
-              : registry.startAgent(agent, role, capabilities, builder);
-      started.complete(process);
-      stderr.commandStarted(process, detail -> registry.recordStderr(process, detail));
-      Optional<AgentInfo> first = registration(registry);
-      DroppedDetails.between(earlier, first)
-          .ifPresent(it -> call.messages().printError("warning: " + it.sentence()));
-      Optional<Stop> stop = await(process, job, () -> sendHeartbeat(registry, first));
-      stderr.commandEnded(stop.isPresent() || ExitCodes.isSignal(process.exitValue()));
-      result.commandEnded();
-      if (stop.isPresent()) {
-        ExitCode stored =
-            worker.map(it -> it.deliverIfFinished(process.exitValue())).orElse(ExitCode.DONE);
-        recordEnd(registry, first, any -> registry.deregisterAgent(agent));
-        return (stored == ExitCode.STORE ? stored : ExecJob.codeOf(stop.get())).code();
-      }
-      // The delivery comes first, so that a lead never finds the worker gone without it.
-      int code = worker.map(it -> it.deliver(process.exitValue())).orElse(process.exitValue());
-      recordEnd(registry, first, info -> recordExit(registry, info, process, stderr));
-      if (process.exitValue() == NOT_FOUND) {
-        explainShellSyntax();
-      }
+        AgentSynchronizer synchronizer = call.store().openOrCreate()) {
+      CommandRun run = new CommandRun(call, synchronizer, settings, result);
+      int code = run.run(CommandRun.builder(call, command, !stdout));
+      run.explainShellSyntax(spec, command);
       return code;
-    } catch (IOException e) {
-      call.messages().printError("cannot start the command: " + e.getMessage());
-      return CANNOT_RUN;
     }
   }
 
@@ -247,18 +192,6 @@ public final class ExecCommand extends Subcommand<Integer> {
     }
   }
 
-  /** Waits for the end of the command, and returns why it was stopped, if it was. */
-  private Optional<Stop> await(Process process, Optional<ExecJob> job, Runnable heartbeat)
-      throws InterruptedException {
-    if (job.isPresent()) {
-      return job.get().await(process, gatherId.filter(any -> stopWhenEnded), heartbeat);
-    }
-    while (!process.waitFor(HEARTBEAT_SECONDS, TimeUnit.SECONDS)) {
-      heartbeat.run();
-    }
-    return Optional.empty();
-  }
-
   private void checkResultOptions() {
     List<String> given =
         Stream.of("--stdout", "--text-file", "--payload")
@@ -277,7 +210,7 @@ public final class ExecCommand extends Subcommand<Integer> {
 
   private CommandResult result() {
     if (stdout) {
-      return new PrintedResult(call, agent);
+      return PrintedResult.ofExec(call, agent);
     }
     return textFile
         .map(this::textResult)
@@ -301,87 +234,5 @@ public final class ExecCommand extends Subcommand<Integer> {
               .formatted(SuggestedCommand.shown(given)));
     }
     return new ResultFile(call, given.substring(1), ResultFile.Syntax.JSON);
-  }
-
-  /** Suggests another command if the program looks like a whole command line. */
-  private void explainShellSyntax() {
-    String program = command.get(0);
-    if (command.size() == 1 && program.contains(" ") && !new File(program).exists()) {
-      List<String> words = SuggestedCommand.typed(spec);
-      words.addAll(words.size() - 1, List.of("sh", "-c"));
-      call.messages()
-          .printError(
-              "exec expects a program and its arguments, not a shell command in one string"
-                  + SuggestedCommand.question(words));
-    }
-  }
-
-  private ProcessBuilder builder() {
-    List<String> words =
-        InheritedDescriptors.passedTo(
-            TypedArguments.starting(command), !stdout, call.messages()::printError);
-    ProcessBuilder builder = new ProcessBuilder(words).inheritIO();
-    call.prepareEnvironment(builder.environment(), agent);
-    return builder;
-  }
-
-  /** Sends a heartbeat, unless the command has taken over the registration and sends its own. */
-  private void sendHeartbeat(SynchronizedAgentRegistry registry, Optional<AgentInfo> first) {
-    try {
-      if (registration(registry).filter(info -> isOwn(info, first)).isPresent()) {
-        registry.heartbeat(agent);
-      }
-    } catch (AgentSyncException e) {
-      // The command does not depend on the store. The next heartbeat may succeed.
-    }
-  }
-
-  private Optional<AgentInfo> registration(SynchronizedAgentRegistry registry) {
-    try {
-      return registry.getAgent(agent);
-    } catch (AgentSyncException e) {
-      // The command is already running, so a store failure must not stop the wait for it.
-      return Optional.empty();
-    }
-  }
-
-  private void recordExit(
-      SynchronizedAgentRegistry registry, AgentInfo info, Process process, ExecStderr stderr) {
-    int code = process.exitValue();
-    if (code != 0 && info.status() != AgentStatus.ERROR) {
-      registry.recordExit(agent, code, stderr.detail(code));
-    }
-    if (!registry.handOver(process) && code == 0) {
-      registry.deregisterAgent(agent);
-    }
-  }
-
-  private void recordEnd(
-      SynchronizedAgentRegistry registry, Optional<AgentInfo> first, Consumer<AgentInfo> update) {
-    try {
-      registry.getAgent(agent).filter(info -> isOver(info, first)).ifPresent(update);
-    } catch (AgentConflictException e) {
-      // A process that the command started has just registered the agent itself.
-    } catch (AgentSyncException e) {
-      call.messages()
-          .printError("cannot record that %s has exited: %s".formatted(agent, e.getMessage()));
-    }
-  }
-
-  /** Returns false if another process, such as a daemon, has since taken over the agent ID. */
-  private boolean isOver(AgentInfo info, Optional<AgentInfo> first) {
-    return info.liveness() == Liveness.DEAD || isOwn(info, first);
-  }
-
-  /** A command that updates its worker's profile registers it again, but exec still holds it. */
-  private boolean isOwn(AgentInfo info, Optional<AgentInfo> first) {
-    return first
-        .filter(
-            it ->
-                it.registeredAt().equals(info.registeredAt())
-                    || (gatherId.isPresent()
-                        && it.process().isPresent()
-                        && it.process().equals(info.process())))
-        .isPresent();
   }
 }

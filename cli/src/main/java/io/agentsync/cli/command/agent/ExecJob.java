@@ -23,11 +23,18 @@ import java.util.concurrent.TimeUnit;
 /** Keeps the command of {@code exec} from running when its job no longer needs it (JOB-6). */
 final class ExecJob {
 
+  /** Short enough to keep the agent from being considered late, which happens after 30 seconds. */
+  static final long HEARTBEAT_SECONDS = 20;
+
+  static final Duration KILL_AFTER = Duration.ofSeconds(5);
+
   private final Invocation call;
   private final AgentSynchronizer synchronizer;
   private final String agent;
   private final Duration grace;
   private final CommandProcesses tree = new CommandProcesses(ProcessProbe.ofPlatform());
+  private final Semaphore news = new Semaphore(0);
+  private boolean stopped;
 
   /**
    * Prepares to watch one command.
@@ -92,12 +99,11 @@ final class ExecJob {
    */
   Optional<Stop> await(Process process, Optional<String> gatherId, Runnable heartbeat)
       throws InterruptedException {
-    Semaphore news = new Semaphore(0);
     CompletableFuture<Void> unused = process.onExit().thenRun(news::release);
     Optional<Stop> stop;
     try (StopWatcher watcher = synchronizer.admin().job().watch(gatherId, any -> news.release())) {
-      while (!news.tryAcquire(ExecCommand.HEARTBEAT_SECONDS, TimeUnit.SECONDS)) {
-        tree.remember(process);
+      while (!news.tryAcquire(HEARTBEAT_SECONDS, TimeUnit.SECONDS)) {
+        remember(process);
         heartbeat.run();
       }
       stop = watcher.stop();
@@ -105,6 +111,10 @@ final class ExecJob {
     // The command's own wait may notice a cancellation first, and make the command fail.
     stop = stop.or(() -> new JobReader(synchronizer).cancellation().map(any -> Stop.CANCELED));
     if (stop.isEmpty()) {
+      if (!process.waitFor(grace.toMillis(), TimeUnit.MILLISECONDS)) {
+        stop(process);
+        process.waitFor();
+      }
       return stop;
     }
     boolean running = process.isAlive();
@@ -116,12 +126,31 @@ final class ExecJob {
           };
       call.messages().printTrouble(List.of("stopping %s, because %s".formatted(agent, reason)));
     }
+    stop(process);
+    return process.waitFor() == 0 && !running ? Optional.empty() : stop;
+  }
+
+  /** Makes {@link #await} stop the command, unless it ends by itself within the grace period. */
+  void giveUp() {
+    news.release();
+  }
+
+  /** Notes the command's present descendants. Any thread may call this. */
+  synchronized void remember(Process process) {
+    tree.remember(process);
+  }
+
+  /** Stops the command and its descendants, unless that has been done. */
+  synchronized void stop(Process process) throws InterruptedException {
+    if (stopped) {
+      return;
+    }
+    stopped = true;
     for (ProcessUsage left : tree.stop(process, grace)) {
       call.messages()
           .printError(
               "cannot stop %s (pid %d), which %s started. Stop it by hand."
                   .formatted(left.program(), left.pid(), agent));
     }
-    return process.waitFor() == 0 && !running ? Optional.empty() : stop;
   }
 }

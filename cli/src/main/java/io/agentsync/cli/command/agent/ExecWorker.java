@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Speaks for a command that {@code exec --deliver-to} runs as a worker of a gather (G-6). */
@@ -37,6 +38,7 @@ final class ExecWorker {
   private final Courier courier;
   private Optional<SignalHandlers> signals = Optional.empty();
   private boolean startedLate;
+  private boolean undelivered;
 
   ExecWorker(
       Invocation call,
@@ -58,10 +60,12 @@ final class ExecWorker {
   /**
    * Registers the worker, records its start, and starts its command.
    *
+   * @param signaled receives the name of each signal before the command does
    * @throws CommandException if the command was not started because its result already counts, or
    *     its job does not need it
    */
-  Process start(String role, Set<String> capabilities, ProcessBuilder command)
+  Process start(
+      String role, Set<String> capabilities, ProcessBuilder command, Consumer<String> signaled)
       throws IOException, InterruptedException {
     try {
       result.beforeCommand(command);
@@ -72,8 +76,8 @@ final class ExecWorker {
               SignalHandlers.forwardingTo(
                   CompletableFuture.completedFuture(process),
                   name -> {
-                    result.signaled(name);
                     courier.stop();
+                    signaled.accept(name);
                   }));
       return process;
     } catch (AgentConflictException e) {
@@ -93,7 +97,7 @@ final class ExecWorker {
     boolean ended = gathers.status(id).filter(it -> !it.point().open()).isPresent();
     return new CommandException(
         ExitCode.FINDINGS,
-        "%s%s is still working on the gather \"%s\", and its result will count%s. The command was not run a second time."
+        "%s%s is still working on the gather \"%s\", and its result will count%s. The command was not run a second time. If that process hangs, stop it first."
             .formatted(
                 agent,
                 conflict.process().map(" (%s)"::formatted).orElse(""),
@@ -149,6 +153,11 @@ final class ExecWorker {
     return ExitCode.DONE;
   }
 
+  /** Returns whether the store has taken neither the result nor the failure. */
+  boolean couldNotDeliver() {
+    return undelivered;
+  }
+
   private ExitCode deliverOnce(int exitCode) {
     try {
       return courier
@@ -159,6 +168,7 @@ final class ExecWorker {
           .printError(
               "cannot deliver for %s to %s: %s. %s"
                   .formatted(agent, id, e.getMessage(), redelivery(exitCode)));
+      undelivered = true;
       return ExitCode.STORE;
     } finally {
       signals.ifPresent(SignalHandlers::close);

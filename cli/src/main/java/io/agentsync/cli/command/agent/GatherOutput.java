@@ -67,14 +67,19 @@ final class GatherOutput {
                 ? () -> call.answers().print(report.outcomeLine())
                 : () -> call.answers().print(report, false))
         .ifPresent(call.messages()::printError);
-    report
-        .warnings()
-        .forEach(warning -> call.messages().printTrouble(List.of("warning: " + warning)));
-    call.messages().printTrouble(report.trouble());
+    explain(call, report);
     if (report.outcome().success()) {
       return ExitCode.DONE;
     }
     return report.outcome().open() ? ExitCode.OPEN : ExitCode.FINDINGS;
+  }
+
+  /** Prints the warnings, and what has gone wrong, to stderr. */
+  static void explain(Invocation call, GatherReport report) {
+    report
+        .warnings()
+        .forEach(warning -> call.messages().printTrouble(List.of("warning: " + warning)));
+    call.messages().printTrouble(report.trouble());
   }
 
   /**

@@ -125,14 +125,18 @@ final class OutputRelay implements AutoCloseable {
    * Gives a command's standard output to an observer only.
    *
    * @param rescue the file to which the rest is appended if this process dies
+   * @param rest receives what other processes write after the command has ended
    */
   static OutputRelay ofStdout(
-      Invocation call, ProcessBuilder command, Consumer<byte[]> observer, Path rescue)
+      Invocation call,
+      ProcessBuilder command,
+      Consumer<byte[]> observer,
+      Path rescue,
+      Redirect rest)
       throws IOException {
     Path pipe = TemporaryFiles.directory(call).resolve("stdout");
     try {
-      Process standby =
-          standby(pipe, "1", "2", rescue.toString()).redirectOutput(Redirect.INHERIT).start();
+      Process standby = standby(pipe, "1", "2", rescue.toString()).redirectOutput(rest).start();
       awaitOpen(standby.getErrorStream(), pipe);
       OutputRelay relay =
           new OutputRelay(

@@ -3,13 +3,14 @@ package io.agentsync.cli.command.agent;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.Invocation;
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * The result of {@code exec --stdout}. The output of a command that was stopped or sent a signal is
- * never a result, because half of a text looks no different from a whole one.
+ * The result of {@code exec --stdout} or {@code step}. The output of a command that was stopped or
+ * sent a signal is never a result, because half of a text looks no different from a whole one.
  */
 final class PrintedResult implements CommandResult {
 
@@ -17,6 +18,7 @@ final class PrintedResult implements CommandResult {
 
   private final Invocation call;
   private final String agent;
+  private final boolean ofStep;
   private final StderrTail tail = new StderrTail();
   private Optional<SpooledText> text = Optional.empty();
   private Optional<OutputRelay> relay = Optional.empty();
@@ -28,11 +30,22 @@ final class PrintedResult implements CommandResult {
    */
   private Optional<String> doubt = Optional.empty();
 
+  private Optional<String> signalBeforeEnd = Optional.empty();
   private boolean delivered;
 
-  PrintedResult(Invocation call, String agent) {
+  private PrintedResult(Invocation call, String agent, boolean ofStep) {
     this.call = call;
     this.agent = agent;
+    this.ofStep = ofStep;
+  }
+
+  static PrintedResult ofExec(Invocation call, String agent) {
+    return new PrintedResult(call, agent, false);
+  }
+
+  /** A step's result may be blank, and what is not delivered never reaches standard output. */
+  static PrintedResult ofStep(Invocation call, String agent) {
+    return new PrintedResult(call, agent, true);
   }
 
   @Override
@@ -42,7 +55,12 @@ final class PrintedResult implements CommandResult {
     Consumer<byte[]> observer = spool::append;
     relay =
         Optional.of(
-            OutputRelay.ofStdout(call, command, observer.andThen(tail::append), spool.file()));
+            OutputRelay.ofStdout(
+                call,
+                command,
+                observer.andThen(tail::append),
+                spool.file(),
+                ofStep ? Redirect.DISCARD : Redirect.INHERIT));
     witness = Optional.of(new SignalWitness());
   }
 
@@ -64,12 +82,19 @@ final class PrintedResult implements CommandResult {
               "warning: %s has exited, but a background process still has its standard output open. What that process prints from now on is not part of the result."
                   .formatted(agent));
     }
-    doubt = witness.orElseThrow().finish().or(() -> signal).map("exec received SIG"::concat);
+    signalBeforeEnd = witness.orElseThrow().finish().or(() -> signal);
+    doubt = signalBeforeEnd.map("exec received SIG"::concat);
     if (doubt.isEmpty() && relay.orElseThrow().endedAtCapacity()) {
       doubt =
           Optional.of(
-              "it exited just when the pipe was full (in Node, set process.exitCode instead of calling process.exit, or use --text-file)");
+              "it exited just when the pipe was full (in Node, set process.exitCode instead of calling process.exit%s)"
+                  .formatted(ofStep ? "" : ", or use --text-file"));
     }
+  }
+
+  @Override
+  public Optional<String> signal() {
+    return signalBeforeEnd;
   }
 
   @Override
@@ -87,7 +112,7 @@ final class PrintedResult implements CommandResult {
               .formatted(
                   doubt.get(), spool.keptFile().map(it -> "; it is kept in " + it).orElse("")));
     }
-    return Optional.of(spool.read());
+    return Optional.of(ofStep ? spool.readEvenIfBlank() : spool.read());
   }
 
   @Override
@@ -104,6 +129,7 @@ final class PrintedResult implements CommandResult {
   public void close() {
     witness.ifPresent(SignalWitness::close);
     relay.ifPresent(OutputRelay::close);
-    text.ifPresent(it -> it.settle(agent, delivered));
+    text.ifPresent(
+        it -> it.settle(agent, delivered, ofStep ? call.console().err() : call.console().out()));
   }
 }

@@ -6,6 +6,7 @@ import io.agentsync.model.text.Phrases;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -74,6 +75,10 @@ final class SpooledText {
     return TextSource.decode(head.toByteArray(), name);
   }
 
+  String readEvenIfBlank() {
+    return isBlank() ? head.toString(StandardCharsets.UTF_8) : read();
+  }
+
   /** Returns the file, if it will stay with the whole text unless that is delivered. */
   Optional<Path> keptFile() {
     return writeError.isEmpty() && !isBlank() ? Optional.of(file) : Optional.empty();
@@ -94,8 +99,10 @@ final class SpooledText {
 
   /**
    * Deletes the file if the text was delivered or is blank, and otherwise says where the text is.
+   *
+   * @param lastResort receives the text if the file could not be written
    */
-  void settle(String worker, boolean delivered) {
+  void settle(String worker, boolean delivered, OutputStream lastResort) {
     if (delivered || isBlank()) {
       delete();
     } else if (writeError.isEmpty()) {
@@ -105,7 +112,7 @@ final class SpooledText {
           .printError(
               "cannot keep the output of %s in %s: %s. Printing it instead."
                   .formatted(worker, file, writeError.get()));
-      print();
+      print(lastResort);
     } else {
       call.messages()
           .printError(
@@ -114,9 +121,9 @@ final class SpooledText {
     }
   }
 
-  private void print() {
+  private void print(OutputStream out) {
     try {
-      head.writeTo(call.console().out());
+      head.writeTo(out);
       delete();
     } catch (IOException e) {
       call.messages().printError("cannot print the output either: " + e.getMessage());

@@ -19,6 +19,10 @@ final class TemporaryFiles {
     return create(call, folder -> Files.createTempFile(folder, "agent-sync-result-", suffix));
   }
 
+  static Path forInput(Invocation call) throws IOException {
+    return create(call, folder -> Files.createTempFile(folder, "agent-sync-input-", ""));
+  }
+
   static Path directory(Invocation call) throws IOException {
     return create(call, folder -> Files.createTempDirectory(folder, "agent-sync-exec-"));
   }

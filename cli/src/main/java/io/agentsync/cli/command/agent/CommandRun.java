@@ -1,0 +1,275 @@
+package io.agentsync.cli.command.agent;
+
+import io.agentsync.AgentSynchronizer;
+import io.agentsync.SynchronizedAgentRegistry;
+import io.agentsync.cli.invocation.CommandException;
+import io.agentsync.cli.invocation.ExitCode;
+import io.agentsync.cli.invocation.Invocation;
+import io.agentsync.cli.invocation.SuggestedCommand;
+import io.agentsync.cli.invocation.TypedArguments;
+import io.agentsync.cli.live.SignalHandlers;
+import io.agentsync.cli.render.DroppedDetails;
+import io.agentsync.internal.machine.InheritedDescriptors;
+import io.agentsync.model.AgentConflictException;
+import io.agentsync.model.AgentInfo;
+import io.agentsync.model.AgentStatus;
+import io.agentsync.model.AgentSyncException;
+import io.agentsync.model.Liveness;
+import io.agentsync.model.report.Stop;
+import io.agentsync.model.text.ExitCodes;
+import java.io.File;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import picocli.CommandLine.Model.CommandSpec;
+
+/** Runs a command once for {@code exec} or {@code step}, as an agent until it exits. */
+final class CommandRun {
+
+  /** What becomes of a command after this process has passed a signal on to it. */
+  enum AfterSignal {
+    /** The command decides when it ends, and its exit counts like any other. */
+    RECORD_EXIT,
+    /** The command is stopped, and nothing is delivered, so that another process can take over. */
+    LEAVE_UNDONE
+  }
+
+  /**
+   * How to run the command.
+   *
+   * @param gatherId the gather that receives the result
+   * @param killAfter the time between SIGTERM and SIGKILL
+   */
+  record Settings(
+      String agent,
+      String role,
+      Set<String> capabilities,
+      Optional<String> gatherId,
+      boolean keepsStderr,
+      boolean stopWhenEnded,
+      Duration killAfter,
+      AfterSignal afterSignal) {}
+
+  private static final int CANNOT_RUN = 126;
+  private static final int NOT_FOUND = 127;
+
+  private final Invocation call;
+  private final AgentSynchronizer synchronizer;
+  private final Settings settings;
+  private final String agent;
+  private final CommandResult result;
+  private final Optional<ExecJob> job;
+  private final CompletableFuture<Process> started = new CompletableFuture<>();
+  private final CompletableFuture<String> signal = new CompletableFuture<>();
+  private Optional<ExecWorker> worker = Optional.empty();
+
+  CommandRun(
+      Invocation call, AgentSynchronizer synchronizer, Settings settings, CommandResult result) {
+    this.call = call;
+    this.synchronizer = synchronizer;
+    this.settings = settings;
+    this.agent = settings.agent();
+    this.result = result;
+    this.job =
+        call.scope().job().map(any -> new ExecJob(call, synchronizer, agent, settings.killAfter()));
+  }
+
+  /**
+   * Prepares a command that inherits the streams of this process.
+   *
+   * @param showsOutput whether its standard output will stay that of this process
+   */
+  static ProcessBuilder builder(Invocation call, List<String> command, boolean showsOutput) {
+    List<String> words =
+        InheritedDescriptors.passedTo(
+            TypedArguments.starting(command), showsOutput, call.messages()::printError);
+    return new ProcessBuilder(words).inheritIO();
+  }
+
+  /**
+   * Runs the command, records its end, and returns the exit code for {@code exec}.
+   *
+   * @throws CommandException if the command is not needed, or is already running as this worker
+   */
+  int run(ProcessBuilder builder) throws InterruptedException {
+    try (ExecStderr stderr = new ExecStderr(call, result::endOfOutput);
+        SignalHandlers unused = SignalHandlers.forwardingTo(started, this::signaled)) {
+      SynchronizedAgentRegistry registry = synchronizer.registry();
+      worker =
+          settings
+              .gatherId()
+              .map(id -> new ExecWorker(call, synchronizer, id, agent, result, stderr));
+      call.prepareEnvironment(builder.environment(), agent);
+      job.ifPresent(it -> it.prepare(builder));
+      if (settings.keepsStderr()) {
+        stderr.attachTo(builder);
+      }
+      Set<String> capabilities = settings.capabilities();
+      Optional<AgentInfo> earlier =
+          capabilities.isEmpty() ? Optional.empty() : registration(registry);
+      Process process =
+          worker.isPresent()
+              ? worker.get().start(settings.role(), capabilities, builder, this::signaled)
+              : registry.startAgent(agent, settings.role(), capabilities, builder);
+      started.complete(process);
+      stderr.commandStarted(process, detail -> registry.recordStderr(process, detail));
+      Optional<AgentInfo> first = registration(registry);
+      DroppedDetails.between(earlier, first)
+          .ifPresent(it -> call.messages().printError("warning: " + it.sentence()));
+      Optional<Stop> stop = await(process, () -> sendHeartbeat(registry, first));
+      finishOutput(process, stderr, stop.isPresent());
+      if (stop.isPresent() || (signal.isDone() && leavesUndone())) {
+        ExitCode stored =
+            worker.map(it -> it.deliverIfFinished(process.exitValue())).orElse(ExitCode.DONE);
+        recordEnd(registry, first, any -> registry.deregisterAgent(agent));
+        ExitCode stopped = stop.map(ExecJob::codeOf).orElse(ExitCode.INTERRUPTED);
+        return (stored == ExitCode.STORE ? stored : stopped).code();
+      }
+      // The delivery comes first, so that a lead never finds the worker gone without it.
+      int code = worker.map(it -> it.deliver(process.exitValue())).orElse(process.exitValue());
+      recordEnd(registry, first, info -> recordExit(registry, info, process, stderr));
+      return code;
+    } catch (IOException e) {
+      call.messages().printError("cannot start the command: " + e.getMessage());
+      return CANNOT_RUN;
+    }
+  }
+
+  /** Returns the first signal that this process received during the run, such as {@code INT}. */
+  Optional<String> signal() {
+    return signal.isDone() ? Optional.of(signal.join()) : Optional.empty();
+  }
+
+  /** See {@link ExecWorker#couldNotDeliver}. */
+  boolean couldNotDeliver() {
+    return worker.filter(ExecWorker::couldNotDeliver).isPresent();
+  }
+
+  /** Suggests another command if the program was not found, and looks like a whole command line. */
+  void explainShellSyntax(CommandSpec spec, List<String> command) {
+    String program = command.get(0);
+    if (started.isDone()
+        && started.join().exitValue() == NOT_FOUND
+        && command.size() == 1
+        && program.contains(" ")
+        && !new File(program).exists()) {
+      List<String> words = SuggestedCommand.typed(spec);
+      words.addAll(words.size() - 1, List.of("sh", "-c"));
+      call.messages()
+          .printError(
+              spec.name()
+                  + " expects a program and its arguments, not a shell command in one string"
+                  + SuggestedCommand.question(words));
+    }
+  }
+
+  private boolean leavesUndone() {
+    return settings.afterSignal() == AfterSignal.LEAVE_UNDONE;
+  }
+
+  private void signaled(String name) {
+    result.signaled(name);
+    signal.complete(name);
+    if (started.isDone()) {
+      // The signal may end the parent by which a descendant is found.
+      job.ifPresent(it -> it.remember(started.join()));
+    }
+    if (leavesUndone()) {
+      job.ifPresent(ExecJob::giveUp);
+    }
+  }
+
+  /** Waits for the end of the command, and returns why it was stopped, if it was. */
+  private Optional<Stop> await(Process process, Runnable heartbeat) throws InterruptedException {
+    if (job.isPresent()) {
+      Optional<String> watched = settings.gatherId().filter(any -> settings.stopWhenEnded());
+      return job.get().await(process, watched, heartbeat);
+    }
+    while (!process.waitFor(ExecJob.HEARTBEAT_SECONDS, TimeUnit.SECONDS)) {
+      heartbeat.run();
+    }
+    return Optional.empty();
+  }
+
+  /** Reads the rest of the output, after stopping the writers that a signal has left behind. */
+  private void finishOutput(Process process, ExecStderr stderr, boolean stopped)
+      throws InterruptedException {
+    stopAfterSignal(process);
+    stderr.commandEnded(stopped || ExitCodes.isSignal(process.exitValue()));
+    result.commandEnded();
+    // A signal to the process group can end the command before this process has handled it.
+    result.signal().ifPresent(signal::complete);
+    stopAfterSignal(process);
+  }
+
+  private void stopAfterSignal(Process process) throws InterruptedException {
+    if (signal.isDone() && job.isPresent()) {
+      job.get().stop(process);
+    }
+  }
+
+  /** Sends a heartbeat, unless the command has taken over the registration and sends its own. */
+  private void sendHeartbeat(SynchronizedAgentRegistry registry, Optional<AgentInfo> first) {
+    try {
+      if (registration(registry).filter(info -> isOwn(info, first)).isPresent()) {
+        registry.heartbeat(agent);
+      }
+    } catch (AgentSyncException e) {
+      // The command does not depend on the store. The next heartbeat may succeed.
+    }
+  }
+
+  private Optional<AgentInfo> registration(SynchronizedAgentRegistry registry) {
+    try {
+      return registry.getAgent(agent);
+    } catch (AgentSyncException e) {
+      // The command is already running, so a store failure must not stop the wait for it.
+      return Optional.empty();
+    }
+  }
+
+  private void recordExit(
+      SynchronizedAgentRegistry registry, AgentInfo info, Process process, ExecStderr stderr) {
+    int code = process.exitValue();
+    if (code != 0 && info.status() != AgentStatus.ERROR) {
+      registry.recordExit(agent, code, stderr.detail(code));
+    }
+    if (!registry.handOver(process) && code == 0) {
+      registry.deregisterAgent(agent);
+    }
+  }
+
+  private void recordEnd(
+      SynchronizedAgentRegistry registry, Optional<AgentInfo> first, Consumer<AgentInfo> update) {
+    try {
+      registry.getAgent(agent).filter(info -> isOver(info, first)).ifPresent(update);
+    } catch (AgentConflictException e) {
+      // A process that the command started has just registered the agent itself.
+    } catch (AgentSyncException e) {
+      call.messages()
+          .printError("cannot record that %s has exited: %s".formatted(agent, e.getMessage()));
+    }
+  }
+
+  /** Returns false if another process, such as a daemon, has since taken over the agent ID. */
+  private boolean isOver(AgentInfo info, Optional<AgentInfo> first) {
+    return info.liveness() == Liveness.DEAD || isOwn(info, first);
+  }
+
+  /** A command that updates its worker's profile registers it again, but exec still holds it. */
+  private boolean isOwn(AgentInfo info, Optional<AgentInfo> first) {
+    return first
+        .filter(
+            it ->
+                it.registeredAt().equals(info.registeredAt())
+                    || (settings.gatherId().isPresent()
+                        && it.process().isPresent()
+                        && it.process().equals(info.process())))
+        .isPresent();
+  }
+}

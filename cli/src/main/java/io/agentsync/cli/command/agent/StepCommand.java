@@ -1,0 +1,149 @@
+package io.agentsync.cli.command.agent;
+
+import io.agentsync.AgentSynchronizer;
+import io.agentsync.admin.JobAdmin.StepAgents;
+import io.agentsync.cli.invocation.CommandException;
+import io.agentsync.cli.invocation.DurationConverter;
+import io.agentsync.cli.invocation.ExitCode;
+import io.agentsync.cli.invocation.Invocation;
+import io.agentsync.cli.invocation.Subcommand;
+import io.agentsync.cli.render.GatherReport;
+import io.agentsync.cli.render.JobText;
+import io.agentsync.cli.text.JsonText;
+import io.agentsync.model.Gathered;
+import io.agentsync.model.Names;
+import io.agentsync.model.Timeouts;
+import io.agentsync.model.text.StoredPayload;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Runs a command once for each input, and prints its stored result (JOB-10). */
+@Command(
+    name = "step",
+    aliases = "--step",
+    description = "Run a command once in a job, and replay its output after that.",
+    footer =
+        """
+        Requires --job or $$AGENT_SYNC_JOB. The step's input is the command line and, with --stdin,
+        standard input. For the same input, `step` prints the stored result without running the
+        command. For another input, it runs the command again. It does not notice a changed script,
+        environment variables, the working directory, or files that the command reads by itself. To
+        make one of those count, put it into an argument, or pipe it in with --stdin.
+
+        The result is what the command prints, which must be UTF-8 text of less than 256 KiB, and may
+        be empty. Nothing else goes to standard output. Standard error is passed on.
+
+        If the command fails or the timeout expires, `step` prints no result, explains the failure and
+        exits with 1. The step stays failed for that input until `resume` gives it a new attempt, so
+        put `resume` at the top of your script. At the timeout, after Ctrl-C or SIGTERM, and if the
+        job is canceled, the command and its descendants are stopped.
+
+        If several processes start the same step, one runs the command and all print its result. If
+        that process is killed, another one takes over. Other subcommands show a step as a gather
+        with one worker.
+        """)
+public final class StepCommand extends Subcommand<Integer> {
+
+  @Spec CommandSpec spec = CommandSpec.create();
+
+  @Parameters(index = "0", paramLabel = "ID", description = "Name of the step within its job.")
+  String id = "";
+
+  @Parameters(
+      index = "1..*",
+      arity = "1..*",
+      paramLabel = "COMMAND",
+      description =
+          "Program to run, and its arguments. Any options after the program are passed to it.")
+  List<String> command = List.of();
+
+  @Option(
+      names = "--timeout",
+      paramLabel = "DURATION",
+      converter = DurationConverter.class,
+      description = "How long the command may take (default: 30s).")
+  Optional<Duration> timeout = Optional.empty();
+
+  @Option(
+      names = "--stdin",
+      description =
+          "Pass standard input to the command, as part of the step's input. Otherwise, the command's standard input is empty.")
+  boolean stdin;
+
+  public StepCommand(Invocation call) {
+    super(call);
+  }
+
+  @Override
+  public Integer call() throws InterruptedException {
+    call.jobFor("step");
+    Names.require("step ID", id);
+    Duration limit = Timeouts.require(timeout.orElse(AgentSynchronizer.DEFAULT_TIMEOUT));
+    try (StepInput input = new StepInput(call, command)) {
+      if (stdin) {
+        input.readStdin();
+      }
+      try (AgentSynchronizer synchronizer = call.store().openOrCreate()) {
+        return run(synchronizer, input, limit);
+      }
+    }
+  }
+
+  private int run(AgentSynchronizer synchronizer, StepInput input, Duration limit)
+      throws InterruptedException {
+    while (true) {
+      StepAgents agents;
+      try (WaitingNotice unused = WaitingNotice.start(call, synchronizer, id)) {
+        agents = synchronizer.admin().job().makeWayForStep(id, input.texts(), limit);
+      }
+      StepAttempt attempt = new StepAttempt(call, synchronizer, id, agents, input);
+      Gathered<Object> gathered = attempt.await(limit).orElse(null);
+      if (gathered == null) {
+        return attempt.codeWithoutOutcome();
+      }
+      GatherReport report =
+          GatherReport.of(
+              synchronizer.location(),
+              call.scope(),
+              Optional.of(agents.lead()),
+              gathered,
+              call.time().now().wall());
+      if (gathered.success()) {
+        return print(report, agents.worker(), attempt.run().isEmpty()).code();
+      }
+      if (!report.refused()) {
+        GatherOutput.explain(call, report);
+        attempt.run().ifPresent(it -> it.explainShellSyntax(spec, command));
+        return ExitCode.FINDINGS.code();
+      }
+      // A step with another input has come between.
+    }
+  }
+
+  private ExitCode print(GatherReport report, String worker, boolean replayed) {
+    if (!report.status().succeeded().contains(worker)) {
+      throw new CommandException(
+          ExitCode.FINDINGS,
+          call.inCommands(
+              "the step %s has no result, because an operator has ended it. To give it a new attempt, run: %s"
+                  .formatted(id, JobText.reopen(call.jobFor("step"), id))));
+    }
+    if (replayed) {
+      call.messages()
+          .printNote(
+              "sync-diag: replayed the stored result of %s; new work needs a new job ID"
+                  .formatted(id));
+    }
+    Object stored = report.outcome().payloads().getOrDefault(worker, "");
+    // A command that calls deliver itself may hand in any JSON.
+    Object result = stored instanceof StoredPayload payload ? payload.parse() : stored;
+    call.answers().write(result instanceof String text ? text : JsonText.write(stored));
+    return ExitCode.DONE;
+  }
+}

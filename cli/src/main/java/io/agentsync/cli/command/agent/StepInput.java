@@ -1,0 +1,76 @@
+package io.agentsync.cli.command.agent;
+
+import io.agentsync.cli.invocation.CommandException;
+import io.agentsync.cli.invocation.ExitCode;
+import io.agentsync.cli.invocation.Invocation;
+import io.agentsync.cli.invocation.OutputFile;
+import io.agentsync.cli.invocation.TypedArguments;
+import java.io.File;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.DigestOutputStream;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What the result of a step depends on: its command line, and any standard input. */
+final class StepInput implements AutoCloseable {
+
+  private final Invocation call;
+  private final List<String> command;
+  private final List<String> words;
+  private Optional<File> spool = Optional.empty();
+  private String digest = "";
+
+  StepInput(Invocation call, List<String> command) {
+    this.call = call;
+    this.command = command;
+    this.words = TypedArguments.identifying(command);
+  }
+
+  /** Copies standard input to a private file, because its digest is needed before the command. */
+  void readStdin() {
+    if (call.inputIsTerminal()) {
+      call.messages()
+          .printProgress("Reading the step's input from the terminal. End it with Ctrl-D.");
+    }
+    try {
+      Path file = TemporaryFiles.forInput(call);
+      spool = Optional.of(file.toFile());
+      file.toFile().deleteOnExit();
+      MessageDigest sha = MessageDigest.getInstance("SHA-256");
+      try (OutputStream out = new DigestOutputStream(Files.newOutputStream(file), sha)) {
+        call.input().transferTo(out);
+      }
+      digest = HexFormat.of().formatHex(sha.digest());
+    } catch (IOException e) {
+      throw new CommandException(
+          ExitCode.STORE,
+          "cannot copy standard input to a temporary file: %s. The command was not run."
+              .formatted(OutputFile.reason(e)));
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("Every JVM has SHA-256.", e);
+    }
+  }
+
+  /** Returns texts that are equal only for equal inputs. */
+  List<String> texts() {
+    return Stream.concat(Stream.of(digest), words.stream()).toList();
+  }
+
+  /** Prepares the command, which can read nothing but this input from its standard input. */
+  ProcessBuilder builder() {
+    return CommandRun.builder(call, command, false)
+        .redirectInput(spool.orElseGet(() -> new File("/dev/null")));
+  }
+
+  @Override
+  public void close() {
+    spool.ifPresent(File::delete);
+  }
+}
