@@ -3,7 +3,6 @@ package io.agentsync;
 import io.agentsync.internal.naming.WorkerNames;
 import io.agentsync.internal.session.context.Ticker;
 import io.agentsync.internal.syncpoint.GatherSnapshot;
-import io.agentsync.internal.syncpoint.LeadOperation.Answer;
 import io.agentsync.internal.syncpoint.LeadOperation.Request;
 import io.agentsync.internal.thread.Threads;
 import io.agentsync.model.GatherFailedException;
@@ -219,13 +218,18 @@ final class FanOutLead<T> implements GatherOwner {
   }
 
   @Override
-  public Answer reworded(Answer answer) {
-    return new Answer(
-        answer.gather(),
-        answer.mismatch().map(any -> FanOutText.mismatch(answer.gather(), tasks.keySet())),
-        answer.late(),
-        answer.replayed(),
-        answer.latecomer());
+  public Optional<String> mismatch(GatherSnapshot gather) {
+    return Optional.of(FanOutText.mismatch(gather, tasks.keySet()));
+  }
+
+  @Override
+  public boolean followsInputs(String gatherId, String lead) {
+    return replaces;
+  }
+
+  @Override
+  public Optional<String> afterUnreadableResults() {
+    return Optional.of(FanOutText.UNREADABLE);
   }
 
   @Override

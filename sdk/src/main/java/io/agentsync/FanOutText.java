@@ -13,6 +13,9 @@ final class FanOutText {
   private static final String USE_KEYS =
       "By default, an input is new if any of its fields has changed. To recognize inputs by an ID, use keyedBy from the first run on.";
 
+  static final String UNREADABLE =
+      "To repeat only the workers whose stored results cannot be read, run the job again with the same ID, inside job.resume(...).";
+
   private FanOutText() {}
 
   static String mismatch(GatherSnapshot gather, Set<String> workers) {

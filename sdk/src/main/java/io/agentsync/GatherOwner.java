@@ -1,7 +1,7 @@
 package io.agentsync;
 
+import io.agentsync.internal.naming.WorkerNames;
 import io.agentsync.internal.syncpoint.GatherSnapshot;
-import io.agentsync.internal.syncpoint.LeadOperation.Answer;
 import io.agentsync.internal.syncpoint.LeadOperation.Request;
 import io.agentsync.model.SyncResult;
 import java.util.List;
@@ -39,9 +39,22 @@ interface GatherOwner {
     return new CompletableFuture<>().defaultExecutor();
   }
 
-  /** Returns the answer with any mismatch in the owner's terms. */
-  default Answer reworded(Answer answer) {
-    return answer;
+  /** Explains a mismatch in the owner's terms, if it has its own. */
+  default Optional<String> mismatch(GatherSnapshot gather) {
+    return Optional.empty();
+  }
+
+  /**
+   * Returns whether other inputs would get a new attempt, so that a replay is never outdated. A
+   * step of the tool has no owner of its own, and is known by the name of its lead.
+   */
+  default boolean followsInputs(String gatherId, String lead) {
+    return lead.equals(WorkerNames.ofLead(gatherId));
+  }
+
+  /** Says how to replace stored results that cannot be read, if there is a way. */
+  default Optional<String> afterUnreadableResults() {
+    return Optional.empty();
   }
 
   /** Returns a warning about an outcome that only the owner can give. */

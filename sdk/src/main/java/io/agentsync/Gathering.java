@@ -19,8 +19,13 @@ import io.agentsync.model.Moment;
 import io.agentsync.model.Names;
 import io.agentsync.model.ResultType;
 import io.agentsync.model.SyncOptions;
+import io.agentsync.model.SyncResult;
 import io.agentsync.model.Timeouts;
+import io.agentsync.model.WorkerFailure;
+import io.agentsync.model.report.Action;
+import io.agentsync.model.report.Audience;
 import io.agentsync.model.report.Cancellation;
+import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.StoredPayload;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -57,7 +62,7 @@ import org.slf4j.LoggerFactory;
  * worker's failure never discards the results of the others.
  *
  * <p><b>An ID is used once.</b> In a {@linkplain SyncJob job}, a restarted lead gets the same
- * outcome again, and {@link SyncJob#reopen()} gives a failed gather another attempt. In a loop, put
+ * outcome again, and {@link SyncJob#resume} gives a failed gather another attempt. In a loop, put
  * the round into the ID: an agent that waits for the same attempt twice is refused. Outside a job
  * or run, so is any lead that starts after the end.
  *
@@ -76,6 +81,7 @@ public final class Gathering<T> {
   private final String lead;
   private final ResultType<T> type;
   private final GatherOwner owner;
+  private final boolean insideResume;
   private final SyncOptions.Builder options = SyncOptions.builder();
   private Set<String> workers = Set.of();
   private Optional<Integer> size = Optional.empty();
@@ -93,6 +99,7 @@ public final class Gathering<T> {
     this.lead = lead;
     this.type = Arguments.require("type", type);
     this.owner = owner;
+    this.insideResume = JobFanOuts.isInsideResume(gathers.synchronizer);
   }
 
   /** Names the workers. This replaces an earlier call of {@code from} or {@link #expect}. */
@@ -114,11 +121,11 @@ public final class Gathering<T> {
 
   /**
    * Gives the number of workers instead of their names. The workers are then the first ones that
-   * deliver, fail or are lost.
+   * deliver, fail or are lost. A count of 0 is like an empty collection of names.
    */
   public Gathering<T> expect(int count) {
     this.workers = Set.of();
-    this.noWorkers = false;
+    this.noWorkers = count == 0;
     this.size = Optional.of(count);
     return this;
   }
@@ -253,13 +260,18 @@ public final class Gathering<T> {
     }
     List<String> advice = new ArrayList<>();
     if (name.space().inJob()) {
-      // The message already says what went wrong, but not how to reopen the gather.
+      // The message already says what went wrong, but not how to repeat the work.
       gathered
           .result()
           .cause()
           .ifPresent(cause -> cause.summary().stream().skip(1).forEach(advice::add));
       if (gathered.result().outcome().ofGeneration() && !gathered.result().success()) {
-        advice.add("In Java, job.reopen() gives a failed gather a new attempt.");
+        Scope job = gathers.synchronizer.scope();
+        advice.add(
+            "In Java, open the same job with sync.job(\"%s\"), and use %s."
+                .formatted(
+                    job.job().orElseThrow(),
+                    Audience.method(Action.nextAttempt(job, gathered.status()))));
       }
     }
     advice.add(gathers.synchronizer.admin().adviceOn(name.id()).strip());
@@ -370,20 +382,40 @@ public final class Gathering<T> {
   }
 
   private Gathered<T> finish(Answer answer, Moment start) {
-    Gathered<Object> found =
-        gathers
-            .synchronizer
-            .admin()
-            .explain(answer.gather())
-            .forLead(lead, owner.reworded(answer), start, gathers.shared.time.now(), Object.class);
-    List<String> warnings = new ArrayList<>(found.warnings());
-    if (answer.mismatch().isEmpty()) {
-      owner.warning(answer.gather()).ifPresent(warnings::add);
+    GatherOutcomes outcomes = gathers.synchronizer.admin().explain(answer.gather());
+    Moment now = gathers.shared.time.now();
+    SyncResult result = outcomes.forLead(lead, withAdvice(answer), start, now);
+    List<String> warnings =
+        new ArrayList<>(
+            new LeadWarnings(gathers.synchronizer.admin(), owner, lead, insideResume)
+                .of(answer, now.wall()));
+    Gathered<T> gathered = gathered(result, outcomes, warnings);
+    if (gathered.failures().values().stream()
+        .anyMatch(it -> it.kind() == WorkerFailure.Kind.UNREADABLE)) {
+      owner.afterUnreadableResults().ifPresent(warnings::add);
+      gathered = gathered(result, outcomes, warnings);
     }
-    Gathered<T> gathered =
-        new Gathered<>(found.result(), found.status(), Object.class, warnings)
-            .withErrorDetails(found.errorDetails())
-            .as(type, owner.order());
+    return handOver(gathered);
+  }
+
+  private Gathered<T> gathered(SyncResult result, GatherOutcomes outcomes, List<String> warnings) {
+    return new Gathered<>(result, outcomes.status(), Object.class, warnings)
+        .withErrorDetails(outcomes.gather().errorDetails())
+        .as(type, owner.order());
+  }
+
+  private Answer withAdvice(Answer answer) {
+    String advice =
+        ". Ask for the same workers, or use a new " + (name.space().inJob() ? "job ID" : "ID");
+    return new Answer(
+        answer.gather(),
+        answer.mismatch().map(it -> owner.mismatch(answer.gather()).orElse(it + advice)),
+        answer.late(),
+        answer.replayed(),
+        answer.latecomer());
+  }
+
+  private Gathered<T> handOver(Gathered<T> gathered) {
     owner.ended();
     log(gathered);
     gathers.handle.tell(lead, gathered.result());

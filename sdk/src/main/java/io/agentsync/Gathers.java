@@ -97,6 +97,11 @@ public final class Gathers {
     Courier courier = courier(gatherId, worker);
     Arguments.require("started", started);
     Runnable start = () -> started.accept(courier.startSupervised());
+    if (courier.isInPastJob()) {
+      // A registration would renew the job, even if the command is then not run (JOB-8).
+      start.run();
+      start = () -> {};
+    }
     return synchronizer
         .registry()
         .commands
@@ -214,6 +219,7 @@ public final class Gathers {
   Courier courier(String gatherId, String worker) {
     Courier.Route route =
         new Courier.Route(shared.store, shared.time, handle, synchronizer.arrivals, name(gatherId));
-    return new Courier(route, worker, note -> LOG.warn("{}", note));
+    return new Courier(route, worker, note -> LOG.warn("{}", note))
+        .expectingReplay(JobFanOuts.isInsideResume(synchronizer));
   }
 }

@@ -54,7 +54,7 @@ final class JobFanOuts {
   Resumed resumed() {
     Set<List<String>> before = WORKS_FOR.get();
     Set<List<String>> now = new HashSet<>(before);
-    now.add(key());
+    now.add(key(view));
     WORKS_FOR.set(now);
     // The block replays what an earlier call has collected.
     attempts.forgetAll();
@@ -73,7 +73,12 @@ final class JobFanOuts {
    * Returns whether this thread runs a block of {@code resume} for this job, or one of its workers.
    */
   boolean isOwnWork() {
-    return WORKS_FOR.get().contains(key());
+    return isInsideResume(view);
+  }
+
+  /** Returns the same for the job of any synchronizer; false if it has none. */
+  static boolean isInsideResume(AgentSynchronizer view) {
+    return view.scope().isJob() && WORKS_FOR.get().contains(key(view));
   }
 
   /**
@@ -100,7 +105,7 @@ final class JobFanOuts {
     }
   }
 
-  private List<String> key() {
+  private static List<String> key(AgentSynchronizer view) {
     return List.of(view.location(), view.run().orElseThrow());
   }
 

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.model.WorkerFailure;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a lead is told when its job fails or runs again. */
@@ -35,10 +37,160 @@ class JobAdviceTest extends SyncJobTestBase {
   }
 
   @Test
-  void aFailureNamesTheMethodThatReopens() {
+  void aFailureNamesTheJobToOpenAndResume() {
     gathers.fail("g", "a", WorkerFailure.reported("broken"));
 
-    assertThatThrownBy(lead()::await).hasMessageContaining("job.reopen()");
+    assertThatThrownBy(lead()::await)
+        .hasMessageContaining("sync.job(\"j\"), and use job.resume(...)");
+  }
+
+  @Test
+  void aGatherThatAnOperatorHasAbortedIsReopenedByItsId() {
+    var unused = lead().awaitAsync();
+    job.synchronizer().abortSync("g", "wrong branch");
+
+    assertThatThrownBy(lead()::await)
+        .hasMessageContaining("job.reopen(\"g\")")
+        .hasMessageNotContaining("resume");
+  }
+
+  @Test
+  void aWorkerThatSigtermHasStoppedHasNoErrorToFix() {
+    gathers.fail("g", "a", WorkerFailure.exited(143, "exited"));
+
+    assertThatThrownBy(lead()::await)
+        .hasMessageContaining("a was stopped by SIGTERM")
+        .hasMessageNotContaining("Fix the error");
+  }
+
+  @Test
+  void aPartialSuccessNamesTheWorkersThatASignalHasStopped() throws Exception {
+    gathers.deliver("g", "a", "A");
+    gathers.fail("g", "b", WorkerFailure.exited(130, "exited"));
+    gathers.fail("g", "c", WorkerFailure.exited(1, "exited"));
+
+    assertThat(lead().from(ABC).atLeast(1).await().warnings())
+        .singleElement()
+        .asString()
+        .contains("no result from b, which was stopped by SIGINT", "job.resume(...)");
+  }
+
+  @Test
+  void aTimeoutNamesTheProcessThatIsStillRunning() throws Exception {
+    job.synchronizer().registry().registerAgent("a", "", List.of());
+    gathers.start("g", "a");
+    var outcome = lead().within(Duration.ofSeconds(10)).awaitAsync();
+    time.advance(Duration.ofSeconds(10));
+
+    assertThat(outcome.get().warnings())
+        .singleElement()
+        .asString()
+        .contains("a (pid " + ProcessHandle.current().pid(), "stop its process");
+  }
+
+  @Test
+  void aReplaySaysThatNewWorkNeedsANewJobId() throws Exception {
+    gathers.deliver("g", "a", "A");
+    lead().await();
+
+    assertThat(lead().await().warnings()).singleElement().asString().contains("a new job ID");
+  }
+
+  @Test
+  void aReplayInsideResumeIsNoWarning() throws Exception {
+    gathers.deliver("g", "a", "A");
+    lead().await();
+
+    assertThat(job.resume(me -> lead().await()).warnings()).isEmpty();
+  }
+
+  @Test
+  void aReplayMayBeOutdatedIfAnEarlierGatherHasGainedAResult() throws Exception {
+    reopenFindingsAfterTheSummary();
+    gathers.deliver("findings", "b", "B");
+
+    assertThat(lead().await().warnings())
+        .singleElement()
+        .asString()
+        .contains("may be outdated, because findings ended before them and has changed");
+  }
+
+  @Test
+  void aGatherThatWasOnlyReopenedOutdatesNothing() throws Exception {
+    reopenFindingsAfterTheSummary();
+
+    assertThat(lead().await().warnings()).singleElement().asString().doesNotContain("outdated");
+  }
+
+  @Test
+  void aFanOutInsideResumeIsNeverCalledOutdated() throws Exception {
+    leadPartialFindings();
+    fanOut(this::echo).await();
+    job.reopen("findings");
+    gathers.deliver("findings", "b", "B");
+
+    assertThat(job.resume(me -> fanOut(this::echo).await()).warnings()).isEmpty();
+  }
+
+  private void reopenFindingsAfterTheSummary() throws InterruptedException {
+    leadPartialFindings();
+    gathers.deliver("g", "a", "A");
+    lead().await();
+    job.reopen("findings");
+  }
+
+  private void leadPartialFindings() throws InterruptedException {
+    gathers.deliver("findings", "a", "A");
+    gathers.fail("findings", "b", WorkerFailure.reported("broken"));
+    gathers.gather("findings", "lead", String.class).from("a", "b").atLeast(1).await();
+    time.advance(Duration.ofSeconds(1));
+  }
+
+  @Test
+  void aFanOutWithUnreadableResultsNamesResume() throws Exception {
+    fanOut(this::echo).await();
+
+    try (SyncJob again = sync.job("j")) {
+      assertThatThrownBy(again.fanOut("g", ABC, Integer.class, (me, input) -> 1)::await)
+          .hasMessageContaining(
+              "cannot be read, run the job again with the same ID, inside job.resume");
+    }
+  }
+
+  @Test
+  void aResultThatWasCarriedOverIsNoWarningForItsWorker() throws Exception {
+    reopenFindingsAfterTheSummary();
+    List<String> notes = new ArrayList<>();
+
+    job.synchronizer().admin().courier("findings", "a", notes::add).start();
+
+    assertThat(notes).isEmpty();
+  }
+
+  @Test
+  void anotherListOfWorkersNeedsANewJobId() throws Exception {
+    gathers.deliver("g", "a", "A");
+    lead().await();
+
+    assertThatThrownBy(lead().from("b")::await).hasMessageContaining("use a new job ID");
+  }
+
+  @Test
+  @Tag("ci")
+  void theLimitOfALaterAttemptIncludesEarlierResults() throws Exception {
+    gathers.fail("g", "a", WorkerFailure.reported("broken"));
+    lead().awaitOutcome();
+    String large = "x".repeat(250_000);
+    for (int i = 0; i < 67; i++) {
+      gathers.deliver("g", "old" + i, large);
+    }
+    job.reopen();
+    List<String> notes = new ArrayList<>();
+
+    job.synchronizer().admin().courier("g", "a", notes::add).deliver(large);
+
+    assertThat(notes).singleElement().asString().contains("superseded");
+    assertThat(lead().awaitOutcome().warnings()).singleElement().asString().contains("superseded");
   }
 
   @Test

@@ -11,6 +11,7 @@ import io.agentsync.model.AgentStatus;
 import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.CleanupReport;
 import io.agentsync.model.Delivery;
+import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncState;
@@ -141,6 +142,57 @@ class JobCleanupTest {
 
     assertThat(jobs.in("j").gathers().gather("g", "lead", String.class).from("a").await().values())
         .containsEntry("a", "A");
+  }
+
+  @Test
+  void aRefusedLeadLeavesItsJobInTheHistory() throws Exception {
+    jobs.complete("j");
+    clean();
+    lead(jobs.in("j")).awaitOutcome();
+
+    assertThat(current()).isEmpty();
+  }
+
+  @Test
+  void aRefusedArrivalLeavesItsJobInTheHistory() throws Exception {
+    jobs.complete("j");
+    clean();
+
+    assertThatThrownBy(() -> jobs.in("j").arrive("g", "a", Set.of("a", "b"), SyncOptions.none()))
+        .isInstanceOf(InvalidRequestException.class);
+    assertThat(current()).isEmpty();
+  }
+
+  @Test
+  void aCommandThatIsNotRunLeavesAJobInTheHistoryUnchanged() throws Exception {
+    jobs.complete("j");
+    clean();
+    var before = jobs.files();
+    Gathers gathers = jobs.in("j").gathers();
+
+    assertThatThrownBy(
+            () ->
+                gathers.supervise(
+                    "g",
+                    "late",
+                    "worker",
+                    new ProcessBuilder("unused"),
+                    start -> {
+                      throw new IllegalStateException(start.status().name());
+                    }))
+        .hasMessage("LATE");
+    assertThat(jobs.files()).isEqualTo(before);
+  }
+
+  @Test
+  void refusedCallsDoNotRecreateAnExpiredJob() throws Exception {
+    Gathers gathers = processWithExpiredGather();
+
+    assertThatThrownBy(() -> gathers.start("g", "a")).isInstanceOf(InvalidRequestException.class);
+    assertThatThrownBy(lead(jobs.in("j"))::await).isInstanceOf(InvalidRequestException.class);
+    gathers.deliver("g", "a", "A");
+
+    assertThat(current()).isEmpty();
   }
 
   @Test

@@ -163,7 +163,7 @@ class GatherProcessesTest {
     signal(signal, lead.pid());
 
     assertThat(codeOf(lead)).isEqualTo(code);
-    assertThat(text("lead.err")).contains("stays open", " wait job`");
+    assertThat(text("lead.err")).contains("keeps its results", " wait job`");
     assertThat(run("deliver job --agent w --payload 1").code()).isZero();
     assertThat(run("wait job").out()).contains("Result from w: 1");
   }

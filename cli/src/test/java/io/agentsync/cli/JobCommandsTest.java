@@ -126,8 +126,8 @@ class JobCommandsTest {
   void job04_aLateResultCountsAfterTheSuggestedCommand() {
     oneOfTwoFails("");
     assertThat(run("deliver g --agent b --payload 2").err())
-        .contains("will count after: sync-diag", "reopen g --job j");
-    run("reopen g");
+        .contains("will count after: sync-diag", "resume --job j");
+    run("resume");
     assertThat(run(GATHER + " --json").json().get("results")).hasToString("{\"a\":1,\"b\":2}");
   }
 
@@ -140,6 +140,21 @@ class JobCommandsTest {
     run("gather summary --agent lead --from a");
 
     assertThat(run("reopen g").out()).contains("summary ended later than g").doesNotContain("plan");
+  }
+
+  @Test
+  void aLateResultAfterAQuorumNeedsReopen() {
+    oneOfTwoFails(" --quorum 1");
+
+    assertThat(run("deliver g --agent b --payload 2").err()).contains("reopen g --job j");
+  }
+
+  @Test
+  void aGatherOfNoWorkersSucceeds() {
+    Ran ran = run("gather g --agent lead --expect 0");
+
+    assertThat(ran.out()).contains("COMPLETED", "0 of 0");
+    assertThat(ran.code()).isZero();
   }
 
   @Test
@@ -267,7 +282,9 @@ class JobCommandsTest {
     run("arrive p --agent b --with a");
     run(call);
 
-    assertThat(run(call).err()).contains("restarted or reopened").doesNotContain("reused");
+    assertThat(run(call).err())
+        .contains("A job that is run again replays its results")
+        .doesNotContain("reused");
   }
 
   @Test
@@ -301,7 +318,7 @@ class JobCommandsTest {
     try (AgentSynchronizer job = AgentSynchronizer.builder().store(store).job("j").build()) {
       var unused = job.gathers().gather("g", "lead", Object.class).from("a", "b").awaitAsync();
 
-      assertThat(run("diagnose g").out()).contains("restart a, or reopen the job");
+      assertThat(run("diagnose g").out()).contains("restart a, or resume the job");
     }
   }
 

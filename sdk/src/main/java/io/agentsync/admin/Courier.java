@@ -11,6 +11,7 @@ import io.agentsync.internal.diagnosis.text.GatherWarnings;
 import io.agentsync.internal.evidence.PassedOnFailures;
 import io.agentsync.internal.follow.ActivityReader;
 import io.agentsync.internal.follow.AgentReader;
+import io.agentsync.internal.follow.JobJournals;
 import io.agentsync.internal.inspect.GatherReader;
 import io.agentsync.internal.registry.Assignment;
 import io.agentsync.internal.session.ArrivalLog;
@@ -20,6 +21,8 @@ import io.agentsync.internal.syncpoint.DeliverOperation;
 import io.agentsync.internal.syncpoint.DeliverOperation.Content;
 import io.agentsync.internal.syncpoint.DeliverOperation.Receipt;
 import io.agentsync.internal.syncpoint.EvidenceOperation;
+import io.agentsync.internal.syncpoint.Gather;
+import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
@@ -75,6 +78,7 @@ public final class Courier {
   private final String worker;
   private final Consumer<String> notes;
   private final DeliveryRetries retries;
+  private boolean expectsReplay;
 
   /**
    * Creates a courier that retries for ten minutes, or until the gather's deadline if that is
@@ -97,7 +101,13 @@ public final class Courier {
 
   /** Returns a courier that retries only for the given time, whatever the deadline. */
   public Courier within(Duration limit) {
-    return new Courier(route, worker, notes, Optional.of(limit));
+    return new Courier(route, worker, notes, Optional.of(limit)).expectingReplay(expectsReplay);
+  }
+
+  /** Says whether skipped work is normal, as it is inside {@code resume}, and needs no warning. */
+  public Courier expectingReplay(boolean expected) {
+    expectsReplay = expected;
+    return this;
   }
 
   /** Records the worker's start. This is not retried, because no work can be lost yet. */
@@ -110,6 +120,14 @@ public final class Courier {
   /** Records the start of a worker that lives as long as this process (G-6). */
   public Delivery startSupervised() {
     return record(DeliverOperation.supervisedStart(worker, scope, route.handle().session().id()));
+  }
+
+  /** Returns whether the gather is over, and a cleanup has taken its job off the current ones. */
+  public boolean isInPastJob() {
+    return scope.isJob()
+        && !JobJournals.isCurrent(StoreView.of(route.store()), scope.job().orElseThrow())
+        && SyncSpaces.isUsed(route.store(), route.gather())
+        && route.status().filter(SyncStatus::open).isEmpty();
   }
 
   /** Returns whether the agent with this worker's name was registered to deliver to this gather. */
@@ -154,16 +172,18 @@ public final class Courier {
     }
     receipt
         .earlier()
+        .filter(first -> !expectsReplay && !first.carriedOver())
         .ifPresent(
             first -> notes.accept(GatherWarnings.ofSkippedWork(id, scope, worker, first, now())));
     return new Delivery(id, worker, receipt.status());
   }
 
-  /** Says how old the worker's result is, if it has one. */
+  /** Says how old the worker's result is, if it has one from the newest attempt. */
   public Optional<String> describeEarlierResult() {
     return new GatherReader(route.store(), route.time())
         .read(route.gather())
         .map(gather -> gather.firstResults().get(worker))
+        .filter(first -> !first.carriedOver())
         .map(first -> GatherWarnings.ofSkippedWork(id, scope, worker, first, now()));
   }
 
@@ -275,7 +295,7 @@ public final class Courier {
       session.gatherDeadlines().finished(route.gather(), worker);
     }
     if (scope.isJob() && !followsStart) {
-      enterJob(session);
+      enterJob(session, receipt);
     }
     if (retries.wereNeeded()) {
       notes.accept("The delivery of %s to \"%s\" has now reached the store.".formatted(worker, id));
@@ -286,12 +306,18 @@ public final class Courier {
         .ifPresent(first -> notes.accept(GatherWarnings.ofDroppedResult(id, worker, first, now())));
     if (receipt.status() == Delivery.Status.RECORDED) {
       warnOfLoneSurrogate(content);
+    } else if (receipt.status() == Delivery.Status.TOO_LARGE && receipt.attempt() > Gather.NUMBER) {
+      notes.accept(GatherWarnings.SUPERSEDED);
     }
     return new Delivery(id, worker, receipt.status());
   }
 
   /** Comes after the delivery, which must neither wait for the index nor fail with it (JOB-8). */
-  private void enterJob(StoreSession session) {
+  private void enterJob(StoreSession session, Receipt receipt) {
+    if (receipt.attempt() == 0) {
+      // The job has expired, and nothing was stored.
+      return;
+    }
     String job = scope.job().orElseThrow();
     try {
       session.jobs().enter(job);

@@ -59,12 +59,12 @@ class FanOutCausesTest {
   }
 
   @Test
-  void aFailureInMemoryNamesTheMethodThatReopensTheJob() {
+  void aFailureInMemoryNamesTheMethodThatResumesTheJob() {
     assertThatThrownBy(
             () ->
                 job.fanOut("g", List.of("a"), Integer.class, (me, input) -> Integer.valueOf(input))
                     .await())
-        .hasMessageContaining("SyncJob.reopen()")
+        .hasMessageContaining("job.resume(...)")
         .hasMessageNotContaining("sync-diag");
   }
 }

@@ -279,7 +279,8 @@ final class GatherTool {
               .formatted(cursor.page(), cursor.gatherId(), pages.size()));
     }
     long attempt = gathered.result().generation();
-    Optional<String> reopen = job.map(id -> commands.apply(JobText.reopen(id, cursor.gatherId())));
+    Optional<String> reopen =
+        job.map(id -> commands.apply(JobText.nextAttempt(id, gathered.status())));
     GatherAnswer answer =
         GatherAnswer.ended(
             gathered, pages, cursor.page(), cursor.next(attempt).text(), reopen, now());

@@ -45,7 +45,7 @@ public record JobReceipt(
             : reason();
     String text = "%s The command of %s was not run.".formatted(reason, delivery.worker());
     return gather.filter(JobReceipt::hasFailed).isPresent() && canCount()
-        ? text + " For a new attempt, first run: " + JobText.reopen(job, delivery.gatherId())
+        ? text + " For a new attempt, first run: " + nextAttempt()
         : text;
   }
 
@@ -79,8 +79,14 @@ public record JobReceipt(
     String text =
         "%s The %s of %s".formatted(reason(), failure ? "failure" : "result", delivery.worker());
     return !failure && canCount()
-        ? text + " is stored, and will count after: " + JobText.reopen(job, delivery.gatherId())
+        ? text + " is stored, and will count after: " + nextAttempt()
         : text + " does not count.";
+  }
+
+  private String nextAttempt() {
+    return gather
+        .map(it -> JobText.nextAttempt(job, it))
+        .orElseGet(() -> JobText.reopen(job, delivery.gatherId()));
   }
 
   /** A gather that has all of its results cannot be reopened. */

@@ -1,6 +1,9 @@
 package io.agentsync.cli.render;
 
 import io.agentsync.cli.text.ScopeOption;
+import io.agentsync.model.GatherStatus;
+import io.agentsync.model.report.Action;
+import io.agentsync.model.report.Audience;
 import io.agentsync.model.report.Cancellation;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.ShellWord;
@@ -12,6 +15,11 @@ public final class JobText {
   public static String canceled(Cancellation of) {
     return "Job %s was canceled by %s%s."
         .formatted(of.job(), of.actor(), of.reason().map(text -> " (" + text + ")").orElse(""));
+  }
+
+  /** Returns the command that gives a gather a new attempt after its end. */
+  public static String nextAttempt(String job, GatherStatus ended) {
+    return Audience.ANYONE.line(Action.nextAttempt(Scope.ofJob(job), ended));
   }
 
   /** Returns the command that reopens one gather, even if that gather has succeeded in part. */

@@ -85,9 +85,9 @@ class JobToolsTest {
   }
 
   @Test
-  void job03_failFastEndsTheGather_andTheAdviceNamesReopen() {
+  void job03_failFastEndsTheGather_andTheAdviceNamesResume() {
     deliver("a", "failure", "broken");
-    assertThat(TestClient.text(gather("fail_fast", true))).contains("sync-diag reopen g --job j");
+    assertThat(TestClient.text(gather("fail_fast", true))).contains("sync-diag resume --job j");
   }
 
   @Test

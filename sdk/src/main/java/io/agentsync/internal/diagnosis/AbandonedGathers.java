@@ -4,6 +4,7 @@ import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Finding;
 import io.agentsync.model.Severity;
+import io.agentsync.model.report.Action;
 import io.agentsync.model.report.Advice;
 import io.agentsync.model.report.Explanation;
 import java.util.List;
@@ -19,9 +20,7 @@ public final class AbandonedGathers {
   private static final Set<String> ABOUT_THE_STORE =
       Set.of("damaged-records", "unreadable-registry");
 
-  private static final Advice NO_REPAIR =
-      Advice.manual(
-          "The lead has left too, so nothing needs repair. To finish the work, run the job again, and reopen it first if the gather is over.");
+  private static final String NO_REPAIR = "The lead has left too, so nothing needs repair.";
 
   private AbandonedGathers() {}
 
@@ -67,7 +66,8 @@ public final class AbandonedGathers {
             it.remedies());
     // A fan-out stops its workers when its lead leaves, which is no fault of theirs.
     if (found.scope().isJob() && it.kind() == CauseKind.LEFT) {
-      return Explanation.of(calm, found.scope(), List.of(NO_REPAIR), found.key());
+      Advice again = Advice.runAgain(new Action.Resume(found.scope())).after(NO_REPAIR);
+      return Explanation.of(calm, found.scope(), List.of(again), found.key());
     }
     return new Explanation(
         calm, found.scope(), found.advice(), found.key(), found.secondary(), found.gist());

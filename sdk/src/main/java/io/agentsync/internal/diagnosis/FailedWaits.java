@@ -16,6 +16,7 @@ import io.agentsync.internal.diagnosis.text.Remedies;
 import io.agentsync.internal.diagnosis.text.TeamChange;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Gather;
+import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.JoinRequest;
 import io.agentsync.internal.syncpoint.SyncPoint;
@@ -26,6 +27,7 @@ import io.agentsync.model.Severity;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.Action;
 import io.agentsync.model.report.Advice;
 import io.agentsync.model.report.Audience;
 import io.agentsync.model.report.Explanation;
@@ -53,6 +55,7 @@ public final class FailedWaits {
    * @param due when the wait was over
    * @param occasion what has ended
    * @param uncollected whether it is a gather whose outcome no lead has received (G-9)
+   * @param nextAttempt what repeats it, if it is a gather in a job
    */
   public record Failure(
       SyncStatus point,
@@ -60,7 +63,8 @@ public final class FailedWaits {
       Instant due,
       RootCause root,
       CauseText.Occasion occasion,
-      boolean uncollected) {
+      boolean uncollected,
+      Action nextAttempt) {
 
     public Failure {
       root = occasion == CauseText.Occasion.ENDED_BARRIER ? root : root.inGather(point.syncId());
@@ -89,7 +93,11 @@ public final class FailedWaits {
           end.due(),
           root,
           ended instanceof Gather attempt ? ofAttempt(attempt) : CauseText.Occasion.ENDED_BARRIER,
-          ended instanceof Gather it && !it.collected());
+          ended instanceof Gather it && !it.collected(),
+          ended instanceof Gather gather && scope.isJob()
+              ? Action.nextAttempt(
+                  scope, GatherSnapshot.status(syncId, scope.run(), gather, end.at()))
+              : new Action.Manual());
     }
 
     /** Returns the cause as its agents get it: without the outcome, which they know. */
@@ -127,7 +135,7 @@ public final class FailedWaits {
     CauseText text(CauseText.Occasion purpose, Optional<Duration> ownPause) {
       boolean failed = point.state() == SyncState.ERROR && !(root.reason() instanceof Canceled);
       Severity severity = failed ? Severity.ERROR : Severity.INFO;
-      return new CauseText(root, severity, scope, due, purpose, ownPause);
+      return new CauseText(root, severity, scope, due, purpose, ownPause, nextAttempt);
     }
 
     private Set<String> responsible() {
@@ -155,7 +163,8 @@ public final class FailedWaits {
                   each.root().agents(),
                   each.point().outcome(),
                   each.occasion(),
-                  each.uncollected()),
+                  each.uncollected(),
+                  each.nextAttempt()),
               its -> new ArrayList<>())
           .add(each);
     }

@@ -12,7 +12,6 @@ import io.agentsync.internal.diagnosis.reason.UnknownAgent;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.UnnamedWorkers;
 import io.agentsync.internal.diagnosis.rules.JournalCauses;
 import io.agentsync.internal.diagnosis.text.CauseText;
-import io.agentsync.internal.diagnosis.text.GatherWarnings;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.internal.syncpoint.LeadOperation.Answer;
@@ -27,6 +26,8 @@ import io.agentsync.model.SyncResult;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.WorkerFailure;
+import io.agentsync.model.report.Action;
+import io.agentsync.model.report.Advice;
 import io.agentsync.model.report.Audience;
 import io.agentsync.model.report.Cancellation;
 import io.agentsync.model.text.Phrases;
@@ -163,19 +164,22 @@ public record GatherOutcomes(GatherSnapshot gather, Scope scope, Audience audien
     return gather.result().map(it -> storedCause(it).map(it::withCause).orElse(it));
   }
 
-  /** Returns what a lead gets. */
-  public <T> Gathered<T> forLead(
-      String lead, Answer answer, Moment began, Moment now, Class<T> type) {
+  /** Returns the advice for running the job of this gather again. */
+  public String howToRepeat() {
+    return audience.text(List.of(Advice.runAgain(nextAttempt())));
+  }
+
+  private Action nextAttempt() {
+    return Action.nextAttempt(scope, gather.status());
+  }
+
+  /** Returns the outcome that a lead gets. */
+  public SyncResult forLead(String lead, Answer answer, Moment began, Moment now) {
     SyncResult result =
         answer.mismatch().isPresent()
             ? copy(point(), SyncOutcome.MISMATCH, Map.of(), answer.mismatch(), false)
             : ofEnd(lead, answer, now.wall());
-    List<String> warnings =
-        answer.mismatch().isPresent()
-            ? List.of()
-            : GatherWarnings.forLead(answer, scope, now.wall());
-    return new Gathered<>(result.withWaited(began.elapsedUntil(now)), status(), type, warnings)
-        .withErrorDetails(gather.errorDetails());
+    return result.withWaited(began.elapsedUntil(now));
   }
 
   private SyncResult ofEnd(String lead, Answer answer, Instant now) {
@@ -253,7 +257,8 @@ public record GatherOutcomes(GatherSnapshot gather, Scope scope, Audience audien
         gather.due(),
         root,
         Failure.ofAttempt(gather.reopened()),
-        !gather.status().collected());
+        !gather.status().collected(),
+        nextAttempt());
   }
 
   private SyncStatus point() {

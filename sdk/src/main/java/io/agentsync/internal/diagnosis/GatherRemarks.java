@@ -2,6 +2,7 @@ package io.agentsync.internal.diagnosis;
 
 import io.agentsync.internal.diagnosis.facts.Facts;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.ResultTooLarge;
+import io.agentsync.internal.diagnosis.reason.ErrorClue;
 import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.internal.diagnosis.rules.JournalCauses;
 import io.agentsync.internal.diagnosis.text.EndedAgentText;
@@ -12,7 +13,6 @@ import io.agentsync.model.Finding;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Severity;
 import io.agentsync.model.SyncOutcome;
-import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.report.Action;
@@ -116,7 +116,11 @@ record GatherRemarks(Facts facts, GatherSnapshot snapshot, GatherStatus gather, 
         .anyMatch(it -> StoredReasons.ofDelivery(it.message()) instanceof ResultTooLarge)) {
       return EndedAgentText.DELIVER_A_PATH + ", and " + again;
     }
-    return (gather.point().open() ? "fix the error and " : "the gather has ended, so ") + again;
+    if (!gather.point().open()) {
+      return "the gather has ended, so " + again;
+    }
+    boolean stopped = failures.stream().allMatch(it -> ErrorClue.stopSignal(it).isPresent());
+    return stopped ? again : "fix the error and " + again;
   }
 
   private String howToRepeat() {
@@ -126,12 +130,8 @@ record GatherRemarks(Facts facts, GatherSnapshot snapshot, GatherStatus gather, 
     if (snapshot.reopened()) {
       return "see its next attempt";
     }
-    // Only a failed gather is reopened without being named.
-    Optional<String> id =
-        Optional.of(gather.point().syncId())
-            .filter(any -> gather.point().state() == SyncState.COMPLETED);
-    return "reopen it if you need that work: "
-        + audience.line(new Action.Reopen(facts.scope(), id));
+    return "run the job again if you need that work, starting with: "
+        + audience.line(Action.nextAttempt(facts.scope(), gather));
   }
 
   private Optional<Finding> reopened() {
@@ -186,7 +186,7 @@ record GatherRemarks(Facts facts, GatherSnapshot snapshot, GatherStatus gather, 
       return "nothing to do; the gather was meant to end before its last worker";
     }
     return facts.scope().isJob()
-        ? "give slow workers a longer timeout; a late result counts once the gather is reopened"
+        ? "give slow workers a longer timeout; a late result counts once the job is resumed"
         : "give slow workers a longer timeout, and give each job its own run or ID";
   }
 

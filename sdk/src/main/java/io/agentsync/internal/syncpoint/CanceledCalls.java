@@ -65,7 +65,8 @@ public record CanceledCalls(CancelOperation cancel, SyncPoint point, Moment now)
     if (call instanceof LeadOperation lead) {
       return lead.resumesEndedWait(point) ? null : Optional.of(gather(lead.request()));
     }
-    return new DeliverOperation.Receipt(Delivery.Status.LATE, Optional.empty(), Optional.empty());
+    return new DeliverOperation.Receipt(
+        Delivery.Status.LATE, Optional.empty(), Optional.empty(), 0);
   }
 
   private Answer gather(LeadOperation.Request lead) {

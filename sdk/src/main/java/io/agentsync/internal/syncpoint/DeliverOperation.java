@@ -52,8 +52,10 @@ public record DeliverOperation(
    *
    * @param earlier the result that counts instead, if the status is {@code ALREADY_DELIVERED}
    * @param deadline the gather's deadline, if it is running
+   * @param attempt the gather's newest attempt; 0 if there is no gather, or it was not read
    */
-  public record Receipt(Status status, Optional<FirstResult> earlier, Optional<Instant> deadline) {}
+  public record Receipt(
+      Status status, Optional<FirstResult> earlier, Optional<Instant> deadline, long attempt) {}
 
   /** Returns the operation before its first step. */
   public static DeliverOperation of(String worker, Scope scope, Optional<Content> content) {
@@ -111,7 +113,8 @@ public record DeliverOperation(
         gather
             .filter(Gather::open)
             .flatMap(it -> it.deadlines().stream().findFirst())
-            .map(it -> it.from().wallAfter(it.after())));
+            .map(it -> it.from().wallAfter(it.after())),
+        gather.map(Gather::number).orElse(0L));
   }
 
   /** Returns the receipt if a record would add nothing. */

@@ -311,15 +311,6 @@ public final class Gather extends Generation {
     return !workers.placed(it -> it.is(FAILED) || it.is(LOST)).isEmpty();
   }
 
-  /** Returns whether its quorum, its excuses or an operator have ended it without some workers. */
-  boolean endedOnPurpose() {
-    return end != null
-        && (end.outcome() == SyncOutcome.COMPLETED
-            || end.actor().isPresent()
-            || (completed()
-                && excused().size() + workers.successes() == plan().orElseThrow().size()));
-  }
-
   /** Returns the result of every worker that has succeeded, whether or not it counts here. */
   public Map<String, Optional<StoredPayload>> allResults() {
     Map<String, Optional<StoredPayload>> results = new HashMap<>();

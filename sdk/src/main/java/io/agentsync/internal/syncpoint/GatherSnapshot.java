@@ -77,20 +77,24 @@ public record GatherSnapshot(
         errorDetails);
   }
 
+  /** Copies only the state of a gather. */
+  public static GatherStatus status(String id, Optional<String> run, Gather gather, Moment now) {
+    return new GatherStatus(
+        SyncStatuses.status(id, gather, now).inRun(run),
+        gather.plan().map(GatherPlan::size),
+        gather.plan().flatMap(GatherPlan::atLeast),
+        gather.waiting(),
+        gather.succeeded(),
+        gather.failures(),
+        gather.unexpected(),
+        gather.late(),
+        gather.collected(),
+        gather.changedAt().wall());
+  }
+
   /** Copies a gather. */
   public static GatherSnapshot of(String id, Optional<String> run, Gather gather, Moment now) {
-    GatherStatus status =
-        new GatherStatus(
-            SyncStatuses.status(id, gather, now).inRun(run),
-            gather.plan().map(GatherPlan::size),
-            gather.plan().flatMap(GatherPlan::atLeast),
-            gather.waiting(),
-            gather.succeeded(),
-            gather.failures(),
-            gather.unexpected(),
-            gather.late(),
-            gather.collected(),
-            gather.changedAt().wall());
+    GatherStatus status = status(id, run, gather, now);
     Map<String, CauseFacts> evidence = new HashMap<>();
     for (String worker : status.failures().keySet()) {
       gather.evidence(worker).ifPresent(facts -> evidence.put(worker, facts));

@@ -192,7 +192,7 @@ public record LeadOperation(
   }
 
   private String difference(GatherPlan fixed) {
-    return "%s asks for %s, but the first lead asked for %s. Ask for the same workers, or use a new ID"
+    return "%s asks for %s, but the first lead asked for %s"
         .formatted(
             request.lead(),
             request.plan().words(),

@@ -2,6 +2,7 @@ package io.agentsync.internal.syncpoint;
 
 import io.agentsync.internal.syncpoint.GatherRecord.Reopen;
 import io.agentsync.model.Moment;
+import io.agentsync.model.report.Outcomes;
 import java.util.Optional;
 import java.util.Set;
 
@@ -87,7 +88,9 @@ public record ReopenOperation(
     if (newest.hasAllResults()) {
       return Effect.COMPLETE;
     }
-    if (purpose == Retry.RESUMED && newest.endedOnPurpose()) {
+    if (purpose == Retry.RESUMED
+        && Outcomes.endedOnPurpose(
+            GatherSnapshot.status("", Optional.empty(), newest, newest.changedAt()))) {
       return newest.completed() ? Effect.PARTIAL : Effect.ABORTED;
     }
     return newest.completed() && purpose == Retry.FAILED ? Effect.PARTIAL : Effect.REOPENED;

@@ -1,5 +1,6 @@
 package io.agentsync.model.report;
 
+import io.agentsync.model.GatherStatus;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.WaitKind;
 import java.time.Duration;
@@ -54,6 +55,21 @@ public sealed interface Action {
     public List<String> command() {
       return gatherId.isPresent() ? words(job, "reopen", gatherId.get()) : words(job, "reopen");
     }
+  }
+
+  /** Preparing a job for its program to run again (JOB-10). */
+  record Resume(Scope job) implements Action {
+    @Override
+    public List<String> command() {
+      return words(job, "resume");
+    }
+  }
+
+  /** Returns what gives a gather in a job a new attempt for its workers without a result. */
+  static Action nextAttempt(Scope job, GatherStatus ended) {
+    return Outcomes.endedOnPurpose(ended)
+        ? new Reopen(job, Optional.of(ended.point().syncId()))
+        : new Resume(job);
   }
 
   /** A change to an open generation. */

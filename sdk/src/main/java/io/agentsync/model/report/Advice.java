@@ -12,6 +12,18 @@ public record Advice(String text, Action action) {
     return new Advice(text, new Action.Manual());
   }
 
+  /** Returns the advice to run a job again, after an action that gives it a new attempt. */
+  public static Advice runAgain(Action nextAttempt) {
+    return new Advice(
+        "To repeat only the workers without a result, run the job again with the same ID, starting with:",
+        nextAttempt);
+  }
+
+  /** Returns this advice with other sentences before it. */
+  public Advice after(String sentences) {
+    return new Advice((sentences + " " + text).strip(), action);
+  }
+
   public boolean hasCommand() {
     return !action.command().isEmpty();
   }

@@ -48,10 +48,16 @@ public record Audience(
   /** Returns the command of an action for use in running text. */
   public String line(Action action) {
     if (needsMethod(action)) {
-      return "SyncJob.reopen(%s)"
-          .formatted(((Action.Reopen) action).gatherId().map("\"%s\""::formatted).orElse(""));
+      return method(action);
     }
     return (isDefault ? ANYONE : this).remedy(new Advice("", action)).line();
+  }
+
+  /** Returns the call in Java that resumes or reopens a job. */
+  public static String method(Action action) {
+    return action instanceof Action.Reopen reopen
+        ? "job.reopen(%s)".formatted(reopen.gatherId().map("\"%s\""::formatted).orElse(""))
+        : "job.resume(...)";
   }
 
   /** Adds the store to the commands in a text that has no actions, such as an engine's advice. */
@@ -70,7 +76,7 @@ public record Audience(
 
   /** No command can reach a store in the memory of another process. */
   private boolean needsMethod(Action action) {
-    return action instanceof Action.Reopen
+    return (action instanceof Action.Reopen || action instanceof Action.Resume)
         && store.filter(it -> it.startsWith("memory:")).isPresent();
   }
 

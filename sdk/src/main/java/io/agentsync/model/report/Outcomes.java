@@ -3,6 +3,7 @@ package io.agentsync.model.report;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncStatus;
+import java.util.Optional;
 
 /**
  * Names outcomes for people. Programs get {@code FORCED} both when an operator has forced a gather
@@ -23,6 +24,22 @@ public final class Outcomes {
                 && point.missing().isEmpty()
                 && gather.unnamed() == 0
                 && gather.succeeded().size() >= gather.atLeast().orElse(Integer.MAX_VALUE)));
+  }
+
+  /**
+   * Returns whether a gather was ended by its quorum, its excuses or an operator, so that {@code
+   * resume} leaves it alone (JOB-10).
+   */
+  public static boolean endedOnPurpose(GatherStatus gather) {
+    SyncStatus point = gather.point();
+    SyncOutcome outcome = point.outcome().orElse(null);
+    return outcome != null
+        && (outcome == SyncOutcome.COMPLETED
+            || point.actor().isPresent()
+            || (outcome.success()
+                && gather
+                    .expected()
+                    .equals(Optional.of(point.excused().size() + gather.succeeded().size()))));
   }
 
   /** Returns the word for the outcome that a call got at a gather. */

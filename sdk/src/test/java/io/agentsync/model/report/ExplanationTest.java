@@ -89,6 +89,6 @@ class ExplanationTest {
     Advice advice =
         new Advice("Reopen the job:", new Action.Reopen(Scope.ofJob("7"), Optional.empty()));
     assertThat(inMemory.remedy(advice))
-        .isEqualTo(new Remedy("Reopen the job: SyncJob.reopen()", List.of()));
+        .isEqualTo(new Remedy("Reopen the job: job.reopen()", List.of()));
   }
 }

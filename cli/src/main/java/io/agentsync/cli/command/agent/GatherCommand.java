@@ -11,6 +11,9 @@ import io.agentsync.cli.invocation.Subcommand;
 import io.agentsync.cli.render.GatherReport;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Gathered;
+import io.agentsync.model.report.Action;
+import io.agentsync.model.report.Advice;
+import io.agentsync.model.report.Audience;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -36,10 +39,10 @@ import picocli.CommandLine.Spec;
         it prints each result as soon as it arrives.
 
         Exits with 0 if the outcome is COMPLETED, PARTIAL or FORCED, and with 1 otherwise. Interrupting the
-        command leaves the gather open.
+        command does not end the gather.
 
         Give the lead and its workers the same job (--job or $$AGENT_SYNC_JOB). After a failure,
-        `reopen` lets you repeat only the workers without a result. In a loop, put the round into
+        `resume` lets you repeat only the workers without a result. In a loop, put the round into
         the ID. To print the results again, use `wait`.
         """)
 public final class GatherCommand extends Subcommand<ExitCode> {
@@ -67,7 +70,7 @@ public final class GatherCommand extends Subcommand<ExitCode> {
       paramLabel = "N",
       description =
           "Number of workers, instead of their names. The workers are then the first N that"
-              + " deliver, fail or are lost.")
+              + " deliver, fail or are lost. With 0, the gather succeeds immediately.")
   Optional<Integer> expected = Optional.empty();
 
   @Option(
@@ -129,6 +132,11 @@ public final class GatherCommand extends Subcommand<ExitCode> {
   @Override
   public ExitCode call() {
     String lead = call.agent(agent);
+    if (spec.commandLine().getParseResult().hasMatchedOption("--from")
+        && workers.stream().allMatch(String::isBlank)) {
+      throw CommandException.usage(
+          "the list of workers in --from is empty; name the workers, or use --expect 0 if there are none");
+    }
     workers.forEach(name -> ArrivalOptions.checkListed(spec, "--from", name));
     if (workers.isEmpty() == expected.isEmpty()) {
       throw CommandException.usage(
@@ -149,10 +157,7 @@ public final class GatherCommand extends Subcommand<ExitCode> {
               .orElse(null);
       if (gathered == null) {
         // Printed here, because the process may be gone as soon as the ExitDelay is closed.
-        call.messages()
-            .printError(
-                "interrupted; the gather %s stays open. %s"
-                    .formatted(id, GatherOutput.howToGetResults(call, id)));
+        call.messages().printError(interruption());
         return ExitCode.INTERRUPTED;
       }
       return GatherOutput.print(
@@ -165,6 +170,17 @@ public final class GatherCommand extends Subcommand<ExitCode> {
               call.time().now().wall()),
           directory);
     }
+  }
+
+  /** Ctrl-C and a shutdown usually reach the workers too, whose failures may end the gather. */
+  private String interruption() {
+    Advice again = Advice.runAgain(new Action.Resume(call.scope()));
+    return "interrupted; the gather %s keeps its results, but a worker that is stopped too counts as failed. %s"
+        .formatted(
+            id,
+            call.scope().isJob()
+                ? call.inCommands(Audience.ANYONE.text(List.of(again)))
+                : GatherOutput.howToGetResults(call, id));
   }
 
   private void checkJobOptions() {

@@ -1,14 +1,18 @@
 package io.agentsync.internal.diagnosis.reason;
 
 import io.agentsync.model.ErrorDetail;
+import io.agentsync.model.WorkerFailure;
+import io.agentsync.model.text.ExitCodes;
 import java.util.Optional;
 
 /**
  * The part of an {@link ErrorDetail} that fits into a cause.
  *
  * @param frame the first frame of the application's code
+ * @param signal the signal that asked a worker's command to stop; derived from its delivery, and
+ *     not stored
  */
-public record ErrorClue(Optional<String> frame, Stderr stderr) {
+public record ErrorClue(Optional<String> frame, Stderr stderr, Optional<String> signal) {
   public static final ErrorClue NONE = new ErrorClue(Optional.empty(), Stderr.NONE);
 
   /** What became of a command's standard error. */
@@ -16,6 +20,20 @@ public record ErrorClue(Optional<String> frame, Stderr stderr) {
     NONE,
     KEPT,
     NOT_KEPT
+  }
+
+  public ErrorClue(Optional<String> frame, Stderr stderr) {
+    this(frame, stderr, Optional.empty());
+  }
+
+  /** Returns SIGINT or SIGTERM, if that signal has ended a worker's command. */
+  public static Optional<String> stopSignal(WorkerFailure failure) {
+    return failure.exitCode().filter(ExitCodes::isRequestToStop).flatMap(ExitCodes::signalName);
+  }
+
+  public static ErrorClue of(WorkerFailure failure, ErrorDetail detail) {
+    ErrorClue clue = of(detail);
+    return new ErrorClue(clue.frame, clue.stderr, stopSignal(failure));
   }
 
   public static ErrorClue of(ErrorDetail detail) {

@@ -143,7 +143,8 @@ public final class JournalCauses {
     RootCause root = evidence(gather, worker).orElse(null);
     boolean reported = failure.exitCode().isEmpty() && failure.exception().isEmpty();
     if (root == null || reported || root.agents().isEmpty() || root.agents().contains(worker)) {
-      ErrorClue clue = ErrorClue.of(gather.errorDetails().getOrDefault(worker, ErrorDetail.NONE));
+      ErrorClue clue =
+          ErrorClue.of(failure, gather.errorDetails().getOrDefault(worker, ErrorDetail.NONE));
       return RootCause.of(StoredReasons.ofDelivery(failure.message(), clue), Set.of(worker));
     }
     GatherStatus status = gather.status();

@@ -30,6 +30,7 @@ import java.util.function.Predicate;
  * @param now the current time, or the end of the wait if it is over, so that the text for a failed
  *     wait never changes
  * @param ownPause how long the reader's own process did not run while the deadline passed
+ * @param nextAttempt what repeats the gather that has ended, if it is in a job
  */
 public record CauseText(
     RootCause cause,
@@ -37,7 +38,8 @@ public record CauseText(
     Scope scope,
     Instant now,
     Occasion occasion,
-    Optional<Duration> ownPause) {
+    Optional<Duration> ownPause,
+    Action nextAttempt) {
 
   /** Introduces where an agent was waiting when it was stopped. */
   public static final String LAST_SAMPLE = "; last sample: ";
@@ -45,9 +47,6 @@ public record CauseText(
   /** Takes the place of "then retry" (G-7). */
   private static final String SPENT =
       "A gather ID is used only once, so repeat the work with a new ID. In a job (AGENT_SYNC_JOB), a failed gather can be reopened and keeps its results.";
-
-  private static final String REOPEN =
-      "To repeat only the workers without a result, reopen the job and start it again:";
 
   private static final int FIRST_OF_MANY = 5;
   private static final int SHORT_LIST = 3;
@@ -67,7 +66,7 @@ public record CauseText(
 
   public CauseText(
       RootCause cause, Severity severity, Scope scope, Instant now, Occasion occasion) {
-    this(cause, severity, scope, now, occasion, Optional.empty());
+    this(cause, severity, scope, now, occasion, Optional.empty(), new Action.Resume(scope));
   }
 
   private Wording wording() {
@@ -115,10 +114,10 @@ public record CauseText(
       if (occasion == Occasion.AWAITING_RERUN) {
         return Advice.manual(
             first
-                + "The gather has been reopened, but no worker or lead has come since. Start the job again.");
+                + "The gather has been reopened, but no worker or lead has come since. Run the job again with the same ID. If its program no longer reaches this gather, use a new job ID.");
       }
       return scope.isJob()
-          ? new Advice(first + REOPEN, new Action.Reopen(scope, Optional.empty()))
+          ? Advice.runAgain(nextAttempt).after(first.strip())
           : new Advice(first + SPENT, advice.action());
     }
     String end = over() && severity == Severity.ERROR ? ", then retry." : ".";

@@ -59,7 +59,8 @@ public record EndedAgentText(CauseText text) implements EndedAgent.Visitor<Wordi
 
   @Override
   public Wording visit(Failed reason) {
-    return failed(reason, "failed", fixTheError());
+    return failed(
+        reason, "failed", reason.clue().signal().map(this::afterStop).orElseGet(this::fixTheError));
   }
 
   @Override
@@ -176,7 +177,7 @@ public record EndedAgentText(CauseText text) implements EndedAgent.Visitor<Wordi
   }
 
   private static String keepStderr(EndedAgent reason) {
-    return reason.clue().stderr() == ErrorClue.Stderr.NOT_KEPT
+    return reason.clue().stderr() == ErrorClue.Stderr.NOT_KEPT && reason.clue().signal().isEmpty()
         ? " (use `exec --keep-stderr` to see the command's error here)"
         : "";
   }
@@ -239,12 +240,25 @@ public record EndedAgentText(CauseText text) implements EndedAgent.Visitor<Wordi
         text.headline(text.have() + " failed" + error), evidence, advice + keepStderr(reason));
   }
 
+  /** The signal may have come from a shutdown, or from a time limit around {@code exec}. */
+  private String afterStop(String signal) {
+    return isTooLateToRestart()
+        ? "%s %s stopped by %s, so there may be nothing to fix"
+            .formatted(text.agents(), text.were(), signal)
+        : "Restart %s, which %s stopped by %s".formatted(text.agents(), text.were(), signal)
+            + orResume();
+  }
+
   private String fixTheError() {
     return (isTooLateToRestart() ? "Fix the error in " : "Fix the error and restart ")
         + text.agents()
-        + (text.inGather() && !text.over() && text.scope().isJob()
-            ? ", or reopen the job after the gather has ended"
-            : "");
+        + orResume();
+  }
+
+  private String orResume() {
+    return text.inGather() && !text.over() && text.scope().isJob()
+        ? ", or resume the job after the gather has ended"
+        : "";
   }
 
   /** After the end of its gather, a restarted worker could only deliver late. */

@@ -1,13 +1,18 @@
 package io.agentsync.internal.diagnosis.text;
 
 import io.agentsync.internal.diagnosis.reason.EndedAgent.ResultTooLarge;
+import io.agentsync.internal.diagnosis.reason.ErrorClue;
+import io.agentsync.internal.diagnosis.reason.RunningAgent;
 import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.internal.syncpoint.FirstResult;
+import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.internal.syncpoint.LeadOperation.Answer;
+import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Names;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.Outcomes;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
 import java.time.Duration;
@@ -17,7 +22,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /** Warns a lead or a worker that a result may not be the one that it expects (G-12). */
@@ -28,7 +35,11 @@ public final class GatherWarnings {
 
   /** A job that runs again replays every step that has completed. */
   static final String REPLAY_IN_JOB =
-      "That is expected when a job is restarted or reopened. In a loop, put the round into the ID";
+      "A job that is run again replays its results, so new work needs a new job ID. In a loop, put the round into the ID";
+
+  /** Explains why a later attempt may have no room for a small result (G-10). */
+  public static final String SUPERSEDED =
+      "The results of earlier attempts count toward the limit too, even if they are superseded. To start without them, use a new job ID.";
 
   /** Outside a run, a result that is this much older than its lead may be from another job. */
   private static final Duration OLD = Duration.ofHours(1);
@@ -46,10 +57,6 @@ public final class GatherWarnings {
   /** Tells a worker that starts again how old its result is. */
   public static String ofSkippedWork(
       String id, Scope scope, String worker, FirstResult first, Instant now) {
-    if (first.carriedOver()) {
-      return "The result of %s in \"%s\" was carried over from an earlier attempt."
-          .formatted(worker, id);
-    }
     return "The result of %s in \"%s\" was delivered %s ago. %s."
         .formatted(worker, id, Phrases.since(first.at(), now), afterReplay(scope));
   }
@@ -60,18 +67,77 @@ public final class GatherWarnings {
         .formatted(worker, id, Phrases.since(first.at(), now), NEW_ID);
   }
 
-  /** Returns the warnings for a lead that has received an outcome, the most important first. */
-  public static List<String> forLead(Answer answer, Scope scope, Instant now) {
+  /** Tells a lead that the gather had ended before its call, if that is worth saying. */
+  public static Optional<String> ofEarlierOutcome(Answer answer, Scope scope, Instant now) {
     GatherWarnings about = new GatherWarnings(answer.gather(), now);
-    List<String> warnings = new ArrayList<>();
-    if (answer.replayed() || answer.latecomer()) {
-      boolean firstToCollect = !answer.replayed() && answer.gather().collectors() <= 1;
-      if (scope.isJob() && firstToCollect) {
-        about.earlierFailure().ifPresent(warnings::add);
-      } else {
-        warnings.add(about.earlierOutcome(scope, answer.replayed()));
-      }
+    if (isReplay(answer, scope)) {
+      return Optional.of(about.earlierOutcome(scope, answer.replayed()));
     }
+    return answer.latecomer() ? about.earlierFailure() : Optional.empty();
+  }
+
+  /** Returns whether a lead gets results that may have been used before. */
+  public static boolean isReplay(Answer answer, Scope scope) {
+    return answer.replayed()
+        || (answer.latecomer() && (!scope.isJob() || answer.gather().collectors() > 1));
+  }
+
+  /** Tells a lead that its replay is older than the results of the given earlier gathers. */
+  public static String ofOutdatedReplay(GatherSnapshot gather, Set<String> changed, Instant now) {
+    return "These results of \"%s\" are from %s ago and may be outdated, because %s ended before them and %s changed since. To repeat the work, use a new job ID. A step runs again whenever its input changes."
+        .formatted(
+            gather.status().point().syncId(),
+            Phrases.since(gather.due(), now),
+            Phrases.some(changed),
+            changed.size() == 1 ? "has" : "have");
+  }
+
+  /** Names the workers that a signal has stopped, if the gather has succeeded without them. */
+  public static Optional<String> ofStoppedWorkers(GatherSnapshot gather) {
+    GatherStatus status = gather.status();
+    Map<String, String> signals = new TreeMap<>();
+    status
+        .failures()
+        .forEach(
+            (worker, failure) ->
+                ErrorClue.stopSignal(failure).ifPresent(it -> signals.put(worker, it)));
+    if (signals.isEmpty() || !Outcomes.isPartial(status)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "\"%s\" has no result from %s, which %s stopped by %s."
+            .formatted(
+                status.point().syncId(),
+                Phrases.some(signals.keySet()),
+                signals.size() == 1 ? "was" : "were",
+                String.join(" or ", new TreeSet<>(signals.values()))));
+  }
+
+  /** Names the processes that have outlived the deadline, and would block the next attempt. */
+  public static Optional<String> ofRunningWorkers(GatherSnapshot gather) {
+    if (gather.endedEarly() || gather.status().point().actor().isPresent()) {
+      return Optional.empty();
+    }
+    List<String> running = new ArrayList<>();
+    for (String worker : gather.status().point().missing()) {
+      Optional.ofNullable(gather.evidence().get(worker))
+          .filter(any -> !gather.unstarted().contains(worker))
+          .map(StoredReasons::read)
+          .filter(it -> it.reason() instanceof RunningAgent && it.agents().equals(Set.of(worker)))
+          .flatMap(it -> it.reason().sign().process())
+          .ifPresent(process -> running.add("%s (%s)".formatted(worker, process)));
+    }
+    return running.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "Still running when \"%s\" ended: %s. Such a worker cannot start a second time, so if it hangs, stop its process before you run the job again."
+                .formatted(gather.status().point().syncId(), Phrases.some(running)));
+  }
+
+  /** Returns the warnings about the results of a gather, the most important first. */
+  public static List<String> ofResults(GatherSnapshot gather, Instant now) {
+    GatherWarnings about = new GatherWarnings(gather, now);
+    List<String> warnings = new ArrayList<>();
     about.retries().ifPresent(warnings::add);
     about.returns().ifPresent(warnings::add);
     about.oldResults().ifPresent(warnings::add);
@@ -106,7 +172,7 @@ public final class GatherWarnings {
                 .map(": run %s is being reused"::formatted)
                 .orElse(""),
             scope.isJob() && point.state() == SyncState.ERROR
-                ? "A failed gather keeps its outcome until it is reopened"
+                ? "A failed gather keeps its outcome until it gets a new attempt"
                 : afterReplay(scope));
   }
 
@@ -168,8 +234,12 @@ public final class GatherWarnings {
     return workers.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "\"%s\" had no room left for %s, so %s."
-                .formatted(point.syncId(), Phrases.some(workers), EndedAgentText.DELIVER_A_PATH));
+            "\"%s\" had no room left for %s, so %s.%s"
+                .formatted(
+                    point.syncId(),
+                    Phrases.some(workers),
+                    EndedAgentText.DELIVER_A_PATH,
+                    point.generation() > Gather.NUMBER ? " " + SUPERSEDED : ""));
   }
 
   /** Returns when the matching results that count were delivered, by worker. */

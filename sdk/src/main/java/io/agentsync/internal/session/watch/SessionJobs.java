@@ -57,7 +57,13 @@ public final class SessionJobs {
    *
    * @param used the names that have a journal or a tombstone
    */
-  public record Standing(Optional<Cancellation> cancellation, Set<JournalName> used) {}
+  public record Standing(Optional<Cancellation> cancellation, Set<JournalName> used) {
+
+    /** Returns whether the job is neither current nor canceled. */
+    public boolean needsEntry(String job) {
+      return cancellation.isEmpty() && !used.contains(JobJournals.CURRENT.journal(job));
+    }
+  }
 
   public SessionJobs(SessionContext context) {
     this.context = context;
@@ -79,8 +85,7 @@ public final class SessionJobs {
 
   /** Does the same for a job that has just been checked. */
   public void enter(String job, Standing found) {
-    if (found.cancellation().isEmpty()
-        && !found.used().contains(JobJournals.CURRENT.journal(job))) {
+    if (found.needsEntry(job)) {
       JobJournals.enter(context.store(), job, context.time().now().wall());
     }
   }

@@ -8,17 +8,23 @@ import io.agentsync.internal.syncpoint.DeliverOperation;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.LeadOperation;
 import io.agentsync.internal.syncpoint.Operation;
+import io.agentsync.internal.syncpoint.Operation.Step;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.WatchOperation;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.model.Cause;
+import io.agentsync.model.Delivery;
 import io.agentsync.model.Moment;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.StoreUnreachableException;
+import io.agentsync.model.SyncOutcome;
+import io.agentsync.model.SyncResult;
 import io.agentsync.model.report.Cancellation;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +43,10 @@ final class JobGate {
   private final SharedIds sharedIds;
   private final SyncPointWorker worker;
   private final List<PendingOperation<?>> unchecked = new ArrayList<>();
+
+  /** The calls that make the job current unless they are refused, with what their check found. */
+  private final Map<PendingOperation<?>, SessionJobs.Standing> entering = new HashMap<>();
+
   private SessionJobs.@Nullable Watcher watcher;
   private @Nullable CancelOperation cancel;
   private boolean otherKindHasId;
@@ -65,6 +75,7 @@ final class JobGate {
       watcher.cancellation().ifPresent(this::canceledBy);
     }
     unchecked.removeIf(call -> call.isDone() || call.isAbandoned());
+    entering.keySet().removeIf(call -> call.isDone() || call.isAbandoned());
     if (unchecked.isEmpty()) {
       return;
     }
@@ -74,8 +85,10 @@ final class JobGate {
       otherKindHasId = rivals.stream().anyMatch(standing.used()::contains);
       sharedIds.foundFree(!rivals.isEmpty() && !otherKindHasId);
       standing.cancellation().ifPresent(this::canceledBy);
-      if (!unchecked.stream().allMatch(JobGate::observes)) {
-        jobs.enter(job, standing);
+      if (standing.needsEntry(job)) {
+        unchecked.stream()
+            .filter(call -> !observes(call))
+            .forEach(call -> entering.put(call, standing));
       }
     } catch (StoreUnreachableException e) {
       throw e;
@@ -84,6 +97,30 @@ final class JobGate {
       unchecked.forEach(call -> operations.fail(call, e));
     }
     unchecked.clear();
+  }
+
+  /** Returns whether a call may have to make the job current before it appends a record. */
+  boolean awaitsEntry() {
+    return !entering.isEmpty();
+  }
+
+  /** Makes the job current before a call takes a step, unless that step refuses it (JOB-8). */
+  void beforeStep(PendingOperation<?> call, Step<?> step) {
+    SessionJobs.Standing standing = entering.get(call);
+    if (job != null
+        && standing != null
+        && !(step instanceof Step.Done<?> done && isRefusal(done.result()))) {
+      jobs.enter(job, standing);
+      entering.clear();
+    }
+  }
+
+  private static boolean isRefusal(Object result) {
+    Object answer = result instanceof Optional<?> it && it.isPresent() ? it.get() : result;
+    return (answer instanceof SyncResult sync && sync.outcome() == SyncOutcome.MISMATCH)
+        || (answer instanceof LeadOperation.Answer lead && lead.mismatch().isPresent())
+        || (answer instanceof DeliverOperation.Receipt start
+            && start.status() == Delivery.Status.LATE);
   }
 
   /**
@@ -142,6 +179,7 @@ final class JobGate {
       // After the job has expired, its ID may belong to another job.
       cancel = null;
       unchecked.clear();
+      entering.clear();
       if (watcher != null) {
         watcher.close();
         watcher = null;

@@ -311,6 +311,7 @@ final class OperationRunner implements LocalOperations {
       if (step instanceof Step.Append<T> append) {
         unusedId = null;
         prepareAppend(operation, append.record());
+        job.beforeStep(operation, step);
         SyncRecord record = operation.append(append, point);
         if (record == null && operation.operation() instanceof JoinOperation) {
           operation.giveUp();
@@ -318,6 +319,7 @@ final class OperationRunner implements LocalOperations {
         }
         return record;
       }
+      job.beforeStep(operation, step);
       if (step instanceof Step.Done<T> done) {
         complete(operation, done.result(), point, now);
       } else {

@@ -364,6 +364,7 @@ public final class SyncPointWorker {
   private RecordBatch arrivalsBeforeReading() {
     if (!justRead
         || job.cancel() != null
+        || job.awaitsEntry()
         || checkCurrent
         || !operations.anyActive()
         || !journal.inUse()
