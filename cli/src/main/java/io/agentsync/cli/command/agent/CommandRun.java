@@ -24,7 +24,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -57,24 +59,31 @@ final class CommandRun {
 
   private static final int CANNOT_RUN = 126;
   private static final int NOT_FOUND = 127;
+  private static final long SIGNAL_DELAY_MILLIS = 250;
 
   private final Invocation call;
   private final AgentSynchronizer synchronizer;
   private final Settings settings;
   private final String agent;
   private final CommandResult result;
+  private final ExecStderr stderr;
   private final Optional<ExecJob> job;
   private final CompletableFuture<Process> started = new CompletableFuture<>();
   private final CompletableFuture<String> signal = new CompletableFuture<>();
   private Optional<ExecWorker> worker = Optional.empty();
 
   CommandRun(
-      Invocation call, AgentSynchronizer synchronizer, Settings settings, CommandResult result) {
+      Invocation call,
+      AgentSynchronizer synchronizer,
+      Settings settings,
+      CommandResult result,
+      ExecStderr stderr) {
     this.call = call;
     this.synchronizer = synchronizer;
     this.settings = settings;
     this.agent = settings.agent();
     this.result = result;
+    this.stderr = stderr;
     this.job =
         call.scope().job().map(any -> new ExecJob(call, synchronizer, agent, settings.killAfter()));
   }
@@ -97,8 +106,7 @@ final class CommandRun {
    * @throws CommandException if the command is not needed, or is already running as this worker
    */
   int run(ProcessBuilder builder) throws InterruptedException {
-    try (ExecStderr stderr = new ExecStderr(call, result::endOfOutput);
-        SignalHandlers unused = SignalHandlers.forwardingTo(started, this::signaled)) {
+    try (SignalHandlers unused = SignalHandlers.forwardingTo(started, this::signaled)) {
       SynchronizedAgentRegistry registry = synchronizer.registry();
       worker =
           settings
@@ -122,7 +130,7 @@ final class CommandRun {
       DroppedDetails.between(earlier, first)
           .ifPresent(it -> call.messages().printError("warning: " + it.sentence()));
       Optional<Stop> stop = await(process, () -> sendHeartbeat(registry, first));
-      finishOutput(process, stderr, stop.isPresent());
+      finishOutput(process, stop.isPresent());
       if (stop.isPresent() || (signal.isDone() && leavesUndone())) {
         ExitCode stored =
             worker.map(it -> it.deliverIfFinished(process.exitValue())).orElse(ExitCode.DONE);
@@ -132,12 +140,17 @@ final class CommandRun {
       }
       // The delivery comes first, so that a lead never finds the worker gone without it.
       int code = worker.map(it -> it.deliver(process.exitValue())).orElse(process.exitValue());
-      recordEnd(registry, first, info -> recordExit(registry, info, process, stderr));
+      recordEnd(registry, first, info -> recordExit(registry, info, process));
       return code;
     } catch (IOException e) {
       call.messages().printError("cannot start the command: " + e.getMessage());
       return CANNOT_RUN;
     }
+  }
+
+  /** Runs an action as soon as the command has been started. */
+  void afterStart(Runnable action) {
+    CompletableFuture<Void> unused = started.thenRun(action);
   }
 
   /** Returns the first signal that this process received during the run, such as {@code INT}. */
@@ -197,14 +210,25 @@ final class CommandRun {
   }
 
   /** Reads the rest of the output, after stopping the writers that a signal has left behind. */
-  private void finishOutput(Process process, ExecStderr stderr, boolean stopped)
-      throws InterruptedException {
+  private void finishOutput(Process process, boolean stopped) throws InterruptedException {
+    boolean killed = ExitCodes.isSignal(process.exitValue());
+    if (killed && !stopped && job.isPresent()) {
+      awaitOwnSignal();
+    }
     stopAfterSignal(process);
-    stderr.commandEnded(stopped || ExitCodes.isSignal(process.exitValue()));
+    stderr.commandEnded(stopped || killed);
     result.commandEnded();
-    // A signal to the process group can end the command before this process has handled it.
     result.signal().ifPresent(signal::complete);
     stopAfterSignal(process);
+  }
+
+  /** A signal to the process group can end the command before this process has handled it. */
+  private void awaitOwnSignal() throws InterruptedException {
+    try {
+      signal.get(SIGNAL_DELAY_MILLIS, TimeUnit.MILLISECONDS);
+    } catch (TimeoutException | ExecutionException e) {
+      // Only the command has received the signal.
+    }
   }
 
   private void stopAfterSignal(Process process) throws InterruptedException {
@@ -233,8 +257,7 @@ final class CommandRun {
     }
   }
 
-  private void recordExit(
-      SynchronizedAgentRegistry registry, AgentInfo info, Process process, ExecStderr stderr) {
+  private void recordExit(SynchronizedAgentRegistry registry, AgentInfo info, Process process) {
     int code = process.exitValue();
     if (code != 0 && info.status() != AgentStatus.ERROR) {
       registry.recordExit(agent, code, stderr.detail(code));

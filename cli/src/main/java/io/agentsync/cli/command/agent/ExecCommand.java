@@ -163,8 +163,9 @@ public final class ExecCommand extends Subcommand<Integer> {
             killAfter.orElse(ExecJob.KILL_AFTER),
             CommandRun.AfterSignal.RECORD_EXIT);
     try (CommandResult result = result();
+        ExecStderr stderr = new ExecStderr(call, result::endOfOutput);
         AgentSynchronizer synchronizer = call.store().openOrCreate()) {
-      CommandRun run = new CommandRun(call, synchronizer, settings, result);
+      CommandRun run = new CommandRun(call, synchronizer, settings, result, stderr);
       int code = run.run(CommandRun.builder(call, command, !stdout));
       run.explainShellSyntax(spec, command);
       return code;

@@ -141,8 +141,11 @@ final class StepAttempt {
             /* stopWhenEnded= */ true,
             ExecJob.KILL_AFTER,
             CommandRun.AfterSignal.LEAVE_UNDONE);
-    try (CommandResult result = PrintedResult.ofStep(call, agents.worker())) {
-      CommandRun own = new CommandRun(call, synchronizer, settings, result);
+    try (CommandResult result = PrintedResult.ofStep(call, agents.worker());
+        ExecStderr stderr = new ExecStderr(call, result::endOfOutput)) {
+      CommandRun own = new CommandRun(call, synchronizer, settings, result, stderr);
+      // The command has the file open by then, and SIGKILL would leave the file behind.
+      own.afterStart(input::close);
       try {
         own.run(input.builder());
         run = Optional.of(own);

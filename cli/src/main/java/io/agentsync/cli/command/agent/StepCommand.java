@@ -14,6 +14,7 @@ import io.agentsync.model.Gathered;
 import io.agentsync.model.Names;
 import io.agentsync.model.Timeouts;
 import io.agentsync.model.text.StoredPayload;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -143,7 +144,13 @@ public final class StepCommand extends Subcommand<Integer> {
     Object stored = report.outcome().payloads().getOrDefault(worker, "");
     // A command that calls deliver itself may hand in any JSON.
     Object result = stored instanceof StoredPayload payload ? payload.parse() : stored;
-    call.answers().write(result instanceof String text ? text : JsonText.write(stored));
+    String text = result instanceof String printed ? printed : JsonText.write(stored);
+    if (call.hasOutfile()) {
+      call.answers().write(text);
+    } else {
+      // A pager would hold up the script.
+      call.console().write(text, StandardCharsets.UTF_8);
+    }
     return ExitCode.DONE;
   }
 }
