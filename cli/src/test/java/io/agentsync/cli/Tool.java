@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -144,30 +145,30 @@ record Tool(
 
   /** Returns the command that runs the tool in a process of its own. */
   static List<String> command(Path store, String... args) {
+    List<String> command = java(Main.class.getName());
+    command.addAll(List.of("--store", store.toString()));
+    command.addAll(List.of(args));
+    return command;
+  }
+
+  /** Returns the command that runs a class with the libraries of the tool, and further classes. */
+  static List<String> java(String mainClass, Path... classes) {
     List<String> command =
         new ArrayList<>(
             List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC"));
-    command.addAll(classOptions());
-    command.addAll(List.of("io.agentsync.cli.Main", "--store", store.toString()));
-    command.addAll(List.of(args));
-    return command;
-  }
-
-  /** Uses the runnable jar and its class archive, if the build has created one for the tests. */
-  private static List<String> classOptions() {
-    String classPath = System.getProperty("java.class.path");
+    List<String> classPath = new ArrayList<>(List.of(System.getProperty("java.class.path")));
+    Stream.of(classes).map(Path::toString).forEach(classPath::add);
+    // Uses the runnable jar and its class archive, if the build has created one for the tests.
     String archive = System.getProperty("agentsync.tool.archive");
-    if (archive == null || !Files.exists(Path.of(archive))) {
-      return List.of("-cp", classPath);
+    if (archive != null && Files.exists(Path.of(archive))) {
+      command.addAll(List.of("-XX:SharedArchiveFile=" + archive, "-Xlog:cds=off,cds+dynamic=off"));
+      classPath.add(0, System.getProperty("agentsync.tool.jar"));
     }
-    return List.of(
-        "-XX:SharedArchiveFile=" + archive,
-        "-Xlog:cds=off,cds+dynamic=off",
-        "-cp",
-        System.getProperty("agentsync.tool.jar") + File.pathSeparator + classPath);
+    command.addAll(List.of("-cp", String.join(File.pathSeparator, classPath), mainClass));
+    return command;
   }
 
   static String[] plus(String[] args, String... more) {
