@@ -9,7 +9,9 @@ import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -147,6 +149,20 @@ class JobCommandsTest {
     oneOfTwoFails(" --quorum 1");
 
     assertThat(run("deliver g --agent b --payload 2").err()).contains("reopen g --job j");
+  }
+
+  @Test
+  @Timeout(30)
+  void anInterruptedLeadNamesResume() throws Exception {
+    FutureTask<Ran> ran = new FutureTask<>(() -> run(GATHER + " --timeout 10m"));
+    Thread lead = new Thread(ran);
+    lead.start();
+    while (!run("list").out().contains("SYNCING")) {
+      assertThat(ran).isNotDone();
+    }
+    lead.interrupt();
+
+    assertThat(ran.get().err()).contains("counts as failed", "resume --job j");
   }
 
   @Test

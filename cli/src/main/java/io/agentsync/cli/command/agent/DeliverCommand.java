@@ -39,7 +39,7 @@ import picocli.CommandLine.Spec;
 
         Exits with 0 if the delivery counts, even if it is a failure. Exits with 1 if the gather has
         already ended or has no room left, and with 3 if the lead did not ask for this worker.
-        In a job, a result that comes after the end is stored, and counts after `reopen`.
+        In a job, a result that comes after the end is stored, and counts after `resume`.
         """)
 public final class DeliverCommand extends Subcommand<ExitCode> {
 

@@ -59,7 +59,7 @@ import picocli.CommandLine.Spec;
         ended, exec stops its descendants in the same way.
 
         In a job, a worker whose gather has ended is not started either. If the gather has failed
-        and this worker had failed, died or not finished in it, exec exits with 1; use `reopen` to
+        and this worker had failed, died or not finished in it, exec exits with 1; use `resume` to
         try again. Otherwise, exec exits with 0, as it does after a late result.
         """)
 public final class ExecCommand extends Subcommand<Integer> {

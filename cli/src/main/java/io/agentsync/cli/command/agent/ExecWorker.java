@@ -102,7 +102,7 @@ final class ExecWorker {
                 agent,
                 conflict.process().map(" (%s)"::formatted).orElse(""),
                 id,
-                ended ? " if you reopen the gather" : ""));
+                ended ? " in a new attempt" : ""));
   }
 
   private void started(Delivery start) {
@@ -111,11 +111,7 @@ final class ExecWorker {
           ExitCode.DONE,
           start.message()
               + " The command was not run."
-              + courier
-                  .describeEarlierResult()
-                  .filter(any -> !isReopened())
-                  .map(" "::concat)
-                  .orElse(""));
+              + courier.describeEarlierResult().map(" "::concat).orElse(""));
     }
     Optional<JobReceipt> late = new JobReader(synchronizer).lateReceipt(start);
     if (late.isPresent()) {
@@ -127,12 +123,6 @@ final class ExecWorker {
       // The result is still recorded (G-7, G-8), but the user may prefer to stop a long command.
       call.messages().printError(start.message() + " The command is run anyway.");
     }
-  }
-
-  /** After a reopen, a skipped worker is no sign of a reused ID. */
-  private boolean isReopened() {
-    return call.scope().isJob()
-        && gathers.status(id).filter(it -> it.point().generation() > 1).isPresent();
   }
 
   /** Delivers for the command that has ended, unless it did so itself. Returns exec's exit code. */

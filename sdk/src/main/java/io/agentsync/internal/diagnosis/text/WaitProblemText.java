@@ -36,6 +36,9 @@ record WaitProblemText(CauseText text) implements WaitProblem.Visitor<Wording> {
 
   @Override
   public Wording visit(Aborted reason) {
+    if (reason.actor().isEmpty() && text.occasion() == CauseText.Occasion.EARLIER_ATTEMPT) {
+      return new Wording("replaced by a new attempt", Phrases.reason(reason.note()), "");
+    }
     Optional<String> operator = reason.actor().filter(actor -> !actor.equals(NO_OPERATOR));
     return new Wording(
         "aborted" + text.say(" by %s", reason.actor()),

@@ -2,7 +2,9 @@ package io.agentsync.internal.diagnosis.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.reason.StoredReasons;
+import io.agentsync.internal.diagnosis.reason.WaitProblem.Aborted;
 import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.internal.syncpoint.CauseFacts.Fact;
 import io.agentsync.internal.syncpoint.CauseFacts.Wait;
@@ -13,6 +15,7 @@ import io.agentsync.model.text.Scope;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -130,6 +133,20 @@ class CauseTextTest {
           default -> Map.of();
         };
     return new CauseFacts(kind, Set.of(agents), facts, List.of());
+  }
+
+  @Test
+  void anAttemptThatAReopeningHasEndedIsCalledReplaced() {
+    RootCause root = RootCause.of(new Aborted(Optional.empty(), Optional.of("no lead")), Set.of());
+    CauseText text =
+        new CauseText(
+            root,
+            Severity.ERROR,
+            Scope.ofJob("j"),
+            Instant.EPOCH,
+            CauseText.Occasion.EARLIER_ATTEMPT);
+
+    assertThat(text.message()).isEqualTo("replaced by a new attempt");
   }
 
   private static CauseText open(CauseFacts cause) {
