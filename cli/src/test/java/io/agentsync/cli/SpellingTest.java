@@ -40,7 +40,7 @@ class SpellingTest {
     "abort stuck --dry-run, --abort=stuck --dry-run",
     "abort late, --abort late",
     "cancel --job j, --job j --cancel",
-    "resume --job j, --job j --resume",
+    "resume --job j --json, --json --job j --resume",
     "step ! --job j true -x, --job j --step=! true -x",
     "reopen g --job list, --job list --reopen=g",
     "excuse stuck b --dry-run --json, --json --excuse stuck b --dry-run",
