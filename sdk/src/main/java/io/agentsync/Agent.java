@@ -317,7 +317,8 @@ public final class Agent implements AutoCloseable {
       JoinedAgent joined = worker.joined;
       WorkerBlock work =
           new WorkerBlock(owner.gathers(), gatherId, name, joined.need, joined::failure);
-      return joined.<Delivery, E>runAndClose(worker, me -> work.<E>run(() -> block.call(me)));
+      return joined.<Delivery, E>runAndClose(
+          worker, me -> work.<E>run(() -> joined.returned(block.call(me))));
     }
 
     /**

@@ -37,8 +37,8 @@ import org.jspecify.annotations.Nullable;
  * try (SyncJob job = sync.job()) {
  *   Gathered<Integer> found =
  *       job.fanOut("lengths", topics, Integer.class, (me, topic) -> topic.length()).atLeast(2).await();
- *   found.value(0);   // the result for "solar power", if it has one
- *   found.failure(0); // otherwise, the reason
+ *   Optional<Integer> first = found.value(0);          // the result for "solar power"
+ *   Optional<WorkerFailure> whyNot = found.failure(0); // or else the reason
  * }
  * }</pre>
  *
@@ -263,7 +263,8 @@ public final class FanOut<I extends @Nullable Object, T> {
       positions.put(name, index);
       tasks.put(
           name,
-          JobFanOuts.onBehalfOfCaller(me -> checked(name, worker.call(me, inputs.get(index)))));
+          JobFanOuts.onBehalfOfCaller(
+              me -> checked(name, me.joined.returned(worker.call(me, inputs.get(index))))));
     }
     FanOutLead<T> lead = new FanOutLead<>(job, gatherId, type, tasks, executor, replaces);
     options.forEach(option -> option.accept(lead.gathering));

@@ -101,6 +101,8 @@ final class FanOutWorker {
         FailureLog.log(block.gatherId(), name, e);
       }
       return false;
+    } finally {
+      joined.delivered.complete(true);
     }
   }
 

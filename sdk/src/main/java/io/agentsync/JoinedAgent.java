@@ -20,6 +20,10 @@ final class JoinedAgent {
   private final AgentLease lease;
   final AgentWaits waits;
   final Need need;
+
+  /** Completes when a worker has nothing left to write to its gather. */
+  final CompletableFuture<Boolean> delivered = new CompletableFuture<>();
+
   private final AtomicBoolean closed = new AtomicBoolean();
 
   JoinedAgent(AgentSynchronizer synchronizer, String name, AgentLease lease, Need need) {
@@ -83,6 +87,14 @@ final class JoinedAgent {
         || Failures.isCancellation(thrown, synchronizer.scope());
   }
 
+  /**
+   * Notes that a worker's code has returned, so that Ctrl-C does not lose what has been paid for.
+   */
+  <T extends @Nullable Object> T returned(T result) {
+    lease.delayExitUntil(delivered);
+    return result;
+  }
+
   boolean isNeeded() {
     return !closed.get() && need.isNeeded();
   }
@@ -110,6 +122,7 @@ final class JoinedAgent {
   }
 
   void close(Optional<AgentFailure> failure) {
+    delivered.complete(true);
     if (closed.compareAndSet(false, true)) {
       try (lease) {
         need.close();

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Chooses the warnings that a lead gets with the outcome of its gather (G-12).
  *
- * @param resumed whether the lead is inside {@code resume}, where a replay is normal
+ * @param resumed whether the lead is inside {@link SyncJob#resume}, where a replay is normal
  */
 record LeadWarnings(StoreAdmin admin, GatherOwner owner, String lead, boolean resumed) {
 

@@ -2,6 +2,7 @@ package io.agentsync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.internal.thread.Threads;
 import io.agentsync.model.Gathered;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -57,6 +59,29 @@ class FanOutRestartTest {
     }
   }
 
+  /** Exits, as after Ctrl-C, while its only result is being converted. */
+  static final class ExitingLead {
+    private static final CountDownLatch CONVERTING = new CountDownLatch(1);
+
+    private ExitingLead() {}
+
+    public record Slow(int number) {
+      @Override
+      public int number() {
+        CONVERTING.countDown();
+        Threads.pause(Duration.ofMillis(200).toNanos());
+        return number;
+      }
+    }
+
+    public static void main(String[] args) throws Exception {
+      SyncJob job = AgentSynchronizer.open(args[0]).job("j");
+      var unused = job.fanOut("g", List.of("a"), Slow.class, (me, it) -> new Slow(1)).awaitAsync();
+      CONVERTING.await();
+      System.exit(0);
+    }
+  }
+
   @Test
   void afterTwoOfFiveHaveFailedReopeningRunsOnlyThoseTwo() throws Exception {
     killLead("fail");
@@ -71,18 +96,31 @@ class FanOutRestartTest {
     assertThat(workedOnAfter(job -> {})).containsExactly(3, 4);
   }
 
+  @Test
+  void aResultIsStoredAlthoughTheProcessExitsJustAfterItsWorkerHasReturned() throws Exception {
+    assertThat(start(ExitingLead.class, "").waitFor()).isZero();
+
+    try (AgentSynchronizer sync = AgentSynchronizer.open(store);
+        SyncJob job = sync.job("j")) {
+      assertThat(job.synchronizer().gathers().status("g").orElseThrow().succeeded()).hasSize(1);
+    }
+  }
+
+  private Process start(Class<?> main, String fault) throws IOException {
+    return new ProcessBuilder(
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "-XX:TieredStopAtLevel=1",
+            "-cp",
+            System.getProperty("java.class.path"),
+            main.getName(),
+            store.toString(),
+            fault)
+        .redirectErrorStream(true)
+        .start();
+  }
+
   private void killLead(String fault) throws Exception {
-    Process lead =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path"),
-                Lead.class.getName(),
-                store.toString(),
-                fault)
-            .redirectErrorStream(true)
-            .start();
+    Process lead = start(Lead.class, fault);
     try (BufferedReader output = lead.inputReader()) {
       assertThat(output.lines().anyMatch("ready"::equals)).isTrue();
     } finally {

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.UnaryOperator;
 
@@ -196,5 +197,10 @@ public final class AgentLease implements Withdrawable, AutoCloseable {
   public void close() {
     work.end(this);
     agents.leased().endLease(agent);
+  }
+
+  /** Makes an exit of the JVM wait briefly for the delivery of this agent's result. */
+  public void delayExitUntil(CompletableFuture<?> delivered) {
+    work.delayExitUntil(delivered);
   }
 }

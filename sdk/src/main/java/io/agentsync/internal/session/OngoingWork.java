@@ -1,6 +1,7 @@
 package io.agentsync.internal.session;
 
 import io.agentsync.internal.session.context.Ticker;
+import io.agentsync.internal.thread.Threads;
 import io.agentsync.model.Durations;
 import java.time.Duration;
 import java.util.Collections;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.WeakHashMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -22,6 +24,9 @@ import org.slf4j.LoggerFactory;
 final class OngoingWork {
 
   private static final Logger LOG = LoggerFactory.getLogger(OngoingWork.class);
+
+  /** How long an exit waits for results that are on their way to the store. */
+  private static final Duration TO_DELIVER = Duration.ofSeconds(2);
 
   /** An owner of work that may be a view of another owner. */
   interface Owner {
@@ -44,6 +49,7 @@ final class OngoingWork {
   private final Map<Object, Duration> graces = new ConcurrentHashMap<>();
   private final Set<Object> closedOwners =
       Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+  private final Set<CompletableFuture<?>> deliveries = ConcurrentHashMap.newKeySet();
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition ownerLeft = lock.newCondition();
   private volatile boolean exiting;
@@ -60,6 +66,12 @@ final class OngoingWork {
 
   void begin(Withdrawable work, Object owner) {
     owners.put(work, owner);
+  }
+
+  /** Makes an exit of the JVM wait briefly for the delivery of work that has been done. */
+  void delayExitUntil(CompletableFuture<?> delivered) {
+    deliveries.add(delivered);
+    var unused = delivered.whenComplete((value, failure) -> deliveries.remove(delivered));
   }
 
   void end(Withdrawable work) {
@@ -97,6 +109,9 @@ final class OngoingWork {
    */
   void exit() {
     long start = ticker.nanos();
+    Threads.await(
+        TO_DELIVER.toNanos(),
+        CompletableFuture.allOf(deliveries.toArray(CompletableFuture<?>[]::new)));
     exiting = true;
     withdraw(this::isOver);
     while (awaitEndOfGrace(start)) {
