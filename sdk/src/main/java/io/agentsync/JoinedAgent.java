@@ -90,7 +90,7 @@ final class JoinedAgent {
   /**
    * Notes that a worker's code has returned, so that Ctrl-C does not lose what has been paid for.
    */
-  <T extends @Nullable Object> T returned(T result) {
+  <T> @Nullable T returned(@Nullable T result) {
     lease.delayExitUntil(delivered);
     return result;
   }

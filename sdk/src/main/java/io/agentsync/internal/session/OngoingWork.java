@@ -49,7 +49,7 @@ final class OngoingWork {
   private final Map<Object, Duration> graces = new ConcurrentHashMap<>();
   private final Set<Object> closedOwners =
       Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
-  private final Set<CompletableFuture<?>> deliveries = ConcurrentHashMap.newKeySet();
+  private final Map<Object, CompletableFuture<?>> deliveries = new ConcurrentHashMap<>();
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition ownerLeft = lock.newCondition();
   private volatile boolean exiting;
@@ -70,8 +70,9 @@ final class OngoingWork {
 
   /** Makes an exit of the JVM wait briefly for the delivery of work that has been done. */
   void delayExitUntil(CompletableFuture<?> delivered) {
-    deliveries.add(delivered);
-    var unused = delivered.whenComplete((value, failure) -> deliveries.remove(delivered));
+    Object key = new Object();
+    deliveries.put(key, delivered);
+    var unused = delivered.whenComplete((value, failure) -> deliveries.remove(key));
   }
 
   void end(Withdrawable work) {
@@ -111,7 +112,7 @@ final class OngoingWork {
     long start = ticker.nanos();
     Threads.await(
         TO_DELIVER.toNanos(),
-        CompletableFuture.allOf(deliveries.toArray(CompletableFuture<?>[]::new)));
+        CompletableFuture.allOf(deliveries.values().toArray(CompletableFuture<?>[]::new)));
     exiting = true;
     withdraw(this::isOver);
     while (awaitEndOfGrace(start)) {
