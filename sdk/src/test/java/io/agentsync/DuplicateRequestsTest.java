@@ -3,6 +3,7 @@ package io.agentsync;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.agentsync.internal.thread.Threads;
 import io.agentsync.model.GatherFailedException;
 import java.io.IOException;
 import java.time.Duration;
@@ -56,7 +57,7 @@ class DuplicateRequestsTest extends SyncJobTestBase {
     Thread caller = callers.get(callers.size() - 1);
     while (Stream.of(caller.getStackTrace())
         .noneMatch(it -> it.getMethodName().equals("pauseInterruptibly"))) {
-      Thread.yield();
+      Threads.pause(Duration.ofMillis(1).toNanos());
     }
     return result;
   }

@@ -1,5 +1,6 @@
 package io.agentsync.cli;
 
+import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
 import org.apache.curator.test.InstanceSpec;
@@ -14,8 +15,12 @@ final class LocalEnsemble {
 
   /** Returns a location without a store. */
   static String freshLocation() {
-    return "zookeeper://%s/test/%s?session-timeout=2s"
-        .formatted(SERVER.getConnectString(), UUID.randomUUID());
+    return freshLocation(Duration.ofSeconds(2));
+  }
+
+  static String freshLocation(Duration sessionTimeout) {
+    return "zookeeper://%s/test/%s?session-timeout=%ds"
+        .formatted(SERVER.getConnectString(), UUID.randomUUID(), sessionTimeout.toSeconds());
   }
 
   private static TestingServer start() {
@@ -24,7 +29,15 @@ final class LocalEnsemble {
     try {
       return new TestingServer(
           new InstanceSpec(
-              null, -1, -1, -1, true, -1, 200, 1000, Map.of("clientPortAddress", "127.0.0.1")),
+              null,
+              -1,
+              -1,
+              -1,
+              true,
+              -1,
+              200,
+              1000,
+              Map.of("clientPortAddress", "127.0.0.1", "maxSessionTimeout", "60000")),
           true);
     } catch (Exception e) {
       throw new IllegalStateException(e);

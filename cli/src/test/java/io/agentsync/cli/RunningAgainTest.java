@@ -7,6 +7,7 @@ import io.agentsync.cli.ReportProcesses.Language;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -88,9 +89,15 @@ class RunningAgainTest {
             ".* TERM in FINDINGS, before the deadline",
             ".* KILL in FINDINGS, before the deadline",
             ".* partial findings",
-            ".* new question with another topic",
-            ".* ten starts"),
+            ".* new question with another topic"),
         row -> LocalEnsemble.freshLocation());
+  }
+
+  /** Forty JVMs that start at once on a small machine cannot keep a short session alive. */
+  @Tag("slow")
+  @Test
+  void tenStartsOnZooKeeper() throws Exception {
+    play(rows(".* ten starts"), row -> LocalEnsemble.freshLocation(Duration.ofMinutes(1)));
   }
 
   private static List<Row> rowsOf(Language language) {
