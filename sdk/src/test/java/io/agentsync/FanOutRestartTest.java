@@ -68,14 +68,18 @@ class FanOutRestartTest {
     public record Slow(int number) {
       @Override
       public int number() {
-        CONVERTING.countDown();
-        Threads.pause(Duration.ofMillis(200).toNanos());
+        if (number > 0) {
+          CONVERTING.countDown();
+          Threads.pause(Duration.ofMillis(100).toNanos());
+        }
         return number;
       }
     }
 
     public static void main(String[] args) throws Exception {
       SyncJob job = AgentSynchronizer.open(args[0]).job("j");
+      // On a busy machine, a cold JVM may need longer for its first result than an exit waits.
+      job.fanOut("warm", List.of("a"), Slow.class, (me, it) -> new Slow(0)).await();
       var unused = job.fanOut("g", List.of("a"), Slow.class, (me, it) -> new Slow(1)).awaitAsync();
       CONVERTING.await();
       System.exit(0);
