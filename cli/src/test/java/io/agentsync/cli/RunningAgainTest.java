@@ -93,11 +93,15 @@ class RunningAgainTest {
         row -> LocalEnsemble.freshLocation());
   }
 
-  /** Forty JVMs that start at once on a small machine cannot keep a short session alive. */
+  /**
+   * Forty JVMs that start at once on a small machine need longer to connect, and to keep a session.
+   */
   @Tag("slow")
   @Test
   void tenStartsOnZooKeeper() throws Exception {
-    play(rows(".* ten starts"), row -> LocalEnsemble.freshLocation(Duration.ofMinutes(1)));
+    play(
+        rows(".* ten starts"),
+        row -> LocalEnsemble.freshLocation(Duration.ofMinutes(1)) + "&connect-timeout=60s");
   }
 
   private static List<Row> rowsOf(Language language) {
