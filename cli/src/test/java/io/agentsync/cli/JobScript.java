@@ -9,6 +9,7 @@ import io.agentsync.journal.Space;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Durability;
 import io.agentsync.model.GatherStatus;
+import io.agentsync.model.Liveness;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.text.Scope;
 import java.io.IOException;
@@ -104,6 +105,8 @@ final class JobScript implements AutoCloseable {
       case "later" -> {
         clock.pass(duration(step.word(1)));
         running().forEach(ScriptedAgent::sendHeartbeat);
+        // A session writes its heartbeats in the background.
+        SituationMaker.until("the heartbeats are written", this::haveAllBeenHeard);
       }
       case "kill" -> kill();
       case "shutdown" -> {
@@ -117,6 +120,13 @@ final class JobScript implements AutoCloseable {
       default -> order(scope, step);
     }
     settle();
+  }
+
+  private boolean haveAllBeenHeard() {
+    return agents.keySet().stream()
+        .filter(it -> isRunning(it.scope(), it.name()))
+        .flatMap(it -> service.in(it.scope()).registry().getAgent(it.name()).stream())
+        .noneMatch(it -> it.liveness() == Liveness.SUSPECT);
   }
 
   private ScriptedAgent start(Scope scope, SituationStep step) {
