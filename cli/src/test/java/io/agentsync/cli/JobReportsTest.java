@@ -234,9 +234,9 @@ class JobReportsTest {
   }
 
   @Test
-  void theAdviceAfterAFailedGatherNamesReopen() throws Exception {
+  void theAdviceAfterAFailedGatherNamesResume() throws Exception {
     aFailedGather();
-    assertThat(run("diagnose").out()).contains(" reopen --job x").doesNotContain("new run");
+    assertThat(run("diagnose").out()).contains(" resume --job x").doesNotContain("new run");
   }
 
   @Test
