@@ -257,7 +257,7 @@ class JobProcessesTest {
     run("gather g --agent lead --from a --timeout 1ms");
     assertExit(1, start("sync-diag exec a --deliver-to g touch ran"));
     assertThat(directory.resolve("ran")).doesNotExist();
-    assertThat(text("log")).contains("reopen g --job j");
+    assertThat(text("log")).contains("resume --job j");
   }
 
   @Test
