@@ -87,7 +87,7 @@ public final class Examination {
     }
   }
 
-  /** Returns the registered agents. Those of the examined spaces are not read again. */
+  /** Returns the registered agents, without reading any registry a second time. */
   public Roster roster() {
     return jobs.roster(agents);
   }

@@ -91,7 +91,7 @@ final class CommandRun {
   /**
    * Prepares a command that inherits the streams of this process.
    *
-   * @param showsOutput whether its standard output will stay that of this process
+   * @param showsOutput whether it will write to the standard output of this process
    */
   static ProcessBuilder builder(Invocation call, List<String> command, boolean showsOutput) {
     List<String> words =

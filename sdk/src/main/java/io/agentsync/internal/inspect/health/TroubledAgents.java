@@ -112,7 +112,7 @@ final class TroubledAgents {
     return JobJudge.judge(new JobFacts(canceled, false, judged, agents));
   }
 
-  /** Returns the agents that all runs share, followed by those of jobs. */
+  /** Returns the agents that all runs share, followed by the agents of jobs. */
   List<AgentTrouble> finish(Examination examination) {
     if (covered.isJob()) {
       return ofJobs;

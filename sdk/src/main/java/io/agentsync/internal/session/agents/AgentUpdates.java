@@ -18,7 +18,7 @@ import java.util.function.Predicate;
 
 /**
  * Changes a registered agent, whichever session holds it: its status, its heartbeat, and the end of
- * its registration. Unlike those of {@link LeasedAgents}, these changes fail if the store does.
+ * its registration. Unlike in {@link LeasedAgents}, these changes fail if the store does.
  */
 public final class AgentUpdates {
 
