@@ -118,7 +118,8 @@ public final class SyncJob implements AutoCloseable {
    * @param type the class of the result, which is stored as JSON
    * @param timeout the time after which the work is interrupted, and the step fails
    * @return the result, which is null only if the type is {@code Void} or {@code Object}
-   * @throws GatherFailedException if the work has failed or timed out, or the job is canceled
+   * @throws io.agentsync.model.GatherFailedException if the work has failed or timed out, or the
+   *     job is canceled
    * @throws InvalidRequestException if the input cannot be compared, as with a lambda or a
    *     connection
    */
