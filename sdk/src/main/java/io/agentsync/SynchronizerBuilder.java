@@ -6,6 +6,7 @@ import io.agentsync.model.Arguments;
 import io.agentsync.model.Durability;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Names;
+import io.agentsync.model.ResultMapper;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.Timeouts;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * Configures and opens an {@link AgentSynchronizer}. Obtain a builder from {@link
@@ -36,6 +38,8 @@ public final class SynchronizerBuilder {
   private Optional<Boolean> sampling = Optional.empty();
   final List<SyncListener> listeners = new ArrayList<>();
   final List<WaitObserver> observers = new ArrayList<>();
+  final List<UnaryOperator<Runnable>> decorators = new ArrayList<>();
+  Optional<ResultMapper> resultMapper = Optional.empty();
   TimeSource time = SystemTime.INSTANCE;
   private Map<String, String> environment = System.getenv();
   private Path directory = Path.of("");
@@ -169,6 +173,30 @@ public final class SynchronizerBuilder {
   /** Adds an observer that is called when each wait begins and ends, for example for tracing. */
   public SynchronizerBuilder observer(WaitObserver value) {
     observers.add(Arguments.require("observer", value));
+    return this;
+  }
+
+  /**
+   * Converts the results of workers and steps with the application's own mapper. The default mapper
+   * handles records, beans, collections and {@code java.time}, but knows none of the application's
+   * modules, mix-ins or settings.
+   */
+  public SynchronizerBuilder resultMapper(ResultMapper value) {
+    this.resultMapper = Optional.of(Arguments.require("result mapper", value));
+    return this;
+  }
+
+  /**
+   * Adds a decorator that carries thread-local context, such as a trace, into the workers of
+   * fan-outs and steps. SLF4J's MDC is carried without one.
+   *
+   * <p>The decorator is called once for each worker, on the thread that starts the fan-out, where
+   * it can capture the context. The task that it returns runs on the worker's thread. That task has
+   * to run the worker on the same thread, and then restore the thread's own context. The decorator
+   * that was added first is the outermost.
+   */
+  public SynchronizerBuilder workerDecorator(UnaryOperator<Runnable> value) {
+    decorators.add(Arguments.require("decorator", value));
     return this;
   }
 
