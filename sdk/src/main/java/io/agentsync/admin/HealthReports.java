@@ -3,10 +3,13 @@ package io.agentsync.admin;
 import io.agentsync.internal.inspect.health.LaterSuccesses;
 import io.agentsync.internal.inspect.health.VanishedFailures;
 import io.agentsync.internal.view.StoreView;
+import io.agentsync.internal.view.SyncSpaces;
+import io.agentsync.journal.Journal;
 import io.agentsync.model.Cause;
 import io.agentsync.model.Problem;
 import io.agentsync.model.Severity;
 import io.agentsync.model.StoreException;
+import io.agentsync.model.StoreSurvey;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.report.Diagnoses;
 import io.agentsync.model.report.HealthProblem;
@@ -51,12 +54,27 @@ public final class HealthReports {
   }
 
   /**
-   * What an application's health endpoint shows.
+   * What an application's health endpoint and gauges show.
    *
    * @param causes why agents are blocked now
    * @param failures the first few failures that still count
+   * @param survey all sync points and causes, from the same pass over the store
    */
-  public record Details(List<String> causes, List<String> failures) {}
+  public record Details(List<String> causes, List<String> failures, StoreSurvey survey) {}
+
+  /**
+   * Makes one small read, whose cost does not depend on the size of the store. It looks up a
+   * journal, which need not exist, because an engine may remember whether the store exists, and
+   * answer that without its server.
+   *
+   * @throws StoreException if the read fails
+   */
+  public static void requireReachable(StoreAdmin admin) {
+    admin
+        .combined
+        .open(SyncSpaces.syncPoints(admin.scope()).journal("agent-sync-health"))
+        .ifPresent(Journal::close);
+  }
 
   /**
    * Reads what is wrong now, and the failures that still count.
@@ -66,7 +84,12 @@ public final class HealthReports {
   public static Details details(StoreAdmin admin, Duration forgetAfter) {
     List<String> causes = new ArrayList<>();
     List<String> failures = new ArrayList<>();
-    for (Incident each : read(admin, forgetAfter)) {
+    Survey survey = admin.reports().surveyWithAgents();
+    StoreAdmin.requireReadable(survey.problems());
+    HealthCheck check =
+        new HealthCheck(Optional.empty(), Optional.empty(), admin.time.now().wall());
+    for (Incident each :
+        of(admin).stillCounting(check.incidents(survey), survey.points(), forgetAfter)) {
       HealthProblem problem = each.problem();
       Cause cause = problem.cause().orElse(null);
       if (cause != null && cause.over()) {
@@ -79,24 +102,8 @@ public final class HealthReports {
         failures.add("agent " + problem.name() + ": " + problem.message() + errors);
       }
     }
-    return new Details(causes, failures.stream().limit(MOST_FAILURES).toList());
-  }
-
-  /**
-   * Reads the urgent causes that still count.
-   *
-   * @throws StoreException if part of the store cannot be read
-   */
-  public static List<Cause> currentCauses(StoreAdmin admin, Duration forgetAfter) {
-    return read(admin, forgetAfter).stream().flatMap(it -> it.problem().cause().stream()).toList();
-  }
-
-  private static List<Incident> read(StoreAdmin admin, Duration forgetAfter) {
-    Survey survey = admin.reports().surveyWithAgents();
-    StoreAdmin.requireReadable(survey.problems());
-    HealthCheck check =
-        new HealthCheck(Optional.empty(), Optional.empty(), admin.time.now().wall());
-    return of(admin).stillCounting(check.incidents(survey), survey.points(), forgetAfter);
+    return new Details(
+        causes, failures.stream().limit(MOST_FAILURES).toList(), survey.toStoreSurvey());
   }
 
   /** Returns the problems that still count. */

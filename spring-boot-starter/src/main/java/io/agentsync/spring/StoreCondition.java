@@ -1,9 +1,9 @@
 package io.agentsync.spring;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.HealthReports;
 import io.agentsync.model.AgentSyncException;
-import java.time.Duration;
+import io.agentsync.spring.SharedReading.Surveyed;
+import io.agentsync.spring.SharedReading.Unavailable;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -17,15 +17,17 @@ import org.jspecify.annotations.Nullable;
 record StoreCondition(boolean readable, Map<String, Object> details) {
 
   /**
-   * Reads the store.
+   * Combines a reading of the store with the current state of the agent beans.
    *
    * @param runner executes the agents of the application; null if it has none
    */
   static StoreCondition of(
-      AgentSynchronizer synchronizer, @Nullable AgentRunner runner, Duration forgetAfter) {
+      AgentSynchronizer synchronizer, @Nullable AgentRunner runner, SharedReading.State state) {
     String location = synchronizer.location();
+    if (!(state instanceof Surveyed reading)) {
+      return unreadable(location, ((Unavailable) state).error());
+    }
     try {
-      HealthReports.Details found = HealthReports.details(synchronizer.admin(), forgetAfter);
       Map<String, String> notRunning =
           runner == null ? Map.of() : runner.notRunning(synchronizer.registry());
       return new StoreCondition(
@@ -34,14 +36,19 @@ record StoreCondition(boolean readable, Map<String, Object> details) {
               "store",
               location,
               "causes",
-              found.causes(),
+              reading.found().causes(),
               "failures",
-              found.failures(),
+              reading.found().failures(),
+              "ageSeconds",
+              reading.age().toSeconds(),
               "notRunning",
               notRunning));
     } catch (AgentSyncException failure) {
-      String error = String.valueOf(failure.getMessage());
-      return new StoreCondition(false, Map.of("store", location, "error", error));
+      return unreadable(location, String.valueOf(failure.getMessage()));
     }
+  }
+
+  private static StoreCondition unreadable(String location, String error) {
+    return new StoreCondition(false, Map.of("store", location, "error", error));
   }
 }

@@ -70,7 +70,8 @@ class ActuatorTest {
   @Test
   void nothingIsWrittenBeforeAnAgentTakesPart() throws Exception {
     assertThat(get("health/agentSync").body())
-        .contains("\"status\":\"UP\"", "\"store\":\"" + store + "\"", "\"causes\":[]");
+        .contains(
+            "\"status\":\"UP\"", "\"store\":\"" + store + "\"", "\"causes\":[]", "\"ageSeconds\":");
     assertThat(get("metrics/agent.sync.sync.points").body()).contains("\"value\":0.0");
     assertThat(store).doesNotExist();
   }

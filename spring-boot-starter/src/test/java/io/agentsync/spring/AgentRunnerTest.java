@@ -25,9 +25,11 @@ import org.springframework.context.support.GenericApplicationContext;
 class AgentRunnerTest {
 
   private final AgentSynchronizer synchronizer = AgentSynchronizer.open("memory://runner");
+  private final SharedReading reading = SharedReading.of(synchronizer, Duration.ZERO);
 
   @AfterEach
   void close() {
+    reading.close();
     synchronizer.close();
   }
 
@@ -86,7 +88,7 @@ class AgentRunnerTest {
   @SuppressWarnings("unchecked")
   private Map<String, String> details(AgentRunner runner) {
     return (Map<String, String>)
-        StoreCondition.of(synchronizer, runner, Duration.ZERO).details().get("notRunning");
+        StoreCondition.of(synchronizer, runner, reading.get()).details().get("notRunning");
   }
 
   private static final class Worker extends SynchronizedAgent {

@@ -50,7 +50,7 @@ class OldFailuresTest {
       sync.inRun("new").meet("p", "a", Set.of("a"));
 
       StoreCondition health =
-          StoreCondition.of(sync, null, HealthProperty.forgetAfter(context.getEnvironment()));
+          StoreCondition.of(sync, null, context.getBean(SharedReading.class).get());
 
       assertThat(health.details().toString().contains("timed out")).isEqualTo(shown);
     }
@@ -70,7 +70,10 @@ class OldFailuresTest {
                           }))
           .hasMessage("upload refused");
 
-      assertThat(StoreCondition.of(sync, null, Duration.ofDays(1)).details().get("failures"))
+      assertThat(
+              StoreCondition.of(sync, null, context.getBean(SharedReading.class).get())
+                  .details()
+                  .get("failures"))
           .asString()
           .contains("lead (job nightly)", "upload refused");
     }
