@@ -1,5 +1,6 @@
 package io.agentsync;
 
+import io.agentsync.admin.FailureLog;
 import io.agentsync.admin.StoreAdmin;
 import io.agentsync.internal.naming.ShortIds;
 import io.agentsync.internal.session.ArrivalLog;
@@ -111,6 +112,7 @@ public final class AgentSynchronizer implements AutoCloseable {
   private final ExpectedSpecs specs;
   private final ObservedWaits waits;
   final ArrivalLog arrivals;
+  final FailureLog failures = new FailureLog();
 
   // Created lazily, because most agents never need them.
   private @Nullable SynchronizedAgentRegistry registry;

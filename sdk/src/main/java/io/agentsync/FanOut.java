@@ -9,11 +9,9 @@ import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Names;
 import io.agentsync.model.ResultType;
 import io.agentsync.model.Timeouts;
-import io.agentsync.model.text.StoredPayload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +50,10 @@ import org.jspecify.annotations.Nullable;
  * Agent#isNeeded}. Whatever a stopped worker throws is not a failure, and a result that it still
  * returns is stored.
  *
+ * <p><b>Context.</b> Workers run with the SLF4J MDC of the thread that starts them. For other
+ * context, see {@link SynchronizerBuilder#workerDecorator}. Each failure is logged with the job and
+ * the index of the input, and a stack trace that several workers share is logged once.
+ *
  * <p>This class is not thread-safe.
  *
  * @param <I> the type of the inputs
@@ -65,7 +67,8 @@ public final class FanOut<I extends @Nullable Object, T> {
     /**
      * Returns the result. An exception is the worker's failure, and so is null, unless the type of
      * the results is {@code Void} or {@code Object}. So is a result that cannot be read back from
-     * JSON as that type.
+     * JSON as that type. If the first three results are all unusable in this way, the queued
+     * workers fail without starting; see {@link SynchronizerBuilder#resultMapper}.
      */
     @Nullable T call(Agent me, I input) throws Exception;
   }
@@ -83,6 +86,8 @@ public final class FanOut<I extends @Nullable Object, T> {
   private List<?> keys;
   private boolean step;
   private Optional<Executor> executor = Optional.empty();
+  private Optional<Duration> timeout = Optional.empty();
+  private Optional<Duration> workerTimeout = Optional.empty();
   private Optional<BiConsumer<Integer, ? super T>> callback = Optional.empty();
 
   /** The wait that {@link #poll} has left running. */
@@ -98,7 +103,7 @@ public final class FanOut<I extends @Nullable Object, T> {
     this.gatherId = Names.require("gather ID", gatherId);
     this.inputs = new ArrayList<>(Arguments.require("inputs", inputs));
     this.keys = this.inputs;
-    this.type = Arguments.require("type", type);
+    this.type = job.view.gathers().readable(type);
     this.worker = Arguments.require("worker", worker);
     if (inputs.size() > WorkerNames.MOST) {
       throw new InvalidRequestException(
@@ -142,8 +147,23 @@ public final class FanOut<I extends @Nullable Object, T> {
    * Gathering#within}.
    */
   public FanOut<I, T> within(Duration timeout) {
-    Timeouts.require(timeout);
-    options.add(it -> it.within(timeout));
+    this.timeout = Optional.of(Timeouts.require(timeout));
+    return this;
+  }
+
+  /**
+   * Sets a timeout for each worker, which is counted from the worker's start, so time in a queue
+   * does not count. A worker that takes longer fails with a {@link
+   * java.util.concurrent.TimeoutException} that says where it hung, and is interrupted. If it still
+   * returns a result, that result is stored, and replaces the failure while the gather is open.
+   *
+   * <p>A read from a classic socket ignores interrupts. The gather does not wait for such a worker,
+   * but its thread stays occupied, so give your HTTP client a timeout too.
+   *
+   * <p>Unless you call {@link #within}, this time is added to the default timeout of the fan-out.
+   */
+  public FanOut<I, T> eachWithin(Duration timeout) {
+    this.workerTimeout = Optional.of(Timeouts.require(timeout));
     return this;
   }
 
@@ -256,17 +276,18 @@ public final class FanOut<I extends @Nullable Object, T> {
 
   private FanOutLead<T> newLead() throws InterruptedException {
     boolean replaces = step || job.isResumed();
-    Map<String, Integer> positions = new HashMap<>();
-    Map<String, FanOutWorker.Task> tasks = new LinkedHashMap<>();
+
+    Map<String, FanOutWork.Task> tasks = new LinkedHashMap<>();
     for (String name : replaces ? lastingNames() : job.names.of(gatherId, keys)) {
-      int index = positions.size();
-      positions.put(name, index);
-      tasks.put(
-          name,
-          JobFanOuts.onBehalfOfCaller(
-              me -> checked(name, me.joined.returned(worker.call(me, inputs.get(index))))));
+      int index = tasks.size();
+      tasks.put(name, new FanOutWork.Task(index, me -> worker.call(me, inputs.get(index))));
     }
-    FanOutLead<T> lead = new FanOutLead<>(job, gatherId, type, tasks, executor, replaces);
+    SharedParts shared = job.view.gathers().shared;
+    ResultCheck results = new ResultCheck(job.view.scope().inLog(gatherId), type, shared.results);
+    FanOutLead<T> lead =
+        new FanOutLead<>(
+            job, gatherId, type, new FanOutWork(tasks, executor, workerTimeout, results), replaces);
+    timeout.or(() -> workerTimeout.map(shared.timeout::plus)).ifPresent(lead.gathering::within);
     options.forEach(option -> option.accept(lead.gathering));
     if (step) {
       job.attempts.forget(gatherId);
@@ -279,7 +300,9 @@ public final class FanOut<I extends @Nullable Object, T> {
       lead.onResult(
           (name, result) -> {
             if (!passed.contains(name)) {
-              callback.orElseThrow().accept(Objects.requireNonNull(positions.get(name)), result);
+              callback
+                  .orElseThrow()
+                  .accept(Objects.requireNonNull(tasks.get(name)).index(), result);
               passed.add(name);
             }
           });
@@ -297,21 +320,5 @@ public final class FanOut<I extends @Nullable Object, T> {
     return new ReadableNames(
             job.view.scope().inLog(gatherId), type, job.view.admin().job().results(gatherId))
         .of(job.names.of(gatherId, keys));
-  }
-
-  /** As a success, an unusable result would count toward a quorum, and could never be repeated. */
-  private @Nullable Object checked(String name, @Nullable T result) {
-    if (type.allowsNoResult()) {
-      return result;
-    }
-    StoredPayload stored =
-        ResultStream.stored(name, result)
-            .orElseThrow(
-                () ->
-                    new InvalidRequestException(
-                        "The worker returned null instead of a result of the type %s. For workers without results, use Void.class."
-                            .formatted(type)));
-    type.read(stored, "The worker's result");
-    return stored;
   }
 }

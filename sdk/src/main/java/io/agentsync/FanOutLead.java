@@ -1,5 +1,6 @@
 package io.agentsync;
 
+import io.agentsync.admin.FailureLog;
 import io.agentsync.internal.naming.WorkerNames;
 import io.agentsync.internal.session.context.Ticker;
 import io.agentsync.internal.syncpoint.GatherSnapshot;
@@ -9,10 +10,12 @@ import io.agentsync.model.GatherFailedException;
 import io.agentsync.model.Gathered;
 import io.agentsync.model.ResultType;
 import io.agentsync.model.SyncResult;
+import io.agentsync.model.text.StoredPayload;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -34,20 +37,20 @@ final class FanOutLead<T> implements GatherOwner {
   final Gathering<T> gathering;
 
   private final JobFanOuts job;
-  private final Map<String, FanOutWorker.Task> tasks;
-  private final Optional<Executor> executor;
+  private final FanOutWork work;
   private final boolean replaces;
+  private final Executor steps;
   private final BlockingQueue<Runnable> forCaller = new LinkedBlockingQueue<>();
 
   /** Has a thread only while there is news. The common pool may be full of workers or leads. */
-  private final Executor steps =
+  private final Executor stepThread =
       new ThreadPoolExecutor(
           0,
           1,
           IDLE_MILLIS,
           TimeUnit.MILLISECONDS,
           new LinkedBlockingQueue<>(),
-          step -> Threads.daemon("agent-sync-fan-out", step));
+          step -> Threads.child("agent-sync-fan-out", step));
 
   private volatile Optional<FanOutTeam> team = Optional.empty();
   private volatile boolean blocking = true;
@@ -55,21 +58,17 @@ final class FanOutLead<T> implements GatherOwner {
   private boolean over;
 
   FanOutLead(
-      JobFanOuts job,
-      String gatherId,
-      ResultType<T> type,
-      Map<String, FanOutWorker.Task> tasks,
-      Optional<Executor> executor,
-      boolean replaces) {
+      JobFanOuts job, String gatherId, ResultType<T> type, FanOutWork work, boolean replaces) {
     this.job = job;
     this.replaces = replaces;
-    this.tasks = tasks;
-    this.executor = executor;
+    this.work = work;
+    LogContext context = LogContext.ofThisThread();
+    this.steps = step -> stepThread.execute(context.around(step));
     this.gathering =
         job.view
             .gathers()
             .gather(gatherId, WorkerNames.ofLead(gatherId), type, this)
-            .from(tasks.keySet());
+            .from(work.tasks().keySet());
   }
 
   void onResult(BiConsumer<String, T> callback) {
@@ -116,8 +115,10 @@ final class FanOutLead<T> implements GatherOwner {
 
   GatherFailedException failure(Gathered<T> gathered) {
     GatherFailedException failure = gathering.failure(gathered);
+    Set<Object> origins = new HashSet<>();
     team.stream()
         .flatMap(FanOutTeam::exceptions)
+        .filter(it -> origins.add(FailureLog.origin(it)))
         .limit(MOST_STACK_TRACES)
         .forEach(failure::addSuppressed);
     return failure;
@@ -167,7 +168,7 @@ final class FanOutLead<T> implements GatherOwner {
   public Request prepare(Request request) {
     job.attempts.refuseSecondRound(request.id());
     Optional<GatherSnapshot> known = job.view.admin().gather(request.id());
-    team = Optional.of(job.register(request, known, tasks, executor));
+    team = Optional.of(job.register(request, known, work));
     // The team was chosen for this attempt, and may lack the workers that a later one needs.
     return request.forAttempt(known.map(it -> it.status().point().generation()).orElse(0L));
   }
@@ -190,7 +191,7 @@ final class FanOutLead<T> implements GatherOwner {
     }
   }
 
-  private void ranInline(String worker, Object result) {
+  private void ranInline(String worker, StoredPayload result) {
     if (blocking) {
       gathering.passOn(worker, result);
       runCallbacks();
@@ -214,12 +215,12 @@ final class FanOutLead<T> implements GatherOwner {
 
   @Override
   public List<String> order() {
-    return List.copyOf(tasks.keySet());
+    return List.copyOf(work.tasks().keySet());
   }
 
   @Override
   public Optional<String> mismatch(GatherSnapshot gather) {
-    return Optional.of(FanOutText.mismatch(gather, tasks.keySet()));
+    return Optional.of(FanOutText.mismatch(gather, work.tasks().keySet()));
   }
 
   @Override

@@ -9,13 +9,14 @@ import io.agentsync.internal.thread.Threads;
 import io.agentsync.model.AgentConflictException;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
+import io.agentsync.model.Arguments;
 import io.agentsync.model.report.StopWatcher;
+import io.agentsync.model.text.StoredPayload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -25,9 +26,12 @@ import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The lead and the workers of a fan-out for one attempt, from their registration to their release.
@@ -36,6 +40,8 @@ final class FanOutTeam implements Need {
 
   static final int MOST_THREADS = 256;
 
+  private static final Logger LOG = LoggerFactory.getLogger(FanOut.class);
+
   /** Bounds the wait for workers that are in the middle of a write. */
   private static final Duration TO_DELIVER = Duration.ofSeconds(10);
 
@@ -43,6 +49,8 @@ final class FanOutTeam implements Need {
   private static final long STEP_NANOS = Duration.ofMillis(50).toNanos();
 
   private final Optional<Executor> executor;
+  private final ResultCheck results;
+  private final List<UnaryOperator<Runnable>> decorators;
   private final BooleanSupplier storeIsFailing;
   private final List<FanOutWorker> workers;
   private final String gatherId;
@@ -62,19 +70,15 @@ final class FanOutTeam implements Need {
    *
    * @param open whether the attempt is open. Any number of leads may replay one that has ended, so
    *     they register no agent.
-   * @param tasks the blocks to run, by worker
    */
-  FanOutTeam(
-      AgentSynchronizer synchronizer,
-      String gatherId,
-      boolean open,
-      Map<String, FanOutWorker.Task> tasks,
-      Optional<Executor> executor) {
+  FanOutTeam(AgentSynchronizer synchronizer, String gatherId, boolean open, FanOutWork work) {
     this.gatherId = gatherId;
-    this.executor = executor;
+    this.executor = work.executor();
+    this.results = work.results();
+    this.decorators = synchronizer.gathers().shared.decorators;
     this.storeIsFailing = () -> isFailing(synchronizer.gathers(), gatherId);
-    this.starts = new WorkerStarts(synchronizer.gathers(), gatherId, this, tasks.size());
-    List<String> names = List.copyOf(tasks.keySet());
+    this.starts = new WorkerStarts(synchronizer.gathers(), gatherId, this, work.tasks().size());
+    List<String> names = List.copyOf(work.tasks().keySet());
     List<AgentLease> leases =
         open
             ? register(synchronizer, gatherId, names, executor.isPresent() ? 0 : MOST_THREADS)
@@ -85,12 +89,7 @@ final class FanOutTeam implements Need {
             .mapToObj(
                 i ->
                     new FanOutWorker(
-                        synchronizer,
-                        gatherId,
-                        names.get(i),
-                        leases.get(i + 1),
-                        this,
-                        Objects.requireNonNull(tasks.get(names.get(i)))))
+                        synchronizer, gatherId, names.get(i), leases.get(i + 1), this, work))
             .toList();
     this.watcher = synchronizer.admin().job().watch(Optional.of(gatherId), why -> stop());
   }
@@ -140,7 +139,7 @@ final class FanOutTeam implements Need {
    *
    * @param inline receives the result of each worker that the executor has run on this thread
    */
-  void launch(BiConsumer<String, Object> inline) {
+  void launch(BiConsumer<String, StoredPayload> inline) {
     if (!isNeeded()) {
       return;
     }
@@ -162,40 +161,79 @@ final class FanOutTeam implements Need {
   }
 
   private void startThreads() {
-    List<FanOutWorker> first = workers.subList(0, Math.min(MOST_THREADS, workers.size()));
-    Queue<FanOutWorker> rest =
-        new ConcurrentLinkedQueue<>(workers.subList(first.size(), workers.size()));
-    starts.startAll(first);
-    for (FanOutWorker worker : first) {
-      Threads.daemon("agent-sync-fan-out", () -> runInTurn(worker, rest)).start();
+    List<Runnable> runs =
+        workers.stream().map(it -> inCallersContext(it, () -> run(it, () -> {}))).toList();
+    int threads = Math.min(MOST_THREADS, runs.size());
+    Queue<Runnable> rest = new ConcurrentLinkedQueue<>(runs.subList(threads, runs.size()));
+    starts.startAll(workers.subList(0, threads));
+    for (Runnable first : runs.subList(0, threads)) {
+      Threads.child("agent-sync-fan-out", () -> runInTurn(first, rest)).start();
     }
   }
 
-  private void runInTurn(FanOutWorker first, Queue<FanOutWorker> rest) {
-    for (FanOutWorker next = first; next != null; next = rest.poll()) {
-      run(next, () -> {});
+  private static void runInTurn(Runnable first, Queue<Runnable> rest) {
+    for (Runnable next = first; next != null; next = rest.poll()) {
+      next.run();
       // An interrupt was meant for the block that has just ended.
       Thread.interrupted();
     }
   }
 
-  private Optional<Object> submit(Executor threads, FanOutWorker worker) {
-    List<Object> inline = new ArrayList<>();
+  /** Captures the context of this thread for a worker's run, including its delivery and its log. */
+  private Runnable inCallersContext(FanOutWorker worker, Runnable run) {
+    Runnable decorated = ResumedJobs.carriedInto(run);
+    for (int i = decorators.size() - 1; i >= 0; i--) {
+      decorated =
+          Arguments.require("result of a worker decorator", decorators.get(i).apply(decorated));
+    }
+    Runnable outermost = decorated;
+    return LogContext.ofThisThread().around(() -> runDecorated(worker, outermost));
+  }
+
+  /** A faulty decorator must not leave the lead waiting for a worker that will never run. */
+  private void runDecorated(FanOutWorker worker, Runnable decorated) {
     try {
-      threads.execute(
-          () -> {
-            if (Thread.currentThread().equals(submitter)) {
-              run(worker, this::interruptLead).ifPresent(inline::add);
-            } else {
-              run(worker, () -> {});
-            }
-          });
+      decorated.run();
+    } catch (RuntimeException | Error e) {
+      if (!unlessTaken(worker, () -> worker.fail(e))) {
+        LOG.warn(
+            "The decorator of worker {} threw an exception after the worker had ended.",
+            worker.name,
+            e);
+      }
+    }
+    unlessTaken(worker, () -> worker.skip("its decorator returned without running it"));
+  }
+
+  /** Ends a worker that has not been run or dropped, and returns whether that was so. */
+  private boolean unlessTaken(FanOutWorker worker, Runnable end) {
+    boolean taken = worker.take();
+    if (taken) {
+      end.run();
+      finish(worker);
+    }
+    return taken;
+  }
+
+  private Optional<StoredPayload> submit(Executor threads, FanOutWorker worker) {
+    List<StoredPayload> inline = new ArrayList<>();
+    Runnable run =
+        inCallersContext(
+            worker,
+            () -> {
+              if (Thread.currentThread().equals(submitter)) {
+                run(worker, this::interruptLead).ifPresent(inline::add);
+              } else {
+                run(worker, () -> {});
+              }
+            });
+    try {
+      threads.execute(run);
     } catch (RuntimeException rejected) {
       if (Thread.currentThread().isInterrupted()) {
         interruptLead();
-      } else if (worker.take()) {
-        worker.fail(rejected);
-        finish(worker);
+      } else {
+        unlessTaken(worker, () -> worker.fail(rejected));
       }
     }
     return inline.stream().findFirst();
@@ -211,11 +249,16 @@ final class FanOutTeam implements Need {
     return leadInterrupted;
   }
 
-  private Optional<Object> run(FanOutWorker worker, Runnable onInterrupt) {
+  private Optional<StoredPayload> run(FanOutWorker worker, Runnable onInterrupt) {
     if (!worker.take()) {
       return Optional.empty();
     }
     try {
+      Optional<String> reason = results.reasonNotToStart();
+      if (reason.isPresent()) {
+        worker.skip(reason.get());
+        return Optional.empty();
+      }
       return starts.start(worker) ? worker.run(onInterrupt) : Optional.empty();
     } catch (CompletionException notStarted) {
       worker.fail(FutureResults.unwrap(notStarted));

@@ -2,12 +2,23 @@ package io.agentsync;
 
 import io.agentsync.admin.FailureLog;
 import io.agentsync.internal.registry.AgentFailure;
+import io.agentsync.internal.sampling.HungThread;
 import io.agentsync.internal.session.AgentLease;
+import io.agentsync.internal.thread.Threads;
+import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Delivery;
+import io.agentsync.model.Durations;
+import io.agentsync.model.ErrorDetail;
+import io.agentsync.model.WorkerFailure;
+import io.agentsync.model.text.FreeText;
+import io.agentsync.model.text.StoredPayload;
+import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -18,11 +29,6 @@ import org.slf4j.LoggerFactory;
 final class FanOutWorker {
 
   private static final Logger LOG = LoggerFactory.getLogger(FanOutWorker.class);
-
-  /** The work for one input. */
-  interface Task {
-    @Nullable Object call(Agent me) throws Exception;
-  }
 
   final String name;
   final AgentLease lease;
@@ -36,10 +42,17 @@ final class FanOutWorker {
 
   private final AgentSynchronizer synchronizer;
   private final WorkerBlock block;
-  private final Task task;
+  private final FanOutWork work;
+  private final FanOutWork.Task task;
   private final AtomicBoolean taken = new AtomicBoolean();
   private volatile Optional<Throwable> thrown = Optional.empty();
+  private volatile Optional<AgentFailure> failure = Optional.empty();
+
+  /** Present once the worker has timed out. Completes when that failure has been delivered. */
+  private volatile Optional<CompletableFuture<Boolean>> timedOut = Optional.empty();
+
   private volatile boolean interruptedByOthers;
+  private Optional<WorkerTimeout> timeout = Optional.empty();
   private @Nullable Thread thread;
   private boolean interrupted;
 
@@ -48,14 +61,23 @@ final class FanOutWorker {
       String gatherId,
       String name,
       AgentLease lease,
-      Need need,
-      Task task) {
+      Need team,
+      FanOutWork work) {
     this.synchronizer = synchronizer;
     this.name = name;
     this.lease = lease;
-    this.task = task;
+    this.work = work;
+    this.task = Objects.requireNonNull(work.tasks().get(name));
+    Need need = () -> timedOut.isEmpty() && team.isNeeded();
     this.joined = new JoinedAgent(synchronizer, name, lease, need);
-    this.block = new WorkerBlock(synchronizer.gathers(), gatherId, name, need, this::judge);
+    this.block =
+        new WorkerBlock(
+            synchronizer.gathers(),
+            gatherId,
+            name,
+            name + " (index " + task.index() + ")",
+            need,
+            this::judge);
   }
 
   /** Returns true for the one caller that may run, fail or drop this worker. */
@@ -68,12 +90,15 @@ final class FanOutWorker {
    *
    * @param onInterrupt runs before the delivery, if other code has interrupted the block
    */
-  Optional<Object> run(Runnable onInterrupt) {
-    AtomicReference<@Nullable Object> result = new AtomicReference<>();
+  Optional<StoredPayload> run(Runnable onInterrupt) {
+    AtomicReference<@Nullable StoredPayload> result = new AtomicReference<>();
     boolean counts =
         deliver(
             () -> {
-              result.set(callBlock(onInterrupt));
+              Object returned = callBlock(onInterrupt);
+              if (returned != null || !joined.need.wasStopped()) {
+                result.set(work.results().stored(name, returned));
+              }
               return result.get();
             });
     if (interruptedByOthers) {
@@ -90,15 +115,37 @@ final class FanOutWorker {
         });
   }
 
-  private boolean deliver(WorkerBlock.Work<?> work) {
+  /** Delivers a failure instead of starting the block. */
+  void skip(String reason) {
+    failInPlace(WorkerFailure.reported("was not started, because " + reason), ErrorDetail.NONE);
+    joined.delivered.complete(true);
+  }
+
+  /** Delivers a failure that the block has not thrown. */
+  private void failInPlace(WorkerFailure reason, ErrorDetail detail) {
+    failure =
+        Optional.of(
+            new AgentFailure(
+                FreeText.truncate(reason.message(), Failures.LONGEST_TEXT),
+                synchronizer.run(),
+                Optional.empty(),
+                detail));
     try {
-      return block.runStarted(work).status() == Delivery.Status.RECORDED;
+      block.deliverFailure(reason, detail);
+    } catch (AgentSyncException undelivered) {
+      block.log(undelivered);
+    }
+  }
+
+  private boolean deliver(WorkerBlock.Work<?> outcome) {
+    try {
+      return block.runStarted(outcome).status() == Delivery.Status.RECORDED;
     } catch (Throwable e) {
       // The lead reports it. Rethrown, it would only end a thread of the executor.
       if (judge(e).isEmpty()) {
         LOG.debug("Worker {} was stopped.", name, e);
       } else if (!FailureLog.has(e)) {
-        FailureLog.log(block.gatherId(), name, e);
+        block.log(e);
       }
       return false;
     } finally {
@@ -112,7 +159,8 @@ final class FanOutWorker {
       return null;
     }
     try {
-      return FutureResults.await(task.call(new Agent(synchronizer, name, Set.of(), joined)));
+      return joined.returned(
+          FutureResults.await(task.block().call(new Agent(synchronizer, name, Set.of(), joined))));
     } catch (Exception e) {
       if (Failures.isInterrupt(e)) {
         Thread.currentThread().interrupt();
@@ -120,6 +168,8 @@ final class FanOutWorker {
       throw e;
     } finally {
       leave();
+      // A late result has to follow the failure that it replaces.
+      timedOut.ifPresent(CompletableFuture::join);
       if (interruptedByOthers) {
         onInterrupt.run();
       }
@@ -133,12 +183,54 @@ final class FanOutWorker {
     thread = Thread.currentThread();
     lease.beginSampling();
     lease.pinThread();
+    timeout = work.limit().map(this::startTimeout);
     return true;
+  }
+
+  private WorkerTimeout startTimeout(Duration limit) {
+    LogContext context = LogContext.ofThisThread();
+    return WorkerTimeout.start(
+        block.gathers().shared.localTime, limit, () -> timeOut(limit, context));
+  }
+
+  /** The delivery gets a thread of its own, because it may have to wait for the store. */
+  private synchronized void timeOut(Duration limit, LogContext context) {
+    if (thread == null || !joined.isNeeded()) {
+      return;
+    }
+    StackTraceElement[] stack = thread.getStackTrace();
+    String message =
+        "timed out after %s %s".formatted(Durations.format(limit), HungThread.place(thread, stack));
+    TimeoutException hang = new TimeoutException("The worker " + message);
+    hang.setStackTrace(stack);
+    thrown = Optional.of(hang);
+    CompletableFuture<Boolean> reported = new CompletableFuture<>();
+    Runnable report =
+        () -> {
+          try {
+            block.log(hang);
+            failInPlace(
+                new WorkerFailure(
+                    WorkerFailure.Kind.FAILED,
+                    message,
+                    Optional.of(TimeoutException.class.getName()),
+                    Optional.empty(),
+                    Optional.empty()),
+                Failures.detail(hang));
+          } finally {
+            reported.complete(true);
+          }
+        };
+    Threads.daemon("agent-sync-fan-out", context.around(report)).start();
+    timedOut = Optional.of(reported);
+    interrupted = true;
+    thread.interrupt();
   }
 
   /** Clears the interrupt flag, which would end the retries of the delivery. */
   private synchronized void leave() {
     thread = null;
+    timeout.ifPresent(WorkerTimeout::cancel);
     interruptedByOthers = Thread.interrupted() && !interrupted;
     if (!interrupted) {
       lease.endSampling();
@@ -165,10 +257,14 @@ final class FanOutWorker {
 
   /** No launcher restarts this worker, so an interrupt by other code is a failure too. */
   private Optional<AgentFailure> judge(Throwable e) {
+    if (timedOut.isPresent()) {
+      return Optional.empty();
+    }
     if (!joined.wasStopped(e)) {
       thrown = Optional.of(FutureResults.unwrap(e));
+      failure = thrown.map(it -> Failures.ofBlock(it, synchronizer.run()));
     }
-    return failure();
+    return failure;
   }
 
   /** Returns the exception with which the worker has failed, unless it was stopped. */
@@ -177,6 +273,6 @@ final class FanOutWorker {
   }
 
   Optional<AgentFailure> failure() {
-    return thrown.map(it -> Failures.ofBlock(it, synchronizer.run()));
+    return failure;
   }
 }

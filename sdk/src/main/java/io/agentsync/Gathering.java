@@ -37,7 +37,6 @@ import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -97,9 +96,9 @@ public final class Gathering<T> {
     this.gathers = gathers;
     this.name = name;
     this.lead = lead;
-    this.type = Arguments.require("type", type);
+    this.type = type;
     this.owner = owner;
-    this.insideResume = JobFanOuts.isInsideResume(gathers.synchronizer);
+    this.insideResume = ResumedJobs.include(gathers.synchronizer);
   }
 
   /** Names the workers. This replaces an earlier call of {@code from} or {@link #expect}. */
@@ -279,8 +278,8 @@ public final class Gathering<T> {
   }
 
   /** Passes a recorded result to the callback, while the waiting thread is busy running workers. */
-  void passOn(String worker, @Nullable Object result) {
-    stream.ifPresent(it -> it.pass(new Success(worker, ResultStream.stored(worker, result))));
+  void passOn(String worker, StoredPayload result) {
+    stream.ifPresent(it -> it.pass(new Success(worker, Optional.of(result))));
   }
 
   /** Like {@link #await}, but also returns a failed gather, so check {@link Gathered#success}. */

@@ -1,7 +1,6 @@
 package io.agentsync;
 
 import io.agentsync.admin.Courier;
-import io.agentsync.admin.FailureLog;
 import io.agentsync.internal.diagnosis.GatherOutcomes;
 import io.agentsync.internal.registry.Assignment;
 import io.agentsync.internal.session.StoreHandle;
@@ -137,13 +136,14 @@ public final class Gathers {
    * until the gather's deadline if that is later. An interrupt or closing the synchronizer ends the
    * retries. The call then throws the store's last error, and leaves the interrupt flag set.
    *
-   * @param result any {@linkplain io.agentsync.model.SyncOptions.Builder#payload payload}, or null
+   * @param result any {@linkplain io.agentsync.model.SyncOptions.Builder#payload payload}, or
+   *     whatever the {@linkplain SynchronizerBuilder#resultMapper result mapper} can write; null
    *     for a success without a result
    * @throws InvalidRequestException if the result is too large or cannot be written as JSON, in
    *     which case nothing is recorded
    */
   public Delivery deliver(String gatherId, String worker, @Nullable Object result) {
-    return courier(gatherId, worker).deliver(result);
+    return courier(gatherId, worker).deliver(result, shared.results);
   }
 
   /**
@@ -164,8 +164,12 @@ public final class Gathers {
   /** Logs a worker's exception and hands it in as a failure, along with its {@link ErrorDetail}. */
   public Delivery failWith(String gatherId, String worker, Throwable thrown) {
     Courier courier = courier(gatherId, worker);
-    FailureLog.log(gatherId, worker, Arguments.require("thrown", thrown));
+    logFailure(gatherId, worker, Arguments.require("thrown", thrown));
     return courier.fail(WorkerFailure.threw(thrown), Failures.detail(thrown));
+  }
+
+  void logFailure(String gatherId, String worker, Throwable thrown) {
+    synchronizer.failures.failed(synchronizer.scope().inLog('"' + gatherId + '"'), worker, thrown);
   }
 
   /** Prepares the wait of a lead, as {@link Agent#gather} does. */
@@ -179,7 +183,13 @@ public final class Gathers {
   }
 
   <T> Gathering<T> gather(String gatherId, String lead, ResultType<T> type, GatherOwner owner) {
-    return new Gathering<>(this, name(gatherId), Names.require("agent ID", lead), type, owner);
+    return new Gathering<>(
+        this, name(gatherId), Names.require("agent ID", lead), readable(type), owner);
+  }
+
+  /** Returns a type that is read with the mapper of this synchronizer. */
+  <T> ResultType<T> readable(ResultType<T> type) {
+    return Arguments.require("type", type).readBy(shared.results.mapper());
   }
 
   /** Returns the state of a gather, even after a cleanup, or empty if there is no such gather. */
@@ -208,7 +218,8 @@ public final class Gathers {
                 it.result()
                     .map(
                         result ->
-                            new Gathered<>(result, it.status(), type)
+                            new Gathered<>(result, it.status(), Object.class)
+                                .as(readable(ResultType.of(type)), List.of())
                                 .withErrorDetails(it.gather().errorDetails())));
   }
 
@@ -220,6 +231,6 @@ public final class Gathers {
     Courier.Route route =
         new Courier.Route(shared.store, shared.time, handle, synchronizer.arrivals, name(gatherId));
     return new Courier(route, worker, note -> LOG.warn("{}", note))
-        .expectingReplay(JobFanOuts.isInsideResume(synchronizer));
+        .expectingReplay(ResumedJobs.include(synchronizer));
   }
 }

@@ -8,14 +8,11 @@ import io.agentsync.internal.syncpoint.LeadOperation.Request;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.GatherStatus;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** What the fan-outs of one {@link SyncJob} share. This class is thread-safe. */
@@ -23,9 +20,6 @@ final class JobFanOuts {
 
   /** How long closing waits for interrupted blocks, which may still return a result. */
   private static final Duration TO_UNWIND = Duration.ofSeconds(1);
-
-  /** The jobs whose {@code resume} this thread is working for, each with its store. */
-  private static final ThreadLocal<Set<List<String>>> WORKS_FOR = ThreadLocal.withInitial(Set::of);
 
   /** Owns the waits of the leads. */
   final AgentSynchronizer view;
@@ -38,12 +32,6 @@ final class JobFanOuts {
   private final AtomicBoolean closed = new AtomicBoolean();
   private volatile boolean resumed;
 
-  /** Ends a call's time inside {@code resume}. */
-  interface Resumed extends AutoCloseable {
-    @Override
-    void close();
-  }
-
   JobFanOuts(AgentSynchronizer view, AgentSynchronizer lasting) {
     this.view = view;
     this.lasting = lasting;
@@ -51,62 +39,19 @@ final class JobFanOuts {
   }
 
   /** Lets the fan-outs that begin from now on replace attempts that had other inputs (JOB-10). */
-  Resumed resumed() {
-    Set<List<String>> before = WORKS_FOR.get();
-    Set<List<String>> now = new HashSet<>(before);
-    now.add(key(view));
-    WORKS_FOR.set(now);
+  ResumedJobs.Entered resumed() {
+    ResumedJobs.Entered entered = ResumedJobs.enter(view);
     // The block replays what an earlier call has collected.
     attempts.forgetAll();
     resumed = true;
     return () -> {
       resumed = false;
-      restore(before);
+      entered.close();
     };
   }
 
   boolean isResumed() {
     return resumed;
-  }
-
-  /**
-   * Returns whether this thread runs a block of {@code resume} for this job, or one of its workers.
-   */
-  boolean isOwnWork() {
-    return isInsideResume(view);
-  }
-
-  /** Returns the same for the job of any synchronizer; false if it has none. */
-  static boolean isInsideResume(AgentSynchronizer view) {
-    return view.scope().isJob() && WORKS_FOR.get().contains(key(view));
-  }
-
-  /**
-   * Returns a task that counts as work for the same calls of {@code resume} as this thread does.
-   */
-  static FanOutWorker.Task onBehalfOfCaller(FanOutWorker.Task task) {
-    Set<List<String>> caller = WORKS_FOR.get();
-    return me -> {
-      Set<List<String>> before = WORKS_FOR.get();
-      WORKS_FOR.set(caller);
-      try {
-        return task.call(me);
-      } finally {
-        restore(before);
-      }
-    };
-  }
-
-  private static void restore(Set<List<String>> jobs) {
-    if (jobs.isEmpty()) {
-      WORKS_FOR.remove();
-    } else {
-      WORKS_FOR.set(jobs);
-    }
-  }
-
-  private static List<String> key(AgentSynchronizer view) {
-    return List.of(view.location(), view.run().orElseThrow());
   }
 
   /** Returns whether one of this object's own fan-outs is running under an ID. */
@@ -115,19 +60,18 @@ final class JobFanOuts {
   }
 
   /** Registers a lead and the workers that still have work to do. */
-  FanOutTeam register(
-      Request lead,
-      Optional<GatherSnapshot> known,
-      Map<String, FanOutWorker.Task> tasks,
-      Optional<Executor> executor) {
-
-    Map<String, FanOutWorker.Task> left = new LinkedHashMap<>(tasks);
+  FanOutTeam register(Request lead, Optional<GatherSnapshot> known, FanOutWork work) {
+    Map<String, FanOutWork.Task> left = new LinkedHashMap<>(work.tasks());
     if (known.isPresent() && !known.get().isOpenTo(lead.plan())) {
       left.clear();
     }
     known.ifPresent(it -> it.status().succeeded().forEach(left::remove));
+    if (left.size() < work.tasks().size()) {
+      // Otherwise, a retry would give up on the few inputs whose results are really unusable.
+      work.results().noteUsable();
+    }
     boolean ended = known.filter(it -> !it.status().point().open()).isPresent();
-    FanOutTeam team = new FanOutTeam(lasting, lead.id(), !ended, left, executor);
+    FanOutTeam team = new FanOutTeam(lasting, lead.id(), !ended, work.withTasks(left));
     teams.removeIf(FanOutTeam::isOver);
     teams.add(team);
     try {

@@ -1,6 +1,5 @@
 package io.agentsync;
 
-import io.agentsync.internal.codec.GatherRecordCodec;
 import io.agentsync.internal.syncpoint.Success;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Gathered;
@@ -13,7 +12,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Passes each result of a gather to a lead's callback once, however many calls its wait takes
@@ -33,12 +31,6 @@ final class ResultStream {
     return new ResultStream(
         success ->
             converted(success, type).ifPresent(value -> callback.accept(success.worker(), value)));
-  }
-
-  /** Returns a result as it would be delivered. */
-  static Optional<StoredPayload> stored(String worker, @Nullable Object result) {
-    Object value = Payloads.isNonFinite(result) ? String.valueOf(result) : result;
-    return GatherRecordCodec.content(worker, value).result();
   }
 
   private static <T> Optional<T> converted(Success success, ResultType<T> type) {

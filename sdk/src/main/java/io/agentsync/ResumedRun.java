@@ -42,7 +42,7 @@ final class ResumedRun<T extends @Nullable Object, E extends Exception> {
   }
 
   T call() throws E, InterruptedException {
-    if (fanOuts.isOwnWork()) {
+    if (ResumedJobs.include(view)) {
       throw new InvalidRequestException(
           "This code is already running inside resume for job %s, and would wait for itself. Call resume once, around the whole job, or use another job ID."
               .formatted(job.id()));
@@ -82,7 +82,7 @@ final class ResumedRun<T extends @Nullable Object, E extends Exception> {
       job.resume().gathers().forEach(this::log);
     }
     T result;
-    try (JobFanOuts.Resumed unused = fanOuts.resumed()) {
+    try (ResumedJobs.Entered unused = fanOuts.resumed()) {
       result = block.call(me);
     }
     me.joined.conclude();

@@ -2,6 +2,7 @@ package io.agentsync;
 
 import io.agentsync.admin.StoreAdmin;
 import io.agentsync.internal.clock.StoreClock;
+import io.agentsync.internal.codec.ResultWriter;
 import io.agentsync.internal.follow.ReadOnlyWatch;
 import io.agentsync.internal.session.ArrivalLog;
 import io.agentsync.internal.session.StoreHandle;
@@ -23,6 +24,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +38,11 @@ final class SharedParts {
   final TimeSource time;
   final Duration timeout;
   final ArrivalLog arrivals;
+  final ResultWriter results;
+  final List<UnaryOperator<Runnable>> decorators;
+
+  /** The clock of this process, which keeps working while the store cannot be reached. */
+  final TimeSource localTime;
 
   /** The handle of the synchronizer itself. Each view has its own. */
   final StoreHandle handle;
@@ -60,7 +67,10 @@ final class SharedParts {
       SynchronizerBuilder settings) {
     this.store = store;
     this.time = StoreClock.of(store, settings.time);
+    this.localTime = settings.time;
     this.timeout = settings.timeout;
+    this.results = new ResultWriter(settings.resultMapper);
+    this.decorators = List.copyOf(settings.decorators);
     this.listener = ListenerThread.of(settings.listeners);
     this.handle =
         new StoreHandle(store, time, settings.shutdownGrace, listener, settings.sampling());

@@ -1,9 +1,8 @@
 package io.agentsync;
 
-import io.agentsync.admin.Courier;
-import io.agentsync.admin.FailureLog;
 import io.agentsync.internal.registry.AgentFailure;
 import io.agentsync.model.Delivery;
+import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.WorkerFailure;
 import java.util.Optional;
@@ -15,14 +14,25 @@ import org.slf4j.LoggerFactory;
 /**
  * Runs the block of a worker, and delivers what it returns or throws.
  *
+ * @param inLog how the log names the worker
  * @param failure returns what to record about an exception; empty if the worker was only stopped
  */
 record WorkerBlock(
     Gathers gathers,
     String gatherId,
     String worker,
+    String inLog,
     Need need,
     Function<Throwable, Optional<AgentFailure>> failure) {
+
+  WorkerBlock(
+      Gathers gathers,
+      String gatherId,
+      String worker,
+      Need need,
+      Function<Throwable, Optional<AgentFailure>> failure) {
+    this(gathers, gatherId, worker, worker, need, failure);
+  }
 
   private static final Logger LOG = LoggerFactory.getLogger(WorkerBlock.class);
 
@@ -75,19 +85,24 @@ record WorkerBlock(
   /** The frames come from the whole exception: often, only a future's wrapper has the user's. */
   private void deliverFailure(Throwable whole) {
     Throwable thrown = FutureResults.unwrap(whole);
-    FailureLog.log(gatherId, worker, thrown);
-    Courier courier = gathers.courier(gatherId, worker);
+    log(thrown);
     Optional<String> failedWait = failure.apply(thrown).flatMap(AgentFailure::passedOn);
-    Failures.inSpiteOf(thrown, () -> failedWait.ifPresent(courier::passOn));
     Failures.inSpiteOf(
-        thrown,
-        () -> {
-          Delivery receipt = courier.fail(WorkerFailure.threw(thrown), Failures.detail(whole));
-          // A job's gather may end early, and a failure after that loses nothing.
-          if (!isUnneeded(receipt)) {
-            logged(receipt);
-          }
-        });
+        thrown, () -> failedWait.ifPresent(gathers.courier(gatherId, worker)::passOn));
+    Failures.inSpiteOf(
+        thrown, () -> deliverFailure(WorkerFailure.threw(thrown), Failures.detail(whole)));
+  }
+
+  void deliverFailure(WorkerFailure reason, ErrorDetail detail) {
+    Delivery receipt = gathers.courier(gatherId, worker).fail(reason, detail);
+    // A job's gather may end early, and a failure after that loses nothing.
+    if (!isUnneeded(receipt)) {
+      logged(receipt);
+    }
+  }
+
+  void log(Throwable thrown) {
+    gathers.logFailure(gatherId, inLog, thrown);
   }
 
   private boolean isUnneeded(Delivery receipt) {

@@ -3,6 +3,7 @@ package io.agentsync;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.agentsync.internal.codec.ResultWriter;
 import io.agentsync.internal.syncpoint.LeadOperation.Request;
 import io.agentsync.model.Gathered;
 import io.agentsync.model.ResultType;
@@ -61,8 +62,11 @@ class FanOutRetryTest extends SyncJobTestBase {
             new JobFanOuts(view, view),
             "g",
             ResultType.of(String.class),
-            Map.of(),
-            Optional.empty(),
+            new FanOutWork(
+                Map.of(),
+                Optional.empty(),
+                Optional.empty(),
+                new ResultCheck("g", ResultType.of(String.class), ResultWriter.BUILT_IN)),
             false);
     GatherOwner overtaken =
         new GatherOwner() {

@@ -1,6 +1,7 @@
 package io.agentsync.admin;
 
 import io.agentsync.internal.codec.GatherRecordCodec;
+import io.agentsync.internal.codec.ResultWriter;
 import io.agentsync.internal.diagnosis.FailedWaits.Failure;
 import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.internal.diagnosis.rules.FailedBlockRules;
@@ -35,7 +36,6 @@ import io.agentsync.model.SyncStatus;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.text.FreeText;
-import io.agentsync.model.text.Payloads;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.StoredPayload;
 import java.time.Duration;
@@ -189,11 +189,15 @@ public final class Courier {
 
   /** Delivers a result, or a success without one. */
   public Delivery deliver(@Nullable Object result) {
-    // An untyped NaN would be refused, but a lead's typed read converts its name back.
-    Object value = Payloads.isNonFinite(result) ? String.valueOf(result) : result;
+    return deliver(result, ResultWriter.BUILT_IN);
+  }
+
+  /** Like the other form, with the synchronizer's way of writing results. */
+  @SuppressWarnings("exports")
+  public Delivery deliver(@Nullable Object result, ResultWriter writer) {
     return route
         .arrivals()
-        .attempt(id, worker, () -> send(GatherRecordCodec.content(worker, value)));
+        .attempt(id, worker, () -> send(GatherRecordCodec.content(worker, result, writer)));
   }
 
   /** Delivers a failure. If a command's own wait has just failed, the message says why. */

@@ -19,6 +19,7 @@ public final class Gathered<T> {
 
   private final SyncResult result;
   private final GatherStatus status;
+  private final Optional<ResultMapper> mapper;
   private final Map<String, T> values;
   private final Map<String, WorkerFailure> failures;
   private final List<String> warnings;
@@ -50,6 +51,7 @@ public final class Gathered<T> {
       List<String> order) {
     this.warnings = List.copyOf(warnings);
     this.result = result;
+    this.mapper = type.mapper();
     this.errorDetails = Map.of();
     this.status = status;
     this.order = List.copyOf(order);
@@ -72,6 +74,7 @@ public final class Gathered<T> {
   private Gathered(Gathered<T> other, Map<String, ErrorDetail> errorDetails) {
     this.result = other.result;
     this.status = other.status;
+    this.mapper = other.mapper;
     this.values = other.values;
     this.failures = other.failures;
     this.warnings = other.warnings;
@@ -116,7 +119,7 @@ public final class Gathered<T> {
 
   /** Returns the same outcome, with the stored results converted to another type. */
   public <U> Gathered<U> as(ResultType<U> type) {
-    return as(type, order);
+    return as(Arguments.require("type", type).readBy(mapper), order);
   }
 
   /**

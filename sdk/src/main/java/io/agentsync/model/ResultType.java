@@ -2,11 +2,15 @@ package io.agentsync.model;
 
 import io.agentsync.model.text.PayloadReader;
 import io.agentsync.model.text.Payloads;
+import io.agentsync.model.text.StoredPayload;
+import io.agentsync.model.text.Throwables;
 import java.lang.reflect.GenericArrayType;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.lang.reflect.WildcardType;
 import java.util.Arrays;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A type of results that a {@code Class} cannot express. Create one as an anonymous subclass:
@@ -18,6 +22,7 @@ import java.util.Arrays;
 public abstract class ResultType<T> {
 
   private final Type type;
+  private final Optional<ResultMapper> mapper;
 
   /**
    * Captures the type argument of the subclass.
@@ -34,15 +39,26 @@ public abstract class ResultType<T> {
               .formatted(declared.getTypeName()));
     }
     this.type = generic.getActualTypeArguments()[0];
+    this.mapper = Optional.empty();
   }
 
-  private ResultType(Class<T> type) {
+  private ResultType(Type type, Optional<ResultMapper> mapper) {
     this.type = type;
+    this.mapper = mapper;
   }
 
   /** Returns the type that a class stands for. */
   public static <T> ResultType<T> of(Class<T> type) {
-    return new ResultType<T>(Arguments.require("type", type)) {};
+    return new ResultType<T>(Arguments.require("type", type), Optional.empty()) {};
+  }
+
+  /** Returns the same type, whose results a mapper reads. This is only for the library. */
+  public final ResultType<T> readBy(Optional<ResultMapper> other) {
+    return new ResultType<T>(type, other) {};
+  }
+
+  Optional<ResultMapper> mapper() {
+    return mapper;
   }
 
   private static boolean isConcrete(Type type) {
@@ -77,11 +93,35 @@ public abstract class ResultType<T> {
    */
   @SuppressWarnings("unchecked") // It is converted to the type that T stands for.
   public final T read(Object stored, String what) {
-    T value = (T) PayloadReader.get().convert(type, Payloads.parse(stored), what);
+    Object value =
+        mapper.isPresent() && stored instanceof StoredPayload payload
+            ? mapped(mapper.get(), payload, what)
+            : PayloadReader.get().convert(type, Payloads.parse(stored), what);
     if (value == null) {
       throw new AgentSyncException("%s is null when it is read as %s.".formatted(what, this));
     }
+    return (T) value;
+  }
+
+  private @Nullable Object mapped(ResultMapper own, StoredPayload stored, String what) {
+    Object value;
+    try {
+      value = own.read(stored.json(), type);
+    } catch (Exception | LinkageError e) {
+      throw unreadable(what, "threw " + Throwables.inOneLine(e));
+    }
+    if (value != null
+        && type instanceof Class<?> simple
+        && !simple.isPrimitive()
+        && !simple.isInstance(value)) {
+      throw unreadable(what, "returned a " + value.getClass().getName());
+    }
     return value;
+  }
+
+  private AgentSyncException unreadable(String what, String reason) {
+    return new AgentSyncException(
+        "%s cannot be read as %s: the result mapper %s.".formatted(what, this, reason));
   }
 
   @Override

@@ -39,11 +39,11 @@ enum DeferredValue {
     return Arrays.stream(values()).filter(kind -> kind.includes(type)).findFirst();
   }
 
-  /** Throws {@link UnwritableValueException} if the type is a future or a publisher. */
+  /** Throws {@link UnusableValueException} if the type is a future or a publisher. */
   static void refuse(Class<?> type) {
     Optional<DeferredValue> kind = of(type);
     if (kind.isPresent()) {
-      throw new UnwritableValueException(kind.get().refusal.formatted(type.getName()));
+      throw new UnusableValueException(kind.get().refusal.formatted(type.getName()));
     }
   }
 

@@ -34,11 +34,13 @@ public final class GatherRecordCodec {
    * @param result null or an empty optional for a success without a result
    * @throws InvalidRequestException if it is too large, or would not arrive unchanged
    */
-  public static Content content(String worker, @Nullable Object result) {
-    Optional<StoredPayload> read =
-        result == null ? Optional.empty() : PayloadWriter.throughJson(worker, result);
-    int bytes = read.map(StoredPayload::size).orElse(0);
-    return new Content(read, bytes, Optional.empty());
+  public static Content content(String worker, @Nullable Object result, ResultWriter writer) {
+    try {
+      Optional<StoredPayload> read = writer.write(worker, result);
+      return new Content(read, read.map(StoredPayload::size).orElse(0), Optional.empty());
+    } catch (UnusableValueException e) {
+      throw e.ofResult("The result of worker " + worker);
+    }
   }
 
   static GatherRecord read(String kind, FieldReader in) throws DamagedRecordException {

@@ -66,7 +66,7 @@ final class Jackson2Trees {
     try {
       return node.getClass().getMethod(method).invoke(node);
     } catch (ReflectiveOperationException e) {
-      throw new UnwritableValueException(
+      throw new UnusableValueException(
           "%s cannot be read: %s".formatted(node.getClass().getName(), e));
     }
   }

@@ -77,6 +77,10 @@ final class Json {
       } else {
         PayloadMapper.write(generator, value);
       }
+    } catch (StreamConstraintsException e) {
+      throw UnusableValueException.tooDeep();
+    } catch (JacksonException e) {
+      throw PayloadErrors.ofWriting(e);
     }
     return text.toByteArray();
   }
@@ -110,18 +114,45 @@ final class Json {
   private static Map<?, ?> readByLibrary(byte[] bytes, boolean aroundPayload)
       throws DamagedRecordException {
     CharBuffer text = decode(bytes);
+    return parse(
+        text,
+        parser -> {
+          if (!parser.hasToken(JsonToken.START_OBJECT)) {
+            throw new DamagedRecordException("is not a JSON object");
+          }
+          return object(parser, false, aroundPayload ? text : null);
+        });
+  }
+
+  /** Reads one value of any kind, whose numbers keep their text. */
+  static @Nullable Object readValue(String text) throws DamagedRecordException {
+    return Json.<@Nullable Object>parse(
+        CharBuffer.wrap(text.toCharArray()),
+        parser -> {
+          if (!parser.hasCurrentToken()) {
+            throw new DamagedRecordException("is empty");
+          }
+          return value(parser, true);
+        });
+  }
+
+  /** Reads the value that begins at a parser's current token. */
+  private interface Reading<T extends @Nullable Object> {
+    T from(JsonParser parser) throws DamagedRecordException;
+  }
+
+  private static <T extends @Nullable Object> T parse(CharBuffer text, Reading<T> reading)
+      throws DamagedRecordException {
     try (JsonParser parser =
         Library.FACTORY.createParser(
             ObjectReadContext.empty(), text.array(), text.arrayOffset(), text.limit())) {
-      if (parser.nextToken() != JsonToken.START_OBJECT) {
-        throw new DamagedRecordException("is not a JSON object");
-      }
-      Map<?, ?> fields = object(parser, false, aroundPayload ? text : null);
+      boolean isObject = parser.nextToken() == JsonToken.START_OBJECT;
+      T value = reading.from(parser);
       if (parser.nextToken() != null) {
-        throw new DamagedRecordException("has extra text after the JSON object");
+        throw new DamagedRecordException(
+            "has extra text after the JSON " + (isObject ? "object" : "value"));
       }
-      return fields;
-
+      return value;
     } catch (StreamConstraintsException e) {
       throw new DamagedRecordException(
           "exceeds a limit: " + e.getOriginalMessage().replaceFirst(", from `.*`", ""));

@@ -56,7 +56,12 @@ final class PayloadBytes implements StoredPayload {
   }
 
   @Override
-  public String toString() {
+  public String json() {
     return new String(json, UTF_8);
+  }
+
+  @Override
+  public String toString() {
+    return json();
   }
 }

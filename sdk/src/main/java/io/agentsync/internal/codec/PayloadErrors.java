@@ -45,9 +45,16 @@ final class PayloadErrors {
   }
 
   /** Explains why the mapper could not write a value. */
-  static String ofWriting(JacksonException failure) {
-    String at = failure.getPath().isEmpty() ? "" : subject(path(failure)) + ": ";
-    return closedPackage(failure).orElseGet(() -> at + rootMessage(failure));
+  static UnusableValueException ofWriting(JacksonException failure) {
+    return chain(failure)
+        .filter(UnusableValueException.class::isInstance)
+        .map(UnusableValueException.class::cast)
+        .findFirst()
+        .orElseGet(
+            () ->
+                UnusableValueException.ofType(
+                    closedPackage(failure).orElseGet(() -> rootMessage(failure))))
+        .within(path(failure));
   }
 
   /** Explains why a payload could not be converted to a type. */

@@ -72,13 +72,13 @@ final class PayloadMapper {
       Class<?> type = described.getBeanClass();
       DeferredValue.refuse(type);
       if (visible.isEmpty() && type.isSynthetic()) {
-        throw new UnwritableValueException("a lambda is not a value. Call it, and pass its result");
+        throw new UnusableValueException("a lambda is not a value. Call it, and pass its result");
       }
       if (visible.isEmpty()
           && described.get().findAnyGetter() == null
           && LostFields.fieldsOf(type).findAny().isPresent()) {
-        throw new UnwritableValueException(
-            "%s has no getters, so its fields would be lost. Add getters, or use a record"
+        throw UnusableValueException.ofType(
+            "%s has no getters, so its fields would be lost. Add getters, or copy its data into a record"
                 .formatted(type.getName()));
       }
       LostFields.warnAbout(config, described.get(), visible);
@@ -111,8 +111,9 @@ final class PayloadMapper {
     try {
       UnrelatedObjects.refuseWithin(type, payload, () -> Lazy.MAPPER);
       return convertWithOrWithoutMapper(type, payload);
-    } catch (UnsupportedOperationException e) {
-      throw tooOld(type);
+    } catch (UnusableValueException e) {
+      throw new AgentSyncException(
+          "%s cannot be read as %s: %s.".formatted(what, type.getTypeName(), e.getMessage()));
     } catch (JacksonException | IllegalArgumentException | DateTimeException e) {
       throw new AgentSyncException(
           "%s cannot be read as %s: %s."
@@ -140,9 +141,9 @@ final class PayloadMapper {
     }
   }
 
-  private static AgentSyncException tooOld(Type type) {
-    return new AgentSyncException(
-        "A payload of type %s needs jackson-annotations 2.21 or later, which is not on the class path. Add that version, or use maps, lists, strings, numbers or records."
+  private static UnusableValueException tooOld(Type type) {
+    return UnusableValueException.ofType(
+        "%s needs jackson-annotations 2.21 or later, which is not on the class path. Add that version"
             .formatted(type.getTypeName()));
   }
 
@@ -184,14 +185,14 @@ final class PayloadMapper {
      *
      * @throws IllegalArgumentException if the value has another form
      * @throws java.time.DateTimeException if it should be a time but is not
-     * @throws UnsupportedOperationException if only the mapper knows the type
+     * @throws UnusableValueException if only the mapper knows the type
      */
     static @Nullable Object read(Type type, @Nullable Object value) {
       if (type instanceof ParameterizedType generic) {
         return read(generic, value);
       }
       if (!(type instanceof Class<?> simple)) {
-        throw new UnsupportedOperationException(type.getTypeName());
+        throw tooOld(type);
       }
       if (Jackson2Trees.isNode(simple)) {
         return Jackson2Trees.toNode(simple, value);
@@ -209,7 +210,7 @@ final class PayloadMapper {
 
     private static @Nullable Object read(ParameterizedType type, @Nullable Object value) {
       if (!GENERIC.contains(type.getRawType())) {
-        throw new UnsupportedOperationException(type.getTypeName());
+        throw tooOld(type);
       }
       Type[] of = type.getActualTypeArguments();
       if (type.getRawType() == Optional.class) {
@@ -230,7 +231,7 @@ final class PayloadMapper {
 
     private static Object record(Class<?> type, Map<?, ?> fields) {
       if (!PlainTypes.contain(type)) {
-        throw new UnsupportedOperationException(type.getName());
+        throw tooOld(type);
       }
       RecordComponent[] components = type.getRecordComponents();
       Class<?>[] types = new Class<?>[components.length];
@@ -251,6 +252,8 @@ final class PayloadMapper {
     private static @Nullable Object component(RecordComponent component, @Nullable Object value) {
       try {
         return read(component.getGenericType(), value);
+      } catch (UnusableValueException e) {
+        throw e.within(component.getName());
       } catch (IllegalArgumentException | DateTimeException e) {
         throw new IllegalArgumentException(
             "%s does not fit the type %s"
@@ -270,7 +273,7 @@ final class PayloadMapper {
       }
       Function<String, Object> parser = FROM_TEXT.get(type);
       if (parser == null) {
-        throw new UnsupportedOperationException(type.getName());
+        throw tooOld(type);
       }
       return parser.apply(text);
     }

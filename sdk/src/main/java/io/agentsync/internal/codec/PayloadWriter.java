@@ -12,8 +12,6 @@ import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.JacksonException;
-import tools.jackson.core.exc.StreamConstraintsException;
 
 /** Turns a payload into the value that every agent will read from the journal, or refuses it. */
 final class PayloadWriter {
@@ -33,7 +31,16 @@ final class PayloadWriter {
    * @throws InvalidRequestException if it cannot be written, or would be read as another value
    */
   static Optional<StoredPayload> throughJson(String agent, Object payload) {
-    byte[] record = write(agent, payload);
+    try {
+      return normalized(agent, payload);
+    } catch (UnusableValueException e) {
+      throw e.ofPayload(agent);
+    }
+  }
+
+  /** Does the same, but leaves it to the caller to report an {@link UnusableValueException}. */
+  static Optional<StoredPayload> normalized(String agent, Object payload) {
+    byte[] record = write(payload);
     if (record.length > Json.LONGEST) {
       throw PayloadErrors.tooLarge(agent, record.length - ENVELOPE, record.length);
     }
@@ -41,16 +48,15 @@ final class PayloadWriter {
     try {
       read = Json.read(record).get(Json.PAYLOAD);
     } catch (DamagedRecordException e) {
-      throw refusal(agent, "it " + e.reason());
+      throw new UnusableValueException("it " + e.reason());
     }
     if (read == null && !isOptional(payload)) {
-      throw refusal(
-          agent,
+      throw new UnusableValueException(
           "it is null, which other agents cannot distinguish from no payload. Omit the payload instead");
     }
     // NaN would arrive as a string, unless it is in an object, which is read by its type.
-    requireFinite(agent, "", payload);
-    requireFinite(agent, "", read);
+    requireFinite("", payload);
+    requireFinite("", read);
     return read == null ? Optional.empty() : Optional.of(PayloadBytes.of(read));
   }
 
@@ -59,32 +65,19 @@ final class PayloadWriter {
     try {
       if (payload instanceof String text) {
         reason = text;
-      } else if (size(agent, payload) > LONGEST_OF_FAILURE) {
+      } else if (write(payload).length - ENVELOPE > LONGEST_OF_FAILURE) {
         reason = "The payload of agent %s was omitted because it is too large.".formatted(agent);
       } else {
-        return throughJson(agent, payload);
+        return normalized(agent, payload);
       }
-    } catch (InvalidRequestException e) {
-      reason = String.valueOf(e.getMessage());
+    } catch (UnusableValueException e) {
+      reason = String.valueOf(e.ofPayload(agent).getMessage());
     }
     return Optional.of(PayloadBytes.of(FreeText.reason(reason)));
   }
 
-  /** Returns the size of a payload as JSON, in bytes. */
-  private static int size(String agent, Object payload) {
-    return write(agent, payload).length - ENVELOPE;
-  }
-
-  private static byte[] write(String agent, Object payload) {
-    try {
-      return new FieldWriter().put(Json.PAYLOAD, payload).toBytes();
-    } catch (UnwritableValueException e) {
-      throw refusal(agent, String.valueOf(e.getMessage()));
-    } catch (StreamConstraintsException e) {
-      throw refusal(agent, Json.TOO_DEEP);
-    } catch (JacksonException e) {
-      throw refusal(agent, PayloadErrors.ofWriting(e));
-    }
+  private static byte[] write(Object payload) {
+    return new FieldWriter().put(Json.PAYLOAD, payload).toBytes();
   }
 
   private static boolean isOptional(Object value) {
@@ -94,19 +87,18 @@ final class PayloadWriter {
         || value instanceof OptionalDouble;
   }
 
-  private static void requireFinite(String agent, String path, @Nullable Object value) {
+  private static void requireFinite(String path, @Nullable Object value) {
     if (value instanceof Map<?, ?> fields) {
-      fields.forEach((name, each) -> requireFinite(agent, PayloadErrors.field(path, name), each));
+      fields.forEach((name, each) -> requireFinite(PayloadErrors.field(path, name), each));
     } else if (value instanceof Collection<?> elements) {
       int index = 0;
       for (Object each : elements) {
-        requireFinite(agent, path + "[" + index++ + "]", each);
+        requireFinite(path + "[" + index++ + "]", each);
       }
     } else if (value instanceof Number number
         && !(value instanceof BigInteger)
         && !Double.isFinite(number.doubleValue())) {
-      throw refusal(
-          agent,
+      throw new UnusableValueException(
           "%s is %s, which %s. Pass it as a string"
               .formatted(
                   PayloadErrors.subject(path),
@@ -115,11 +107,5 @@ final class PayloadWriter {
                       ? "JSON cannot represent"
                       : "is too large for a double"));
     }
-  }
-
-  private static InvalidRequestException refusal(String agent, String reason) {
-    return new InvalidRequestException(
-        "The payload of agent %s cannot be written as JSON: %s.".formatted(agent, reason),
-        "its payload cannot be written as JSON");
   }
 }

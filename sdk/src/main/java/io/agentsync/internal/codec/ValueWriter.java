@@ -117,9 +117,9 @@ class ValueWriter {
 
   final void writeAll(Collection<?> values) {
     begin(ARRAY);
+    int index = 0;
     for (Object element : values) {
-      separate();
-      write(element);
+      writeElement(index++, element);
     }
     end(']');
   }
@@ -142,7 +142,20 @@ class ValueWriter {
     separate();
     writeText(name);
     line[length++] = ':';
-    write(value);
+    try {
+      write(value);
+    } catch (UnusableValueException e) {
+      throw e.within(name);
+    }
+  }
+
+  private void writeElement(int index, @Nullable Object value) {
+    separate();
+    try {
+      write(value);
+    } catch (UnusableValueException e) {
+      throw e.within("[" + index + "]");
+    }
   }
 
   private void writeArray(Object array) {
@@ -153,8 +166,7 @@ class ValueWriter {
     } else {
       begin(ARRAY);
       for (int i = 0; i < Array.getLength(array); i++) {
-        separate();
-        write(Array.get(array, i));
+        writeElement(i, Array.get(array, i));
       }
       end(']');
     }
@@ -173,7 +185,7 @@ class ValueWriter {
       component.getAccessor().setAccessible(true);
       return component.getAccessor().invoke(record);
     } catch (InvocationTargetException | IllegalAccessException e) {
-      throw new UnwritableValueException(
+      throw new UnusableValueException(
           "%s.%s() threw %s"
               .formatted(record.getClass().getName(), component.getName(), e.getCause()));
     }
@@ -182,7 +194,7 @@ class ValueWriter {
   final void begin(byte[] bracket) {
     // This also ends the recursion for a value that contains itself.
     if (++depth > Json.DEEPEST) {
-      throw new UnwritableValueException(Json.TOO_DEEP);
+      throw UnusableValueException.tooDeep();
     }
     append(bracket);
   }

@@ -37,9 +37,22 @@ public final class Threads {
     }
   }
 
-  /** Returns a thread that is not started, and does not keep the JVM from exiting. */
+  /**
+   * Returns a thread that is not started, and does not keep the JVM from exiting. It inherits no
+   * thread-local values, because it may outlive the request that happens to create it.
+   */
   public static Thread daemon(String name, Runnable work) {
-    Thread thread = new Thread(work, name);
+    return asDaemon(new Thread(null, work, name, 0, false));
+  }
+
+  /**
+   * Like {@link #daemon}, for a thread that works only for its creator, and inherits its values.
+   */
+  public static Thread child(String name, Runnable work) {
+    return asDaemon(new Thread(work, name));
+  }
+
+  private static Thread asDaemon(Thread thread) {
     thread.setDaemon(true);
     return thread;
   }

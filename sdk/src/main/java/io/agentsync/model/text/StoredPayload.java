@@ -9,6 +9,9 @@ public interface StoredPayload {
   /** Returns the length of the JSON in bytes. */
   int size();
 
+  /** Returns the JSON as text. */
+  String json();
+
   /** Parses the JSON into new JDK values, which may contain {@link ExactNumber}s. */
   Object parse();
 }

@@ -58,6 +58,11 @@ public final class Throwables {
         : FreeText.toStore(outer, LONGEST_WRAPPER) + ", caused by " + describe(root);
   }
 
+  /** Like {@link #withRoot}, without line breaks or a final period. */
+  public static String inOneLine(Throwable thrown) {
+    return withRoot(thrown).strip().replaceAll("\\R\\s*", " ").replaceFirst("\\.$", "");
+  }
+
   /** Returns the stack trace, which may be empty. */
   public static List<StackTraceElement> stack(Throwable thrown) {
     StackTraceElement[] frames = ask(thrown::getStackTrace);

@@ -2,14 +2,27 @@ package io.agentsync.internal.session;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.ILoggerFactory;
+import org.slf4j.MDC;
 import org.slf4j.Marker;
 import org.slf4j.event.Level;
+import org.slf4j.helpers.BasicMDCAdapter;
 import org.slf4j.helpers.LegacyAbstractLogger;
 import org.slf4j.helpers.MessageFormatter;
 import org.slf4j.helpers.NOP_FallbackServiceProvider;
+import org.slf4j.spi.MDCAdapter;
 
-/** Prints the warnings and errors of a process that has this class as {@code slf4j.provider}. */
+/**
+ * Prints the warnings and errors of a process that has this class as {@code slf4j.provider}. A line
+ * ends with the MDC's entry {@code request}, if there is one.
+ */
 public final class PrintedWarnings extends NOP_FallbackServiceProvider {
+
+  private final MDCAdapter context = new BasicMDCAdapter();
+
+  @Override
+  public MDCAdapter getMDCAdapter() {
+    return context;
+  }
 
   @Override
   public ILoggerFactory getLoggerFactory() {
@@ -56,7 +69,8 @@ public final class PrintedWarnings extends NOP_FallbackServiceProvider {
           level
               + " "
               + MessageFormatter.basicArrayFormat(text, values)
-              + (thrown == null ? "" : " " + thrown));
+              + (thrown == null ? "" : " " + thrown)
+              + (MDC.get("request") == null ? "" : " [" + MDC.get("request") + "]"));
     }
   }
 }

@@ -3,6 +3,7 @@ package io.agentsync.internal.syncpoint;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.internal.codec.GatherRecordCodec;
+import io.agentsync.internal.codec.ResultWriter;
 import io.agentsync.internal.syncpoint.DeliverOperation.Receipt;
 import io.agentsync.internal.syncpoint.Operation.Step;
 import io.agentsync.model.Delivery.Status;
@@ -21,7 +22,9 @@ class DeliverOperationTest {
 
   private static DeliverOperation delivery(Object result) {
     return DeliverOperation.of(
-        "w", Scope.NONE, Optional.of(GatherRecordCodec.content("w", result)));
+        "w",
+        Scope.NONE,
+        Optional.of(GatherRecordCodec.content("w", result, ResultWriter.BUILT_IN)));
   }
 
   private SyncRecord append(DeliverOperation operation, String op) {

@@ -3,6 +3,7 @@ package io.agentsync.internal.session.worker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.internal.codec.GatherRecordCodec;
+import io.agentsync.internal.codec.ResultWriter;
 import io.agentsync.internal.session.RecordingSink;
 import io.agentsync.internal.session.TestProcess;
 import io.agentsync.internal.syncpoint.DeliverOperation;
@@ -100,7 +101,7 @@ class KeptResultsTest {
             DeliverOperation.of(
                 worker,
                 Scope.ofRun(Optional.of("run")),
-                Optional.of(GatherRecordCodec.content(worker, result))))
+                Optional.of(GatherRecordCodec.content(worker, result, ResultWriter.BUILT_IN))))
         .result();
   }
 

@@ -1,0 +1,97 @@
+package io.agentsync.internal.codec;
+
+import io.agentsync.model.InvalidRequestException;
+import io.agentsync.model.ResultMapper;
+import io.agentsync.model.text.Payloads;
+import io.agentsync.model.text.StoredPayload;
+import io.agentsync.model.text.Throwables;
+import java.lang.reflect.Field;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Turns a worker's result into JSON, with the application's mapper if there is one. */
+public record ResultWriter(Optional<ResultMapper> mapper) {
+
+  /** Writes results in the same way as payloads. */
+  public static final ResultWriter BUILT_IN = new ResultWriter(Optional.empty());
+
+  /** The way out for a type that the built-in mapper cannot handle. */
+  public static final String USE_OWN_MAPPER =
+      "To convert results with your own JSON mapper, call SynchronizerBuilder.resultMapper, or in Spring Boot set agent-sync.result-mapper=application.";
+
+  /**
+   * Returns a result as it will be read from the journal.
+   *
+   * @return empty for null or an empty optional, which stand for a success without a result
+   * @throws UnusableValueException if it cannot be written, or would be read as another value
+   * @throws InvalidRequestException if it is too large
+   */
+  public Optional<StoredPayload> write(String worker, @Nullable Object result) {
+    if (result == null || Optional.empty().equals(result)) {
+      return Optional.empty();
+    }
+    if (result instanceof StoredPayload written) {
+      return PayloadWriter.normalized(worker, written);
+    }
+    // An untyped NaN would be refused, but a lead's typed read converts its name back.
+    Object value = Payloads.isNonFinite(result) ? String.valueOf(result) : result;
+    return PayloadWriter.normalized(worker, mapper.isEmpty() ? value : mapped(mapper.get(), value));
+  }
+
+  /** Returns the JDK values that the mapper's JSON stands for. */
+  private static Object mapped(ResultMapper mapper, Object result) {
+    DeferredValue.refuse(result.getClass());
+    Object value = parse(textOf(mapper, result));
+    if (value == null) {
+      throw new UnusableValueException("the result mapper wrote null");
+    }
+    if (Map.of().equals(value)) {
+      refuseLostData(result);
+    }
+    return value;
+  }
+
+  private static String textOf(ResultMapper mapper, Object result) {
+    try {
+      return String.valueOf(mapper.write(result));
+    } catch (Exception | LinkageError e) {
+      throw new UnusableValueException("the result mapper threw " + Throwables.inOneLine(e));
+    }
+  }
+
+  private static @Nullable Object parse(String text) {
+    try {
+      return Json.readValue(text);
+    } catch (DamagedRecordException e) {
+      throw new UnusableValueException("the text that the result mapper wrote " + e.reason());
+    }
+  }
+
+  /** By default, Jackson 3 silently writes an empty object for a class without getters. */
+  private static void refuseLostData(Object result) {
+    Optional<Field> lost =
+        LostFields.fieldsOf(result.getClass())
+            .filter(field -> !LostFields.isOfJdk(field.getDeclaringClass()))
+            .filter(field -> holdsData(field, result))
+            .findFirst();
+    if (lost.isPresent()) {
+      throw new UnusableValueException(
+              "the result mapper wrote {} for a %s, so this field would be lost. Configure the mapper for that class, or copy its data into a record"
+                  .formatted(result.getClass().getName()))
+          .within(lost.get().getName());
+    }
+  }
+
+  private static boolean holdsData(Field field, Object owner) {
+    try {
+      Object value = field.trySetAccessible() ? field.get(owner) : null;
+      return (value instanceof CharSequence text && !text.isEmpty())
+          || (value instanceof Number number && number.doubleValue() != 0)
+          || (value instanceof Collection<?> elements && !elements.isEmpty());
+    } catch (IllegalAccessException e) {
+      return false;
+    }
+  }
+}
