@@ -232,7 +232,8 @@ final class FanOutWorker {
     thread = null;
     timeout.ifPresent(WorkerTimeout::cancel);
     interruptedByOthers = Thread.interrupted() && !interrupted;
-    if (!interrupted) {
+    // A stopped worker keeps its sample. After a timeout, the failure says where it hung.
+    if (!interrupted || timedOut.isPresent()) {
       lease.endSampling();
     }
   }

@@ -85,11 +85,7 @@ public final class HealthReports {
     List<String> causes = new ArrayList<>();
     List<String> failures = new ArrayList<>();
     Survey survey = admin.reports().surveyWithAgents();
-    StoreAdmin.requireReadable(survey.problems());
-    HealthCheck check =
-        new HealthCheck(Optional.empty(), Optional.empty(), admin.time.now().wall());
-    for (Incident each :
-        of(admin).stillCounting(check.incidents(survey), survey.points(), forgetAfter)) {
+    for (Incident each : incidents(admin, survey, forgetAfter)) {
       HealthProblem problem = each.problem();
       Cause cause = problem.cause().orElse(null);
       if (cause != null && cause.over()) {
@@ -104,6 +100,24 @@ public final class HealthReports {
     }
     return new Details(
         causes, failures.stream().limit(MOST_FAILURES).toList(), survey.toStoreSurvey());
+  }
+
+  /**
+   * Reads the urgent causes that still count.
+   *
+   * @throws StoreException if part of the store cannot be read
+   */
+  public static List<Cause> currentCauses(StoreAdmin admin, Duration forgetAfter) {
+    return incidents(admin, admin.reports().surveyWithAgents(), forgetAfter).stream()
+        .flatMap(it -> it.problem().cause().stream())
+        .toList();
+  }
+
+  private static List<Incident> incidents(StoreAdmin admin, Survey survey, Duration forgetAfter) {
+    StoreAdmin.requireReadable(survey.problems());
+    HealthCheck check =
+        new HealthCheck(Optional.empty(), Optional.empty(), admin.time.now().wall());
+    return of(admin).stillCounting(check.incidents(survey), survey.points(), forgetAfter);
   }
 
   /** Returns the problems that still count. */
