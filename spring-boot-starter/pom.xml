@@ -40,8 +40,17 @@
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>
+    <dependency>
+      <groupId>tools.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+    </dependency>
 
     <!-- Optional, because the application provides its own versions of these libraries. -->
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+      <optional>true</optional>
+    </dependency>
     <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-core</artifactId>
@@ -50,6 +59,11 @@
     <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-observation</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>io.micrometer</groupId>
+      <artifactId>micrometer-tracing</artifactId>
       <optional>true</optional>
     </dependency>
     <dependency>
@@ -95,6 +109,11 @@
       <groupId>dev.langchain4j</groupId>
       <artifactId>langchain4j</artifactId>
       <version>${langchain4j.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.micrometer</groupId>
+      <artifactId>micrometer-tracing-bridge-brave</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -159,6 +178,7 @@
                 <exclude>ch.qos.logback:*</exclude>
                 <exclude>com.fasterxml.jackson.core:jackson-annotations</exclude>
                 <exclude>io.micrometer:*</exclude>
+                <exclude>io.zipkin*:*</exclude>
                 <exclude>jakarta.*:*</exclude>
                 <exclude>org.apache.logging.log4j:*</exclude>
                 <exclude>org.apache.tomcat.embed:*</exclude>
@@ -185,6 +205,11 @@
                   <artifactId>spring-boot-jdbc</artifactId>
                   <version>${spring-boot-4.version}</version>
                 </dependency>
+                <dependency>
+                  <groupId>org.springframework.boot</groupId>
+                  <artifactId>spring-boot-micrometer-tracing-brave</artifactId>
+                  <version>${spring-boot-4.version}</version>
+                </dependency>
               </additionalClasspathDependencies>
             </configuration>
           </execution>
@@ -202,13 +227,18 @@
                 <dependency>org.springframework:*</dependency>
                 <!-- Comes with micrometer-observation. -->
                 <dependency>io.micrometer:micrometer-commons</dependency>
+                <!-- Come with jackson-databind. -->
+                <dependency>*:jackson-annotations</dependency>
+                <dependency>*:jackson-core</dependency>
               </ignoredUsedUndeclaredDependencies>
               <ignoredNonTestScopedDependencies combine.children="append">
                 <dependency>org.springframework:*</dependency>
                 <dependency>io.micrometer:micrometer-commons</dependency>
+                <dependency>*:jackson-annotations</dependency>
               </ignoredNonTestScopedDependencies>
               <ignoredUnusedDeclaredDependencies combine.children="append">
                 <dependency>org.springframework.boot:spring-boot-starter-*</dependency>
+                <dependency>io.micrometer:micrometer-tracing-bridge-brave</dependency>
               </ignoredUnusedDeclaredDependencies>
             </configuration>
           </execution>

@@ -1,14 +1,13 @@
 package io.agentsync.spring;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.SyncListener;
 import io.agentsync.SynchronizedAgent;
 import io.agentsync.SynchronizedAgentRegistry;
 import io.agentsync.SynchronizerBuilder;
-import io.agentsync.WaitObserver;
 import io.agentsync.model.Names;
 import java.util.List;
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -25,8 +24,8 @@ import org.springframework.core.env.Environment;
  * Auto-configuration for agent-sync.
  *
  * <p>It defines an {@link AgentSynchronizer} bean, configured by {@link AgentSyncProperties}, and a
- * {@link SynchronizedAgentRegistry} bean, unless the application defines its own. Every {@link
- * SyncListener} and {@link WaitObserver} bean is added to the auto-configured synchronizer.
+ * {@link SynchronizedAgentRegistry} bean, unless the application defines its own. {@link
+ * SynchronizerConfigurer} lists the beans that the synchronizer uses.
  *
  * <p>A service opens a {@linkplain AgentSynchronizer#job(String) job} for each request. To put the
  * whole application into one job instead, set {@code agent-sync.job}.
@@ -60,6 +59,16 @@ public class AgentSyncAutoConfiguration {
   }
 
   @Bean
+  ApplicationMapper agentSyncApplicationMapper(ListableBeanFactory beans, Environment environment) {
+    return new ApplicationMapper(beans, environment);
+  }
+
+  @Bean
+  SynchronizerConfigurer agentSyncConfigurer(BeanFactory beans, ApplicationMapper mapper) {
+    return new SynchronizerConfigurer(beans, mapper);
+  }
+
+  @Bean
   @ConditionalOnMissingBean
   AgentSynchronizer agentSynchronizer(
       AgentSyncProperties properties,
@@ -67,8 +76,7 @@ public class AgentSyncAutoConfiguration {
       Environment environment,
       BeanFactory beans,
       ObjectProvider<StorePassword> password,
-      ObjectProvider<SyncListener> listeners,
-      ObjectProvider<WaitObserver> observers) {
+      SynchronizerConfigurer configurer) {
     WrittenText.check(environment, "agent-sync.run");
     SynchronizerBuilder builder = AgentSynchronizer.builder().timeout(properties.timeout());
     StoreLogin.configure(
@@ -80,9 +88,7 @@ public class AgentSyncAutoConfiguration {
         .to(run -> builder.run(Names.require("run (from agent-sync.run or AGENT_SYNC_RUN)", run)));
     JobProperty.configure(builder, environment);
     builder.shutdownGrace(grace.duration());
-    listeners.orderedStream().forEach(builder::listener);
-    observers.orderedStream().forEach(builder::observer);
-    return builder.build();
+    return configurer.configure(builder).build();
   }
 
   @Bean

@@ -9,8 +9,8 @@ import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 
 /**
- * Keeps the properties that {@link StoreLogin}, {@link JobProperty} and {@link HealthProperty} read
- * from being reported as unknown.
+ * Keeps the properties that {@link StoreLogin}, {@link JobProperty}, {@link HealthProperty} and
+ * {@link ApplicationMapper} read from being reported as unknown.
  */
 final class LoginBinding extends AbstractBindHandler {
 
@@ -28,7 +28,8 @@ final class LoginBinding extends AbstractBindHandler {
     if (target.getType().toClass() == AgentSyncProperties.class) {
       for (String property :
           Stream.concat(
-                  StoreLogin.PROPERTIES.stream(), Stream.of(JobProperty.NAME, HealthProperty.NAME))
+                  StoreLogin.PROPERTIES.stream(),
+                  Stream.of(JobProperty.NAME, HealthProperty.NAME, ApplicationMapper.PROPERTY))
               .toList()) {
         onSuccess(ConfigurationPropertyName.of(property), Bindable.of(String.class), context, "");
       }

@@ -14,12 +14,17 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** An application in a process of its own, without Actuator and Micrometer, which are optional. */
+/**
+ * An application in a process of its own, without Actuator, Micrometer and Jackson 2, which are
+ * optional.
+ */
 record ApplicationProcess(Process process, Path output) implements AutoCloseable {
 
   private static final int MAX_WAIT_SECONDS = 120;
   private static final Pattern OPTIONAL =
-      Pattern.compile("actuator|spring-boot-health|micrometer-(core|metrics|jakarta)");
+      Pattern.compile(
+          "actuator|spring-boot-health|micrometer-(core|metrics|jakarta|tracing)|zipkin"
+              + "|jackson-(core|databind|datatype|module)[\\w-]*-2\\.");
 
   static ApplicationProcess start(Class<?> application, Path store, String... args)
       throws IOException {

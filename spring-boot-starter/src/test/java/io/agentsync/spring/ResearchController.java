@@ -15,6 +15,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 
+/** Streams a fan-out's results as server-sent events, and cancels it if the client leaves. */
 @RestController
 class ResearchController {
 
@@ -43,11 +44,10 @@ class ResearchController {
 
   private void respond(List<String> topics, Optional<String> retry, SseEmitter events) {
     try (SyncJob job = retry.map(sync::job).orElseGet(sync::job)) {
-      if (retry.isPresent() && !job.isCanceled()) {
-        job.reopen();
-      }
       try {
-        stream(job, topics, events);
+        String outcome =
+            job.isCanceled() ? "CANCELED" : job.resume(lead -> stream(job, topics, events));
+        send(events, "done", outcome);
         events.complete();
       } catch (UncheckedIOException disconnected) {
         job.cancel("the client disconnected");
@@ -57,7 +57,7 @@ class ResearchController {
     }
   }
 
-  private void stream(SyncJob job, List<String> topics, SseEmitter events)
+  private String stream(SyncJob job, List<String> topics, SseEmitter events)
       throws InterruptedException {
     FanOut<String, Finding> research =
         job.fanOut("findings", topics, Finding.class, (me, topic) -> researcher.research(topic))
@@ -70,8 +70,7 @@ class ResearchController {
       found = research.poll(Duration.ofSeconds(1));
     }
     if (found.get().canceled()) {
-      send(events, "done", "CANCELED");
-      return;
+      return "CANCELED";
     }
     for (int i = 0; i < topics.size(); i++) {
       String topic = topics.get(i);
@@ -80,7 +79,7 @@ class ResearchController {
           .failure(i)
           .ifPresent(why -> send(events, "failure", Map.of(topic, why.message())));
     }
-    send(events, "done", found.get().result().outcome().name());
+    return found.get().result().outcome().name();
   }
 
   private static void send(SseEmitter events, String name, Object data) {
