@@ -15,6 +15,11 @@
   <name>agent-sync spring boot starter</name>
   <description>Runs agents as beans in Spring Boot 3 or 4, with a health indicator and metrics.</description>
 
+  <properties>
+    <!-- For the tests. Keep it at the version that spring-boot-4.version manages. -->
+    <micrometer-tracing-for-boot-4.version>1.8.0</micrometer-tracing-for-boot-4.version>
+  </properties>
+
   <dependencyManagement>
     <dependencies>
       <dependency>
@@ -209,6 +214,17 @@
                   <groupId>org.springframework.boot</groupId>
                   <artifactId>spring-boot-micrometer-tracing-brave</artifactId>
                   <version>${spring-boot-4.version}</version>
+                </dependency>
+                <dependency>
+                  <groupId>io.micrometer</groupId>
+                  <artifactId>micrometer-tracing-bridge-brave</artifactId>
+                  <version>${micrometer-tracing-for-boot-4.version}</version>
+                  <exclusions>
+                    <exclusion>
+                      <groupId>org.slf4j</groupId>
+                      <artifactId>slf4j-api</artifactId>
+                    </exclusion>
+                  </exclusions>
                 </dependency>
               </additionalClasspathDependencies>
             </configuration>
