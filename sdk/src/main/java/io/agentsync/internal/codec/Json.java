@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -126,23 +127,24 @@ final class Json {
 
   /** Reads one value of any kind, whose numbers keep their text. */
   static @Nullable Object readValue(String text) throws DamagedRecordException {
-    return Json.<@Nullable Object>parse(
-        CharBuffer.wrap(text.toCharArray()),
-        parser -> {
-          if (!parser.hasCurrentToken()) {
-            throw new DamagedRecordException("is empty");
-          }
-          return value(parser, true);
-        });
+    Optional<Object> read =
+        parse(
+            CharBuffer.wrap(text.toCharArray()),
+            parser -> {
+              if (!parser.hasCurrentToken()) {
+                throw new DamagedRecordException("is empty");
+              }
+              return Optional.ofNullable(value(parser, true));
+            });
+    return read.orElse(null);
   }
 
   /** Reads the value that begins at a parser's current token. */
-  private interface Reading<T extends @Nullable Object> {
+  private interface Reading<T> {
     T from(JsonParser parser) throws DamagedRecordException;
   }
 
-  private static <T extends @Nullable Object> T parse(CharBuffer text, Reading<T> reading)
-      throws DamagedRecordException {
+  private static <T> T parse(CharBuffer text, Reading<T> reading) throws DamagedRecordException {
     try (JsonParser parser =
         Library.FACTORY.createParser(
             ObjectReadContext.empty(), text.array(), text.arrayOffset(), text.limit())) {
