@@ -27,9 +27,11 @@ class JavadocSamplesTest {
       import io.agentsync.*;
       import io.agentsync.model.*;
       import java.io.*;
+      import java.lang.reflect.Type;
       import java.nio.file.*;
       import java.time.*;
       import java.util.*;
+      import tools.jackson.databind.ObjectMapper;
 
       class Samples {
         AgentSynchronizer sync;
@@ -51,7 +53,14 @@ class JavadocSamplesTest {
 
     int exitCode =
         ToolProvider.getSystemJavaCompiler()
-            .run(null, errors, errors, "-proc:none", "-cp", "target/classes", file.toString());
+            .run(
+                null,
+                errors,
+                errors,
+                "-proc:none",
+                "-cp",
+                System.getProperty("java.class.path"),
+                file.toString());
 
     assertThat(exitCode).as(errors.toString(StandardCharsets.UTF_8)).isZero();
   }

@@ -93,7 +93,7 @@ class ValueReaderTest {
     for (Object payload : List.of("text", 5L, List.of(), Map.of("b", "many"), Map.of())) {
       assertThatThrownBy(() -> ValueReader.read(Numbers.class, payload))
           .as("%s", payload)
-          .isInstanceOfAny(IllegalArgumentException.class, UnsupportedOperationException.class);
+          .isInstanceOfAny(IllegalArgumentException.class, UnusableValueException.class);
     }
   }
 }
