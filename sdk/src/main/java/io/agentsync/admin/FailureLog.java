@@ -47,9 +47,7 @@ public final class FailureLog {
   public void failed(String gather, String worker, Throwable thrown) {
     LOGGED.add(thrown);
     try {
-      if (isFirst(List.of(gather, origin(thrown)))) {
-        logTrace(gather, worker, thrown);
-      } else {
+      if (!logIfFirst(gather, worker, thrown)) {
         logger()
             .warn(
                 "Worker {} of the gather {} failed in the same place as an earlier worker: {}",
@@ -82,12 +80,16 @@ public final class FailureLog {
     return LoggerFactory.getLogger(FailureLog.class);
   }
 
-  private synchronized boolean isFirst(List<Object> key) {
-    boolean first = traced.add(key);
+  /** Holds the lock while it logs, so that the stack trace precedes the lines that refer to it. */
+  private synchronized boolean logIfFirst(String gather, String worker, Throwable thrown) {
+    if (!traced.add(List.of(gather, origin(thrown)))) {
+      return false;
+    }
     if (traced.size() > MOST_ORIGINS) {
       traced.remove(traced.iterator().next());
     }
-    return first;
+    logTrace(gather, worker, thrown);
+    return true;
   }
 
   /**

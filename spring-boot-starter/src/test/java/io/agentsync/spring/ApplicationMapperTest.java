@@ -23,6 +23,8 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -186,8 +188,9 @@ class ApplicationMapperTest {
     }
   }
 
-  @Test
-  void theManualsModuleCarriesLangChain4jsTypes() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"LOWER_CAMEL_CASE", "SNAKE_CASE"})
+  void theManualsModuleCarriesLangChain4jsTypes(String naming) throws Exception {
     ToolExecutionRequest call =
         ToolExecutionRequest.builder().id("1").name("search").arguments("{}").build();
     Answer answer =
@@ -200,7 +203,9 @@ class ApplicationMapperTest {
                 .build(),
             new TokenUsage(3, 4, 9));
     Class<?> module = Applications.onBoot4() ? ForJackson3.class : LangChain4jJson.class;
-    try (var context = Applications.of(Application.class, module).run(ON)) {
+    try (var context =
+        Applications.of(Application.class, module)
+            .run(ON, "--spring.jackson.property-naming-strategy=" + naming)) {
       AgentSynchronizer sync = context.getBean(AgentSynchronizer.class);
 
       assertThat(Applications.step(sync, Answer.class, () -> answer)).isEqualTo(answer);

@@ -30,9 +30,17 @@ class LangChain4jJson extends SimpleModule {
     Built(ToolExecutionRequest.Builder builder) {}
   }
 
-  @JsonAutoDetect(fieldVisibility = JsonAutoDetect.Visibility.ANY)
   @JsonIncludeProperties({"inputTokenCount", "outputTokenCount", "totalTokenCount"})
   abstract static class Counts {
+    @JsonProperty("inputTokenCount")
+    int inputTokenCount;
+
+    @JsonProperty("outputTokenCount")
+    int outputTokenCount;
+
+    @JsonProperty("totalTokenCount")
+    int totalTokenCount;
+
     @JsonCreator
     Counts(
         @JsonProperty("inputTokenCount") Integer input,

@@ -143,7 +143,7 @@ final class PayloadMapper {
 
   private static UnusableValueException tooOld(Type type) {
     return UnusableValueException.ofType(
-        "%s needs jackson-annotations 2.21 or later, which is not on the class path. Add that version"
+        "%s needs jackson-annotations 2.21 or later, which is not on the class path. Copy its data into a plain record, or add that version"
             .formatted(type.getTypeName()));
   }
 

@@ -21,6 +21,9 @@ public record ResultWriter(Optional<ResultMapper> mapper) {
   public static final String USE_OWN_MAPPER =
       "To convert results with your own JSON mapper, call SynchronizerBuilder.resultMapper, or in Spring Boot set agent-sync.result-mapper=application.";
 
+  private static final String CONFIGURE =
+      "Configure the mapper for that class, for example with a mix-in, or copy its data into a record";
+
   /**
    * Returns a result as it will be read from the journal.
    *
@@ -57,7 +60,8 @@ public record ResultWriter(Optional<ResultMapper> mapper) {
     try {
       return String.valueOf(mapper.write(result));
     } catch (Exception | LinkageError e) {
-      throw new UnusableValueException("the result mapper threw " + Throwables.inOneLine(e));
+      throw new UnusableValueException(
+          "the result mapper threw %s. %s".formatted(Throwables.inOneLine(e), CONFIGURE));
     }
   }
 
@@ -78,8 +82,8 @@ public record ResultWriter(Optional<ResultMapper> mapper) {
             .findFirst();
     if (lost.isPresent()) {
       throw new UnusableValueException(
-              "the result mapper wrote {} for a %s, so this field would be lost. Configure the mapper for that class, or copy its data into a record"
-                  .formatted(result.getClass().getName()))
+              "the result mapper wrote {} for a %s, so this field would be lost. %s"
+                  .formatted(result.getClass().getName(), CONFIGURE))
           .within(lost.get().getName());
     }
   }
