@@ -52,6 +52,7 @@ import io.agentsync.model.TimeSource;
 import io.agentsync.model.UnknownSyncPointException;
 import io.agentsync.model.UnreadableSyncPointException;
 import io.agentsync.model.report.Audience;
+import io.agentsync.model.report.Progress;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Scope;
@@ -101,6 +102,7 @@ public final class StoreAdmin {
   private final StoreInspector inspector;
   private final Reports reports;
   private final String operator;
+  private volatile Progress progress = Progress.NONE;
 
   /**
    * Creates an instance for the run of {@code space}, or for the whole store if it has no run.
@@ -167,6 +169,11 @@ public final class StoreAdmin {
    */
   public void saveSurveys(Function<String, byte[]> load, BiConsumer<String, byte[]> save) {
     inspector.saveSurveys(load, save);
+  }
+
+  /** Sets who is told how far a long report or cleanup has come. */
+  public void onProgress(Progress listener) {
+    progress = Arguments.require("listener", listener);
   }
 
   /**

@@ -7,6 +7,7 @@ import io.agentsync.model.StoreBusyException;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.StoreUnreachableException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -93,6 +94,50 @@ public interface JournalStore extends AutoCloseable {
    */
   default Optional<List<Listing>> listAll(String kind) {
     return Optional.empty();
+  }
+
+  /**
+   * Like {@link #listAll(String)}, but only in the given runs. A remote engine should override this
+   * method, so that its cost does not depend on the number of other runs.
+   */
+  default Optional<List<Listing>> listAll(String kind, Set<String> runs) {
+    return listAll(kind)
+        .map(
+            all ->
+                all.stream()
+                    .filter(it -> it.name().space().run().filter(runs::contains).isPresent())
+                    .toList());
+  }
+
+  /**
+   * Passes on one version for each of the given runs, in any order, which covers the run's journals
+   * of the given kinds. Reports use it to skip finished jobs that they have read before, so it
+   * reflects every append that returned before this call began.
+   *
+   * <p>The engine omits a run that has no such journal, or has a tombstone or a history of these
+   * kinds. It may omit any other run, which is then read in full. The consumer may call the store.
+   */
+  default void runVersions(Set<String> runs, List<String> kinds, Consumer<RunVersion> each) {
+    Map<String, List<Listing>> byRun = new HashMap<>();
+    for (String kind : kinds) {
+      for (Listing it : listAll(kind, runs).orElse(List.of())) {
+        byRun
+            .computeIfAbsent(it.name().space().run().orElseThrow(), any -> new ArrayList<>())
+            .add(it);
+      }
+    }
+    byRun.forEach(
+        (run, listings) -> {
+          if (listings.stream().noneMatch(it -> it.hasTombstone() || it.hasHistory())) {
+            long version =
+                listings.stream()
+                    .mapToLong(it -> RunVersion.share(it.name().hashCode(), it.version()))
+                    .sum();
+            each.accept(
+                new RunVersion(
+                    run, version, Optional.of(listings.stream().map(Listing::name).toList())));
+          }
+        });
   }
 
   /**
@@ -211,6 +256,15 @@ public interface JournalStore extends AutoCloseable {
    * tombstone, in sorted order.
    */
   List<Space> spaces(String kind);
+
+  /**
+   * Like {@link #spaces(String)}, but may omit the given runs, in which the caller expects nothing
+   * of this kind. An engine that makes use of this must give a run no {@linkplain #runVersions
+   * version} if it holds other kinds than those that were asked for.
+   */
+  default List<Space> spaces(String kind, Set<String> skipped) {
+    return spaces(kind);
+  }
 
   /**
    * Detaches a journal from its name and moves it to the history. Does nothing if the journal has

@@ -37,21 +37,22 @@ final class BatchedView extends ServerView {
   private ReadAhead ahead;
   private @Nullable Map<String, SessionInfo> sessions;
 
-  BatchedView(JournalStore store, boolean listsAll, boolean withHistory) {
-    super(store);
+  BatchedView(
+      JournalStore store, Optional<Set<String>> focus, boolean listsAll, boolean withHistory) {
+    super(store, focus);
     this.listsAll = listsAll;
     this.withHistory = withHistory;
-    this.ahead = new ReadAhead(store, listsAll, withHistory);
+    this.ahead = new ReadAhead(store, focus, listsAll, withHistory);
   }
 
   @Override
   public StoreView fresh() {
-    return new ServerView(store);
+    return new ServerView(store, focus);
   }
 
   @Override
   public void refresh() {
-    ahead = new ReadAhead(store, listsAll, withHistory);
+    ahead = new ReadAhead(store, focus, listsAll, withHistory);
     sessions = null;
   }
 
@@ -85,7 +86,7 @@ final class BatchedView extends ServerView {
 
   @Override
   public Map<JournalName, byte[]> readTombstones(Space space, List<JournalName> names) {
-    Catalog catalog = ahead.catalog(space.kind()).orElse(null);
+    Catalog catalog = ahead.catalog(space).orElse(null);
     // One request reads the tombstones of one space, without the journals beside them.
     if (catalog == null || catalog.hasOneSpace()) {
       return store.readTombstones(space, names);
@@ -117,7 +118,12 @@ final class BatchedView extends ServerView {
 
   @Override
   public List<Space> spaces(String kind) {
-    return ahead.catalog(kind).map(Catalog::spaces).orElseGet(() -> store.spaces(kind));
+    return ahead.catalogOfAll(kind).map(Catalog::spaces).orElseGet(() -> store.spaces(kind));
+  }
+
+  @Override
+  public List<Space> spaces(String kind, Set<String> skipped) {
+    return spaces(kind);
   }
 
   @Override
@@ -143,7 +149,7 @@ final class BatchedView extends ServerView {
   private List<JournalName> listed(
       Space space, Predicate<Listing> wanted, Supplier<List<JournalName>> otherwise) {
     return ahead
-        .catalog(space.kind())
+        .catalog(space)
         .map(catalog -> catalog.in(space, wanted).sorted().toList())
         .orElseGet(otherwise);
   }
@@ -152,7 +158,7 @@ final class BatchedView extends ServerView {
   public List<JournalName> newestFirst(Space space, List<JournalName> names) {
     Set<JournalName> wanted = Set.copyOf(names);
     return ahead
-        .catalog(space.kind())
+        .catalog(space)
         .map(catalog -> catalog.in(space, it -> wanted.contains(it.name())).toList())
         .orElseGet(() -> store.newestFirst(space, names));
   }
@@ -160,7 +166,7 @@ final class BatchedView extends ServerView {
   @Override
   public long[] versions(Space space, List<JournalName> names) {
     return ahead
-        .catalog(space.kind())
+        .catalog(space)
         .map(catalog -> names.stream().mapToLong(catalog::version).toArray())
         .orElseGet(() -> store.versions(space, names));
   }
@@ -169,7 +175,7 @@ final class BatchedView extends ServerView {
   public Map<JournalName, Long> versionsOf(Collection<JournalName> names) {
     Map<JournalName, Long> versions = new HashMap<>();
     for (JournalName name : names) {
-      Optional<Catalog> catalog = ahead.catalog(name.space().kind());
+      Optional<Catalog> catalog = ahead.catalog(name.space());
       if (catalog.isEmpty()) {
         return store.versionsOf(names);
       }

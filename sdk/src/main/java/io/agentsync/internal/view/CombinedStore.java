@@ -176,7 +176,17 @@ public final class CombinedStore extends ReadOnlyStore {
 
   @Override
   public Optional<List<Listing>> listAll(String kind) {
-    Optional<List<Listing>> own = store.listAll(kind);
+    return listBoth(kind, store::listAll);
+  }
+
+  @Override
+  public Optional<List<Listing>> listAll(String kind, Set<String> runs) {
+    return listBoth(kind, each -> store.listAll(each, runs));
+  }
+
+  private Optional<List<Listing>> listBoth(
+      String kind, Function<String, Optional<List<Listing>>> list) {
+    Optional<List<Listing>> own = list.apply(kind);
     if (own.isEmpty() || !combines(kind)) {
       return own;
     }
@@ -184,7 +194,7 @@ public final class CombinedStore extends ReadOnlyStore {
     kinds.keySet().removeIf(name -> name.space().kind().equals(kind));
     own.get().forEach(it -> kinds.put(it.name(), false));
     List<Listing> more = new ArrayList<>();
-    for (Listing it : store.listAll(gathersOf(kind)).orElse(List.of())) {
+    for (Listing it : list.apply(gathersOf(kind)).orElse(List.of())) {
       JournalName name = syncPoint(it.name());
       if (kinds.putIfAbsent(name, true) == null) {
         more.add(
@@ -224,9 +234,16 @@ public final class CombinedStore extends ReadOnlyStore {
 
   @Override
   public List<Space> spaces(String kind) {
-    List<Space> own = store.spaces(kind);
+    return spaces(kind, Set.of());
+  }
+
+  @Override
+  public List<Space> spaces(String kind, Set<String> skipped) {
+    List<Space> own = store.spaces(kind, skipped);
     return combines(kind)
-        ? union(own, store.spaces(gathersOf(kind)).stream().map(SyncSpaces::syncPoints).toList())
+        ? union(
+            own,
+            store.spaces(gathersOf(kind), skipped).stream().map(SyncSpaces::syncPoints).toList())
         : own;
   }
 

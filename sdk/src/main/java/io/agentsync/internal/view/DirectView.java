@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /** The view of a store on this machine, which gains nothing from batches. */
@@ -22,6 +23,11 @@ final class DirectView extends StoreView {
 
   @Override
   public StoreView prefetchWithHistory(Collection<JournalName> names) {
+    return this;
+  }
+
+  @Override
+  public StoreView focusedOn(Set<String> jobs) {
     return this;
   }
 

@@ -4,6 +4,7 @@ import io.agentsync.internal.view.FetchedJournals.Fetched;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Listing;
+import io.agentsync.journal.Space;
 import io.agentsync.model.StoreUnreachableException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -50,6 +51,7 @@ final class ReadAhead {
   private record Topic(String kind, Interest interest) {}
 
   private final JournalStore store;
+  private final Optional<Set<String>> focus;
   private final boolean listsAll;
   private final boolean withHistory;
   private final FetchedJournals fetched;
@@ -63,16 +65,29 @@ final class ReadAhead {
   private int failedBatches;
   private @Nullable StoreUnreachableException outage;
 
-  ReadAhead(JournalStore store, boolean listsAll, boolean withHistory) {
+  ReadAhead(
+      JournalStore store, Optional<Set<String>> focus, boolean listsAll, boolean withHistory) {
+    this.focus = focus;
     this.store = store;
     this.listsAll = listsAll;
     this.withHistory = withHistory;
     this.fetched = new FetchedJournals(store);
   }
 
-  /** Returns the listing of a kind; empty if spaces have to be listed one by one. */
-  Optional<Catalog> catalog(String kind) {
-    return listsAll
+  /** Returns a listing that covers a space; empty if the space has to be listed by itself. */
+  Optional<Catalog> catalog(Space space) {
+    if (focus.isEmpty() || !space.inJob()) {
+      return catalogOfAll(space.kind());
+    }
+    return listsAll && focus.get().contains(space.run().orElseThrow())
+        ? catalogs.computeIfAbsent(
+            space.kind(), kind -> store.listAll(kind, focus.get()).map(Catalog::new))
+        : Optional.empty();
+  }
+
+  /** Returns the listing of a whole kind; empty if spaces have to be listed one by one. */
+  Optional<Catalog> catalogOfAll(String kind) {
+    return listsAll && (focus.isEmpty() || !new Space(kind, Optional.of("any")).inJob())
         ? catalogs.computeIfAbsent(kind, any -> store.listAll(kind).map(Catalog::new))
         : Optional.empty();
   }
@@ -94,7 +109,7 @@ final class ReadAhead {
     if (expected(name).contains(name)) {
       return fetch(name, expected(name).stream().limit(MOST_NAMES), withHistory);
     }
-    Catalog catalog = catalog(name.space().kind()).orElse(null);
+    Catalog catalog = catalog(name.space()).orElse(null);
     if (catalog == null) {
       return Optional.empty();
     }
@@ -109,7 +124,7 @@ final class ReadAhead {
     if (known == null || known.history().isPresent()) {
       return Optional.ofNullable(known).flatMap(Fetched::history);
     }
-    Catalog catalog = catalog(name.space().kind()).orElse(null);
+    Catalog catalog = catalog(name.space()).orElse(null);
     if (catalog == null) {
       return Optional.empty();
     }

@@ -40,7 +40,7 @@ public abstract sealed class StoreView permits DirectView, ServerView {
 
   /** Returns the view that suits a store. */
   public static StoreView of(JournalStore store) {
-    return store.onOneMachine() ? new DirectView(store) : new ServerView(store);
+    return store.onOneMachine() ? new DirectView(store) : new ServerView(store, Optional.empty());
   }
 
   /** Returns a view that never answers from what has been fetched so far. */
@@ -59,6 +59,12 @@ public abstract sealed class StoreView permits DirectView, ServerView {
 
   /** Starts a new pass for the given names and all their archived journals. */
   public abstract StoreView prefetchWithHistory(Collection<JournalName> names);
+
+  /**
+   * Returns a view whose passes list only the given jobs together, and any other job when it is
+   * asked for. That changes no answer, but its cost does not depend on the number of other jobs.
+   */
+  public abstract StoreView focusedOn(Set<String> jobs);
 
   /** Returns a view for a pass over much of the store, which is this view if it is one already. */
   public abstract StoreView whole();
@@ -145,6 +151,10 @@ public abstract sealed class StoreView permits DirectView, ServerView {
 
   public List<Space> spaces(String kind) {
     return store.spaces(kind);
+  }
+
+  public List<Space> spaces(String kind, Set<String> skipped) {
+    return store.spaces(kind, skipped);
   }
 
   public List<JournalName> list(Space space) {

@@ -1,0 +1,16 @@
+package io.agentsync.model.report;
+
+/** Receives the progress of a report or a cleanup that may take long. */
+@FunctionalInterface
+public interface Progress {
+
+  /** Ignores all progress. */
+  Progress NONE = (activity, done, total) -> {};
+
+  /**
+   * Called on the working thread, possibly for every item, so it must be cheap.
+   *
+   * @param activity what is being done, such as {@code Reading jobs}
+   */
+  void update(String activity, int done, int total);
+}
