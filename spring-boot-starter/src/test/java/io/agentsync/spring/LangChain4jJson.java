@@ -33,13 +33,13 @@ class LangChain4jJson extends SimpleModule {
   @JsonIncludeProperties({"inputTokenCount", "outputTokenCount", "totalTokenCount"})
   abstract static class Counts {
     @JsonProperty("inputTokenCount")
-    int inputTokenCount;
+    Integer inputTokenCount;
 
     @JsonProperty("outputTokenCount")
-    int outputTokenCount;
+    Integer outputTokenCount;
 
     @JsonProperty("totalTokenCount")
-    int totalTokenCount;
+    Integer totalTokenCount;
 
     @JsonCreator
     Counts(
