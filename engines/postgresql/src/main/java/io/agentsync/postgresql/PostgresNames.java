@@ -2,15 +2,21 @@ package io.agentsync.postgresql;
 
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.Listing;
+import io.agentsync.journal.RunVersion;
 import io.agentsync.journal.Space;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Lists the names in a store, and finds out which of them have changed. */
@@ -35,8 +41,8 @@ final class PostgresNames {
           .formatted(
               PostgresClock.NOW, OF_JOURNAL, OF_TOMBSTONE, Holdings.OF_ASKED, Holdings.ASKED);
 
-  /** The page of names that follows a given run and name. Each branch has its own index. */
-  private static final String PAGE =
+  /** Combines the rows of each name. Each branch has its own index. */
+  private static final String LISTING =
       """
       SELECT run, name, bool_or(source = 1), bool_or(source = 2), bool_or(source = 3),
         bit_xor(version), coalesce((extract(epoch FROM max(at)) * 1000000)::bigint, 0)
@@ -46,12 +52,35 @@ final class PostgresNames {
         UNION ALL (SELECT run, name, 3, 0, max(archived) FROM journal%3$s AND archived IS NOT NULL
           GROUP BY run, name%4$s)
       ) found (run, name, source, version, at) GROUP BY run, name%4$s
-      """
+      """;
+
+  /** The page of names that follows a given run and name. */
+  private static final String PAGE =
+      LISTING.formatted(
+          OF_JOURNAL,
+          OF_TOMBSTONE,
+          " WHERE kind = ? AND (run, name) > (?, ?)",
+          " ORDER BY run, name LIMIT ?");
+
+  private static final String IN_RUNS =
+      "SELECT listed.* FROM unnest(?::text[]) AS asked (r), LATERAL (%s) listed"
           .formatted(
-              OF_JOURNAL,
-              OF_TOMBSTONE,
-              " WHERE kind = ? AND (run, name) > (?, ?)",
-              " ORDER BY run, name LIMIT ?");
+              LISTING.formatted(OF_JOURNAL, OF_TOMBSTONE, " WHERE kind = ? AND run = r", ""));
+
+  /**
+   * The version of each run, or NULL. After a failover that lost writes, a journal can regain its
+   * length with other records, so the time of the last append counts too.
+   */
+  private static final String RUN_VERSIONS =
+      """
+      SELECT array_agg(CASE
+        WHEN (SELECT true FROM tombstone%1$s LIMIT 1) THEN NULL
+        WHEN (SELECT true FROM journal%1$s AND archived IS NOT NULL LIMIT 1) THEN NULL
+        ELSE (SELECT bit_xor(hash_record_extended((length, changed), id))
+          FROM journal%1$s AND archived IS NULL) END ORDER BY place)
+      FROM unnest(?::text[]) WITH ORDINALITY AS asked (r, place)
+      """
+          .formatted(" WHERE kind = ANY (?) AND run = r");
 
   private record Dated(Listing listing, long changed) {}
 
@@ -74,27 +103,41 @@ final class PostgresNames {
       all.addAll(page);
       more = page.size() == rows;
     }
-    all.sort(Comparator.comparingLong(Dated::changed).reversed());
-    return all.stream().map(Dated::listing).toList();
+    return byDate(all);
+  }
+
+  List<Listing> listAll(String kind, Set<String> runs) {
+    String[] asked = runs.toArray(String[]::new);
+    return runs.isEmpty()
+        ? List.of()
+        : byDate(tables.query(IN_RUNS, row -> dated(kind, row), asked, kind, kind, kind));
+  }
+
+  private static List<Listing> byDate(List<Dated> all) {
+    return all.stream()
+        .sorted(Comparator.comparingLong(Dated::changed).reversed())
+        .map(Dated::listing)
+        .toList();
+  }
+
+  private static Dated dated(String kind, ResultSet row) throws SQLException {
+    return new Dated(
+        new Listing(
+            Tables.space(kind, row.getString(1)).journal(row.getString(2)),
+            row.getBoolean(3),
+            row.getBoolean(4),
+            row.getBoolean(5),
+            row.getLong(6)),
+        row.getLong(7));
   }
 
   private List<Dated> page(String kind, String run, String name, int rows) {
-    DatabaseConnection.Row<Dated> reader =
-        row ->
-            new Dated(
-                new Listing(
-                    Tables.space(kind, row.getString(1)).journal(row.getString(2)),
-                    row.getBoolean(3),
-                    row.getBoolean(4),
-                    row.getBoolean(5),
-                    row.getLong(6)),
-                row.getLong(7));
     Object[] values = {kind, run, name, rows, kind, run, name, rows, kind, run, name, rows, rows};
     Database database = tables.shared.database;
     return tables.find(
         connection -> {
           long start = System.nanoTime();
-          List<Dated> page = connection.query(PAGE, reader, values);
+          List<Dated> page = connection.query(PAGE, row -> dated(kind, row), values);
           database.observe(database.download, (long) page.size() * ROW_BYTES, start);
           return page;
         });
@@ -113,6 +156,41 @@ final class PostgresNames {
     return found.isEmpty()
         ? new long[names.size()]
         : Stream.of(found.get(0)).mapToLong(it -> it).toArray();
+  }
+
+  /** Asks for as many runs with each request as fit into a piece. */
+  void runVersions(Set<String> runs, List<String> kinds, Consumer<RunVersion> each) {
+    Iterator<String> rest = runs.iterator();
+    while (rest.hasNext()) {
+      List<String> page = new ArrayList<>();
+      long bytes = 0;
+      while (rest.hasNext() && bytes < tables.shared.database.upload.bytes()) {
+        String run = rest.next();
+        page.add(run);
+        bytes += run.length() + Integer.BYTES;
+      }
+      for (Long[] versions : runVersions(page, kinds.toArray(String[]::new), bytes)) {
+        for (int i = 0; i < versions.length; i++) {
+          Long version = versions[i];
+          if (version != null) {
+            each.accept(new RunVersion(page.get(i), version, Optional.empty()));
+          }
+        }
+      }
+    }
+  }
+
+  private List<Long[]> runVersions(List<String> runs, String[] kinds, long bytes) {
+    Object[] values = {kinds, kinds, kinds, runs.toArray(String[]::new)};
+    Database database = tables.shared.database;
+    return tables.find(
+        connection -> {
+          long start = System.nanoTime();
+          List<Long[]> found =
+              connection.query(RUN_VERSIONS, row -> (Long[]) row.getArray(1).getArray(), values);
+          database.observe(database.upload, bytes, start);
+          return found;
+        });
   }
 
   OptionalLong version(String kind) {

@@ -7,6 +7,7 @@ import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Listing;
 import io.agentsync.journal.Notifier;
 import io.agentsync.journal.PrunedHistory;
+import io.agentsync.journal.RunVersion;
 import io.agentsync.journal.ServerClock;
 import io.agentsync.journal.SessionState;
 import io.agentsync.journal.Space;
@@ -131,6 +132,16 @@ final class PostgresStore implements JournalStore, StoreCheckup {
   @Override
   public Optional<List<Listing>> listAll(String kind) {
     return Optional.of(names.listAll(kind));
+  }
+
+  @Override
+  public Optional<List<Listing>> listAll(String kind, Set<String> runs) {
+    return Optional.of(names.listAll(kind, runs));
+  }
+
+  @Override
+  public void runVersions(Set<String> runs, List<String> kinds, Consumer<RunVersion> each) {
+    names.runVersions(runs, kinds, each);
   }
 
   @Override

@@ -11,6 +11,7 @@ import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.JournalStore.Life;
 import io.agentsync.journal.Listing;
+import io.agentsync.journal.RunVersion;
 import io.agentsync.journal.SessionState;
 import io.agentsync.journal.Space;
 import io.agentsync.testkit.SlowLink;
@@ -95,6 +96,33 @@ class EngineRoundTripsTest {
 
     assertThat(all).hasSize(2_001).first().extracting(Listing::name).isEqualTo(POINT);
     assertThat(all.stream().map(Listing::name).collect(Collectors.toSet())).containsAll(names);
+  }
+
+  @Test
+  void listingThousandsOfChosenRunsTakesOne() {
+    List<JournalName> chosen = addJournals(3_000, 10, "NULL").subList(0, 2_000);
+    List<Listing> all = new ArrayList<>();
+
+    assertThat(roundTrips(() -> all.addAll(store.listAll(KIND, runs(chosen)).orElseThrow())))
+        .isEqualTo(1);
+
+    assertThat(all.stream().map(Listing::name).sorted().toList())
+        .isEqualTo(chosen.stream().sorted().toList());
+  }
+
+  @Test
+  void theVersionsOfThousandsOfRunsTakeFew() {
+    Set<String> runs = runs(addJournals(10_000, 10, "NULL"));
+    List<RunVersion> all = new ArrayList<>();
+
+    assertThat(roundTrips(() -> store.runVersions(runs, List.of(KIND), all::add)))
+        .isLessThanOrEqualTo(8);
+
+    assertThat(all).hasSize(10_000);
+  }
+
+  private static Set<String> runs(List<JournalName> names) {
+    return names.stream().map(it -> it.space().run().orElseThrow()).collect(Collectors.toSet());
   }
 
   @Test

@@ -4,6 +4,7 @@ import static io.agentsync.postgresql.TestServer.apart;
 import static io.agentsync.postgresql.TestServer.open;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.fail;
 
 import io.agentsync.journal.Entry;
 import io.agentsync.journal.Journal;
@@ -78,6 +79,8 @@ class LimitedRoleTest {
 
       assertThat(read).hasSize(1);
       assertThat(store.listAll("syncpoints").orElseThrow()).hasSize(1);
+      assertThat(store.listAll("syncpoints", Set.of("other"))).hasValue(List.of());
+      store.runVersions(Set.of("other"), List.of("syncpoints"), it -> fail(it.run()));
       assertThat(store.versionsOf(List.of(POINT))).hasSize(1);
       assertThat(store.serverClock().orElseThrow().read()).isPresent();
       assertThat(store.readSessions(Set.of("away-1")).get("away-1").info().life())
