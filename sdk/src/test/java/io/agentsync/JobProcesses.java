@@ -64,8 +64,14 @@ final class JobProcesses implements AutoCloseable {
    * it.
    */
   AgentSynchronizer open(Scope scope, Consumer<String> beforeCall) {
+    return open(store, scope, beforeCall);
+  }
+
+  /** Like the other form, for a process that sees the store through a wrapper. */
+  AgentSynchronizer open(JournalStore wrapper, Scope scope, Consumer<String> beforeCall) {
     JournalStore own =
-        new Intercepted(store, directory + "#" + opened.size(), beforeCall).as(JournalStore.class);
+        new Intercepted(wrapper, directory + "#" + opened.size(), beforeCall)
+            .as(JournalStore.class);
     AgentSynchronizer process =
         new AgentSynchronizer(
             own,

@@ -394,7 +394,8 @@ public final class StoreAdmin {
     List<Space> spaces = space.run().isPresent() ? List.of(space) : combined.spaces(space.kind());
     // A script may have written journals by hand, without a store around them.
     return store.exists() || spaces.stream().anyMatch(any -> !combined.list(any).isEmpty())
-        ? new StoreCleanup(store, scope(), spaces, options, uncollected, handle::session, time)
+        ? new StoreCleanup(
+                store, scope(), spaces, options, uncollected, handle::session, time, progress)
             .run()
         : new CleanupReport(options.dryRun(), List.of(), List.of(), List.of(), List.of());
   }

@@ -8,7 +8,8 @@ public interface Progress {
   Progress NONE = (activity, done, total) -> {};
 
   /**
-   * Called on the working thread, possibly for every item, so it must be cheap.
+   * Called on the working thread, possibly for every item, so it must be cheap. The last call has
+   * {@code done} equal to {@code total}. Work that is not counted has a total of 1.
    *
    * @param activity what is being done, such as {@code Reading jobs}
    */

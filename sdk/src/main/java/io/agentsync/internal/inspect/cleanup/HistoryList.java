@@ -85,6 +85,10 @@ final class HistoryList {
     return jobs.containsKey(job);
   }
 
+  Set<String> jobs() {
+    return Set.copyOf(jobs.keySet());
+  }
+
   /** Lists a job, as of the next {@link #flush}. */
   void add(StoredJob job) {
     jobs.put(job.id(), new Past(job.id(), job.lastUse(), now));

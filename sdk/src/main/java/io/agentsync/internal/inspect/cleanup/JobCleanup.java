@@ -15,6 +15,7 @@ import io.agentsync.model.TimeSource;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +42,8 @@ import java.util.stream.Collectors;
  */
 final class JobCleanup {
 
+  private static final String CHECKING = "Checking jobs";
+
   private final JournalStore store;
   private final CleanupOptions options;
   private final JobSelection finished;
@@ -49,6 +52,7 @@ final class JobCleanup {
   private final BiConsumer<JournalName, Generation> keepOpen;
   private final Moment now;
   private final CleanupLog log;
+  private final CleanupProgress progress;
 
   /**
    * Prepares the cleanup.
@@ -62,7 +66,8 @@ final class JobCleanup {
       TombstoneNeeds tombstones,
       BiConsumer<JournalName, Generation> keepOpen,
       TimeSource time,
-      CleanupLog log) {
+      CleanupLog log,
+      CleanupProgress progress) {
     this.store = store;
     this.options = options;
     this.now = uncollected.now();
@@ -71,12 +76,15 @@ final class JobCleanup {
     this.remains = new JobRemnantCleanup(store, tombstones, log);
     this.keepOpen = keepOpen;
     this.log = log;
+    this.progress = progress;
   }
 
   /** Only notes the sessions that current jobs refer to, for the cleanup of a run. */
   void keepSessions() {
-    for (List<String> group : StoredJob.groups(JobJournals.current(StoreView.of(store)))) {
-      StoredJob.readAll(store, group, log).forEach(this::keepSessions);
+    Set<String> current = current(Optional.empty());
+    progress.begin(CHECKING, current.size());
+    for (List<String> group : StoredJob.groups(current)) {
+      StoredJob.readAll(store, group, log, progress::next).forEach(this::keepSessions);
     }
   }
 
@@ -87,57 +95,90 @@ final class JobCleanup {
   /** Cleans up one job, or all. */
   void run(Optional<String> only, Duration historyAge) {
     Predicate<String> selected = job -> only.map(job::equals).orElse(true);
-    StoreView view = only.isPresent() ? StoreView.of(store) : StoreView.of(store).whole();
-    Set<String> unlisted =
-        new TreeSet<>(only.map(Set::of).orElseGet(() -> JobRemnantCleanup.allJobs(view)));
-    Set<String> current =
-        new TreeSet<>(JobJournals.current(view).stream().filter(selected).toList());
+    Set<String> current = current(only);
     HistoryList past = new HistoryList(store, now.wall(), log);
-    unlisted.removeIf(job -> current.contains(job) || past.contains(job));
     List<String> removed = new ArrayList<>();
-    for (String job : unlisted) {
-      log.attempt(
-          () -> {
-            if (StoredJob.journals(view, job).isEmpty()) {
-              removed.add(job);
-            } else {
-              restore(job, past);
-              current.add(job);
-            }
-          });
+    for (List<String> group : StoredJob.groups(unlisted(only, current, past))) {
+      StoreView view = StoredJob.viewFor(store, group);
+      for (String job : group) {
+        log.attempt(
+            () -> {
+              if (StoredJob.journals(view, job).isEmpty()) {
+                removed.add(job);
+              } else {
+                restore(job, past);
+                current.add(job);
+              }
+            });
+      }
     }
     current.forEach(past::drop);
     if (options.dryRun()) {
       removed.forEach(job -> log.removedJob(Kind.LEFTOVER, job, "only its remains are left"));
     }
     // First, because it frees space on a full disk, which the next step needs.
-    expire(past, historyAge, selected, removed);
+    expire(past, historyAge, selected);
+    StoredJob.groups(removed).forEach(this::deleteRemains);
+    progress.begin(CHECKING, current.size());
     StoredJob.groups(current).forEach(group -> log.attempt(() -> archive(group, past, historyAge)));
     log.warnings.addAll(past.checkDates(historyAge, selected));
-    expire(past, historyAge, selected, List.of());
+    expire(past, historyAge, selected);
     if (!options.dryRun()) {
       past.save(only.isEmpty());
     }
   }
 
-  /** Deletes the jobs that have expired, and the remains of those that were removed before. */
-  private void expire(
-      HistoryList past, Duration age, Predicate<String> selected, List<String> before) {
-    List<String> removed = new ArrayList<>(before);
-    Map<String, Past> expired = past.expired(age, selected);
-    for (List<String> group : StoredJob.groups(expired.keySet())) {
-      for (String job : expire(group, expired, past)) {
-        log.removedJob(Kind.LEFTOVER, job, "older than " + Durations.format(age));
-        removed.add(job);
-      }
+  private Set<String> current(Optional<String> only) {
+    StoreView view = StoreView.of(store);
+    return new TreeSet<>(
+        only.isEmpty()
+            ? JobJournals.current(view)
+            : only.filter(job -> JobJournals.isCurrent(view, job)).stream().toList());
+  }
+
+  /**
+   * Returns the jobs that are listed nowhere, without looking into the others.
+   *
+   * @param current receives the jobs that have begun since it was read
+   */
+  private Set<String> unlisted(Optional<String> only, Set<String> current, HistoryList past) {
+    Set<String> listed = new HashSet<>(past.jobs());
+    listed.addAll(current);
+    Set<String> unlisted =
+        new TreeSet<>(
+            only.map(Set::of)
+                .orElseGet(() -> JobRemnantCleanup.otherJobs(StoreView.of(store), listed)));
+    unlisted.removeIf(listed::contains);
+    if (!unlisted.isEmpty()) {
+      current.addAll(current(only));
+      unlisted.removeIf(current::contains);
     }
-    if (!options.dryRun()) {
-      StoredJob.groups(removed).forEach(remains::delete);
+    return unlisted;
+  }
+
+  /**
+   * Deletes the jobs that have expired. It finishes each group before it begins the next, because
+   * deleting a group's archived journals lists all that the store has.
+   */
+  private void expire(HistoryList past, Duration age, Predicate<String> selected) {
+    Map<String, Past> expired = past.expired(age, selected);
+    String reason = "older than " + Durations.format(age);
+    progress.begin(options.dryRun() ? "Checking past jobs" : "Deleting past jobs", expired.size());
+    for (List<String> group : StoredJob.groups(expired.keySet())) {
+      List<String> removed = expire(group, expired, past);
+      removed.forEach(job -> log.removedJob(Kind.LEFTOVER, job, reason));
+      deleteRemains(removed);
+    }
+  }
+
+  private void deleteRemains(List<String> jobs) {
+    if (!options.dryRun() && !jobs.isEmpty()) {
+      remains.delete(jobs);
     }
   }
 
   private void archive(List<String> group, HistoryList past, Duration historyAge) {
-    List<StoredJob> jobs = StoredJob.readAll(store, group, log);
+    List<StoredJob> jobs = StoredJob.readAll(store, group, log, progress::next);
     JobLivenessCheck lives = new JobLivenessCheck(store, jobs, now);
     Map<String, String> reasons = new LinkedHashMap<>();
     for (StoredJob job : jobs) {
@@ -199,6 +240,7 @@ final class JobCleanup {
     JobLivenessCheck lives = new JobLivenessCheck(store, jobs, now);
     List<String> removed = new ArrayList<>();
     for (StoredJob job : jobs) {
+      progress.next();
       log.attempt(
           () -> {
             if (isUnused(job, Objects.requireNonNull(lines.get(job.id())), lives)

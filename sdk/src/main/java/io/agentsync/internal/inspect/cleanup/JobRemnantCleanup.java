@@ -26,18 +26,19 @@ import java.util.TreeSet;
  */
 record JobRemnantCleanup(JournalStore store, TombstoneNeeds needs, CleanupLog log) {
 
-  /** Returns the jobs of which the store holds anything besides a line in the index or a list. */
-  static Set<String> allJobs(StoreView view) {
+  /** Returns the jobs of which the store holds anything, apart from the given ones. */
+  static Set<String> otherJobs(StoreView view, Set<String> listed) {
     Set<String> jobs = new TreeSet<>();
     JobJournals.KINDS.forEach(
-        kind -> view.spaces(kind).forEach(it -> it.run().ifPresent(jobs::add)));
+        kind -> view.spaces(kind, listed).forEach(it -> it.run().ifPresent(jobs::add)));
     view.list(JobJournals.CANCELED).forEach(it -> jobs.add(it.id()));
+    jobs.removeIf(listed::contains);
     return jobs;
   }
 
   /** Leaves any job that has been used again. */
   void delete(List<String> candidates) {
-    StoreView view = StoredJob.viewFor(store, candidates);
+    StoreView view = viewFor(candidates);
     Set<Space> withHistory = new HashSet<>();
     List<String> jobs = new ArrayList<>();
     for (String job : candidates) {
@@ -57,12 +58,17 @@ record JobRemnantCleanup(JournalStore store, TombstoneNeeds needs, CleanupLog lo
     needs.delete(JournalFollower.LOCK_TIMEOUT, pass -> deleteTombstones(jobs, pass));
   }
 
+  private StoreView viewFor(List<String> jobs) {
+    return StoredJob.viewFor(store, jobs)
+        .prefetch(jobs.stream().map(JobJournals.CURRENT::journal).toList());
+  }
+
   private static boolean isUnused(StoreView view, String job) {
     return StoredJob.journals(view, job).isEmpty() && !JobJournals.isCurrent(view, job);
   }
 
   private void deleteTombstones(List<String> jobs, TombstoneNeeds.Pass pass) {
-    StoreView view = StoredJob.viewFor(store, jobs);
+    StoreView view = viewFor(jobs);
     List<JournalName> tombstones = new ArrayList<>();
     List<JournalName> journals = new ArrayList<>();
     for (String job : jobs) {

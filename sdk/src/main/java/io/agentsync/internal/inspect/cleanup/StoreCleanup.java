@@ -32,6 +32,7 @@ import io.agentsync.model.StoreBusyException;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.TimeSource;
+import io.agentsync.model.report.Progress;
 import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.util.HashSet;
@@ -74,6 +75,7 @@ public final class StoreCleanup {
   private final Map<JournalName, Generation> ended = new LinkedHashMap<>();
   private final Set<String> prunedHistory = new HashSet<>();
   private final CleanupLog log = new CleanupLog();
+  private final CleanupProgress progress;
   private final Scope scope;
   private final JobCleanup jobs;
   private final TombstoneNeeds tombstones;
@@ -85,7 +87,7 @@ public final class StoreCleanup {
       CleanupOptions options,
       Supplier<StoreSession> session,
       Moment now) {
-    this(store, Scope.NONE, spaces, options, Optional.empty(), session, () -> now);
+    this(store, Scope.NONE, spaces, options, Optional.empty(), session, () -> now, Progress.NONE);
   }
 
   /**
@@ -104,7 +106,8 @@ public final class StoreCleanup {
       CleanupOptions options,
       Optional<Duration> uncollectedOlderThan,
       Supplier<StoreSession> session,
-      TimeSource time) {
+      TimeSource time,
+      Progress listener) {
     this.now = time.now();
     this.scope = scope;
     this.store = store;
@@ -116,7 +119,9 @@ public final class StoreCleanup {
     this.session = session;
     this.together = new GroupRemoval(store, session);
     this.tombstones = new TombstoneNeeds(store, session);
-    this.jobs = new JobCleanup(store, options, uncollected, tombstones, this::keep, time, log);
+    this.progress = new CleanupProgress(listener);
+    this.jobs =
+        new JobCleanup(store, options, uncollected, tombstones, this::keep, time, log, progress);
   }
 
   /**
@@ -125,18 +130,18 @@ public final class StoreCleanup {
    * @throws StoreBusyException if another process runs a cleanup
    */
   public CleanupReport run() {
-    if (scope.isJob() && options.dryRun()) {
-      cleanOneJob();
-    } else if (scope.isJob()) {
-      try (StoreLock lock = store.lock(LOCK, Duration.ZERO)) {
-        cleanOneJob();
+    Runnable cleanup = scope.isJob() ? this::cleanOneJob : this::cleanAll;
+    progress.begin("Listing the store");
+    try {
+      if (options.dryRun()) {
+        cleanup.run();
+      } else {
+        try (StoreLock lock = store.lock(LOCK, Duration.ZERO)) {
+          cleanup.run();
+        }
       }
-    } else if (options.dryRun()) {
-      cleanAll();
-    } else {
-      try (StoreLock lock = store.lock(LOCK, Duration.ZERO)) {
-        cleanAll();
-      }
+    } finally {
+      progress.end();
     }
     return new CleanupReport(
         options.dryRun(),
@@ -151,8 +156,13 @@ public final class StoreCleanup {
     pruneHistory();
     // Before the journals: these then include everything that the dead sessions have written.
     List<SessionInfo> sessions = store.sessions();
-    log.attempt(scope.run().isPresent() ? jobs::keepSessions : this::cleanJobs);
+    if (scope.run().isEmpty()) {
+      log.attempt(this::cleanJobs);
+    } else if (sessions.stream().anyMatch(it -> it.life() == Life.DEAD)) {
+      log.attempt(jobs::keepSessions);
+    }
     clean();
+    progress.begin("Checking for leftovers");
     // What has just been archived may already be old enough.
     options
         .historyOlderThan()
@@ -219,7 +229,9 @@ public final class StoreCleanup {
       SyncPointReader lister = new SyncPointReader(view);
       List<JournalName> names = runs.stream().flatMap(run -> lister.list(run).stream()).toList();
       SyncPointReader reader = new SyncPointReader(view.prefetch(names));
+      progress.begin("Checking sync points", names.size());
       for (JournalName name : names) {
+        progress.next();
         try {
           reader.read(name).ifPresent(reading -> clean(name, reading));
         } catch (StoreException e) {
@@ -228,6 +240,7 @@ public final class StoreCleanup {
       }
     }
     removeEnded();
+    progress.begin("Checking agents");
     agents().clean();
   }
 

@@ -34,6 +34,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -60,9 +61,10 @@ record StoredJob(
         .toList();
   }
 
-  /** Returns a new view for reading some jobs. It lists the whole store unless they are few. */
+  /** Returns a new view for reading some jobs. It lists them together, and no others. */
   static StoreView viewFor(JournalStore store, Collection<String> jobs) {
-    return jobs.size() > 1 ? StoreView.of(store).whole() : StoreView.of(store);
+    StoreView view = StoreView.of(store);
+    return jobs.size() > 1 ? view.focusedOn(Set.copyOf(jobs)).whole() : view;
   }
 
   /** Returns the journals of a job's sync points, gathers and agents. */
@@ -76,6 +78,12 @@ record StoredJob(
 
   /** Reads jobs together. Those that cannot be read are reported and omitted. */
   static List<StoredJob> readAll(JournalStore store, List<String> jobs, CleanupLog log) {
+    return readAll(store, jobs, log, () -> {});
+  }
+
+  /** Like the other form, and runs a step before each job is read. */
+  static List<StoredJob> readAll(
+      JournalStore store, List<String> jobs, CleanupLog log, Runnable beforeEach) {
     StoreView view = viewFor(store, jobs);
     Map<String, List<JournalName>> journals = new LinkedHashMap<>();
     List<JournalName> all = new ArrayList<>();
@@ -86,7 +94,11 @@ record StoredJob(
     }
     StoreView batch = view.prefetch(all);
     List<StoredJob> found = new ArrayList<>();
-    journals.forEach((job, names) -> log.attempt(() -> found.add(read(batch, job, names, log))));
+    journals.forEach(
+        (job, names) -> {
+          beforeEach.run();
+          log.attempt(() -> found.add(read(batch, job, names, log)));
+        });
     return found;
   }
 
