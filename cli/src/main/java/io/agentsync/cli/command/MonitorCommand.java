@@ -5,6 +5,7 @@ import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.DurationConverter;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
+import io.agentsync.cli.invocation.ProgressLine;
 import io.agentsync.cli.invocation.Subcommand;
 import io.agentsync.cli.live.CauseNotifier;
 import io.agentsync.cli.live.LineLoop;
@@ -132,8 +133,11 @@ final class MonitorCommand extends Subcommand<ExitCode> {
   private MonitorEnd run(PollingThread polling, String store) throws IOException {
     MonitorLimits limits = new MonitorLimits(count, duration);
     if (hasScreen()) {
+      ProgressLine progress = call.console().progress();
+      progress.hide();
       Optional<MonitorEnd> end =
-          new ScreenLoop(polling, limits, call.time(), call.answers().style(), store)
+          new ScreenLoop(
+                  polling, limits, call.time(), call.answers().style(), store, progress::words)
               .run(call.charset());
       if (end.isPresent()) {
         printLast(end.get());

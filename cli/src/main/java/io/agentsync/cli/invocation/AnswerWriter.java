@@ -134,6 +134,7 @@ public final class AnswerWriter {
     StringBuilder pieces = new StringBuilder();
     text.writeTo(pieces::append);
     String all = pieces.toString();
+    console.progress().erase();
     return !all.isEmpty()
         && !Pager.fits(all, console.environment())
         && Pager.show(all, charset, console.environment());
@@ -149,7 +150,7 @@ public final class AnswerWriter {
         options.storeOption(console, List.of()));
   }
 
-  private OptionalInt columns() {
+  OptionalInt columns() {
     String columns = console.environment().getOrDefault("COLUMNS", "");
     return columns.matches("[1-9][0-9]{0,4}")
         ? OptionalInt.of(Integer.parseInt(columns))

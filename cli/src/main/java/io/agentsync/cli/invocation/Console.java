@@ -29,6 +29,7 @@ import java.util.stream.Stream;
  * @param environment environment variables
  * @param directory working directory
  * @param time clock for tests; empty for the system clock
+ * @param progress the line on {@code err} that shows long work
  */
 public record Console(
     InputStream in,
@@ -39,23 +40,50 @@ public record Console(
     Charset charset,
     Map<String, String> environment,
     Path directory,
-    Optional<TimeSource> time) {
+    Optional<TimeSource> time,
+    ProgressLine progress) {
+
+  /** Creates a console that never draws its progress line. */
+  public Console(
+      InputStream in,
+      OutputStream out,
+      OutputStream err,
+      boolean outIsTerminal,
+      boolean errIsTerminal,
+      Charset charset,
+      Map<String, String> environment,
+      Path directory,
+      Optional<TimeSource> time) {
+    this(
+        in,
+        out,
+        err,
+        outIsTerminal,
+        errIsTerminal,
+        charset,
+        environment,
+        directory,
+        time,
+        new ProgressLine(err, line -> {}));
+  }
 
   /**
    * Returns the console of this process. Unlike {@code System.out}, its streams report failures.
    */
   public static Console ofProcess() {
     Terminals terminals = Terminals.ofPlatform();
+    OutputStream err = new FileOutputStream(FileDescriptor.err);
     return new Console(
         new FileInputStream(FileDescriptor.in),
         new FileOutputStream(FileDescriptor.out),
-        new FileOutputStream(FileDescriptor.err),
+        err,
         terminals.isTerminal(1),
         terminals.isTerminal(2),
         systemCharset(),
         System.getenv(),
         Path.of(""),
-        Optional.empty());
+        Optional.empty(),
+        new ProgressLine(err, line -> new ProgressThread(line, err, systemCharset()).start()));
   }
 
   /**
@@ -64,6 +92,7 @@ public record Console(
    * @throws OutputException if it cannot be written, or its reader has closed the pipe
    */
   public void write(String text, Charset as) {
+    progress.erase();
     try {
       out.write(text.getBytes(as));
       out.flush();
@@ -80,6 +109,7 @@ public record Console(
   /** Prints a line that may suggest a command. */
   public void printToStderr(String line, StoreOption store) {
     String shown = unicode() ? TextEscaper.text(line) : store.inAscii(line);
+    progress.erase();
     try {
       err.write((shown + System.lineSeparator()).getBytes(charset));
       err.flush();

@@ -146,6 +146,7 @@ public final class StoreAccess {
       options.store = StoreLocation.ofRepository(console.directory()).map(Location::of);
     }
     call.setShell(Path.of("/"));
+    console.progress().hide();
     return openOrCreate();
   }
 
@@ -163,7 +164,13 @@ public final class StoreAccess {
   public AgentSynchronizer openIn(Scope scope) {
     SynchronizerBuilder builder = builder();
     scope.run().ifPresent(scope.isJob() ? builder::job : builder::run);
-    return builder.build();
+    AgentSynchronizer synchronizer = builder.build();
+    // In a pipe, the next program may be using the terminal, as less does.
+    if (console.errIsTerminal() && console.outIsTerminal() && !options.quiet) {
+      call.answers().columns().ifPresent(console.progress()::fitInto);
+      synchronizer.admin().onProgress(console.progress());
+    }
+    return synchronizer;
   }
 
   private SynchronizerBuilder builder() {

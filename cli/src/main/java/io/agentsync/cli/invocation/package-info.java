@@ -2,7 +2,7 @@
  * What every subcommand needs for one call: the global options, the store, the streams and the exit
  * codes. Start with {@code Invocation}. {@code StoreAccess} opens the store, {@code AnswerWriter}
  * writes the output, {@code MessageWriter} writes to stderr, and {@code UserPrompt} asks for
- * confirmation.
+ * confirmation. {@code ProgressLine} shows long work in a terminal.
  */
 @NullMarked
 package io.agentsync.cli.invocation;

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Shows the store on a terminal, and reacts to keys. */
 public final class ScreenLoop {
@@ -28,18 +29,29 @@ public final class ScreenLoop {
   private final MonitorLimits limits;
   private final TimeSource time;
   private final TextStyle style;
+  private final Supplier<Optional<String>> progress;
   private MonitorState state;
   private ViewControls controls = ViewControls.initial();
   private Instant shown = Instant.MIN;
   private int polls;
 
-  /** Prepares one run of the monitor. */
+  /**
+   * Prepares one run of the monitor.
+   *
+   * @param progress says how far the current poll has come
+   */
   public ScreenLoop(
-      PollingThread polling, MonitorLimits limits, TimeSource time, TextStyle style, String store) {
+      PollingThread polling,
+      MonitorLimits limits,
+      TimeSource time,
+      TextStyle style,
+      String store,
+      Supplier<Optional<String>> progress) {
     this.polling = polling;
     this.limits = limits;
     this.time = time;
     this.style = style;
+    this.progress = progress;
     this.state = MonitorState.of(store);
   }
 
@@ -124,7 +136,12 @@ public final class ScreenLoop {
         .or(() -> reached ? Optional.of(MonitorEnd.Cause.REACHED) : Optional.empty());
   }
 
+  /** Says how often the store is read or, until the first result, how far the poll has come. */
   private String pace() {
+    return progress.get().filter(any -> polls == 0).orElseGet(this::interval);
+  }
+
+  private String interval() {
     Duration interval = polling.interval();
     return "every "
         + (interval.toMillisPart() == 0 ? TimeText.length(interval) : interval.toMillis() + "ms");

@@ -69,7 +69,8 @@ class ScreenLoopTest {
     return CompletableFuture.supplyAsync(
         () -> {
           try {
-            return new ScreenLoop(polling, limits, time, style, "/srv/agents")
+            return new ScreenLoop(
+                    polling, limits, time, style, "/srv/agents", () -> Optional.of("Reading jobs"))
                 .runOn(new TerminalScreen(virtual.terminal()));
           } catch (IOException e) {
             throw new CompletionException(e);
@@ -112,6 +113,21 @@ class ScreenLoopTest {
 
   private static MonitorEnd endOf(CompletableFuture<MonitorEnd> loop) throws Exception {
     return loop.get(30, TimeUnit.SECONDS);
+  }
+
+  @Test
+  void showsProgressOnlyUntilTheFirstResult() throws Exception {
+    CompletableFuture<PollResult> first = new CompletableFuture<>();
+    polling.close();
+    polling = PollingThread.start(focus -> first.join(), FAST);
+    CompletableFuture<MonitorEnd> loop = start(NONE);
+
+    awaitShown("Reading jobs");
+    first.complete(store.get());
+    awaitShown("every 10ms");
+
+    send("q");
+    endOf(loop);
   }
 
   @Test

@@ -1,0 +1,48 @@
+package io.agentsync.cli.invocation;
+
+import io.agentsync.internal.machine.OwnProcess;
+import java.io.FilterOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.Charset;
+import java.time.Duration;
+
+/** Redraws the {@link ProgressLine} of this process, and erases it for the log and at the exit. */
+record ProgressThread(ProgressLine line, OutputStream err, Charset charset) {
+
+  private static final long TICK_MILLIS = 200;
+
+  void start() {
+    Thread thread = new Thread(this::run, "sync-diag-progress");
+    thread.setDaemon(true);
+    thread.start();
+  }
+
+  private void run() {
+    try {
+      // Most commands have ended by then, and need none of the rest.
+      Thread.sleep(TICK_MILLIS);
+      Runtime.getRuntime().addShutdownHook(new Thread(line::hide, "sync-diag-progress-end"));
+      System.setErr(new PrintStream(erasingFirst(), true, charset));
+      while (true) {
+        line.tick(Duration.ofNanos(System.nanoTime()), OwnProcess.ofPlatform()::isInForeground);
+        Thread.sleep(TICK_MILLIS);
+      }
+    } catch (IllegalStateException e) {
+      // The process is exiting already.
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private OutputStream erasingFirst() {
+    return new FilterOutputStream(err) {
+      @Override
+      public void write(byte[] bytes, int from, int length) throws IOException {
+        line.erase();
+        out.write(bytes, from, length);
+      }
+    };
+  }
+}
