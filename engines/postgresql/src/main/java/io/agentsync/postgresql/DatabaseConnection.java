@@ -33,10 +33,7 @@ final class DatabaseConnection implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DatabaseConnection.class);
   private static final int OLDEST_SERVER = 14;
 
-  /**
-   * Overrides the defaults of the role and the server. The planner settings keep plans that were
-   * made for empty tables efficient as the tables grow.
-   */
+  /** Overrides the defaults of the role and the server. */
   private static final String SETTINGS =
       """
       SET search_path = "%s"; SET default_transaction_isolation = 'read committed';
@@ -44,12 +41,12 @@ final class DatabaseConnection implements AutoCloseable {
       SET idle_in_transaction_session_timeout = 0;
       SELECT set_config('transaction_timeout', '0', false)
       WHERE current_setting('transaction_timeout', true) IS NOT NULL;
-      SET plan_cache_mode = force_generic_plan; SET enable_seqscan = off; SET jit = off;
       SET tcp_keepalives_idle = %2$s; SET tcp_keepalives_interval = %2$s;
       SET tcp_keepalives_count = 4; SET tcp_user_timeout = %3$s;
       SELECT set_config('synchronous_commit', 'on', false)
       WHERE current_setting('synchronous_commit') <> 'remote_apply';
-      """;
+      """
+          + Plans.SETTINGS;
 
   /** Removes what an earlier client of a pooled backend may have left behind. */
   private static final String RESET =

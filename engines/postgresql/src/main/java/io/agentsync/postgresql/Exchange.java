@@ -3,7 +3,6 @@ package io.agentsync.postgresql;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -13,13 +12,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class Exchange implements Combiner.Batch<Exchange.Request, Piece> {
 
-  /** Rows are locked in the order of their IDs, so that two processes cannot deadlock. */
   private static final String APPEND =
-      """
-      SELECT append_records(target, last_start, last_token, token, again, lines)
-      FROM unnest(?::bigint[], ?::bigint[], ?::bigint[], ?::bigint[], ?::boolean[], ?::bytea[])
-        AS asked (target, last_start, last_token, token, again, lines);
-      """;
+      Append.statement(
+          "unnest(?::bigint[], ?::bigint[], ?::bigint[], ?::bigint[], ?::boolean[], ?::bytea[]) WITH ORDINALITY");
 
   private static final String NOTIFY =
       """
@@ -134,7 +129,6 @@ final class Exchange implements Combiner.Batch<Exchange.Request, Piece> {
     if (appends.isEmpty()) {
       return "";
     }
-    appends.sort(Comparator.comparingLong(it -> it.journal));
     values.add(appends.stream().mapToLong(it -> it.journal).toArray());
     values.add(appends.stream().mapToLong(it -> it.lastStart).toArray());
     values.add(appends.stream().mapToLong(it -> it.lastToken).toArray());

@@ -18,17 +18,22 @@ final class FirstJournals implements Combiner.Batch<FirstJournals.Request, Boole
    */
   private static final String CREATE =
       """
-      INSERT INTO journal (id, kind, run, name)
-        SELECT (?::bigint[])[place], k, r, n FROM %s ORDER BY k, r, n
-        ON CONFLICT DO NOTHING;
-      DELETE FROM journal own WHERE id = ANY (?) AND archived IS NULL AND
-        (SELECT true FROM tombstone WHERE kind = own.kind AND run = own.run AND name = own.name);
-      SELECT append_records(target, -1, 0, token, true, lines)
-        FROM unnest(?::bigint[], ?::bigint[], ?::bytea[]) AS asked (target, token, lines)
-        WHERE length(lines) > 0;
-      SELECT id FROM journal WHERE id = ANY (?)
+      WITH asked (k, r, n, target, token, lines) AS (
+        SELECT * FROM unnest(?::text[], ?::text[], ?::text[], ?::bigint[], ?::bigint[], ?::bytea[])),
+      created AS (
+        INSERT INTO journal (id, kind, run, name, length)
+        SELECT target, k, r, n, length(lines) FROM asked ORDER BY k, r, n
+        ON CONFLICT DO NOTHING RETURNING id)
+      INSERT INTO records SELECT target, 0, token, lines FROM asked
+      WHERE length(lines) > 0 AND target IN (SELECT id FROM created);
+      WITH used AS (
+        DELETE FROM journal own WHERE id = ANY (?) AND %s AND
+          (SELECT true FROM tombstone WHERE kind = own.kind AND run = own.run AND name = own.name)
+        RETURNING id),
+      emptied AS (DELETE FROM records WHERE journal = ANY (ARRAY(SELECT id FROM used)))
+      SELECT id FROM journal WHERE id = ANY (?) AND id NOT IN (SELECT id FROM used)
       """
-          .formatted(Holdings.ASKED);
+          .formatted(Plans.IS_CURRENT);
 
   record Request(JournalName name, Append append) {
     static Request of(JournalName name, List<byte[]> records) {
@@ -61,7 +66,7 @@ final class FirstJournals implements Combiner.Batch<FirstJournals.Request, Boole
     long[] tokens = requests.stream().mapToLong(it -> it.append.token).toArray();
     byte[][] lines = requests.stream().map(it -> it.append.lines).toArray(byte[][]::new);
     Object[] names = Holdings.parameters(requests.stream().map(Request::name).toList());
-    Object[] values = {ids, names[0], names[1], names[2], ids, ids, tokens, lines, ids};
+    Object[] values = {names[0], names[1], names[2], ids, tokens, lines, ids, ids};
     long start = System.nanoTime();
     Set<Long> created = Set.copyOf(connection.query(CREATE, row -> row.getLong(1), values));
     database.observe(database.upload, bytes(requests), start);

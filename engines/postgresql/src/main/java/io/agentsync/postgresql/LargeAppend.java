@@ -22,12 +22,13 @@ final class LargeAppend {
   private static final String CLEAR =
       "SELECT count(set_config(" + SETTING + "part, '', false)) FROM unnest(?::int[]) part";
   private static final String APPEND =
-      """
-      SELECT append_records(?, ?, ?, ?, ?, (
-        SELECT string_agg(decode(current_setting(%spart), 'base64'), ''::bytea ORDER BY place)
-        FROM unnest(?::int[]) WITH ORDINALITY AS staged (part, place)))
-      """
-          .formatted(SETTING);
+      Append.statement(
+          """
+          (SELECT ?::bigint, ?::bigint, ?::bigint, ?::bigint, ?::boolean,
+            string_agg(decode(current_setting(%spart), 'base64'), ''::bytea ORDER BY place), 1
+          FROM unnest(?::int[]) WITH ORDINALITY AS staged (part, place))
+          """
+              .formatted(SETTING));
 
   private final Tables tables;
   private final Database database;

@@ -220,8 +220,12 @@ final class PostgresNames {
 
   List<Space> spaces(String kind) {
     String sql =
-        "SELECT run FROM journal WHERE kind = ? UNION SELECT run FROM tombstone WHERE kind = ?";
-    return tables.query(sql, row -> Tables.space(kind, row.getString(1)), kind, kind).stream()
+        """
+        SELECT run FROM journal WHERE kind = ? AND archived IS NULL
+        UNION SELECT run FROM journal WHERE kind = ? AND archived IS NOT NULL
+        UNION SELECT run FROM tombstone WHERE kind = ?
+        """;
+    return tables.query(sql, row -> Tables.space(kind, row.getString(1)), kind, kind, kind).stream()
         .sorted()
         .toList();
   }

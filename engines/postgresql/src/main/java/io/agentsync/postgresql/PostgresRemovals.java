@@ -35,10 +35,11 @@ final class PostgresRemovals {
   private static final String REMOVE =
       """
       WITH removed AS (
-        UPDATE journal SET archived = now() WHERE id = ? AND archived IS NULL RETURNING *)
+        UPDATE journal SET archived = now() WHERE id = ? AND %s RETURNING *)
       INSERT INTO tombstone SELECT kind, run, name, ? FROM removed
       ON CONFLICT (kind, run, name) DO UPDATE SET bytes = excluded.bytes;
       """
+              .formatted(Plans.IS_CURRENT)
           + DELETE.formatted(
               """
               ARRAY(SELECT id FROM (
@@ -49,18 +50,19 @@ final class PostgresRemovals {
 
   private static final String DELETE_CURRENT =
       DELETE.formatted(
-          "ARRAY(SELECT id FROM journal, "
-              + Holdings.ASKED
-              + Holdings.OF_ASKED
-              + " AND archived IS NULL)");
+          "ARRAY(SELECT (SELECT id FROM journal%s AND archived IS NULL) FROM %s)"
+              .formatted(Holdings.OF_ASKED, Holdings.ASKED));
 
   private static final String DELETE_TOMBSTONES =
-      "DELETE FROM tombstone USING " + Holdings.ASKED + Holdings.OF_ASKED;
+      "DELETE FROM tombstone WHERE ctid = ANY (ARRAY(SELECT (SELECT ctid FROM tombstone%s) FROM %s))"
+          .formatted(Holdings.OF_ASKED, Holdings.ASKED);
 
+  /** The archived journals of the names that follow a given name. */
   private static final String PAGE =
       """
       SELECT id, number, length, kind, run, name, archived FROM journal
-      WHERE archived IS NOT NULL AND id > ? ORDER BY id LIMIT %s
+      WHERE archived IS NOT NULL AND (kind, run, name) > (?, ?, ?)
+      ORDER BY kind, run, name FETCH FIRST %s ROWS WITH TIES
       """
           .formatted(JOURNALS_PER_REQUEST);
 
@@ -129,10 +131,11 @@ final class PostgresRemovals {
     List<Archived> all = new ArrayList<>();
     List<Archived> page;
     do {
-      long after = all.isEmpty() ? Long.MIN_VALUE : all.get(all.size() - 1).id;
+      Object[] after =
+          all.isEmpty() ? new Object[] {"", "", ""} : columns(all.get(all.size() - 1).name);
       page = tables.query(PAGE, PostgresRemovals::archived, after);
       all.addAll(page);
-    } while (page.size() == JOURNALS_PER_REQUEST);
+    } while (page.size() >= JOURNALS_PER_REQUEST);
     all.sort(Comparator.comparingLong(Archived::number));
     return all;
   }
@@ -150,6 +153,10 @@ final class PostgresRemovals {
         bytes = 0;
       }
     }
+  }
+
+  private static Object[] columns(JournalName name) {
+    return new Object[] {name.space().kind(), name.space().run().orElse(""), name.id()};
   }
 
   private static long[] array(List<Long> ids) {

@@ -242,7 +242,11 @@ final class PostgresStore implements JournalStore, StoreCheckup {
 
   @Override
   public List<String> deleteLeftovers(Duration age) {
-    tables.change("DELETE FROM sign_of_life WHERE process NOT IN (SELECT process FROM session)");
+    tables.change(
+        """
+        DELETE FROM sign_of_life WHERE process = ANY (
+          ARRAY(SELECT process FROM sign_of_life EXCEPT SELECT process FROM session))
+        """);
     return List.of();
   }
 

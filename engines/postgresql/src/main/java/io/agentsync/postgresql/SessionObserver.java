@@ -100,7 +100,7 @@ final class SessionObserver {
       LOCK
           + """
           UPDATE sign_of_life SET seen = now()
-          WHERE process IN (SELECT process FROM session WHERE NOT dead)
+          WHERE process = ANY (ARRAY(SELECT process FROM session WHERE NOT dead))
             AND (seen BETWEEN pg_postmaster_start_time() AND now() OR seen > now() + interval '30 s'
               OR seen < now() AND now() < pg_postmaster_start_time())
           """;

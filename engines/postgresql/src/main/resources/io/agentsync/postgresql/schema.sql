@@ -60,7 +60,8 @@ CREATE UNLOGGED TABLE sign_of_life (
 CREATE SEQUENCE notifications;
 
 -- Appends records, unless an earlier attempt with the same token succeeded or the last records that
--- the caller read are gone. The lock on the journal's row serializes appends.
+-- the caller read are gone. The lock on the journal's row serializes appends. Only older releases
+-- call this function, and they may share the store.
 CREATE FUNCTION append_records(
   target bigint, last_start bigint, last_token bigint, new_token bigint, again boolean, new_lines bytea
 ) RETURNS VOID LANGUAGE plpgsql AS $$
