@@ -267,6 +267,25 @@ public interface JournalStore extends AutoCloseable {
   }
 
   /**
+   * Like {@link #spaces(String)}, but only a hint, for a process that explains its wait every few
+   * seconds. It may include empty spaces, omit those without a current journal, and notice late
+   * that an old run is used for this kind. Override it if {@code spaces} is slow beside thousands
+   * of jobs.
+   */
+  default List<Space> spacesInUse(String kind) {
+    return spaces(kind);
+  }
+
+  /**
+   * Returns the last few IDs of {@link #list(Space)}, in sorted order. Override it if listing
+   * thousands of names is slow.
+   */
+  default List<String> lastIds(Space space, int most) {
+    List<JournalName> all = list(space);
+    return all.stream().skip(Math.max(0, all.size() - most)).map(JournalName::id).toList();
+  }
+
+  /**
    * Detaches a journal from its name and moves it to the history. Does nothing if the journal has
    * already been removed.
    *

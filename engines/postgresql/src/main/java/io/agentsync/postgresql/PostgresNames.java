@@ -208,6 +208,14 @@ final class PostgresNames {
     return names("SELECT name FROM journal" + IN_SPACE + CURRENT, space).sorted().toList();
   }
 
+  List<String> lastIds(Space space, int most) {
+    String last = " ORDER BY name COLLATE \"C\" DESC LIMIT " + most;
+    return names("SELECT name FROM journal" + IN_SPACE + CURRENT + last, space)
+        .map(JournalName::id)
+        .sorted()
+        .toList();
+  }
+
   List<JournalName> archived(Space space) {
     return names("SELECT DISTINCT name FROM journal" + IN_SPACE + ARCHIVED, space)
         .sorted()

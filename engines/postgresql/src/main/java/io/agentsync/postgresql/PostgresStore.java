@@ -191,6 +191,11 @@ final class PostgresStore implements JournalStore, StoreCheckup {
   }
 
   @Override
+  public List<String> lastIds(Space space, int most) {
+    return names.lastIds(space, most);
+  }
+
+  @Override
   public List<Space> spaces(String kind) {
     return names.spaces(kind);
   }

@@ -27,6 +27,7 @@ public interface JournalStoreContract
         TombstoneContract,
         HistoryContract,
         SpacesContract,
+        ManyRunsContract,
         LockContract,
         SessionContract,
         NotesContract,

@@ -49,7 +49,10 @@ record ManyJournals(Znodes znodes, ZnodePaths paths, CurrentJournals journals) {
   }
 
   List<Listing> listAll(String kind) {
-    List<Space> spaces = paths.spaces(kind, znodes.children(paths.runs()));
+    return listAll(paths.spaces(kind, znodes.children(paths.runs())));
+  }
+
+  List<Listing> listAll(List<Space> spaces) {
     ReadBatch batch = new ReadBatch(znodes.client());
     spaces.forEach(space -> paths.parentsOfNames(space).forEach(batch::addChildren));
     batch.send();

@@ -123,6 +123,12 @@ final class ZooKeeperStore implements JournalStore, StoreCheckup {
   }
 
   @Override
+  public Optional<List<Listing>> listAll(String kind, Set<String> runs) {
+    return Optional.of(
+        many.listAll(runs.stream().map(run -> new Space(kind, Optional.of(run))).toList()));
+  }
+
+  @Override
   public void readAll(List<JournalName> names, boolean withHistory, Consumer<Contents> reader) {
     many.readAll(names, withHistory, reader);
   }

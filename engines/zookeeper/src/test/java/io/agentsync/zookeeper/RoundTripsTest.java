@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -56,6 +57,25 @@ class RoundTripsTest {
   @Test
   void listingAllRuns() {
     assertRoundTrips(12, () -> assertThat(store.far.listAll("syncpoints").get()).hasSize(600));
+  }
+
+  @Test
+  void listingManyRuns() {
+    Set<String> runs =
+        NAMES.stream().map(it -> it.space().run().orElseThrow()).collect(Collectors.toSet());
+
+    assertRoundTrips(
+        12, () -> assertThat(store.far.listAll("syncpoints", runs).get()).hasSize(600));
+  }
+
+  @Test
+  void listingOneRunReadsNothingOfTheOthers() {
+    assertThat(store.far.exists()).isTrue();
+    long before = store.link.bytesReceived();
+
+    assertThat(store.far.listAll("syncpoints", Set.of("run-0")).get()).hasSize(1);
+
+    assertThat(store.link.bytesReceived() - before).isLessThan(4L * NAMES.size());
   }
 
   @Test

@@ -2,6 +2,9 @@ package io.agentsync.internal.directory;
 
 import io.agentsync.journal.Space;
 import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -10,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /**
  * Gives waiting processes a cheap way to find out whether any journal has changed. In a small
@@ -75,7 +79,7 @@ final class DirectoryChanges {
 
   private OptionalLong lengths(String kind) {
     List<File> spaces = new ArrayList<>(List.of(new File(root, kind)));
-    for (File run : filesIn(new File(root, DirectoryLayout.RUNS))) {
+    for (File run : firstFilesIn(new File(root, DirectoryLayout.RUNS))) {
       spaces.add(new File(run, kind));
     }
     long version = 0;
@@ -91,6 +95,19 @@ final class DirectoryChanges {
       }
     }
     return OptionalLong.of(version);
+  }
+
+  /** Returns enough files to show that there are too many, without listing thousands of jobs. */
+  private static List<File> firstFilesIn(File directory) {
+    if (!directory.isDirectory()) {
+      return List.of();
+    }
+    try (Stream<Path> files = Files.list(directory.toPath())) {
+      return files.limit(FEW_FILES).map(Path::toFile).toList();
+    } catch (IOException | UncheckedIOException e) {
+      // Readers of the runs report the reason.
+      return List.of();
+    }
   }
 
   private static File[] filesIn(File directory) {

@@ -196,6 +196,15 @@ record DirectoryLayout(Path root) {
     return named(space, file, JOURNAL);
   }
 
+  /**
+   * Returns the ID that a file would have as a journal, without checking the ID or its spelling.
+   */
+  static Optional<String> likelyId(String file) {
+    return file.endsWith(JOURNAL)
+        ? Optional.of(FileNames.decode(file.substring(0, file.length() - JOURNAL.length())))
+        : Optional.empty();
+  }
+
   /** Returns the journal of a tombstone; empty if the file is not a tombstone. */
   static Optional<JournalName> tombstoneIn(Space space, Path file) {
     return named(space, file, TOMBSTONE);

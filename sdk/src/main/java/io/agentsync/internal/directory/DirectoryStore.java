@@ -13,6 +13,7 @@ import io.agentsync.journal.StoreCheckup;
 import io.agentsync.model.Check;
 import io.agentsync.model.Durability;
 import io.agentsync.model.Moment;
+import io.agentsync.model.Names;
 import io.agentsync.model.NotDurableException;
 import io.agentsync.model.Problem;
 import io.agentsync.model.StoreException;
@@ -33,7 +34,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -64,6 +68,7 @@ final class DirectoryStore implements JournalStore, StoreCheckup, SharedDirector
   private final JournalArchive archive;
   private final InstantSource clock;
   private final DirectoryChanges changes;
+  private final RunFinder runFinder;
   private final OwnFiles own = new OwnFiles();
   private final FileLocks locks = new FileLocks();
   private final DirectoryJournal.FileOpener files;
@@ -97,6 +102,7 @@ final class DirectoryStore implements JournalStore, StoreCheckup, SharedDirector
     this.files = files;
     this.clock = clock;
     this.changes = new DirectoryChanges(layout.root(), clock);
+    this.runFinder = new RunFinder(layout);
     if (locationExists() && !Files.isDirectory(layout.root())) {
       throw new StoreException(
           location(), "is a file, not a directory. Specify a directory as the store.", null);
@@ -316,6 +322,34 @@ final class DirectoryStore implements JournalStore, StoreCheckup, SharedDirector
           .debug("The journals in {} cannot be listed.", space, e);
       return true;
     }
+  }
+
+  @Override
+  public List<Space> spacesInUse(String kind) {
+    return Stream.concat(Stream.of(Space.of(kind)), runFinder.spaces(kind).stream())
+        .sorted()
+        .toList();
+  }
+
+  @Override
+  public List<String> lastIds(Space space, int most) {
+    Path directory = layout.space(space);
+    // The heap sorts only as far as needed, and only the last files are opened.
+    Queue<String> ids = new PriorityQueue<>(Comparator.reverseOrder());
+    StateFiles.names(directory).forEach(file -> DirectoryLayout.likelyId(file).ifPresent(ids::add));
+    Set<String> last = new TreeSet<>();
+    while (last.size() < most && !ids.isEmpty()) {
+      Optional.of(ids.remove())
+          .filter(Names::allowed)
+          .filter(id -> isListed(space.journal(id), directory))
+          .ifPresent(last::add);
+    }
+    return List.copyOf(last);
+  }
+
+  private boolean isListed(JournalName name, Path directory) {
+    Path file = DirectoryLayout.journalIn(directory, name);
+    return StateFiles.isThere(file) && isListed(name.space(), file);
   }
 
   @Override

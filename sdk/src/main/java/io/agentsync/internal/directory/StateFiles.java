@@ -24,6 +24,7 @@ import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -260,6 +261,15 @@ final class StateFiles {
     }
     files.sort(null);
     return files;
+  }
+
+  /** Returns the names in a directory, unsorted, which is much faster than {@link #list}. */
+  static List<String> names(Path directory) {
+    String[] names = directory.toFile().list();
+    // A File does not say why it failed.
+    return names != null
+        ? Arrays.asList(names)
+        : list(directory).stream().map(it -> String.valueOf(it.getFileName())).toList();
   }
 
   /** Returns whether a directory holds such a file, or cannot be listed. Stops at the first one. */

@@ -42,6 +42,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -242,7 +243,9 @@ public final class AgentFacts implements Facts.Registry {
   }
 
   private Set<String> readNames() {
-    return AgentJournals.all(store, scope, stray -> {}).stream()
+    Space space = AgentJournals.in(scope);
+    // Looking for strays, as a survey does, would mean looking at every run and job.
+    return Stream.concat(store.tombstones(space).stream(), store.list(space).stream())
         .map(JournalName::id)
         .collect(Collectors.toSet());
   }

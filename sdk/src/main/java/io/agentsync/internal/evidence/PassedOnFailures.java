@@ -16,6 +16,7 @@ import io.agentsync.model.TimeSource;
 import io.agentsync.model.text.ExitCodes;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -28,7 +29,9 @@ public final class PassedOnFailures {
   private final String worker;
 
   public PassedOnFailures(JournalStore store, TimeSource time, Space run, String worker) {
-    this.view = StoreView.of(new CombinedStore(store.withShortTimeout()));
+    this.view =
+        StoreView.of(new CombinedStore(store.withShortTimeout()))
+            .focusedOn(SyncSpaces.jobsOf(List.of(run)));
     this.time = time;
     this.run = SyncSpaces.syncPoints(run);
     this.worker = worker;
@@ -36,7 +39,7 @@ public final class PassedOnFailures {
 
   /** Returns the failed wait that an exception names. This reads only that wait. */
   public Optional<Failure> at(String syncId) {
-    Surroundings store = new Surroundings(view, time);
+    Surroundings store = Surroundings.ofWaits(view, time);
     store.readUnlessFitting(Map.of(run.journal(syncId), any -> true));
     return store.subject(run.journal(syncId)).flatMap(this::waitAt).flatMap(this::failure);
   }
@@ -46,12 +49,11 @@ public final class PassedOnFailures {
     if (code == 0 || ExitCodes.isSignal(code)) {
       return Optional.empty();
     }
-    return new Surroundings(view, time)
-        .in(run).stream()
-            .flatMap(point -> waitAt(point).stream())
-            .max(Comparator.comparing(Sighting::at))
-            .filter(wait -> FailedBlockRules.follows(exit(), wait))
-            .flatMap(this::failure);
+    return Surroundings.ofWaits(view, time).in(run).stream()
+        .flatMap(point -> waitAt(point).stream())
+        .max(Comparator.comparing(Sighting::at))
+        .filter(wait -> FailedBlockRules.follows(exit(), wait))
+        .flatMap(this::failure);
   }
 
   private LastSign exit() {

@@ -59,10 +59,15 @@ public final class Surroundings {
   /** After this many batches, letting the view read ahead is likely to take fewer requests. */
   private static final int MOST_BATCHES = 4;
 
-  private final StoreView store;
-  private final SyncPointReader reader;
+  private final StoreView source;
   private final TimeSource time;
   private final Supplier<Collection<String>> currentJobs;
+
+  /** Whether so few waits are explained that other places are looked up, instead of listed. */
+  private final boolean few;
+
+  private StoreView store;
+  private @Nullable Set<String> focus;
   private final Map<Space, Set<JournalName>> listed = new HashMap<>();
   private final Set<Space> recent = new HashSet<>();
   private Map<JournalName, Known> known = new HashMap<>();
@@ -72,21 +77,44 @@ public final class Surroundings {
   private long bytes;
   private long cost;
   private int batches;
+  private int lookUps;
   private Predicate<String> ofInterest = agent -> true;
 
   private record Known(@Nullable Long version, Optional<Subject> subject, long bytes) {}
 
-  /** Creates the surroundings of a waiting process, which spends no request on listing the jobs. */
-  public Surroundings(StoreView source, TimeSource time) {
-    this(source, time, () -> source.onOneMachine() ? JobJournals.current(source) : List.of());
+  /** Creates the surroundings for a report on many spaces, which knows the current jobs. */
+  public Surroundings(StoreView source, TimeSource time, Supplier<Collection<String>> currentJobs) {
+    this(source, time, currentJobs, false);
   }
 
-  /** Creates surroundings that also look for agents in the given jobs. */
-  public Surroundings(StoreView source, TimeSource time, Supplier<Collection<String>> currentJobs) {
-    this.currentJobs = currentJobs;
-    this.store = source.whole();
-    this.reader = new SyncPointReader(store);
+  private Surroundings(
+      StoreView source, TimeSource time, Supplier<Collection<String>> currentJobs, boolean few) {
+    this.source = source;
     this.time = time;
+    this.currentJobs = currentJobs;
+    this.few = few;
+    this.store = source.whole();
+  }
+
+  /** Creates the surroundings of a waiting process, which spends no request on finding jobs. */
+  static Surroundings ofWaits(StoreView source, TimeSource time) {
+    return source.onOneMachine()
+        ? ofOneSpace(source, time)
+        : new Surroundings(source, time, List::of, true);
+  }
+
+  /** Creates the surroundings for a report on one space, which lists only a few jobs. */
+  public static Surroundings ofOneSpace(StoreView source, TimeSource time) {
+    return new Surroundings(
+        source, time, () -> source.lastIds(JobJournals.CURRENT, MOST_FOLLOWED_RUNS), true);
+  }
+
+  /** Lists only the given jobs together from now on. */
+  void focusOn(Set<String> wanted) {
+    if (!wanted.equals(focus)) {
+      focus = wanted;
+      store = source.focusedOn(wanted).whole();
+    }
   }
 
   /**
@@ -106,6 +134,7 @@ public final class Surroundings {
     bytes = 0;
     cost = 0;
     batches = 0;
+    lookUps = 0;
     store.refresh();
   }
 
@@ -163,30 +192,55 @@ public final class Surroundings {
     return scopes.map(SyncSpaces::syncPoints).toList();
   }
 
-  /**
-   * Returns the sync points of an ID in the {@link #counterparts} or, without a run, in a few jobs.
-   */
+  /** Returns the sync points of an ID in the {@link #placesAcrossJobs}. */
   private List<Subject> acrossJobs(Space own, String syncId) {
-    List<Space> places =
-        own.run().isPresent()
-            ? counterparts(own)
+    List<JournalName> names = placesAcrossJobs(own.journal(syncId)).toList();
+    List<JournalName> unknown = names.stream().filter(it -> !known.containsKey(it)).toList();
+    if (!few || store.onOneMachine()) {
+      read(unknown.stream().filter(this::exists).toList(), Long.MAX_VALUE);
+    } else if (!unknown.isEmpty()) {
+      lookUp(unknown, own);
+    }
+    return subjects(names);
+  }
+
+  /** Returns the same ID in the {@link #counterparts} or, without a run, in a few jobs. */
+  private Stream<JournalName> placesAcrossJobs(JournalName point) {
+    Stream<Space> places =
+        point.space().run().isPresent()
+            ? counterparts(point.space()).stream()
             : jobs().descendingSet().stream()
                 .limit(MOST_FOLLOWED_RUNS)
-                .map(id -> SyncSpaces.syncPoints(Scope.ofJob(id)))
-                .toList();
+                .map(id -> SyncSpaces.syncPoints(Scope.ofJob(id)));
+    return places.map(it -> it.journal(point.id()));
+  }
+
+  /**
+   * Reads names that rarely exist, without listing their spaces. A second call covers the other
+   * sync points too, so that many waits do not take a request each.
+   */
+  private void lookUp(List<JournalName> wanted, Space own) {
+    Stream<JournalName> others =
+        lookUps++ == 0
+            ? Stream.empty()
+            : Stream.concat(Stream.of(own), recent.stream())
+                .flatMap(space -> list(space).stream())
+                .flatMap(this::placesAcrossJobs);
     List<JournalName> names =
-        places.stream()
-            .map(it -> it.journal(syncId))
-            .filter(it -> known.containsKey(it) || exists(it))
+        Stream.concat(wanted.stream(), others)
+            .filter(it -> !known.containsKey(it))
+            .distinct()
             .toList();
-    read(names, Long.MAX_VALUE);
-    return subjects(names);
+    read(new SyncPointReader(store.fresh().prefetch(names)), names, Map.of(), Long.MAX_VALUE);
   }
 
   private boolean exists(JournalName name) {
     Space space = name.space();
-    return (!space.inJob() || jobs().contains(space.run().orElseThrow()))
-        && list(space).contains(name);
+    return (!space.inJob() || isCurrent(space.run().orElseThrow())) && list(space).contains(name);
+  }
+
+  private boolean isCurrent(String job) {
+    return few && jobs == null ? JobJournals.isCurrent(store, job) : jobs().contains(job);
   }
 
   private NavigableSet<String> jobs() {
@@ -276,7 +330,7 @@ public final class Surroundings {
     if (own.inJob()) {
       return Set.of();
     }
-    List<Space> all = spaces == null ? store.spaces(own.kind()).stream().sorted().toList() : spaces;
+    List<Space> all = spaces == null ? spacesOf(own.kind()) : spaces;
     cost += spaces == null ? all.size() : 0;
     spaces = all;
     int middle = own.run().isEmpty() ? all.size() : Math.abs(Collections.binarySearch(all, own));
@@ -287,12 +341,16 @@ public final class Surroundings {
     return others;
   }
 
+  private List<Space> spacesOf(String kind) {
+    return (few ? store.spacesInUse(kind) : store.spaces(kind)).stream().sorted().toList();
+  }
+
   private Set<JournalName> list(Space space) {
     if (!listed.containsKey(space)) {
       Set<JournalName> names = new LinkedHashSet<>();
       listed.put(space, names);
       try {
-        names.addAll(reader.list(space, MOST_SYNC_POINTS));
+        names.addAll(new SyncPointReader(store).list(space, MOST_SYNC_POINTS));
       } catch (StoreUnreachableException e) {
         listed.remove(space);
         throw e;
@@ -310,7 +368,7 @@ public final class Surroundings {
     List<JournalName> changed = keepUnchanged(names, versions, mostBytes == MOST_BYTES);
     boolean announce = !changed.isEmpty() && bytes < mostBytes && batches++ < MOST_BATCHES;
     read(
-        announce ? new SyncPointReader(store.prefetch(changed)) : reader,
+        new SyncPointReader(announce ? store.prefetch(changed) : store),
         changed,
         versions,
         mostBytes);

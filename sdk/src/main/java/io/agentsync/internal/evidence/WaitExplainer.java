@@ -98,7 +98,7 @@ public final class WaitExplainer {
   private final Surroundings surroundings;
   private final AgentMemory memory;
   private final PauseLog pauses = new PauseLog();
-  private boolean watchesJobs;
+  private Set<String> jobs = Set.of();
   private long listed;
   private long refreshed;
   private long restedAt = System.nanoTime();
@@ -168,7 +168,7 @@ public final class WaitExplainer {
     this.remote = !store.onOneMachine();
     this.pace = new ExplainerPace(remote);
     this.memory = AgentMemory.of(store, time);
-    this.surroundings = new Surroundings(store, time);
+    this.surroundings = Surroundings.ofWaits(store, time);
   }
 
   /**
@@ -267,8 +267,8 @@ public final class WaitExplainer {
     }
     long start = System.nanoTime();
     boolean wasCold = isCold();
-    // Only a wait in a job is worth the requests for the version of the jobs.
-    watchesJobs |= !remote || due.stream().anyMatch(each -> each.about().point().space().inJob());
+    jobs = SyncSpaces.jobsOf(due.stream().map(each -> each.about().point().space()).toList());
+    surroundings.focusOn(jobs);
     try {
       if (repeatAnswers(due)) {
         return;
@@ -334,12 +334,16 @@ public final class WaitExplainer {
   }
 
   private OptionalLong readVersion() {
+    if (remote && !jobs.isEmpty()) {
+      // Listing a few jobs again costs a server less than one version of all jobs.
+      return OptionalLong.empty();
+    }
     OptionalLong runs = store.version(SyncSpaces.SYNC_POINTS);
-    if (runs.isEmpty() || !watchesJobs) {
+    if (runs.isEmpty() || remote) {
       return runs;
     }
     return store.version(SyncSpaces.JOB_POINTS).stream()
-        .map(jobs -> 31 * jobs + runs.getAsLong())
+        .map(ofJobs -> 31 * ofJobs + runs.getAsLong())
         .findFirst();
   }
 
@@ -373,7 +377,7 @@ public final class WaitExplainer {
     Map<JournalName, Predicate<Subject>> awaited = new HashMap<>();
     due.forEach(each -> awaited.merge(each.about().point(), each.about()::is, Predicate::and));
     surroundings.readUnlessFitting(awaited);
-    Registries read = new Registries(store, time, memory);
+    Registries read = new Registries(store.focusedOn(jobs), time, memory);
     read.prefetch(likelyAgents(due));
     if (remote) {
       early = earlyAnswers(due, read);
@@ -396,6 +400,7 @@ public final class WaitExplainer {
   /** Returns the agents of the waits, and those that the last diagnosis needed. */
   private Set<ScopedName> likelyAgents(List<Question> due) {
     Set<ScopedName> likely = new HashSet<>(lastAsked());
+    likely.removeIf(it -> it.scope().job().filter(job -> !jobs.contains(job)).isPresent());
     for (Question question : due) {
       // The workers that have delivered explain nothing.
       surroundings

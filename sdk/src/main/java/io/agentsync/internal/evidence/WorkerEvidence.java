@@ -111,8 +111,10 @@ public record WorkerEvidence(JournalStore store, TimeSource time, Scope scope) {
   private Map<String, RootCause> derive(GatherSnapshot gather, List<String> workers) {
     SyncStatus status = gather.status().point();
     JournalName name = SyncSpaces.syncPoints(scope).journal(status.syncId());
-    StoreView view = StoreView.of(new CombinedStore(store.withShortTimeout()));
-    Surroundings surroundings = new Surroundings(view, time);
+    StoreView view =
+        StoreView.of(new CombinedStore(store.withShortTimeout()))
+            .focusedOn(SyncSpaces.jobsOf(List.of(name.space())));
+    Surroundings surroundings = Surroundings.ofWaits(view, time);
     surroundings.readUnlessFitting(Map.of(name, any -> true));
     Generation ended = surroundings.subject(name).flatMap(Subject::newest).orElse(null);
     if (!(ended instanceof Gather) || ended.number() != status.generation()) {

@@ -147,7 +147,7 @@ public final class AgentReader {
   public Map<Scope, RegistrySurvey> surveys(
       Collection<Scope> scopes, BiConsumer<JournalName, AgentState> journals) {
     record Listed(Scope scope, Collection<JournalName> names, List<Problem> problems) {}
-    StoreView all = store.whole();
+    StoreView all = store.whole(scopes.stream().map(AgentJournals::in).toList());
     List<Listed> registries = new ArrayList<>();
     for (Scope each : scopes) {
       List<Problem> problems = new ArrayList<>();

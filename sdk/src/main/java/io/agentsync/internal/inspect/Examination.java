@@ -77,7 +77,7 @@ public final class Examination {
     this.time = time;
     this.reader = reader;
     this.agents = new Registries(this.store, time);
-    this.runs = new Surroundings(this.store, time, jobs::current);
+    this.runs = jobs.surroundings(this.store, time);
   }
 
   /** Passes on the result for each space, in the given order. */

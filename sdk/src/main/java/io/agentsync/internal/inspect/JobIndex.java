@@ -2,12 +2,14 @@ package io.agentsync.internal.inspect;
 
 import io.agentsync.internal.diagnosis.CanceledJob;
 import io.agentsync.internal.evidence.Registries;
+import io.agentsync.internal.evidence.Surroundings;
 import io.agentsync.internal.follow.JobJournals;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.Space;
+import io.agentsync.model.TimeSource;
 import io.agentsync.model.report.Cancellation;
 import io.agentsync.model.report.Roster;
 import io.agentsync.model.report.ScopedName;
@@ -34,6 +36,7 @@ public final class JobIndex {
   private final StoreView store;
   private final Scope covered;
   private boolean withHistory;
+  private boolean oneSpace;
   private @Nullable Collection<String> current;
   private @Nullable Map<String, Cancellation> cancellations;
 
@@ -47,6 +50,19 @@ public final class JobIndex {
   public JobIndex withHistory() {
     withHistory = true;
     return this;
+  }
+
+  /** Covers only the waits of its own scope, even if that is neither a run nor a job. */
+  JobIndex ofOneSpace() {
+    oneSpace = true;
+    return this;
+  }
+
+  /** Returns what may explain the waits that the report covers. */
+  Surroundings surroundings(StoreView view, TimeSource time) {
+    return oneSpace || covered.run().isPresent()
+        ? Surroundings.ofOneSpace(view, time)
+        : new Surroundings(view, time, this::current);
   }
 
   public Collection<String> current() {

@@ -107,7 +107,9 @@ public final class StoreInspector {
           all.add(own);
           return List.of(new InSpace(point.space(), all, List.of()));
         };
-    Examined read = new Examination(store, time, jobsFor(point), ownLast).examine(point.space());
+    Examined read =
+        new Examination(store.whole(List.of(point.space())), time, jobsFor(point), ownLast)
+            .examine(point.space());
     Subject subject = read.subjects().get(read.subjects().size() - 1);
     List<Explanation> causes =
         read.causes().stream().filter(it -> it.cause().concerns(subject.status())).toList();
@@ -121,7 +123,7 @@ public final class StoreInspector {
       return newest;
     }
     String place = point.space().in(store.location());
-    StoreView view = store.whole();
+    StoreView view = store.whole(List.of(point.space()));
     return new EarlierGeneration(view, time, point, generation, audience)
         .diagnose(subjects.read(view, point.space()))
         .orElseThrow(() -> new UnknownSyncPointException(point.id(), generation, place));
@@ -137,7 +139,7 @@ public final class StoreInspector {
               : store.spaces(SyncSpaces.SYNC_POINTS));
     }
     List<Subject> points = new ArrayList<>();
-    StoreView view = store.whole();
+    StoreView view = store.whole(spaces);
     subjects.read(view, spaces, false).forEach(read -> points.addAll(read.subjects()));
     return BlockedAgents.at(points, new Registries(view, time));
   }
@@ -160,9 +162,10 @@ public final class StoreInspector {
   /** Explains all records of a sync point, also of one that was cleaned up. */
   public Story story(JournalName point) {
     JobIndex jobs = jobsFor(point);
+    List<Space> spaces = List.of(point.space());
     return history
         .read(point)
-        .story(point, time.now(), jobs, failures(store.whole(), jobs, List.of(point.space())))
+        .story(point, time.now(), jobs, failures(store.whole(spaces), jobs, spaces))
         .orElseThrow(() -> unknown(point));
   }
 
@@ -175,7 +178,7 @@ public final class StoreInspector {
   }
 
   private JobIndex jobsFor(JournalName point) {
-    return new JobIndex(store, SyncSpaces.scopeOf(point.space()));
+    return new JobIndex(store, SyncSpaces.scopeOf(point.space())).ofOneSpace();
   }
 
   private FailureCollector failures(StoreView view, JobIndex jobs, List<Space> spaces) {

@@ -68,6 +68,11 @@ final class BatchedView extends ServerView {
   }
 
   @Override
+  public StoreView whole(Collection<Space> spaces) {
+    return listsAll ? this : super.whole(spaces);
+  }
+
+  @Override
   public boolean isThreadSafe() {
     return false;
   }
@@ -124,6 +129,11 @@ final class BatchedView extends ServerView {
   @Override
   public List<Space> spaces(String kind, Set<String> skipped) {
     return spaces(kind);
+  }
+
+  @Override
+  public List<Space> spacesInUse(String kind) {
+    return ahead.catalogOfAll(kind).map(Catalog::spaces).orElseGet(() -> store.spacesInUse(kind));
   }
 
   @Override

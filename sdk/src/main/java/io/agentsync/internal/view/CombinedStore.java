@@ -239,12 +239,24 @@ public final class CombinedStore extends ReadOnlyStore {
 
   @Override
   public List<Space> spaces(String kind, Set<String> skipped) {
-    List<Space> own = store.spaces(kind, skipped);
+    return spacesOfBoth(kind, each -> store.spaces(each, skipped));
+  }
+
+  @Override
+  public List<Space> spacesInUse(String kind) {
+    return spacesOfBoth(kind, store::spacesInUse);
+  }
+
+  private static List<Space> spacesOfBoth(String kind, Function<String, List<Space>> spaces) {
+    List<Space> own = spaces.apply(kind);
     return combines(kind)
-        ? union(
-            own,
-            store.spaces(gathersOf(kind), skipped).stream().map(SyncSpaces::syncPoints).toList())
+        ? union(own, spaces.apply(gathersOf(kind)).stream().map(SyncSpaces::syncPoints).toList())
         : own;
+  }
+
+  @Override
+  public List<String> lastIds(Space space, int most) {
+    return combines(space) ? super.lastIds(space, most) : store.lastIds(space, most);
   }
 
   @Override

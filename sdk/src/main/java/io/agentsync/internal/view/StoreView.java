@@ -69,6 +69,11 @@ public abstract sealed class StoreView permits DirectView, ServerView {
   /** Returns a view for a pass over much of the store, which is this view if it is one already. */
   public abstract StoreView whole();
 
+  /** Like {@link #whole()}, but a new pass lists no other jobs than those of the given spaces. */
+  public StoreView whole(Collection<Space> spaces) {
+    return focusedOn(SyncSpaces.jobsOf(spaces)).whole();
+  }
+
   /** Starts a new pass over much of the store, including the archived journals. */
   public abstract StoreView wholeWithHistory();
 
@@ -155,6 +160,14 @@ public abstract sealed class StoreView permits DirectView, ServerView {
 
   public List<Space> spaces(String kind, Set<String> skipped) {
     return store.spaces(kind, skipped);
+  }
+
+  public List<Space> spacesInUse(String kind) {
+    return store.spacesInUse(kind);
+  }
+
+  public List<String> lastIds(Space space, int most) {
+    return store.lastIds(space, most);
   }
 
   public List<JournalName> list(Space space) {

@@ -4,8 +4,11 @@ import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Space;
 import io.agentsync.model.text.Scope;
+import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
 
 /** The two kinds of spaces in which agents wait. Within a run, they share their IDs (G-1). */
 public final class SyncSpaces {
@@ -28,6 +31,11 @@ public final class SyncSpaces {
   /** Returns the run or job that a space of any kind belongs to. */
   public static Scope scopeOf(Space space) {
     return new Scope(space.run(), space.inJob());
+  }
+
+  /** Returns the IDs of the jobs that some spaces belong to. */
+  public static Set<String> jobsOf(Collection<Space> spaces) {
+    return spaces.stream().flatMap(it -> scopeOf(it).job().stream()).collect(Collectors.toSet());
   }
 
   /**

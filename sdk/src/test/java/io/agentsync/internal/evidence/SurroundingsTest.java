@@ -26,7 +26,7 @@ class SurroundingsTest {
         sync.meet("p", "a", Set.of("a"));
       }
       Surroundings known =
-          new Surroundings(
+          Surroundings.ofWaits(
               StoreView.of(Engines.open(location, Durability.PROCESS)), new ManualTime());
       known.in(space);
       sync.meet("p", "a", Set.of("a"));

@@ -143,7 +143,7 @@ class SyncPointReaderTest {
     moveForRotation();
     rotateAfterEach(1);
 
-    assertThat(new Surroundings(StoreView.of(store.plain()), time).in(SPACE))
+    assertThat(Surroundings.ofOneSpace(StoreView.of(store.plain()), time).in(SPACE))
         .singleElement()
         .satisfies(point -> assertThat(point.seen()).containsOnlyKeys("early", "z"));
   }

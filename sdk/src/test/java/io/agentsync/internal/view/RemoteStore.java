@@ -44,7 +44,10 @@ public final class RemoteStore {
     try {
       return switch (method.getName()) {
         case "onOneMachine" -> false;
-        case "listAll" -> Optional.of(listAll((String) arguments[0]));
+        case "listAll" ->
+            arguments.length == 1
+                ? Optional.of(listAll((String) arguments[0]))
+                : InvocationHandler.invokeDefault(proxy, method, arguments);
         case "readAll", "readSessions" -> InvocationHandler.invokeDefault(proxy, method, arguments);
         default -> method.invoke(behind, arguments);
       };
