@@ -69,8 +69,14 @@ final class JobScript implements AutoCloseable {
 
   /** Returns the tool, with the state of its mail in a directory of this name. */
   Tool toolRemembering(String state) {
+    return toolCachingIn(Path.of("/dev/null"), state);
+  }
+
+  Tool toolCachingIn(Path cache, String state) {
     return Tool.in(
             Map.of(
+                "XDG_CACHE_HOME",
+                cache.toString(),
                 "AGENT_SYNC_STORE",
                 store().toString(),
                 "XDG_STATE_HOME",
@@ -115,7 +121,15 @@ final class JobScript implements AutoCloseable {
       }
       case "poll" -> poll(scope, step);
       case "cleanup" -> run(step.arguments());
-      case "deliver", "gather", "arrive", "excuse", "abort", "force", "reopen", "cancel" ->
+      case "deliver",
+          "gather",
+          "arrive",
+          "excuse",
+          "abort",
+          "force",
+          "reopen",
+          "resume",
+          "cancel" ->
           run(Tool.plus(step.arguments(), scope.arguments().toArray(String[]::new)));
       default -> order(scope, step);
     }

@@ -62,6 +62,15 @@ final class RandomJobSteps {
     return steps.get(random.nextInt(steps.size()));
   }
 
+  /** Returns the steps in which the workers deliver, and a lead collects their results. */
+  List<String> toTheEnd() {
+    return List.of(
+        "shutdown",
+        "deliver facts --agent solar",
+        "deliver facts --agent wind" + any("", "", " --fail oops"),
+        "poll " + plan + " within 10m");
+  }
+
   private void addStepsOfLead(Scope scope, List<String> steps) {
     if (!script.isRunning(scope, "boss")) {
       add(steps, 10, any("block", "subclass", "exec", "unregistered") + " boss");

@@ -50,7 +50,8 @@ class ScreensTest {
       Survey survey = store.admin().reports().survey();
       Diagnoses diagnosis = store.admin().reports().diagnoseAll();
       List<AgentEntry> agents = store.admin().reports().agents().agents();
-      ProgressMark progress = new ProgressReader(store.admin(), ScreenStore.NOW).ofAgents(agents);
+      ProgressMark progress =
+          new ProgressReader(store.admin().reports(), ScreenStore.NOW).ofAgents(agents);
       PollResult.Snapshot seen =
           new PollResult.Snapshot(ScreenStore.NOW, survey, agents, progress, Optional.empty());
       for (ScreenSize size : List.of(size(40, 10), size(80, 24), size(120, 40), size(200, 60))) {

@@ -1,8 +1,8 @@
 package io.agentsync.admin;
 
+import io.agentsync.internal.inspect.JobIndex;
 import io.agentsync.internal.inspect.health.LaterSuccesses;
 import io.agentsync.internal.inspect.health.VanishedFailures;
-import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.Journal;
 import io.agentsync.model.Cause;
@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -39,18 +40,18 @@ import java.util.stream.Collectors;
 public final class HealthReports {
   private static final int MOST_FAILURES = 10;
 
-  private final StoreView store;
+  private final Supplier<JobIndex> jobs;
   private final TimeSource time;
   private final Scope scope;
 
-  private HealthReports(StoreView store, TimeSource time, Scope scope) {
-    this.store = store;
+  HealthReports(Supplier<JobIndex> jobs, TimeSource time, Scope scope) {
+    this.jobs = jobs;
     this.time = time;
     this.scope = scope;
   }
 
   public static HealthReports of(StoreAdmin admin) {
-    return new HealthReports(admin.combined, admin.time, admin.scope());
+    return admin.reports().health();
   }
 
   /**
@@ -84,8 +85,9 @@ public final class HealthReports {
   public static Details details(StoreAdmin admin, Duration forgetAfter) {
     List<String> causes = new ArrayList<>();
     List<String> failures = new ArrayList<>();
-    Survey survey = admin.reports().surveyWithAgents();
-    for (Incident each : incidents(admin, survey, forgetAfter)) {
+    Reports reports = admin.reports().inOnePass();
+    Survey survey = reports.surveyWithAgents();
+    for (Incident each : reports.health().incidents(survey, forgetAfter)) {
       HealthProblem problem = each.problem();
       Cause cause = problem.cause().orElse(null);
       if (cause != null && cause.over()) {
@@ -108,16 +110,16 @@ public final class HealthReports {
    * @throws StoreException if part of the store cannot be read
    */
   public static List<Cause> currentCauses(StoreAdmin admin, Duration forgetAfter) {
-    return incidents(admin, admin.reports().surveyWithAgents(), forgetAfter).stream()
+    Reports reports = admin.reports().inOnePass();
+    return reports.health().incidents(reports.surveyWithAgents(), forgetAfter).stream()
         .flatMap(it -> it.problem().cause().stream())
         .toList();
   }
 
-  private static List<Incident> incidents(StoreAdmin admin, Survey survey, Duration forgetAfter) {
+  private List<Incident> incidents(Survey survey, Duration forgetAfter) {
     StoreAdmin.requireReadable(survey.problems());
-    HealthCheck check =
-        new HealthCheck(Optional.empty(), Optional.empty(), admin.time.now().wall());
-    return of(admin).stillCounting(check.incidents(survey), survey.points(), forgetAfter);
+    HealthCheck check = new HealthCheck(Optional.empty(), Optional.empty(), time.now().wall());
+    return stillCounting(check.incidents(survey), survey.points(), forgetAfter);
   }
 
   /** Returns the problems that still count. */
@@ -127,7 +129,7 @@ public final class HealthReports {
 
   private List<Incident> stillCounting(
       List<Incident> all, List<WaitStatus> waits, Duration forgetAfter) {
-    LaterSuccesses later = new LaterSuccesses(store, waits);
+    LaterSuccesses later = new LaterSuccesses(jobs.get(), waits);
     Map<Scope, Set<String>> ids = new HashMap<>();
     waits.forEach(
         it -> ids.computeIfAbsent(it.scope(), any -> new HashSet<>()).add(it.status().syncId()));
@@ -169,7 +171,7 @@ public final class HealthReports {
    */
   public List<Incident> vanishedSince(
       Instant since, Diagnoses found, Collection<Problem> problems) {
-    return new VanishedFailures(store, time, scope, since)
+    return new VanishedFailures(jobs.get(), time, since)
         .besides(found.waits(), problems).stream()
             .map(
                 it ->

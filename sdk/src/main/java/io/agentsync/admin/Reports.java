@@ -1,5 +1,6 @@
 package io.agentsync.admin;
 
+import io.agentsync.internal.inspect.JobIndex;
 import io.agentsync.internal.inspect.OperatorRepairs;
 import io.agentsync.internal.inspect.StoreInspector;
 import io.agentsync.internal.inspect.health.StoreSurveyor;
@@ -10,6 +11,7 @@ import io.agentsync.model.AgentActivity;
 import io.agentsync.model.Arguments;
 import io.agentsync.model.Names;
 import io.agentsync.model.SyncRepair;
+import io.agentsync.model.TimeSource;
 import io.agentsync.model.report.Diagnoses;
 import io.agentsync.model.report.Roster;
 import io.agentsync.model.report.ScopedName;
@@ -21,10 +23,13 @@ import io.agentsync.model.report.WaitRepair;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Scope;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * The results of {@link StoreAdmin} in the form that the tool presents: each cause has its actions,
@@ -38,26 +43,58 @@ public final class Reports {
   private final StoreInspector inspector;
   private final StoreSurveyor surveyor;
   private final OperatorRepairs repairs;
+  private final TimeSource time;
+  private final Function<Scope, JobIndex> indexes;
 
-  Reports(Space space, StoreInspector inspector, StoreSurveyor surveyor, OperatorRepairs repairs) {
-
+  Reports(
+      Space space,
+      StoreInspector inspector,
+      StoreSurveyor surveyor,
+      OperatorRepairs repairs,
+      TimeSource time,
+      Function<Scope, JobIndex> indexes) {
     this.space = space;
     this.scope = SyncSpaces.scopeOf(space);
     this.inspector = inspector;
     this.surveyor = surveyor;
     this.repairs = repairs;
+    this.time = time;
+    this.indexes = indexes;
+  }
+
+  /**
+   * Returns the reports for one command. They list the jobs, and check the finished ones for
+   * changes, only once between them. That object is not thread-safe.
+   */
+  public Reports inOnePass() {
+    Map<Scope, JobIndex> known = new HashMap<>();
+    return new Reports(
+        space, inspector, surveyor, repairs, time, it -> known.computeIfAbsent(it, indexes));
+  }
+
+  JobIndex index() {
+    return indexes.apply(scope);
+  }
+
+  public HealthReports health() {
+    return new HealthReports(this::index, time, scope);
   }
 
   public Survey survey() {
-    return surveyor.survey(scope);
+    return surveyor.survey(index());
   }
 
   Survey surveyWithAgents() {
-    return surveyor.surveyWithAgents(scope);
+    return surveyor.surveyWithAgents(index());
   }
 
   public Diagnoses diagnoseAll() {
-    return surveyor.diagnoseAll(scope);
+    return diagnoseAll(any -> true);
+  }
+
+  /** Keeps only some of the diagnoses of the waits, to save memory. */
+  public Diagnoses diagnoseAll(Predicate<WaitDiagnosis> wanted) {
+    return surveyor.diagnoseAll(index(), wanted);
   }
 
   /**
@@ -65,7 +102,7 @@ public final class Reports {
    * jobs.
    */
   public Roster agents() {
-    return inspector.agents().roster(scope);
+    return inspector.agents().roster(index());
   }
 
   /** Returns the activities of agents in any jobs. */
@@ -75,19 +112,19 @@ public final class Reports {
 
   /** Returns where the agents of some jobs are blocked. {@link Scope#NONE} stands for all runs. */
   public Map<ScopedName, String> waitingAgents(Set<Scope> registries) {
-    return inspector.waitingAgents(registries);
+    return inspector.waitingAgents(registries, index());
   }
 
   public List<WaitStatus> findInAllRuns(String syncId) {
-    return inspector.everywhere(point(syncId).id());
+    return inspector.everywhere(point(syncId).id(), indexes.apply(Scope.NONE));
   }
 
   public WaitHistory statistics() {
-    return inspector.statistics(scope).take();
+    return inspector.statistics(index()).take();
   }
 
   public WaitHistory timeline(Optional<String> syncId) {
-    return inspector.statistics(scope).timeline(syncId);
+    return inspector.statistics(index()).timeline(syncId);
   }
 
   public WaitStatus status(String syncId) {

@@ -9,9 +9,12 @@ import io.agentsync.internal.follow.AgentReader;
 import io.agentsync.internal.follow.JobJournals;
 import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.inspect.GatherReader;
+import io.agentsync.internal.inspect.JobCache;
+import io.agentsync.internal.inspect.JobIndex;
 import io.agentsync.internal.inspect.OperatorRepairs;
 import io.agentsync.internal.inspect.StoreCheck;
 import io.agentsync.internal.inspect.StoreInspector;
+import io.agentsync.internal.inspect.SurveyFiles;
 import io.agentsync.internal.inspect.cleanup.StoreCleanup;
 import io.agentsync.internal.inspect.health.StoreSurveyor;
 import io.agentsync.internal.session.ArrivalLog;
@@ -100,6 +103,7 @@ public final class StoreAdmin {
   private final ArrivalLog arrivals;
   private final AgentReader agents;
   private final StoreInspector inspector;
+  private final JobCache cache;
   private final Reports reports;
   private final String operator;
   private volatile Progress progress = Progress.NONE;
@@ -129,9 +133,15 @@ public final class StoreAdmin {
     this.agents = new AgentReader(store, this.time, scope());
     this.inspector = new StoreInspector(combined, this.time, audience);
     OperatorRepairs repairs = new OperatorRepairs(store, inspector, handle, this.time, operator);
+    this.cache = new JobCache(store, audience, new JobSettler(this.time, audience));
     this.reports =
         new Reports(
-            space, inspector, new StoreSurveyor(combined, this.time, audience, inspector), repairs);
+            space,
+            inspector,
+            new StoreSurveyor(this.time, audience, inspector),
+            repairs,
+            this.time,
+            covered -> new JobIndex(combined, covered, Optional.of(cache)));
   }
 
   /** Returns the run or job that this instance covers. */
@@ -161,19 +171,22 @@ public final class StoreAdmin {
   }
 
   /**
-   * Enables a cache for surveys of many sync points, so that the next process only has to read what
-   * has changed.
+   * Saves what reports have found out about many sync points or jobs, so that the next process only
+   * has to read what has changed. Only the same build may be given these bytes again.
    *
    * @param load returns the bytes saved under a name; content that is not recognized is ignored
    * @param save saves bytes under a name
    */
   public void saveSurveys(Function<String, byte[]> load, BiConsumer<String, byte[]> save) {
-    inspector.saveSurveys(load, save);
+    SurveyFiles files = new SurveyFiles(store.location(), load, save);
+    inspector.saveSurveys(files);
+    cache.saveTo(files);
   }
 
   /** Sets who is told how far a long report or cleanup has come. */
   public void onProgress(Progress listener) {
     progress = Arguments.require("listener", listener);
+    cache.onProgress(listener);
   }
 
   /**
@@ -536,7 +549,7 @@ public final class StoreAdmin {
 
   /** Lists jobs and runs, for the tool. */
   public JobLists jobs() {
-    return new JobLists(combined, time, audience, scope());
+    return new JobLists(reports::index, time, audience);
   }
 
   /** Finds jobs and runs, and reads their stories, for the tool. */

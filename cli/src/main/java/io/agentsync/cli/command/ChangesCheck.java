@@ -12,7 +12,7 @@ import io.agentsync.admin.ReportedReasons.Example;
 import io.agentsync.admin.ReportedReasons.News;
 import io.agentsync.admin.ReportedReasons.Reported;
 import io.agentsync.admin.ReportedReasons.State;
-import io.agentsync.admin.StoreAdmin;
+import io.agentsync.admin.Reports;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.EmptyReport;
 import io.agentsync.cli.invocation.ExitCode;
@@ -178,8 +178,8 @@ final class ChangesCheck {
   }
 
   private ExitCode compare(AgentSynchronizer synchronizer, Duration forgetAfter) {
-    StoreAdmin admin = synchronizer.admin();
-    Diagnoses diagnosis = admin.reports().diagnoseAll();
+    Reports pass = synchronizer.admin().reports().inOnePass();
+    Diagnoses diagnosis = pass.diagnoseAll();
     Roster agents = diagnosis.roster();
     Set<Problem> problems = new LinkedHashSet<>(diagnosis.problems());
     problems.addAll(agents.problems());
@@ -187,7 +187,7 @@ final class ChangesCheck {
     if (diagnosis.points().isEmpty() && agents.agents().isEmpty() && problems.isEmpty()) {
       new EmptyReport(call, synchronizer).noStore().ifPresent(this::noStoreYet);
     }
-    HealthReports reports = HealthReports.of(admin);
+    HealthReports reports = pass.health();
     List<Incident> present = health.incidents(diagnosis);
     boolean healthy = reports.current(present, diagnosis, forgetAfter).isEmpty();
     State last = state.orElse(State.startingAt(health.now().minus(HealthCheck.FORGET_AFTER)));

@@ -2,6 +2,7 @@ package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.admin.HealthCheck;
+import io.agentsync.admin.Reports;
 import io.agentsync.cli.invocation.AbbreviatedId;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.EmptyReport;
@@ -103,7 +104,8 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
       }
       diagnosis = withEvidence(synchronizer, diagnosis);
       ProgressMark progress =
-          new ProgressReader(synchronizer.admin(), call.now()).ofDiagnoses(List.of(diagnosis));
+          new ProgressReader(synchronizer.admin().reports(), call.now())
+              .ofDiagnoses(List.of(diagnosis));
       call.answers()
           .print(
               new DiagnosisReport(
@@ -141,7 +143,8 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
   }
 
   private ExitCode all(AgentSynchronizer synchronizer) {
-    Diagnoses found = synchronizer.admin().reports().diagnoseAll();
+    Reports reports = synchronizer.admin().reports().inOnePass();
+    Diagnoses found = reports.diagnoseAll();
     Instant now = call.now();
     List<WaitDiagnosis> inOrder =
         SyncPointOrder.PROBLEMS.sort(found.points(), WaitDiagnosis::point, now);
@@ -154,7 +157,7 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
             all ? Integer.MAX_VALUE : 1,
             inOrder,
             found.problems(),
-            new ProgressReader(synchronizer.admin(), call.now()).ofDiagnoses(inOrder),
+            new ProgressReader(reports, call.now()).ofDiagnoses(inOrder),
             call.verbose());
     call.answers().print(report);
     if (inOrder.isEmpty() && report.healthy()) {

@@ -1,6 +1,7 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.admin.Reports;
 import io.agentsync.cli.html.TimelinePage;
 import io.agentsync.cli.html.WaterfallPage;
 import io.agentsync.cli.invocation.AbbreviatedId;
@@ -148,8 +149,9 @@ final class ExplainCommand extends Subcommand<ExitCode> {
       Optional<String> syncId = id.map(GenerationId::syncId);
       syncId.ifPresent(
           one -> call.store().ask(synchronizer, one, () -> synchronizer.admin().story(one)));
-      WaitHistory timeline = synchronizer.admin().reports().timeline(syncId);
-      Survey survey = synchronizer.admin().reports().survey();
+      Reports reports = synchronizer.admin().reports().inOnePass();
+      WaitHistory timeline = reports.timeline(syncId);
+      Survey survey = reports.survey();
       List<Explanation> open =
           Explanation.stillRelevant(survey.explanations(), survey.points()).stream()
               .filter(
@@ -161,8 +163,8 @@ final class ExplainCommand extends Subcommand<ExitCode> {
               survey.points().stream()
                   .filter(point -> syncId.map(point.status().syncId()::equals).orElse(true))
                   .toList());
-      List<AgentEntry> agents = agents(synchronizer, syncId, open, survey);
-      ProgressMark progress = new ProgressReader(synchronizer.admin(), call.now()).ofAgents(agents);
+      List<AgentEntry> agents = agents(reports, syncId, open, survey);
+      ProgressMark progress = new ProgressReader(reports, call.now()).ofAgents(agents);
       call.answers()
           .write(
               new TimelinePage(
@@ -182,10 +184,7 @@ final class ExplainCommand extends Subcommand<ExitCode> {
 
   /** Returns all registered agents, or those that participate in one sync point or hold it up. */
   private static List<AgentEntry> agents(
-      AgentSynchronizer synchronizer,
-      Optional<String> syncId,
-      List<Explanation> open,
-      Survey survey) {
+      Reports reports, Optional<String> syncId, List<Explanation> open, Survey survey) {
     Set<ScopedName> involved = new HashSet<>();
     for (Explanation each : open) {
       each.cause().agents().forEach(id -> involved.add(ScopedName.ofAgent(id, each.scope())));
@@ -198,7 +197,7 @@ final class ExplainCommand extends Subcommand<ExitCode> {
             .forEach(id -> involved.add(ScopedName.ofAgent(id, point.scope())));
       }
     }
-    return synchronizer.admin().reports().agents().agents().stream()
+    return reports.agents().agents().stream()
         .filter(agent -> syncId.isEmpty() || involved.contains(agent.name()))
         .toList();
   }

@@ -1,6 +1,7 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.admin.Reports;
 import io.agentsync.cli.help.ToolVersion;
 import io.agentsync.cli.invocation.EmptyReport;
 import io.agentsync.cli.invocation.ExitCode;
@@ -45,7 +46,8 @@ final class OverviewCommand extends Subcommand<ExitCode> {
   @Override
   public ExitCode call() {
     try (AgentSynchronizer synchronizer = call.store().openForReport()) {
-      Survey survey = synchronizer.admin().reports().survey();
+      Reports reports = synchronizer.admin().reports().inOnePass();
+      Survey survey = reports.survey();
       Instant now = call.now();
       List<WaitStatus> points =
           SyncPointOrder.PROBLEMS.sort(survey.points(), survey.explanations(), now);
@@ -53,11 +55,12 @@ final class OverviewCommand extends Subcommand<ExitCode> {
           new ListReport(
               synchronizer.location(), now, survey.explanations(), points, survey.problems());
       ProgressMark progress =
-          new ProgressReader(synchronizer.admin(), call.now()).ofCauses(survey.explanations());
+          new ProgressReader(reports, call.now()).ofCauses(survey.explanations());
       StatsReport stats =
           StatsCommand.report(
               synchronizer,
-              synchronizer.admin().reports().agents(),
+              reports,
+              reports.agents(),
               survey.explanations(),
               Optional.empty(),
               points,

@@ -2,6 +2,7 @@ package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.admin.HealthCheck;
+import io.agentsync.admin.Reports;
 import io.agentsync.cli.invocation.DurationConverter;
 import io.agentsync.cli.invocation.EmptyReport;
 import io.agentsync.cli.invocation.ExitCode;
@@ -79,19 +80,18 @@ final class RegistryCommand extends Subcommand<ExitCode> {
   @Override
   public ExitCode call() {
     try (AgentSynchronizer synchronizer = call.store().openForReport()) {
-      Roster survey = synchronizer.admin().reports().agents();
+      Reports reports = synchronizer.admin().reports().inOnePass();
+      Roster survey = reports.agents();
       boolean inRun = call.scope().run().isPresent() && !call.scope().isJob();
       // Reading all waits is slow, and says nothing new about a running agent of a job.
       boolean needsWaits =
           survey.agents().stream()
               .anyMatch(it -> !it.scope().isJob() || PastAgents.hasEnded(it.info()));
       List<WaitStatus> waits =
-          needsWaits && (inRun || call.forPeople())
-              ? synchronizer.admin().reports().survey().points()
-              : List.of();
+          needsWaits && (inRun || call.forPeople()) ? reports.survey().points() : List.of();
       List<AgentEntry> own = AgentPlaces.in(waits).select(survey.agents(), call.scope());
       List<AgentEntry> shown = own.stream().filter(this::wanted).toList();
-      ProgressMark progress = new ProgressReader(synchronizer.admin(), call.now()).ofAgents(shown);
+      ProgressMark progress = new ProgressReader(reports, call.now()).ofAgents(shown);
       Set<ScopedName> past =
           shown.stream()
               .map(AgentEntry::name)

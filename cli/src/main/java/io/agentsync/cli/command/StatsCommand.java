@@ -2,7 +2,6 @@ package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.admin.HealthCheck;
-import io.agentsync.admin.HealthReports;
 import io.agentsync.admin.Reports;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.DurationConverter;
@@ -113,12 +112,11 @@ final class StatsCommand extends Subcommand<Object> {
         check || warnAfter.isPresent() || failAfter.isPresent() || forgetAfter.isPresent();
     try (AgentSynchronizer synchronizer =
         checks ? call.store().openExactly() : call.store().openForReport()) {
-      Reports reports = synchronizer.admin().reports();
+      Reports reports = synchronizer.admin().reports().inOnePass();
       Optional<Diagnoses> diagnosis =
           checks ? Optional.of(reports.diagnoseAll()) : Optional.empty();
       Roster agents = diagnosis.map(Diagnoses::roster).orElseGet(reports::agents);
-      Optional<List<HealthProblem>> checked =
-          diagnosis.map(found -> unhealthy(synchronizer, found));
+      Optional<List<HealthProblem>> checked = diagnosis.map(found -> unhealthy(reports, found));
       List<Explanation> causes;
       List<WaitStatus> points;
       if (diagnosis.isPresent()) {
@@ -129,7 +127,7 @@ final class StatsCommand extends Subcommand<Object> {
         causes = survey.explanations();
         points = survey.points();
       }
-      StatsReport report = report(synchronizer, agents, causes, checked, points, call);
+      StatsReport report = report(synchronizer, reports, agents, causes, checked, points, call);
       List<HealthProblem> unhealthy = checked.orElse(List.of());
       if (checks && call.quiet() && call.forPeople()) {
         printUnhealthy(synchronizer.location(), unhealthy);
@@ -144,8 +142,9 @@ final class StatsCommand extends Subcommand<Object> {
     }
   }
 
-  private List<HealthProblem> unhealthy(AgentSynchronizer synchronizer, Diagnoses diagnosis) {
-    return HealthReports.of(synchronizer.admin())
+  private List<HealthProblem> unhealthy(Reports reports, Diagnoses diagnosis) {
+    return reports
+        .health()
         .current(
             health().incidents(diagnosis), diagnosis, forgetAfter.orElse(HealthCheck.FORGET_AFTER));
   }
@@ -175,11 +174,11 @@ final class StatsCommand extends Subcommand<Object> {
   private int nagios() {
     NagiosLine line;
     try (AgentSynchronizer synchronizer = call.store().openExactly()) {
-      Diagnoses diagnosis = synchronizer.admin().reports().diagnoseAll();
+      Reports reports = synchronizer.admin().reports().inOnePass();
+      Diagnoses diagnosis = reports.diagnoseAll();
       line =
           diagnosis.problems().isEmpty()
-              ? NagiosLine.of(
-                  unhealthy(synchronizer, diagnosis), diagnosis.explanations(), call.now())
+              ? NagiosLine.of(unhealthy(reports, diagnosis), diagnosis.explanations(), call.now())
               : NagiosLine.unknown(diagnosis.problems().get(0).path() + " cannot be read");
     } catch (AgentSyncException | CommandException e) {
       line = NagiosLine.unknown(String.valueOf(e.getMessage()));
@@ -196,12 +195,13 @@ final class StatsCommand extends Subcommand<Object> {
   /** Counts everything in the store. */
   static StatsReport report(
       AgentSynchronizer synchronizer,
+      Reports reports,
       Roster agents,
       List<Explanation> causes,
       Optional<List<HealthProblem>> unhealthy,
       List<WaitStatus> points,
       Invocation call) {
-    WaitHistory history = synchronizer.admin().reports().statistics();
+    WaitHistory history = reports.statistics();
     SyncStatistics generations = history.statistics();
     Set<Problem> problems = new LinkedHashSet<>(generations.problems());
     problems.addAll(agents.problems());
@@ -214,7 +214,7 @@ final class StatsCommand extends Subcommand<Object> {
             ? new AgentRoles(synchronizer.admin().roles(AgentRoles.namedIn(history)))
             : AgentRoles.NONE,
         call.format() == Format.PROMETHEUS
-            ? new ProgressReader(synchronizer.admin(), call.now()).ofAgents(agents.agents())
+            ? new ProgressReader(reports, call.now()).ofAgents(agents.agents())
             : ProgressMark.NONE,
         Explanation.stillRelevant(causes, points),
         List.copyOf(problems),

@@ -38,13 +38,17 @@ public final class StoreAccess {
     AgentSynchronizer synchronizer = openOrCreate();
     try {
       requireStore(synchronizer);
-      SurveyCache.of(console.environment())
-          .ifPresent(cache -> synchronizer.admin().saveSurveys(cache::read, cache::replace));
-      return synchronizer;
+      return withCache(synchronizer);
     } catch (CommandException | StoreException e) {
       synchronizer.close();
       throw e;
     }
+  }
+
+  private AgentSynchronizer withCache(AgentSynchronizer synchronizer) {
+    SurveyCache.of(console.environment())
+        .ifPresent(cache -> synchronizer.admin().saveSurveys(cache::read, cache::replace));
+    return synchronizer;
   }
 
   /** Fails if the user named a location that does not exist. */
@@ -147,7 +151,7 @@ public final class StoreAccess {
     }
     call.setShell(Path.of("/"));
     console.progress().hide();
-    return openOrCreate();
+    return withCache(openOrCreate());
   }
 
   /** Opens the store for an agent, which creates it if necessary. */

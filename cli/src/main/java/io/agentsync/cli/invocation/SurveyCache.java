@@ -2,19 +2,35 @@ package io.agentsync.cli.invocation;
 
 import io.agentsync.internal.machine.PathSyntax;
 import io.agentsync.journal.Location;
+import java.io.File;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Caches survey results in files. The cache only saves time, so its failures are ignored. */
-record SurveyCache(Path directory) {
+/**
+ * The files in which reports keep what they have read of large stores. The cache only saves time,
+ * so its failures are ignored.
+ *
+ * @param build identifies this build of the tool, because another one may report other things
+ */
+record SurveyCache(Path directory, String build) {
 
   /** The size of a file with 100,000 sync points of 100 agents. */
   private static final long MOST_BYTES = 100_000_000;
+
+  /** The limits for all stores and builds together. */
+  private static final long MOST_BYTES_IN_ALL = 2 * MOST_BYTES;
+
+  static final int MOST_FILES = 64;
 
   /** Returns nothing if this process has a locale in which it cannot name the directory. */
   static Optional<SurveyCache> of(Map<String, String> environment) {
@@ -23,14 +39,23 @@ record SurveyCache(Path directory) {
           .cacheDirectory(name -> Optional.ofNullable(environment.get(name)))
           .map(Path::of)
           .or(() -> Location.home(environment).map(home -> Path.of(home, ".cache")))
-          .map(cache -> new SurveyCache(cache.resolve("agent-sync")));
+          .map(cache -> new SurveyCache(cache.resolve("agent-sync"), thisBuild()));
     } catch (InvalidPathException e) {
       return Optional.empty();
     }
   }
 
+  private static String thisBuild() {
+    File jar = new File(System.getProperty("java.class.path", ""));
+    return Long.toHexString(31 * jar.lastModified() + jar.length());
+  }
+
+  Path file(String name) {
+    return directory.resolve(name + "-" + build);
+  }
+
   byte[] read(String name) {
-    Path file = directory.resolve(name);
+    Path file = file(name);
     try {
       boolean ours = Files.isRegularFile(file) && Files.size(file) <= MOST_BYTES;
       return ours ? Files.readAllBytes(file) : new byte[0];
@@ -48,12 +73,38 @@ record SurveyCache(Path directory) {
       Path next = Files.createTempFile(Files.createDirectories(directory), name, ".new");
       try {
         Files.write(next, content);
-        Files.move(next, directory.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+        Files.move(next, file(name), StandardCopyOption.ATOMIC_MOVE);
       } finally {
         Files.deleteIfExists(next);
       }
+      deleteOldest();
     } catch (IOException e) {
       // The next call reads the journals again.
+    }
+  }
+
+  /** This includes the temporary files of killed processes. */
+  private void deleteOldest() throws IOException {
+    Map<Path, BasicFileAttributes> files = new HashMap<>();
+    try (DirectoryStream<Path> all = Files.newDirectoryStream(directory, "store-*")) {
+      for (Path file : all) {
+        files.put(
+            file, Files.readAttributes(file, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS));
+      }
+    }
+    int count = 0;
+    long bytes = 0;
+    for (Map.Entry<Path, BasicFileAttributes> file :
+        files.entrySet().stream()
+            .filter(it -> it.getValue().isRegularFile())
+            .sorted(
+                Map.Entry.comparingByValue(
+                    Comparator.comparing(BasicFileAttributes::lastModifiedTime).reversed()))
+            .toList()) {
+      bytes += file.getValue().size();
+      if (++count > MOST_FILES || bytes > MOST_BYTES_IN_ALL) {
+        Files.deleteIfExists(file.getKey());
+      }
     }
   }
 }

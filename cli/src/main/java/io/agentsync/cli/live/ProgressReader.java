@@ -1,6 +1,6 @@
 package io.agentsync.cli.live;
 
-import io.agentsync.admin.StoreAdmin;
+import io.agentsync.admin.Reports;
 import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.model.AgentActivity;
 import io.agentsync.model.report.AgentEntry;
@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Reads the progress of the agents that a report is about to show. */
-public record ProgressReader(StoreAdmin admin, Instant now) {
+public record ProgressReader(Reports reports, Instant now) {
 
   public ProgressMark ofAgents(Collection<AgentEntry> agents) {
     return read(agents.stream().map(AgentEntry::name).toList());
@@ -39,8 +39,7 @@ public record ProgressReader(StoreAdmin admin, Instant now) {
 
   /** Reads the activities of the agents behind the causes, but not where agents are waiting. */
   public ProgressMark ofCauses(List<Explanation> causes) {
-    return new ProgressMark(
-        now, admin.reports().activities(agentsOf(causes)), Map.of(), Scope.NONE);
+    return new ProgressMark(now, reports.activities(agentsOf(causes)), Map.of(), Scope.NONE);
   }
 
   private static List<ScopedName> agentsOf(List<Explanation> causes) {
@@ -51,12 +50,12 @@ public record ProgressReader(StoreAdmin admin, Instant now) {
   }
 
   private ProgressMark read(Collection<ScopedName> ids) {
-    Map<ScopedName, AgentActivity> activities = admin.reports().activities(ids);
+    Map<ScopedName, AgentActivity> activities = reports.activities(ids);
     Set<Scope> registries =
         activities.keySet().stream().map(ScopedName::scope).collect(Collectors.toSet());
     // Finding the waits reads every sync point, which a store without agents should not pay for.
     return activities.isEmpty()
         ? ProgressMark.NONE
-        : new ProgressMark(now, activities, admin.reports().waitingAgents(registries), Scope.NONE);
+        : new ProgressMark(now, activities, reports.waitingAgents(registries), Scope.NONE);
   }
 }

@@ -1,6 +1,7 @@
 package io.agentsync.cli.live;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.admin.Reports;
 import io.agentsync.cli.monitor.PollResult;
 import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.model.AgentSyncException;
@@ -52,7 +53,8 @@ public final class StorePoller {
 
   private PollResult read(Optional<ScopedName> focus) {
     try {
-      Survey survey = synchronizer.admin().reports().survey();
+      Reports reports = synchronizer.admin().reports().inOnePass();
+      Survey survey = reports.survey();
       // Checked after reading: a store that vanishes meanwhile would seem empty.
       boolean exists = synchronizer.admin().locationExists();
       if (existed && !exists) {
@@ -60,9 +62,8 @@ public final class StorePoller {
       }
       existed = exists;
       Optional<WaitDiagnosis> diagnosis = focus.flatMap(this::diagnose);
-      List<AgentEntry> agents = agents(survey);
-      ProgressMark progress =
-          new ProgressReader(synchronizer.admin(), time.now().wall()).ofAgents(agents);
+      List<AgentEntry> agents = agents(reports, survey);
+      ProgressMark progress = new ProgressReader(reports, time.now().wall()).ofAgents(agents);
       return new PollResult.Snapshot(time.now().wall(), survey, agents, progress, diagnosis);
     } catch (StoreException e) {
       return new PollResult.Failure(time.now().wall(), new Problem(e.place(), e.reason()));
@@ -72,8 +73,8 @@ public final class StorePoller {
   }
 
   /** Leaves out the agents of other runs. An agent outside all runs may still join this one. */
-  private List<AgentEntry> agents(Survey survey) {
-    List<AgentEntry> all = synchronizer.admin().reports().agents().agents();
+  private List<AgentEntry> agents(Reports reports, Survey survey) {
+    List<AgentEntry> all = reports.agents().agents();
     if (all.isEmpty()) {
       return all;
     }

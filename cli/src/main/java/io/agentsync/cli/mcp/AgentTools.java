@@ -2,6 +2,7 @@ package io.agentsync.cli.mcp;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.admin.HealthCheck;
+import io.agentsync.admin.Reports;
 import io.agentsync.cli.live.ProgressReader;
 import io.agentsync.cli.render.DiagnosesReport;
 import io.agentsync.cli.render.DiagnosisReport;
@@ -195,13 +196,14 @@ final class AgentTools {
 
   private String status() {
     Instant now = now();
-    Survey points = synchronizer.admin().reports().survey();
+    Reports reports = synchronizer.admin().reports().inOnePass();
+    Survey points = reports.survey();
     List<Explanation> causes = CheckIns.optional(points.explanations());
     List<WaitStatus> shown =
         SyncPointOrder.PROBLEMS.sort(points.points(), causes, now).stream()
             .limit(MOST_SYNC_POINTS)
             .toList();
-    Roster registry = synchronizer.admin().reports().agents();
+    Roster registry = reports.agents();
     List<AgentEntry> running =
         registry.agents().stream()
             .filter(agent -> agent.info().liveness() != Liveness.DEAD)
@@ -233,9 +235,9 @@ final class AgentTools {
   }
 
   private String diagnoseAll() {
-    Diagnoses found = synchronizer.admin().reports().diagnoseAll();
-    List<WaitDiagnosis> stuck =
-        found.points().stream().filter(each -> each.status().open() || !each.healthy()).toList();
+    Diagnoses found =
+        synchronizer.admin().reports().diagnoseAll(each -> each.status().open() || !each.healthy());
+    List<WaitDiagnosis> stuck = found.points();
     return text(
         "No sync point is open, and none has failed.",
         found.problems(),
@@ -280,7 +282,7 @@ final class AgentTools {
   }
 
   private ProgressReader progress() {
-    return new ProgressReader(synchronizer.admin(), now());
+    return new ProgressReader(synchronizer.admin().reports(), now());
   }
 
   private Instant now() {

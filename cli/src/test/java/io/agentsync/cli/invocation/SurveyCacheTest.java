@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,14 +27,14 @@ class SurveyCacheTest {
     in(directory).replace("a", CONTENT);
     assertThat(in(directory).read("a")).isEqualTo(CONTENT);
     assertThat(in(directory).read("b")).isEmpty();
-    assertThat(directory.resolve("agent-sync/a")).exists();
+    assertThat(in(directory).file("a")).exists();
     assertThat(directory.resolve("agent-sync")).isDirectoryNotContaining("glob:**.new");
   }
 
   @Test
   void aFileThatNoCallHasWrittenIsNotRead() throws IOException {
     Files.createDirectory(directory.resolve("agent-sync"));
-    try (RandomAccessFile file = new RandomAccessFile(directory + "/agent-sync/a", "rw")) {
+    try (RandomAccessFile file = new RandomAccessFile(in(directory).file("a").toFile(), "rw")) {
       file.setLength(3_000_000_000L);
     }
     assertThat(in(directory).read("a")).isEmpty();
@@ -49,5 +50,33 @@ class SurveyCacheTest {
     Path file = Files.createFile(directory.resolve("file"));
     in(file).replace("a", CONTENT);
     assertThat(in(file).read("a")).isEmpty();
+  }
+
+  @Test
+  void anotherBuildReadsNothingOfThisOne() {
+    new SurveyCache(directory, "1").replace("a", CONTENT);
+    assertThat(new SurveyCache(directory, "2").read("a")).isEmpty();
+  }
+
+  @Test
+  void theOldestFilesMakeRoom() throws IOException {
+    SurveyCache cache = in(directory);
+    for (int i = 0; i <= SurveyCache.MOST_FILES; i++) {
+      cache.replace("store-" + i, CONTENT);
+      Files.setLastModifiedTime(cache.file("store-" + i), FileTime.fromMillis(1000L * i));
+    }
+    assertThat(cache.read("store-0")).isEmpty();
+    assertThat(cache.read("store-1")).isEqualTo(CONTENT);
+  }
+
+  @Test
+  void theTotalSizeIsBounded() throws IOException {
+    Path left = Files.createDirectory(directory.resolve("agent-sync")).resolve("store-1.new");
+    try (RandomAccessFile file = new RandomAccessFile(left.toFile(), "rw")) {
+      file.setLength(300_000_000L);
+    }
+    Files.setLastModifiedTime(left, FileTime.fromMillis(0));
+    in(directory).replace("store-2", CONTENT);
+    assertThat(left).doesNotExist();
   }
 }

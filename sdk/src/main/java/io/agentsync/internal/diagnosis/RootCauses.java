@@ -15,7 +15,7 @@ import io.agentsync.internal.diagnosis.reason.WaitProblem.Deadlock;
 import io.agentsync.internal.diagnosis.rules.Absence;
 import io.agentsync.internal.diagnosis.rules.AbsentAgents;
 import io.agentsync.internal.diagnosis.rules.GatherRules;
-import io.agentsync.internal.diagnosis.rules.Progress;
+import io.agentsync.internal.diagnosis.rules.ProgressRules;
 import io.agentsync.internal.diagnosis.rules.Sightings;
 import io.agentsync.internal.diagnosis.rules.UnknownAgentRules;
 import io.agentsync.internal.diagnosis.text.CauseText;
@@ -173,7 +173,7 @@ public final class RootCauses {
    * An agent that may only be slow is left out during the first half of the wait.
    */
   public List<Explanation> pauses(String syncId) {
-    Instant began = point(syncId).now().minus(Progress.NOTEWORTHY_PAUSE);
+    Instant began = point(syncId).now().minus(ProgressRules.NOTEWORTHY_PAUSE);
     Outlook least =
         point(syncId).now().isBefore(halfTime(status(syncId)))
             ? Outlook.BLOCKED
@@ -208,7 +208,7 @@ public final class RootCauses {
                     GatherRules.quietFrom(at).stream(),
                     at.status().missing().stream()
                         .flatMap(id -> absent.progress(id, at).stream())
-                        .flatMap(Progress::turningPoints)));
+                        .flatMap(ProgressRules::turningPoints)));
   }
 
   /** Returns what would hold up the first agent at a sync point that is ready. */

@@ -99,6 +99,11 @@ record DirectoryLayout(Path root) {
             all.resolve(space.kind() + "/" + FileNames.encode(name.id()) + TOMBSTONE));
   }
 
+  /** Returns whether anything in the run of a space has ever been removed. */
+  static boolean mayHaveTombstones(Path space) {
+    return space.resolveSibling(TOMBSTONES).toFile().exists();
+  }
+
   Path histories(Space space) {
     return checked(checked(base(space), HISTORY), space.kind());
   }
@@ -166,10 +171,19 @@ record DirectoryLayout(Path root) {
   List<Problem> strayRuns(Space space) {
     return space.run().isPresent()
         ? List.of()
-        : StateFiles.directories(runs()).stream()
-            .filter(run -> runIn(run).isEmpty() && StateFiles.isThere(run.resolve(space.kind())))
+        : runsExcept(run -> true).stream()
+            .filter(run -> StateFiles.isThere(run.resolve(space.kind())))
             .map(run -> misnamed(run, ""))
             .toList();
+  }
+
+  /** Returns the directories among the runs, without looking at those of the skipped runs. */
+  List<Path> runsExcept(Predicate<String> skipped) {
+    return StateFiles.list(
+        runs(),
+        path ->
+            runIn(path).filter(skipped).isEmpty()
+                && Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS));
   }
 
   /** Returns a problem if a file looks like a journal but is not one. */
@@ -205,6 +219,11 @@ record DirectoryLayout(Path root) {
         : Optional.empty();
   }
 
+  /** Like {@link #journalIn(Space, Path)}, for the name of a file. */
+  static Optional<JournalName> journalNamed(Space space, String file) {
+    return id(file, JOURNAL).map(space::journal);
+  }
+
   /** Returns the journal of a tombstone; empty if the file is not a tombstone. */
   static Optional<JournalName> tombstoneIn(Space space, Path file) {
     return named(space, file, TOMBSTONE);
@@ -225,7 +244,10 @@ record DirectoryLayout(Path root) {
   }
 
   private static Optional<String> id(Path file, String suffix) {
-    String name = String.valueOf(file.getFileName());
+    return id(String.valueOf(file.getFileName()), suffix);
+  }
+
+  private static Optional<String> id(String name, String suffix) {
     if (!name.endsWith(suffix)) {
       return Optional.empty();
     }

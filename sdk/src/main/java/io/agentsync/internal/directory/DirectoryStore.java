@@ -3,11 +3,13 @@ package io.agentsync.internal.directory;
 import io.agentsync.internal.engine.RecordFormats;
 import io.agentsync.internal.engine.RecordFormats.Origin;
 import io.agentsync.internal.engine.SharedDirectory;
+import io.agentsync.journal.Contents;
 import io.agentsync.journal.Journal;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Notifier;
 import io.agentsync.journal.PrunedHistory;
+import io.agentsync.journal.RunVersion;
 import io.agentsync.journal.Space;
 import io.agentsync.journal.StoreCheckup;
 import io.agentsync.model.Check;
@@ -25,6 +27,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -57,6 +60,9 @@ final class DirectoryStore implements JournalStore, StoreCheckup, SharedDirector
 
   /** With this many journals, checking them in parallel is worth the overhead. */
   private static final int MANY = 1_000;
+
+  /** Stays well below the smallest usual limit of open files. */
+  private static final int OPEN_AT_ONCE = 16;
 
   /** The directories with a password in their path that this process has opened. */
   private static final CopyOnWriteArrayList<Path> MASKED = new CopyOnWriteArrayList<>();
@@ -162,7 +168,10 @@ final class DirectoryStore implements JournalStore, StoreCheckup, SharedDirector
 
   @Override
   public Optional<Journal> open(JournalName name) {
-    Path path = layout.journal(name);
+    return open(name, layout.journal(name));
+  }
+
+  private Optional<Journal> open(JournalName name, Path path) {
     try {
       return DirectoryJournal.open(name, path, files).flatMap(it -> unlessForeign(it, path));
     } catch (StoreException e) {
@@ -181,6 +190,46 @@ final class DirectoryStore implements JournalStore, StoreCheckup, SharedDirector
       return Optional.empty();
     }
     return Optional.of(origin.isWritable() ? journal.marking(changes) : journal.readOnly());
+  }
+
+  /** Checks the directories of a space once for several of its journals. */
+  @Override
+  public void readAll(List<JournalName> names, boolean withHistory, Consumer<Contents> reader) {
+    int from = 0;
+    while (from < names.size()) {
+      Space space = names.get(from).space();
+      int to = from + 1;
+      while (to < names.size() && to - from < OPEN_AT_ONCE && names.get(to).space().equals(space)) {
+        to++;
+      }
+      readTogether(layout.space(space), names.subList(from, to), reader);
+      from = to;
+    }
+  }
+
+  private void readTogether(Path space, List<JournalName> names, Consumer<Contents> reader) {
+    List<Optional<Journal>> journals = new ArrayList<>();
+    try {
+      names.forEach(name -> journals.add(open(name, DirectoryLayout.journalIn(space, name))));
+      boolean removals = DirectoryLayout.mayHaveTombstones(space);
+      for (int i = 0; i < names.size(); i++) {
+        JournalName name = names.get(i);
+        reader.accept(
+            new Contents(
+                name,
+                journals.get(i),
+                removals ? tombstone(name) : Optional.empty(),
+                Optional.empty()));
+      }
+    } finally {
+      journals.forEach(it -> it.ifPresent(Journal::close));
+    }
+  }
+
+  @Override
+  public void runVersions(Set<String> runs, List<String> kinds, Consumer<RunVersion> each) {
+    RunFiles found = new RunFiles(layout.runs(), kinds, clock.millis());
+    runs.forEach(run -> found.versionOf(run).ifPresent(each));
   }
 
   @Override
@@ -295,8 +344,13 @@ final class DirectoryStore implements JournalStore, StoreCheckup, SharedDirector
 
   @Override
   public List<Space> spaces(String kind) {
+    return spaces(kind, Set.of());
+  }
+
+  @Override
+  public List<Space> spaces(String kind, Set<String> skipped) {
     Stream<Space> inRuns =
-        StateFiles.directories(layout.runs()).stream()
+        layout.runsExcept(skipped::contains).stream()
             .filter(directory -> DirectoryLayout.mayHold(directory, kind))
             .flatMap(directory -> DirectoryLayout.runIn(directory).stream())
             .map(run -> new Space(kind, Optional.of(run)));

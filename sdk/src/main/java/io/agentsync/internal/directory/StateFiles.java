@@ -246,11 +246,16 @@ final class StateFiles {
   }
 
   /** Returns what is in a directory, sorted; nothing if it does not exist. */
-  @SuppressWarnings("StreamResourceLeak") // The stream that the retry returns is closed.
   static List<Path> list(Path directory) {
+    return list(directory, any -> true);
+  }
+
+  /** Returns the same, but only the wanted entries. */
+  @SuppressWarnings("StreamResourceLeak") // The stream that the retry returns is closed.
+  static List<Path> list(Path directory, DirectoryStream.Filter<Path> wanted) {
     List<Path> files = new ArrayList<>();
     try (DirectoryStream<Path> stream =
-        BusyFiles.retry(() -> Files.newDirectoryStream(directory))) {
+        BusyFiles.retry(() -> Files.newDirectoryStream(directory, wanted))) {
       stream.forEach(files::add);
     } catch (NoSuchFileException e) {
       return List.of();
@@ -411,8 +416,13 @@ final class StateFiles {
       return 0;
     }
     FileTime changed = found.get().lastModifiedTime();
-    return changed.toMillis() < now - 3_000
+    return isAtRest(changed, now)
         ? changed.to(TimeUnit.NANOSECONDS) + found.get().size()
         : System.nanoTime();
+  }
+
+  /** Returns whether any further write would give a file another time. */
+  static boolean isAtRest(FileTime changed, long now) {
+    return changed.toMillis() < now - 3_000;
   }
 }

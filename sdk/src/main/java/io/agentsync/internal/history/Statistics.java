@@ -1,10 +1,5 @@
 package io.agentsync.internal.history;
 
-import io.agentsync.internal.syncpoint.End;
-import io.agentsync.internal.syncpoint.Gather;
-import io.agentsync.internal.syncpoint.GatherSnapshot;
-import io.agentsync.internal.syncpoint.Generation;
-import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.model.FailedGeneration;
 import io.agentsync.model.Problem;
 import io.agentsync.model.StoreHealth;
@@ -15,11 +10,9 @@ import io.agentsync.model.SyncStatistics;
 import io.agentsync.model.WaitTimes;
 import io.agentsync.model.report.AgentFigures;
 import io.agentsync.model.report.AgentFigures.Place;
-import io.agentsync.model.report.Outcomes;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.WaitHistory;
 import io.agentsync.model.report.WaitStatus.Standing;
-import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -27,17 +20,14 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Function;
 
 /**
- * Counts how generations ended, how long they took, and which agents arrived last. Journals may be
- * added in any order; a generation that occurs twice counts once.
+ * Counts how generations ended, how long they took, and which agents arrived last. Generations may
+ * be added in any order.
  *
  * <p>This class is not thread-safe.
  */
@@ -55,36 +45,32 @@ public final class Statistics {
   private final List<Duration> waits = new ArrayList<>();
   private final TreeSet<Instant> openSince = new TreeSet<>();
   private final Map<ScopedName, Straggler> stragglers = new HashMap<>();
-  private final Set<String> seen = new HashSet<>();
-  private final Set<String> partial = new HashSet<>();
+
   private final Map<ScopedName, Place> places = new HashMap<>();
   private final List<AgentFigures.Task> tasks = new ArrayList<>();
   private final Map<ScopedName, WaitHistory.Count> byWait = new HashMap<>();
+  private long partial;
 
-  /** Adds all generations of a journal. Those that were called off count only in {@link #with}. */
-  public void accept(ScopedName name, SyncPoint journal, Function<Generation, Standing> standings) {
-    for (Generation generation : journal.generations()) {
-      if (!seen.add(generation.nonce())) {
-        continue;
-      }
-      Standing standing = standings.apply(generation);
-      byStanding.merge(standing, 1L, Long::sum);
-      boolean failed = !standing.calledOff() && generation.state() == SyncState.ERROR;
-      byWait.merge(name, new WaitHistory.Count(1, failed ? 1 : 0), WaitHistory.Count::plus);
-      for (Set<String> agents :
-          List.of(generation.arrived(), generation.missing(), generation.waiting())) {
-        agents.forEach(agent -> addPlace(name, generation, agent));
-      }
-      if (!standing.calledOff()) {
-        generation.asGather().ifPresent(gather -> countWorkers(name, gather));
-        byState.merge(generation.state(), 1L, Long::sum);
-        if (generation.end().isPresent()) {
-          count(name.scope(), generation, generation.end().get());
-        } else if (!generation.claims().isEmpty()) {
-          // A gather stays open after its leads have gone, but then no one is waiting.
-          generation.first().ifPresent(first -> openSince.add(first.at().wall()));
-        }
-      }
+  /** Adds a generation. One that was called off counts only in {@link #with}. */
+  public void add(ScopedName wait, CountedGeneration generation) {
+    boolean calledOff = generation.standing().calledOff();
+    byStanding.merge(generation.standing(), 1L, Long::sum);
+    boolean failed = !calledOff && generation.state() == SyncState.ERROR;
+    byWait.merge(wait, new WaitHistory.Count(1, failed ? 1 : 0), WaitHistory.Count::plus);
+    generation.participants().forEach((agent, worker) -> addPlace(wait, agent, worker));
+    if (!calledOff) {
+      tasks.addAll(generation.tasks());
+      partial += generation.partial() ? 1 : 0;
+      byState.merge(generation.state(), 1L, Long::sum);
+      generation.outcome().ifPresent(it -> byOutcome.merge(it, 1L, Long::sum));
+      generation.waited().ifPresent(waits::add);
+      generation.openSince().ifPresent(openSince::add);
+      generation
+          .straggler()
+          .ifPresent(
+              last ->
+                  stragglers.merge(
+                      new ScopedName(last.agent(), wait.scope()), last, Statistics::sum));
     }
   }
 
@@ -98,9 +84,9 @@ public final class Statistics {
     return byStanding.getOrDefault(standing, 0L);
   }
 
-  /** Returns the nonces of the gathers that have only met their minimum. */
-  public Set<String> partial() {
-    return Collections.unmodifiableSet(partial);
+  /** Returns the number of gathers that have only met their minimum. */
+  public long partial() {
+    return partial;
   }
 
   public Map<ScopedName, WaitHistory.Count> byWait() {
@@ -125,32 +111,11 @@ public final class Statistics {
         byState, byOutcome, waitTimes(), waitingSince, worstFirst, store, problems, failures);
   }
 
-  private void addPlace(ScopedName wait, Generation generation, String agent) {
-    boolean worker = generation instanceof Gather && !generation.waiting().contains(agent);
+  private void addPlace(ScopedName wait, String agent, boolean worker) {
     places.merge(
         new ScopedName(agent, wait.scope()),
         new Place(wait.id(), worker),
         (known, other) -> known.worker() || !other.worker() ? known : other);
-  }
-
-  private void countWorkers(ScopedName name, Gather gather) {
-    GatherSnapshot snapshot =
-        GatherSnapshot.of(name.id(), name.scope().run(), gather, gather.changedAt());
-    tasks.addAll(WorkerTasks.of(name.scope(), gather, snapshot));
-    if (Outcomes.isPartial(snapshot.status())) {
-      partial.add(gather.nonce());
-    }
-  }
-
-  private void count(Scope scope, Generation generation, End end) {
-    byOutcome.merge(end.outcome(), 1L, Long::sum);
-    generation.first().ifPresent(first -> waits.add(first.at().elapsedUntil(end.at())));
-    if (end.outcome() == SyncOutcome.COMPLETED) {
-      generation
-          .straggler()
-          .ifPresent(
-              last -> stragglers.merge(new ScopedName(last.agent(), scope), last, Statistics::sum));
-    }
   }
 
   private static Straggler sum(Straggler one, Straggler other) {

@@ -18,8 +18,9 @@ import java.util.Map;
 public record AgentInspector(StoreView store, TimeSource time) {
 
   /** Returns the agents that a run or job uses or, without either, all agents in the store. */
-  public Roster roster(Scope covered) {
-    return new JobIndex(store, covered).roster(new Registries(store, time));
+  public Roster roster(JobIndex jobs) {
+    List<Scope> registries = jobs.registries();
+    return new Registries(jobs.view(), time).roster(registries, jobs::isCanceled);
   }
 
   /** Returns the activities of agents, without those that are not registered or cannot be read. */
@@ -31,7 +32,10 @@ public record AgentInspector(StoreView store, TimeSource time) {
         .readAll(shared)
         .forEach((id, activity) -> found.put(new ScopedName(id, Scope.NONE), activity));
     List<ScopedName> inJobs = agents.stream().filter(it -> it.scope().isJob()).toList();
-    Registries registries = new Registries(store, time);
+    Registries registries =
+        new Registries(
+            store.whole(inJobs.stream().map(it -> SyncSpaces.syncPoints(it.scope())).toList()),
+            time);
     registries.prefetch(inJobs);
     for (ScopedName agent : inJobs) {
       registries

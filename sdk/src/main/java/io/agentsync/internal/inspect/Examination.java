@@ -89,7 +89,7 @@ public final class Examination {
 
   /** Returns the registered agents, without reading any registry a second time. */
   public Roster roster() {
-    return jobs.roster(agents);
+    return agents.roster(jobs.registries(), jobs::isCanceled);
   }
 
   /** Returns the agents that all runs share, which are read now unless a space has needed them. */

@@ -106,8 +106,11 @@ final class FailureCollector {
     return failures.values().stream().map(WaitHistory.Failed::generation).toList();
   }
 
-  List<WaitHistory.Failed> withScopes() {
-    return List.copyOf(failures.values());
+  /** Returns the failures that have been added since the last call. */
+  List<WaitHistory.Failed> take() {
+    List<WaitHistory.Failed> taken = List.copyOf(failures.values());
+    failures.clear();
+    return taken;
   }
 
   private void add(JournalName name, Generation ended, Failure failure) {

@@ -2,6 +2,7 @@ package io.agentsync.internal.inspect;
 
 import io.agentsync.internal.evidence.Subject;
 import io.agentsync.internal.follow.SyncPointReader;
+import io.agentsync.internal.view.RecentlyUsed;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.Space;
@@ -10,7 +11,6 @@ import io.agentsync.model.Problem;
 import java.lang.ref.SoftReference;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +27,7 @@ final class KnownSyncPoints {
   /** The number of sync points that are worth a file. */
   private static final int MANY = 1_000;
 
-  private final Map<Space, SoftReference<List<Known>>> memory = new HashMap<>();
+  private final Map<Space, SoftReference<List<Known>>> memory = RecentlyUsed.map();
   @Nullable SavedSyncPoints saved;
 
   /** A sync point, and the version of its journal. */

@@ -2,6 +2,7 @@ package io.agentsync.internal.inspect;
 
 import io.agentsync.internal.follow.JournalReader.Reading;
 import io.agentsync.internal.follow.SyncPointReader;
+import io.agentsync.internal.history.CountedGeneration;
 import io.agentsync.internal.history.Statistics;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Gather;
@@ -19,7 +20,6 @@ import io.agentsync.model.Moment;
 import io.agentsync.model.Problem;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.StoreHealth;
-import io.agentsync.model.SyncStatistics;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.WaitHistory;
 import io.agentsync.model.report.WaitHistory.Timed;
@@ -27,14 +27,14 @@ import io.agentsync.model.report.WaitStatus.Standing;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
@@ -52,6 +52,7 @@ public final class StatisticsCollector {
   private final FailureCollector failures;
   private final Statistics statistics = new Statistics();
   private final List<Problem> problems = new ArrayList<>();
+  private final List<WaitHistory.Failed> failed = new ArrayList<>();
   private long journals;
   private long archivedJournals;
   private long historyBytes;
@@ -67,94 +68,140 @@ public final class StatisticsCollector {
 
   /** Reads all journals. */
   public WaitHistory take() {
-    return history(take(name -> true, (name, journal) -> {}), List.of());
+    forEach(id -> true, false, this::add);
+    return history(List.of());
   }
 
-  private WaitHistory history(SyncStatistics all, List<Timed> timeline) {
-    return new WaitHistory(
-        all,
-        statistics.with(Standing.CANCELED),
-        statistics.with(Standing.ABANDONED),
-        statistics.partial().size(),
-        statistics.agents(),
-        statistics.byWait(),
-        failures.withScopes(),
-        timeline);
+  /** Returns what the waits of a job contribute; empty unless that is all there is to count. */
+  public Optional<List<CountedWait>> countsOfSettledJob() {
+    List<CountedWait> waits = new ArrayList<>();
+    forEach(id -> true, true, waits::add);
+    return Optional.of(waits)
+        .filter(
+            all -> problems.isEmpty() && all.stream().noneMatch(it -> it.generations().isEmpty()));
   }
 
-  /**
-   * Reads the journals of some sync points.
-   *
-   * @param wanted decides which sync points count
-   * @param each receives what was read
-   */
-  private SyncStatistics take(
-      Predicate<JournalName> wanted, BiConsumer<JournalName, SyncPoint> each) {
-    List<JournalName> all = new ArrayList<>();
-    for (Space space : spaces) {
-      Set<JournalName> current = new TreeSet<>(store.list(space));
-      Set<JournalName> names = new TreeSet<>(store.archived(space));
-      names.addAll(current);
-      names.removeIf(wanted.negate());
-      all.addAll(names);
-      journals += current.size();
-      tombstones += store.tombstones(space).size();
-    }
-    SyncPointReader reader = new SyncPointReader(store.prefetch(all));
-    all.forEach(name -> count(reader, name, each.andThen(failures::accept)));
+  private void add(CountedWait wait) {
+    wait.generations().forEach(it -> statistics.add(wait.name(), it));
+    failed.addAll(wait.failures());
+  }
+
+  private WaitHistory history(List<Timed> timeline) {
     long dead = store.sessions().stream().filter(trace -> trace.life() == Life.DEAD).count();
     StoreHealth health =
         new StoreHealth(
             store.durability(), journals, archivedJournals, historyBytes, tombstones, dead);
-    return statistics.result(health, problems, failures.result());
+    return new WaitHistory(
+        statistics.result(
+            health, problems, failed.stream().map(WaitHistory.Failed::generation).toList()),
+        statistics.with(Standing.CANCELED),
+        statistics.with(Standing.ABANDONED),
+        statistics.partial(),
+        statistics.agents(),
+        statistics.byWait(),
+        List.copyOf(failed),
+        timeline);
   }
 
-  private void count(
-      SyncPointReader reader, JournalName name, BiConsumer<JournalName, SyncPoint> each) {
-    long archivedBefore = archivedJournals;
-    try {
-      reader
-          .readAll(
-              name,
-              archived -> {
-                archivedJournals++;
-                historyBytes += archived.bytes();
-                count(name, archived);
-                each.accept(name, archived.state());
-              })
-          .ifPresent(
-              current -> {
-                count(name, current);
-                if (current.state().newest().isEmpty()
-                    && current.state().known()
-                    && archivedJournals == archivedBefore) {
-                  statistics.acceptUnopened();
-                }
-                each.accept(name, current.state());
-              });
-    } catch (StoreException e) {
-      problems.add(new Problem(e.place(), e.reason()));
+  /**
+   * Passes on the sync points with some IDs, in the order of their spaces.
+   *
+   * @param timed whether their timelines are needed
+   */
+  private void forEach(Predicate<String> wanted, boolean timed, Consumer<CountedWait> each) {
+    Map<Space, Set<JournalName>> unread = new LinkedHashMap<>();
+    for (Space space : jobs.unsettled(spaces)) {
+      Set<JournalName> current = new TreeSet<>(store.list(space));
+      Set<JournalName> names = new TreeSet<>(store.archived(space));
+      names.addAll(current);
+      names.removeIf(it -> !wanted.test(it.id()));
+      unread.put(space, names);
+      journals += current.size();
+      tombstones += store.tombstones(space).size();
+    }
+    SyncPointReader reader =
+        new SyncPointReader(store.prefetch(unread.values().stream().flatMap(Set::stream).toList()));
+    for (Space space : spaces) {
+      List<CountedWait> known = jobs.settled(space).map(SettledJob::counts).orElse(List.of());
+      journals += known.size();
+      known.stream().filter(it -> wanted.test(it.name().id())).forEach(each);
+      unread
+          .getOrDefault(space, Set.of())
+          .forEach(name -> each.accept(new Count(name, timed).read(reader)));
     }
   }
 
-  private void count(JournalName name, Reading<SyncPoint> reading) {
-    statistics.accept(
-        new ScopedName(name.id(), SyncSpaces.scopeOf(name.space())),
-        reading.state(),
-        it -> jobs.standingOf(name, it));
-    reading.problems().stream().filter(problem -> !problem.unused()).forEach(problems::add);
+  /** Counts the current and the archived journals of one sync point. */
+  private final class Count {
+    private final JournalName name;
+    private final ScopedName wait;
+    private final boolean timed;
+    private final List<CountedGeneration> generations = new ArrayList<>();
+    private final List<Timed> timeline = new ArrayList<>();
+
+    /** A journal that is archived meanwhile is read twice. */
+    private final Set<String> nonces = new HashSet<>();
+
+    Count(JournalName name, boolean timed) {
+      this.name = name;
+      this.wait = new ScopedName(name.id(), SyncSpaces.scopeOf(name.space()));
+      this.timed = timed;
+    }
+
+    CountedWait read(SyncPointReader reader) {
+      long archivedBefore = archivedJournals;
+      try {
+        Reading<SyncPoint> current = reader.readAll(name, this::countArchived).orElse(null);
+        if (current != null) {
+          count(current);
+          if (current.state().newest().isEmpty()
+              && current.state().known()
+              && archivedJournals == archivedBefore) {
+            statistics.acceptUnopened();
+          }
+        }
+      } catch (StoreException e) {
+        problems.add(new Problem(e.place(), e.reason()));
+      }
+      return new CountedWait(wait, generations, failures.take(), timeline);
+    }
+
+    private void countArchived(Reading<SyncPoint> reading) {
+      archivedJournals++;
+      historyBytes += reading.bytes();
+      count(reading);
+    }
+
+    private void count(Reading<SyncPoint> reading) {
+      for (Generation generation : reading.state().generations()) {
+        if (nonces.add(generation.nonce())) {
+          CountedGeneration counted =
+              CountedGeneration.of(wait, generation, jobs.standingOf(name, generation));
+          generations.add(counted);
+          if (timed && generation.first().isPresent()) {
+            timeline.add(
+                new Timed(
+                    times(name, generation), wait.scope(), counted.standing(), counted.partial()));
+          }
+        }
+      }
+      reading.problems().stream().filter(problem -> !problem.unused()).forEach(problems::add);
+      failures.accept(name, reading.state());
+    }
   }
 
   /** Puts the generations of all sync points, or of one, on one clock. */
   public WaitHistory timeline(Optional<String> syncId) {
-    // By nonce: a journal that is archived meanwhile is read twice.
-    Map<String, Timed> times = new HashMap<>();
-    SyncStatistics all =
-        take(
-            name -> syncId.filter(id -> !id.equals(name.id())).isEmpty(),
-            (name, journal) -> addTimes(name, journal, times));
+    List<Timed> times = new ArrayList<>();
+    forEach(
+        id -> syncId.orElse(id).equals(id),
+        true,
+        wait -> {
+          add(wait);
+          times.addAll(wait.timeline());
+        });
     List<Timed> newest =
-        times.values().stream()
+        times.stream()
             .sorted(
                 Comparator.comparing(StatisticsCollector::interest)
                     .thenComparing(StatisticsCollector::began)
@@ -162,7 +209,7 @@ public final class StatisticsCollector {
             .limit(MOST_GENERATIONS)
             .sorted(Comparator.comparing(StatisticsCollector::began))
             .toList();
-    return history(all, newest);
+    return history(newest);
   }
 
   /** Keeps a flood of completed generations from hiding the open and the failed ones. */
@@ -174,20 +221,6 @@ public final class StatisticsCollector {
 
   private static Instant began(Timed generation) {
     return generation.times().arrivals().values().iterator().next();
-  }
-
-  private void addTimes(JournalName name, SyncPoint journal, Map<String, Timed> times) {
-    for (Generation generation : journal.generations()) {
-      if (generation.first().isPresent()) {
-        times.put(
-            generation.nonce(),
-            new Timed(
-                times(name, generation),
-                SyncSpaces.scopeOf(name.space()),
-                jobs.standingOf(name, generation),
-                statistics.partial().contains(generation.nonce())));
-      }
-    }
   }
 
   static GenerationTimes times(JournalName name, Generation generation) {

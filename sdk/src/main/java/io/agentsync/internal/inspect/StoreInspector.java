@@ -32,8 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BiConsumer;
-import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Provides the read-only views of a store behind {@code StoreAdmin}, such as the status and the
@@ -59,8 +58,8 @@ public final class StoreInspector {
   }
 
   /** Saves what surveys of many sync points find, for the next process. */
-  public void saveSurveys(Function<String, byte[]> load, BiConsumer<String, byte[]> save) {
-    subjects.saveTo(new SavedSyncPoints(store.location(), load, save));
+  public void saveSurveys(SurveyFiles files) {
+    subjects.saveTo(new SavedSyncPoints(files));
   }
 
   /** Returns the newest generation of a sync point. */
@@ -82,14 +81,30 @@ public final class StoreInspector {
   }
 
   /** Returns the sync points of one ID in all runs and current jobs, and outside them. */
-  public List<WaitStatus> everywhere(String id) {
-    List<JournalName> names =
-        new JobIndex(store, Scope.NONE).spaces().stream().map(space -> space.journal(id)).toList();
-    SyncPointReader batch = new SyncPointReader(store.prefetch(names));
-    return names.stream()
-        .flatMap(name -> batch.read(name).flatMap(it -> Subject.of(name, it, time.now())).stream())
-        .map(this::statusOf)
-        .toList();
+  public List<WaitStatus> everywhere(String id, JobIndex jobs) {
+    List<Space> spaces = jobs.spaces();
+    Predicate<Space> isKnown =
+        space -> jobs.settled(space).filter(it -> it.outline().flawless()).isPresent();
+    SyncPointReader batch =
+        new SyncPointReader(
+            store.prefetch(
+                spaces.stream().filter(isKnown.negate()).map(it -> it.journal(id)).toList()));
+    List<WaitStatus> found = new ArrayList<>();
+    for (Space space : spaces) {
+      JournalName name = space.journal(id);
+      if (isKnown.test(space)) {
+        jobs.settled(space).orElseThrow().waits().stream()
+            .filter(it -> it.status().syncId().equals(id))
+            .forEach(found::add);
+      } else {
+        batch
+            .read(name)
+            .flatMap(it -> Subject.of(name, it, time.now()))
+            .map(this::statusOf)
+            .ifPresent(found::add);
+      }
+    }
+    return found;
   }
 
   /** Diagnoses a sync point; by its history if it was cleaned up. */
@@ -130,13 +145,10 @@ public final class StoreInspector {
   }
 
   /** Returns the sync point at which each blocked agent is waiting, skipping unreadable ones. */
-  public Map<ScopedName, String> waitingAgents(Set<Scope> registries) {
+  public Map<ScopedName, String> waitingAgents(Set<Scope> registries, JobIndex jobs) {
     List<Space> spaces = new ArrayList<>();
     for (Scope each : registries) {
-      spaces.addAll(
-          each.isJob()
-              ? List.of(SyncSpaces.syncPoints(each))
-              : store.spaces(SyncSpaces.SYNC_POINTS));
+      spaces.addAll(each.isJob() ? List.of(SyncSpaces.syncPoints(each)) : jobs.runs());
     }
     List<Subject> points = new ArrayList<>();
     StoreView view = store.whole(spaces);
@@ -170,11 +182,11 @@ public final class StoreInspector {
   }
 
   /** Returns a collector for the statistics of a run, a job or the whole store. */
-  public StatisticsCollector statistics(Scope scope) {
-    JobIndex jobs = new JobIndex(store, scope);
+  public StatisticsCollector statistics(JobIndex jobs) {
     List<Space> spaces = jobs.spacesWithHistory();
-    StoreView view = store.wholeWithHistory();
-    return new StatisticsCollector(view, spaces, jobs, failures(view, jobs, spaces));
+    StoreView view = jobs.view().wholeWithHistory();
+    return new StatisticsCollector(
+        view, spaces, jobs, failures(view, jobs, jobs.unsettled(spaces)));
   }
 
   private JobIndex jobsFor(JournalName point) {

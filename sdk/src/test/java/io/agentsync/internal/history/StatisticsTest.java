@@ -108,13 +108,6 @@ class StatisticsTest {
   }
 
   @Test
-  void aJournalAddedTwiceCountsOnce() {
-    complete(1, 0, 1, 2);
-
-    assertThat(count(point, point).total()).isEqualTo(1);
-  }
-
-  @Test
   void waitsAreFromTheFirstArrivalToTheEnd() {
     for (int i = 1; i <= 20; i++) {
       complete(i, 100L * i, 100L * i, 100L * i + i);
@@ -240,14 +233,11 @@ class StatisticsTest {
   }
 
   private SyncStatistics count() {
-    return count(point);
-  }
-
-  private static SyncStatistics count(SyncPoint... journals) {
     Statistics statistics = new Statistics();
-    List.of(journals)
-        .forEach(
-            it -> statistics.accept(new ScopedName("p", Scope.NONE), it, any -> Standing.ORDINARY));
+    ScopedName name = new ScopedName("p", Scope.NONE);
+    point
+        .generations()
+        .forEach(it -> statistics.add(name, CountedGeneration.of(name, it, Standing.ORDINARY)));
     return statistics.result(HEALTH, List.of(), List.of());
   }
 

@@ -201,13 +201,13 @@ class ConfirmedCausesTest {
     JournalStore seen = remote ? new RemoteStore(store.scripted()).store() : store.scripted();
     StoreInspector inspector =
         new StoreInspector(StoreView.of(seen), SystemTime.INSTANCE, Audience.ANYONE);
-    StoreSurveyor surveyor =
-        new StoreSurveyor(StoreView.of(seen), SystemTime.INSTANCE, Audience.ANYONE, inspector);
+    StoreSurveyor surveyor = new StoreSurveyor(SystemTime.INSTANCE, Audience.ANYONE, inspector);
+    JobIndex jobs = new JobIndex(StoreView.of(seen), Scope.NONE);
     List<Cause> causes =
         switch (read) {
-          case SURVEY, SURVEY_IN_BATCHES -> surveyor.survey(Scope.NONE).causes();
+          case SURVEY, SURVEY_IN_BATCHES -> surveyor.survey(jobs).causes();
           case DIAGNOSE, DIAGNOSE_IN_BATCHES -> inspector.diagnose(SPACE.journal("p")).causes();
-          case DIAGNOSE_ALL -> surveyor.diagnoseAll(Scope.NONE).causes();
+          case DIAGNOSE_ALL -> surveyor.diagnoseAll(jobs, any -> true).causes();
         };
     return causes.stream().filter(Cause::urgent).toList();
   }

@@ -171,8 +171,8 @@ public final class AbsentAgents {
         || last.filter(seen -> !seen.openAt(horizon) && !isHeldByAProcess(id)).isPresent();
   }
 
-  public Optional<Progress> progress(String id, Facts at) {
-    return Progress.of(missing(id, at));
+  public Optional<ProgressRules> progress(String id, Facts at) {
+    return ProgressRules.of(missing(id, at));
   }
 
   private boolean isHeldByAProcess(String agent) {

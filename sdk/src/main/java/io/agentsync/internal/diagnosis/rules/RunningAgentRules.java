@@ -45,10 +45,10 @@ final class RunningAgentRules {
 
   /** Applies if there is a reason for an {@link Alarm} about the agent's progress. */
   static Optional<Absence> stuck(MissingAgent agent) {
-    return Progress.of(agent)
+    return ProgressRules.of(agent)
         // If nothing but the pause is known, the missing heartbeats say more.
         .filter(it -> it.agent().liveness() != Liveness.SUSPECT || it.known().thread().isPresent())
-        .flatMap(Progress::alarm)
+        .flatMap(ProgressRules::alarm)
         .map(alarm -> agent.because(new Stuck(alarm, work(agent)), alarm.severity()));
   }
 
@@ -80,7 +80,9 @@ final class RunningAgentRules {
         .map(
             seen -> {
               Activity activity =
-                  Progress.isRecent(seen.at(), agent.at()) ? Activity.ADVANCING : Activity.UNKNOWN;
+                  ProgressRules.isRecent(seen.at(), agent.at())
+                      ? Activity.ADVANCING
+                      : Activity.UNKNOWN;
               return agent.info(new Busy(Timing.IN_TIME, Work.of(seen.sign(), activity)));
             });
   }
@@ -88,7 +90,7 @@ final class RunningAgentRules {
   private static Work work(MissingAgent agent) {
     AgentInfo info = agent.registered().orElseThrow();
     LastSign sign = LastSign.of(info).withStart(info.registeredAt());
-    return Progress.of(agent)
+    return ProgressRules.of(agent)
         .map(it -> it.work(sign))
         .orElse(Work.of(sign, Activity.UNKNOWN))
         .withError(agent.at().registry().printed(agent.id(), Instant.MAX).errorLine());

@@ -4,6 +4,7 @@ import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.JournalReader;
 import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.inspect.JobIndex;
+import io.agentsync.internal.inspect.SettledJob;
 import io.agentsync.internal.registry.AgentRecord;
 import io.agentsync.internal.registry.AgentState;
 import io.agentsync.internal.registry.JobAgent;
@@ -23,12 +24,15 @@ import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Scope;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -39,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * if the current waits show no such success. This class is not thread-safe.
  */
 public final class LaterSuccesses {
-  private final StoreView source;
+  private final JobIndex jobs;
   private final Map<String, List<Success>> current = new HashMap<>();
   private final Map<String, Search> waits = new HashMap<>();
   private final Map<String, Search> agents = new HashMap<>();
@@ -51,7 +55,18 @@ public final class LaterSuccesses {
     }
   }
 
-  private record Listed(StoreView view, List<Space> spaces) {}
+  /**
+   * The whole store, including its history.
+   *
+   * @param spaces the spaces that have to be read
+   * @param waits the successes of waits in the settled jobs, by key
+   * @param agents the same for agents
+   */
+  private record Listed(
+      StoreView view,
+      List<Space> spaces,
+      Map<String, List<Success>> waits,
+      Map<String, List<Success>> agents) {}
 
   /** Reads the journals of one ID, as far as the questions so far have needed. */
   private record Search(
@@ -78,8 +93,9 @@ public final class LaterSuccesses {
     }
   }
 
-  public LaterSuccesses(StoreView store, List<WaitStatus> points) {
-    this.source = store;
+  /** Takes the index of the whole store, and its current waits. */
+  public LaterSuccesses(JobIndex jobs, List<WaitStatus> points) {
+    this.jobs = jobs;
     for (WaitStatus point : points) {
       if (point.countsAs(SyncState.COMPLETED)
           && point.gather().map(GatherStatus::collected).orElse(true)) {
@@ -88,6 +104,23 @@ public final class LaterSuccesses {
             .add(new Success(point.scope(), point.status().endedAt().orElse(Instant.MIN)));
       }
     }
+  }
+
+  /** Returns all successes in one job. */
+  public static SettledJob.Successes in(JobIndex job) {
+    StoreView store = job.view();
+    Map<String, Instant> waits = new TreeMap<>();
+    Map<String, Instant> agents = new TreeMap<>();
+    BinaryOperator<Instant> latest = BinaryOperator.maxBy(Comparator.naturalOrder());
+    for (JournalName name : store.list(SyncSpaces.syncPoints(job.covered()))) {
+      successes(new SyncPointReader(store), name)
+          .forEach(it -> waits.merge(key(name), it.at(), latest));
+    }
+    for (JournalName name : store.list(AgentJournals.in(job.covered()))) {
+      finished(new JournalReader<>(AgentJournals.KIND, store), name)
+          .forEach(it -> agents.merge(key(name), it.at(), latest));
+    }
+    return new SettledJob.Successes(waits, agents);
   }
 
   /** Returns whether a sync point has completed, or a gather has succeeded and been collected. */
@@ -110,7 +143,10 @@ public final class LaterSuccesses {
             .filter(it -> key(it).equals(key))
             .toList();
     SyncPointReader reader = new SyncPointReader(listed().view().prefetch(names));
-    return new Search(names.iterator(), name -> successes(reader, name), new ArrayList<>());
+    return new Search(
+        names.iterator(),
+        name -> successes(reader, name),
+        new ArrayList<>(listed().waits().getOrDefault(key, List.of())));
   }
 
   private static List<Success> successes(SyncPointReader reader, JournalName name) {
@@ -144,13 +180,15 @@ public final class LaterSuccesses {
     return new Search(
         names.iterator(),
         name ->
-            finished(name, Stint.of(AgentJournals.readAll(reader, name)))
+            finished(reader, name)
                 .filter(it -> key(new ScopedName(name.id(), it.scope())).equals(key))
                 .toList(),
-        new ArrayList<>());
+        new ArrayList<>(listed().agents().getOrDefault(key, List.of())));
   }
 
-  private static Stream<Success> finished(JournalName name, List<Stint> stints) {
+  private static Stream<Success> finished(
+      JournalReader<AgentRecord, AgentState> reader, JournalName name) {
+    List<Stint> stints = Stint.of(AgentJournals.readAll(reader, name));
     return JobAgent.of(name.id(), SyncSpaces.scopeOf(name.space()), stints, Optional.empty())
         .stream()
         .filter(it -> hasSucceeded(it.latest(), stints.size() > 1 && !it.scope().isJob()))
@@ -176,11 +214,32 @@ public final class LaterSuccesses {
 
   private Listed listed() {
     if (listed == null) {
-      listed =
+      List<Space> all = jobs.spacesWithHistory();
+      Listed found =
           new Listed(
-              source.wholeWithHistory(), new JobIndex(source, Scope.NONE).spacesWithHistory());
+              jobs.view().wholeWithHistory(),
+              jobs.unsettled(all),
+              new HashMap<>(),
+              new HashMap<>());
+      for (Space space : all) {
+        Scope job = SyncSpaces.scopeOf(space);
+        jobs.settled(job)
+            .map(SettledJob::successes)
+            .ifPresent(
+                it -> {
+                  add(it.waits(), job, found.waits());
+                  add(it.agents(), job, found.agents());
+                });
+      }
+      listed = found;
     }
     return listed;
+  }
+
+  private static void add(Map<String, Instant> times, Scope job, Map<String, List<Success>> byKey) {
+    times.forEach(
+        (key, at) ->
+            byKey.computeIfAbsent(key, any -> new ArrayList<>()).add(new Success(job, at)));
   }
 
   private static String key(JournalName name) {

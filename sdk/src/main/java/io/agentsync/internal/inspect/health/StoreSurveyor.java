@@ -5,94 +5,115 @@ import io.agentsync.internal.evidence.Subject;
 import io.agentsync.internal.inspect.Examination;
 import io.agentsync.internal.inspect.Examination.Examined;
 import io.agentsync.internal.inspect.JobIndex;
+import io.agentsync.internal.inspect.SettledJob;
 import io.agentsync.internal.inspect.StoreInspector;
 import io.agentsync.internal.inspect.SubjectReader;
 import io.agentsync.internal.view.StoreView;
+import io.agentsync.journal.Space;
 import io.agentsync.model.Problem;
 import io.agentsync.model.TimeSource;
+import io.agentsync.model.report.AgentTrouble;
 import io.agentsync.model.report.Audience;
 import io.agentsync.model.report.Diagnoses;
 import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.Roster;
 import io.agentsync.model.report.Survey;
 import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.report.WaitStatus;
-import io.agentsync.model.text.Scope;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Surveys or diagnoses all waits of a run, a job or a whole store in one pass. */
 public final class StoreSurveyor {
 
-  private final StoreView store;
   private final TimeSource time;
   private final Audience audience;
   private final SubjectReader subjects;
 
+  /** The results of both a survey and a diagnosis, whose causes are not yet worded for a reader. */
+  public record Everything(
+      List<WaitStatus> waits,
+      List<WaitDiagnosis> diagnoses,
+      List<Explanation> causes,
+      List<AgentTrouble> agents,
+      List<Problem> problems,
+      Roster roster) {}
+
   /** Creates a surveyor that shares what an inspector remembers of the store. */
-  public StoreSurveyor(
-      StoreView store, TimeSource time, Audience audience, StoreInspector inspector) {
-    this.store = store;
+  public StoreSurveyor(TimeSource time, Audience audience, StoreInspector inspector) {
     this.time = time;
     this.audience = audience;
     this.subjects = inspector.subjects();
   }
 
   /** Returns the newest generations of all sync points in a run, a job or the whole store. */
-  public Survey survey(Scope scope) {
-    return survey(scope, false);
+  public Survey survey(JobIndex jobs) {
+    return survey(jobs, false);
   }
 
   /** Returns the same with the agents that are in trouble. */
-  public Survey surveyWithAgents(Scope scope) {
-    return survey(scope, true);
+  public Survey surveyWithAgents(JobIndex jobs) {
+    return survey(jobs, true);
   }
 
-  private Survey survey(Scope scope, boolean withAgents) {
+  private Survey survey(JobIndex jobs, boolean withAgents) {
     List<WaitStatus> found = new ArrayList<>();
-    List<Explanation> causes = new ArrayList<>();
-    List<Problem> problems = new ArrayList<>();
-    Pass pass = new Pass(scope, false);
-    Consumer<Examined> each =
-        read -> {
-          problems.addAll(read.problems());
-          for (Subject subject : read.subjects()) {
-            found.add(read.diagnoser().describe(subject, audience));
-            problems.addAll(subject.problems());
-          }
-          causes.addAll(read.causes());
-        };
-    pass.examine(withAgents ? each.andThen(pass.agents::add) : each);
+    Pass pass = new Pass(jobs, false, withAgents);
+    pass.run(
+        read -> found.addAll(describeEach(read, pass.problems)), job -> found.addAll(job.waits()));
     return new Survey(
-        scope.run(),
+        jobs.covered().run(),
         found,
-        worstFirst(causes),
-        problems,
-        withAgents ? pass.agents.finish(pass.examination) : List.of());
+        worstFirst(pass.causes),
+        pass.problems,
+        withAgents ? pass.troubledAgents() : List.of());
   }
 
-  /** Diagnoses all sync points in a run, a job or the whole store. */
-  public Diagnoses diagnoseAll(Scope scope) {
-
+  /**
+   * Diagnoses all sync points in a run, a job or the whole store.
+   *
+   * @param wanted selects the diagnoses to return, which take much memory in a large store
+   */
+  public Diagnoses diagnoseAll(JobIndex jobs, Predicate<WaitDiagnosis> wanted) {
     List<WaitDiagnosis> found = new ArrayList<>();
-    List<Explanation> causes = new ArrayList<>();
-    List<Problem> problems = new ArrayList<>();
-    Pass pass = new Pass(scope, true);
-    pass.examine(
-        read -> {
-          problems.addAll(read.problems());
-          causes.addAll(read.causes());
-          found.addAll(diagnoseEach(read));
-          pass.agents.add(read);
-        });
+    Consumer<List<WaitDiagnosis>> keep = all -> all.stream().filter(wanted).forEach(found::add);
+    Pass pass = new Pass(jobs, true, true);
+    pass.run(read -> keep.accept(diagnoseEach(read)), job -> keep.accept(job.diagnoses()));
     return new Diagnoses(
         found,
-        worstFirst(causes),
-        problems,
-        pass.agents.finish(pass.examination),
+        worstFirst(pass.causes),
+        pass.problems,
+        pass.troubledAgents(),
         pass.examination.roster());
+  }
+
+  /** Surveys and diagnoses one job. */
+  public Everything everything(JobIndex job) {
+    List<WaitStatus> waits = new ArrayList<>();
+    List<WaitDiagnosis> diagnoses = new ArrayList<>();
+    Pass pass = new Pass(job, true, true);
+    pass.run(
+        read -> {
+          waits.addAll(describeEach(read, pass.problems));
+          diagnoses.addAll(diagnoseEach(read));
+        },
+        settled -> {});
+    return new Everything(
+        waits,
+        diagnoses,
+        pass.causes,
+        pass.troubledAgents(),
+        pass.problems,
+        pass.examination.roster());
+  }
+
+  private List<WaitStatus> describeEach(Examined read, List<Problem> problems) {
+    read.subjects().forEach(it -> problems.addAll(it.problems()));
+    return read.subjects().stream().map(it -> read.diagnoser().describe(it, audience)).toList();
   }
 
   private List<WaitDiagnosis> diagnoseEach(Examined read) {
@@ -110,25 +131,60 @@ public final class StoreSurveyor {
     return found;
   }
 
-  /** The readers of one pass over the spaces that a scope covers. */
+  /** One pass over the spaces that a report covers. */
   private final class Pass {
-
-    final JobIndex jobs;
+    final List<Explanation> causes = new ArrayList<>();
+    final List<Problem> problems = new ArrayList<>();
     final Examination examination;
-    final TroubledAgents agents;
+    private final JobIndex jobs;
+    private final List<Space> spaces;
+    private final TroubledAgents agents;
+    private final boolean withAgents;
+    private int next;
 
     /** Prepares a pass, given whether the sync points are diagnosed themselves. */
-    Pass(Scope scope, boolean diagnoses) {
-      StoreView whole = store.whole();
-      jobs = new JobIndex(store, scope);
+    Pass(JobIndex jobs, boolean diagnoses, boolean withAgents) {
+      this.jobs = jobs;
+      this.spaces = jobs.spaces();
+      this.withAgents = withAgents;
+      StoreView whole = jobs.view().whole();
       examination =
-          new Examination(
-              whole, time, jobs, (view, spaces) -> subjects.read(view, spaces, diagnoses));
-      agents = new TroubledAgents(whole, time, scope, jobs);
+          new Examination(whole, time, jobs, (view, some) -> subjects.read(view, some, diagnoses));
+      agents = new TroubledAgents(whole, time, jobs.covered(), jobs);
     }
 
-    void examine(Consumer<Examined> each) {
-      examination.examine(jobs.spaces(), each);
+    /** Passes on the spaces in their order, whether they have to be read or are settled. */
+    void run(Consumer<Examined> each, Consumer<SettledJob> eachSettled) {
+      passSettled(eachSettled);
+      examination.examine(
+          jobs.unsettled(spaces),
+          read -> {
+            problems.addAll(read.problems());
+            causes.addAll(read.causes());
+            each.accept(read);
+            if (withAgents) {
+              agents.add(read);
+            }
+            next++;
+            passSettled(eachSettled);
+          });
+    }
+
+    private void passSettled(Consumer<SettledJob> each) {
+      for (; next < spaces.size(); next++) {
+        SettledJob job = jobs.settled(spaces.get(next)).orElse(null);
+        if (job == null) {
+          return;
+        }
+        SettledJob.Troubles troubles = job.troubles();
+        causes.addAll(troubles.causes());
+        agents.addKnown(troubles.agents());
+        each.accept(job);
+      }
+    }
+
+    List<AgentTrouble> troubledAgents() {
+      return agents.finish(examination);
     }
   }
 

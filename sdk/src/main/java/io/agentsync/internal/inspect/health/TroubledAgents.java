@@ -82,6 +82,11 @@ final class TroubledAgents {
     }
   }
 
+  /** Takes the agents of a settled job. */
+  void addKnown(List<AgentTrouble> agents) {
+    ofJobs.addAll(agents);
+  }
+
   private static List<JobAgent> troubled(List<JobAgent> agents) {
     return agents.stream().filter(it -> it.ending().needsAttention()).toList();
   }

@@ -7,7 +7,6 @@ import io.agentsync.internal.diagnosis.facts.TrackRecord;
 import io.agentsync.internal.evidence.Diagnoser;
 import io.agentsync.internal.evidence.Registries;
 import io.agentsync.internal.evidence.Subject;
-import io.agentsync.internal.follow.JobJournals;
 import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.inspect.JobIndex;
@@ -44,7 +43,7 @@ import java.util.TreeSet;
  * repeated, reopened or cleaned up. This class is not thread-safe.
  */
 public final class VanishedFailures {
-  private final StoreView store;
+
   private final TimeSource time;
   private final Scope covered;
   private final Instant since;
@@ -53,22 +52,25 @@ public final class VanishedFailures {
   /** A failure, with the generation in which it happened. */
   public record Found(Explanation explanation, WaitStatus point) {}
 
-  public VanishedFailures(StoreView store, TimeSource time, Scope covered, Instant since) {
-    this.store = store.whole();
+  public VanishedFailures(JobIndex jobs, TimeSource time, Instant since) {
     this.time = time;
-    this.covered = covered;
+    this.covered = jobs.covered();
     this.since = since;
-    this.jobs = new JobIndex(store, covered);
+    this.jobs = jobs.withHistory();
   }
 
   /** Returns the failures, and adds what cannot be read to {@code problems}. */
   public List<Found> besides(List<WaitStatus> current, Collection<Problem> problems) {
     Map<JournalName, Long> shown = new HashMap<>();
-    Set<JournalName> names = removed();
+    List<String> moved = movedJobs();
+    jobs.include(moved);
+    StoreView store = jobs.view().whole();
+    Set<JournalName> names = removed(store, moved);
     for (WaitStatus point : current) {
       JournalName name = SyncSpaces.syncPoints(point.scope()).journal(point.status().syncId());
       shown.put(name, point.decisiveGeneration());
       if (point.status().generation() > 1
+          && !isFlawless(point.scope())
           && !point.status().endedAt().orElse(since).isBefore(since)) {
         names.add(name);
       }
@@ -156,12 +158,24 @@ public final class VanishedFailures {
     return all.values();
   }
 
+  private boolean isFlawless(Scope scope) {
+    return jobs.settled(scope).filter(it -> it.outline().flawless()).isPresent();
+  }
+
+  /** Returns the jobs that cleanups have moved to the history recently. */
+  private List<String> movedJobs() {
+    return covered.run().isPresent()
+        ? List.of()
+        : jobs.moves(damage -> {}).entrySet().stream()
+            .filter(it -> !it.getValue().isBefore(since))
+            .map(Map.Entry::getKey)
+            .toList();
+  }
+
   /** Returns the waits that cleanups have moved to the history recently. */
-  private Set<JournalName> removed() {
-    Map<String, Instant> moves =
-        covered.run().isPresent() ? Map.of() : JobJournals.moves(store, damage -> {});
+  private Set<JournalName> removed(StoreView store, List<String> movedJobs) {
     Set<JournalName> names = new TreeSet<>();
-    for (Space space : jobs.spacesWithHistory()) {
+    for (Space space : covered.run().isPresent() ? jobs.spaces() : jobs.runs()) {
       if (!space.inJob()) {
         store
             .readTombstones(space, store.tombstones(space))
@@ -171,10 +185,12 @@ public final class VanishedFailures {
                     names.add(name);
                   }
                 });
-      } else if (!moves.getOrDefault(space.run().orElseThrow(), Instant.MIN).isBefore(since)) {
-        names.addAll(store.list(space));
       }
     }
+    movedJobs.stream()
+        .map(Scope::ofJob)
+        .filter(it -> !isFlawless(it))
+        .forEach(it -> names.addAll(store.list(SyncSpaces.syncPoints(it))));
     return names;
   }
 

@@ -3,7 +3,6 @@ package io.agentsync.internal.inspect.jobs;
 import io.agentsync.internal.diagnosis.CanceledJob;
 import io.agentsync.internal.diagnosis.RootCauses;
 import io.agentsync.internal.evidence.Subject;
-import io.agentsync.internal.follow.JobJournals;
 import io.agentsync.internal.inspect.Examination;
 import io.agentsync.internal.inspect.Examination.Examined;
 import io.agentsync.internal.inspect.JobIndex;
@@ -29,7 +28,6 @@ import io.agentsync.model.text.Scope;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -46,40 +44,41 @@ import java.util.stream.Stream;
  */
 public final class JobListReader {
 
-  private final StoreView store;
   private final TimeSource time;
   private final Audience audience;
   private final Scope covered;
   private final JobIndex jobs;
-  private final JobFactsReader reader;
+
   private final Set<Problem> problems = new LinkedHashSet<>();
   private final List<JobSummary> found = new ArrayList<>();
   private final List<Explanation> outside = new ArrayList<>();
 
   /** Creates a reader for one job or run, or for the whole store. */
-  public JobListReader(StoreView store, TimeSource time, Audience audience, Scope covered) {
-    this.store = store.whole();
+  public JobListReader(JobIndex jobs, TimeSource time, Audience audience) {
     this.time = time;
     this.audience = audience;
-    this.covered = covered;
-    this.jobs = new JobIndex(this.store, covered).withHistory();
-    this.reader = new JobFactsReader(this.store, time, jobs, problems::add);
+    this.covered = jobs.covered();
+    this.jobs = jobs.withHistory();
   }
 
   /** Returns the jobs that are running, or have ended at or after a time. */
   public JobList read(Instant since) {
-    Set<Scope> known = new LinkedHashSet<>();
-    store.spaces(SyncSpaces.SYNC_POINTS).forEach(it -> known.add(SyncSpaces.scopeOf(it)));
-    jobs.current().forEach(id -> known.add(Scope.ofJob(id)));
+    Set<String> recent = new LinkedHashSet<>(jobs.current());
+    Map<String, Instant> moves = jobs.moves(problems::add);
     // A job is moved to the history after its end.
-    Set<Scope> tooOld = new HashSet<>();
-    JobJournals.moves(store, problems::add)
-        .forEach(
-            (id, at) -> {
-              if (known.add(Scope.ofJob(id)) && at.isBefore(since)) {
-                tooOld.add(Scope.ofJob(id));
-              }
-            });
+    moves.forEach(
+        (id, at) -> {
+          if (!at.isBefore(since)) {
+            recent.add(id);
+          }
+        });
+    jobs.include(recent);
+    Set<Scope> known = new LinkedHashSet<>();
+    jobs.runs().forEach(it -> known.add(SyncSpaces.scopeOf(it)));
+    jobs.current().forEach(id -> known.add(Scope.ofJob(id)));
+    moves.keySet().forEach(id -> known.add(Scope.ofJob(id)));
+    StoreView store = jobs.view().whole();
+    JobFactsReader reader = new JobFactsReader(store, time, jobs, problems::add);
     Map<Scope, List<JobAgent>> ofRuns =
         new JobAgentReader(store, time)
             .readAll(covered.isJob() ? List.of() : List.of(Scope.NONE), problems::add);
@@ -87,20 +86,23 @@ public final class JobListReader {
     List<Scope> wanted =
         covered.run().isPresent()
             ? List.of(covered)
-            : known.stream().filter(it -> !tooOld.contains(it)).toList();
+            : known.stream().filter(it -> it.job().map(recent::contains).orElse(true)).toList();
+    wanted.forEach(
+        scope ->
+            jobs.settled(scope).flatMap(it -> it.outline().summary()).ifPresent(this::addSettled));
 
     Map<Space, Job> unclear = new LinkedHashMap<>();
     reader.read(
-        wanted,
+        wanted.stream().filter(it -> jobs.settled(it).isEmpty()).toList(),
         ofRuns,
         job -> {
           if (job.waits().stream().allMatch(JobListReader::isGood)) {
-            add(job, List.of());
+            add(job, List.of(), reader);
           } else {
             unclear.put(SyncSpaces.syncPoints(job.scope()), job);
           }
         });
-    diagnose(unclear);
+    diagnose(unclear, store, reader);
 
     found.removeIf(it -> it.ended().orElse(since).isBefore(since));
     known.remove(Scope.NONE);
@@ -112,13 +114,13 @@ public final class JobListReader {
         && wait.status().outcome().equals(Optional.of(SyncOutcome.COMPLETED));
   }
 
-  private void diagnose(Map<Space, Job> unclear) {
+  private void diagnose(Map<Space, Job> unclear, StoreView store, JobFactsReader reader) {
     new Examination(store, time, jobs, reader::readWaits)
         .examine(
             List.copyOf(unclear.keySet()),
             read -> {
               Job job = Objects.requireNonNull(unclear.get(read.space()));
-              add(job, notes(job, read));
+              add(job, notes(job, read), reader);
               if (job.scope().run().isEmpty()) {
                 read.causes().stream()
                     .filter(it -> it.cause().urgent() && !it.cause().over())
@@ -185,7 +187,19 @@ public final class JobListReader {
     return new Note(Optional.of(cause.syncId()), cause.over(), Why.of(found));
   }
 
-  private void add(Job job, List<Note> notes) {
+  private void addSettled(JobSummary job) {
+    found.add(
+        new JobSummary(
+            job.scope(),
+            job.outcome(),
+            jobs.isCleanedUp(job.scope()),
+            job.started(),
+            job.ended(),
+            job.at(),
+            job.why()));
+  }
+
+  private void add(Job job, List<Note> notes, JobFactsReader reader) {
     if (job.scope().run().isEmpty()) {
       return;
     }

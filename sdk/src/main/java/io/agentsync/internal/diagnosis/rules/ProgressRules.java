@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  *
  * @param at the sync point
  */
-public record Progress(AgentInfo agent, AgentActivity known, Facts at) {
+public record ProgressRules(AgentInfo agent, AgentActivity known, Facts at) {
 
   /** After a pause this long, the waiting processes log what the agent is doing. */
   public static final Duration NOTEWORTHY_PAUSE = Duration.ofSeconds(10);
@@ -44,7 +44,7 @@ public record Progress(AgentInfo agent, AgentActivity known, Facts at) {
   private static final int UNUSUAL_FACTOR = 3;
 
   /** Returns the progress of an agent, or empty if it is not registered. */
-  static Optional<Progress> of(MissingAgent agent) {
+  static Optional<ProgressRules> of(MissingAgent agent) {
     AgentInfo info = agent.registered().orElse(null);
     AgentActivity known =
         info == null ? null : agent.at().registry().activity(agent.id()).orElse(null);
@@ -53,7 +53,7 @@ public record Progress(AgentInfo agent, AgentActivity known, Facts at) {
     }
     Sighting wait = agent.lastSighting().filter(seen -> seen.workerOf().isEmpty()).orElse(null);
     return Optional.of(
-        new Progress(info, wait == null ? known : including(wait, known, agent), agent.at()));
+        new ProgressRules(info, wait == null ? known : including(wait, known, agent), agent.at()));
   }
 
   /** Counts an agent's last wait as progress. With sampling off, only the sync point records it. */

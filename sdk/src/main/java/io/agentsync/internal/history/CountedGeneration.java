@@ -1,0 +1,77 @@
+package io.agentsync.internal.history;
+
+import io.agentsync.internal.syncpoint.End;
+import io.agentsync.internal.syncpoint.Gather;
+import io.agentsync.internal.syncpoint.GatherSnapshot;
+import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
+import io.agentsync.model.Moment;
+import io.agentsync.model.Straggler;
+import io.agentsync.model.SyncOutcome;
+import io.agentsync.model.SyncState;
+import io.agentsync.model.report.AgentFigures;
+import io.agentsync.model.report.Outcomes;
+import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.report.WaitStatus.Standing;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * What one generation contributes to the {@link Statistics}.
+ *
+ * @param waited the time from the first arrival to the end
+ * @param openSince the first arrival, if agents are still waiting
+ * @param partial whether it is a gather that has met only its minimum
+ * @param participants whether each agent that it has required or seen is a worker
+ */
+public record CountedGeneration(
+    Standing standing,
+    SyncState state,
+    Optional<SyncOutcome> outcome,
+    Optional<Duration> waited,
+    Optional<Instant> openSince,
+    Optional<Straggler> straggler,
+    boolean partial,
+    Map<String, Boolean> participants,
+    List<AgentFigures.Task> tasks) {
+
+  public static CountedGeneration of(ScopedName name, Generation generation, Standing standing) {
+    Optional<End> end = generation.end();
+    Optional<Moment> began = generation.first().map(Arrive::at);
+    Gather gather = generation.asGather().filter(any -> !standing.calledOff()).orElse(null);
+    List<AgentFigures.Task> tasks = List.of();
+    boolean partial = false;
+    if (gather != null) {
+      GatherSnapshot snapshot =
+          GatherSnapshot.of(name.id(), name.scope().run(), gather, gather.changedAt());
+      tasks = WorkerTasks.of(name.scope(), gather, snapshot);
+      partial = Outcomes.isPartial(snapshot.status());
+    }
+    return new CountedGeneration(
+        standing,
+        generation.state(),
+        end.map(End::outcome),
+        end.flatMap(it -> began.map(first -> first.elapsedUntil(it.at()))),
+        // A gather stays open after its leads have gone, but then no one is waiting.
+        began.filter(any -> end.isEmpty() && !generation.claims().isEmpty()).map(Moment::wall),
+        end.filter(it -> it.outcome() == SyncOutcome.COMPLETED)
+            .flatMap(any -> generation.straggler()),
+        partial,
+        participants(generation),
+        tasks);
+  }
+
+  private static Map<String, Boolean> participants(Generation generation) {
+    Set<String> waiting = generation.waiting();
+    Map<String, Boolean> workers = new TreeMap<>();
+    for (Set<String> agents : List.of(generation.arrived(), generation.missing(), waiting)) {
+      agents.forEach(it -> workers.put(it, generation instanceof Gather && !waiting.contains(it)));
+    }
+    return workers;
+  }
+}
