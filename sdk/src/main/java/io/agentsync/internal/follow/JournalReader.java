@@ -90,7 +90,7 @@ public class JournalReader<R, S extends JournalState<R>> {
       return betweenJournals(head.get(), List.of());
     }
     try (Journal journal = found.get()) {
-      FoldedJournal<R, S> folded = folded(journal);
+      FoldedJournal<R, S> folded = store.derive(name, kind, () -> folded(journal));
       List<Problem> damage = damage(folded);
       R expected = head.get();
       if (folded.closed()) {

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /** The view of a store on this machine, which gains nothing from batches. */
-final class DirectView extends StoreView {
+sealed class DirectView extends StoreView permits CopyView {
 
   DirectView(JournalStore store) {
     super(store);

@@ -25,6 +25,7 @@ public final class JobCopy extends ReadOnlyStore {
 
   private final String job;
   private final Map<JournalName, JournalCopy> journals = new TreeMap<>();
+  private final StoreView view = new CopyView(this);
   private long bytes;
 
   /** Thrown when the copy cannot stand in for the store. */
@@ -66,7 +67,7 @@ public final class JobCopy extends ReadOnlyStore {
 
   /** Returns the view for reports, in which the gathers appear among the sync points. */
   public StoreView view() {
-    return new DirectView(new CombinedStore(this));
+    return view;
   }
 
   private void requireOwn(Space space) {

@@ -98,6 +98,14 @@ public abstract sealed class StoreView permits DirectView, ServerView {
     return groups;
   }
 
+  /**
+   * Returns what a reader makes of a current journal. If the journal cannot change, that is done
+   * only once, so the value must not be modified.
+   */
+  public <T> T derive(JournalName name, Object reader, Supplier<T> read) {
+    return read.get();
+  }
+
   public boolean isThreadSafe() {
     return true;
   }
