@@ -23,12 +23,16 @@ final class ListenerThread implements AutoCloseable, BiConsumer<String, SyncResu
   /** Each poll surveys the whole run or store, so polling more often would load a large store. */
   private static final long PERIOD_SECONDS = 5;
 
+  /** After a slow poll, the pause is this many times as long, which bounds the share of a core. */
+  private static final int PAUSE_FACTOR = 10;
+
   /** Keeps a stuck listener from blocking {@link #close} forever. */
   private static final long CLOSE_TIMEOUT_SECONDS = 2;
 
   private final List<SyncListener> listeners;
   private final NewCauses causes = new NewCauses();
   private boolean failed;
+  private long nextPoll = System.nanoTime();
   private volatile boolean notifying;
   private final ScheduledThreadPoolExecutor thread = Threads.scheduler(NAME);
 
@@ -60,8 +64,14 @@ final class ListenerThread implements AutoCloseable, BiConsumer<String, SyncResu
   }
 
   private void pollCauses(Supplier<List<Explanation>> current, TimeSource time) {
+    long began = System.nanoTime();
+    if (began - nextPoll < 0) {
+      return;
+    }
     try {
-      for (Explanation news : causes.amongExplanations(current.get(), time.now().wall())) {
+      List<Explanation> found = current.get();
+      nextPoll = began + PAUSE_FACTOR * (System.nanoTime() - began);
+      for (Explanation news : causes.amongExplanations(found, time.now().wall())) {
         notifyListeners(listener -> listener.onCause(news.cause()));
       }
       failed = false;
