@@ -11,6 +11,7 @@ import io.agentsync.journal.RunVersion;
 import io.agentsync.journal.Space;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -74,6 +75,20 @@ public interface ManyRunsContract extends StoreOpener {
       assertThat(store.spaces("syncpoints", Set.of("Night/1", "absent")))
           .isSubsetOf(store.spaces("syncpoints"))
           .containsSubsequence(Records.SPACE, point("day").space(), point("past").space());
+    }
+  }
+
+  /** Otherwise a report would overlook a run that has the name of a finished job. */
+  @Test
+  default void spaces_skipsNoRunThatHasAVersionOfOtherKinds() {
+    try (JournalStore store = open()) {
+      Records.append(store, new Space("jobpoints", Optional.of("day")).journal("p"), "job");
+      Records.append(store, point("day"), "run");
+      settle();
+      Set<String> versioned = new HashSet<>();
+      store.runVersions(Set.of("day"), List.of("jobpoints"), it -> versioned.add(it.run()));
+
+      assertThat(store.spaces("syncpoints", versioned)).containsExactly(point("day").space());
     }
   }
 

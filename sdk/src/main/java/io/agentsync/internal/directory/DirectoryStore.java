@@ -395,13 +395,13 @@ final class DirectoryStore implements JournalStore, StoreCheckup, SharedDirector
     while (last.size() < most && !ids.isEmpty()) {
       Optional.of(ids.remove())
           .filter(Names::allowed)
-          .filter(id -> isListed(space.journal(id), directory))
+          .filter(id -> hasListedFile(space.journal(id), directory))
           .ifPresent(last::add);
     }
     return List.copyOf(last);
   }
 
-  private boolean isListed(JournalName name, Path directory) {
+  private boolean hasListedFile(JournalName name, Path directory) {
     Path file = DirectoryLayout.journalIn(directory, name);
     return StateFiles.isThere(file) && isListed(name.space(), file);
   }
