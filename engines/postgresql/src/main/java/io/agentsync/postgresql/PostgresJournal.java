@@ -36,6 +36,16 @@ final class PostgresJournal implements Journal {
     this.cursor = new Cursor(id, name, tables.location());
   }
 
+  /** Returns a journal that has just been created, and whose first records need not be fetched. */
+  static PostgresJournal createdWith(Tables tables, JournalName name, Append first) {
+    PostgresJournal journal = new PostgresJournal(tables, name, first.journal);
+    if (first.lines.length > 0) {
+      Piece.Part part = new Piece.Part(0, first.token, first.lines);
+      journal.accept(new Piece(true, true, first.lines.length, List.of(part)));
+    }
+    return journal;
+  }
+
   @Override
   public JournalName name() {
     return cursor.name;

@@ -120,7 +120,7 @@ final class PostgresStore implements JournalStore, StoreCheckup {
     return IntStream.range(0, requests.size())
         .filter(created::get)
         .mapToObj(requests::get)
-        .<Journal>map(it -> new PostgresJournal(tables, it.name(), it.append().journal))
+        .<Journal>map(it -> PostgresJournal.createdWith(tables, it.name(), it.append()))
         .toList();
   }
 

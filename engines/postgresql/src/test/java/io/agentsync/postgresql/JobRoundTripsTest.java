@@ -43,6 +43,11 @@ class JobRoundTripsTest {
   }
 
   @Test
+  void aFanOutOfOneWorkerTakesAtMostThirteen() throws Exception {
+    assertThat(costOfFanOut(1, it -> it)).isLessThanOrEqualTo(13);
+  }
+
+  @Test
   @Tag("slow")
   void fiftyWorkersTakeAtMostThreeTimesAsManyAsFive() throws Exception {
     assertThat(costOfFanOut(50, it -> it)).isLessThanOrEqualTo(3 * costOfFanOut(5, it -> it));

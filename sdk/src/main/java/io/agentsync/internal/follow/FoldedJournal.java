@@ -38,6 +38,10 @@ public final class FoldedJournal<R, S extends JournalState<R>> {
   private final Deque<OwnLine<R>> written = new ArrayDeque<>();
   private long bytes;
   private boolean whole = true;
+
+  /** How many of the journal's next records are already part of the state. */
+  private int known;
+
   private @Nullable Transcriber<R> transcriber;
   private final List<Problem> torn = new ArrayList<>();
 
@@ -159,6 +163,16 @@ public final class FoldedJournal<R, S extends JournalState<R>> {
     return bytes;
   }
 
+  /** Applies the records with which this process has created the journal, without reading them. */
+  void beginWith(List<R> records, List<byte[]> lines) {
+    for (int i = 0; i < lines.size(); i++) {
+      written.add(new OwnLine<>(lines.get(i), records.get(i)));
+      accept(new Entry(lines.get(i), i));
+    }
+    known = lines.size();
+    trim.accept(state);
+  }
+
   /** Appends a record that no process depends on, and does not read. */
   void appendUnconfirmed(R record) {
     written.clear();
@@ -222,7 +236,11 @@ public final class FoldedJournal<R, S extends JournalState<R>> {
     List<Entry> entries = first;
     while (!entries.isEmpty()) {
       for (Entry entry : entries) {
-        accept(entry);
+        if (known > 0) {
+          known--;
+        } else {
+          accept(entry);
+        }
       }
       trim.accept(state);
       entries = journal.reachedEnd() ? List.of() : read(false);

@@ -120,6 +120,11 @@ public final class JournalFollower<R, S extends JournalState<R>> {
     }
   }
 
+  /** Returns whether no journal is open, and none is known to have existed under this name. */
+  public boolean expectsFirst() {
+    return current == null && salvaged == null && expected.equals(kind.firstHead());
+  }
+
   /** Reads as {@link #readOn} does, perhaps only what was there at the last notification. */
   public void readNotified() {
     FoldedJournal<R, S> journal = readable();
@@ -154,10 +159,10 @@ public final class JournalFollower<R, S extends JournalState<R>> {
    * it blank, both append a head, and the first head counts.
    */
   public void appendAndRead(List<R> records) {
-    FoldedJournal<R, S> first = current == null ? createFirst() : null;
+    FoldedJournal<R, S> first = current == null ? createFirst(records) : null;
     if (first != null) {
       current = first;
-      currentWhenRead = first.appendAndRead(withHead(records));
+      currentWhenRead = true;
       return;
     }
     FoldedJournal<R, S> target = current == null ? create() : current;
@@ -170,16 +175,23 @@ public final class JournalFollower<R, S extends JournalState<R>> {
   }
 
   /**
-   * Returns a new journal under a name without a tombstone, which therefore cannot be stale; null
-   * if the engine has not created one. That saves three requests, or else wastes one, so it is
-   * tried only in jobs, where most names are new.
+   * Returns a new journal with the records, under a name without a tombstone, so it cannot be
+   * stale; null if the engine has not created one. That saves four requests, or else wastes one, so
+   * it is tried only in jobs, where most names are new.
    */
-  private @Nullable FoldedJournal<R, S> createFirst() {
-    if (!name.space().inJob() || !expected.equals(kind.firstHead())) {
+  private @Nullable FoldedJournal<R, S> createFirst(List<R> records) {
+    if (!name.space().inJob() || !expected.equals(kind.firstHead()) || store.onOneMachine()) {
       return null;
     }
-    List<Journal> created = store.createNew(Map.of(name, List.of()));
-    return created.isEmpty() ? null : new FoldedJournal<>(kind, created.get(0), trim);
+    List<R> all = withHead(records);
+    List<byte[]> lines = all.stream().map(kind::encode).toList();
+    List<Journal> created = store.createNew(Map.of(name, lines));
+    if (created.isEmpty()) {
+      return null;
+    }
+    FoldedJournal<R, S> first = new FoldedJournal<>(kind, created.get(0), trim);
+    first.beginWith(all, lines);
+    return first;
   }
 
   /** Returns a new journal; null if another process has written to it. */
@@ -337,6 +349,15 @@ public final class JournalFollower<R, S extends JournalState<R>> {
       return null;
     }
     return journal;
+  }
+
+  /**
+   * Takes the place of a read while {@link #expectsFirst}, if the caller has just found neither a
+   * journal nor a tombstone.
+   */
+  public void foundUnused() {
+    openings++;
+    currentWhenRead = true;
   }
 
   private void openCurrent() {

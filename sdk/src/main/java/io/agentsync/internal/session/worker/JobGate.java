@@ -66,10 +66,15 @@ final class JobGate {
     }
   }
 
-  /** Checks the job at the beginning of a turn, if a new call needs that. */
-  void check(OperationRunner operations) {
+  /**
+   * Checks the job at the beginning of a turn, if a new call needs that.
+   *
+   * @param mayBeNew whether the same request should look for this sync point
+   * @return whether that has shown that the sync point has neither a journal nor a tombstone
+   */
+  boolean check(OperationRunner operations, boolean mayBeNew) {
     if (job == null) {
-      return;
+      return false;
     }
     if (watcher != null) {
       watcher.cancellation().ifPresent(this::canceledBy);
@@ -77,11 +82,17 @@ final class JobGate {
     unchecked.removeIf(call -> call.isDone() || call.isAbandoned());
     entering.keySet().removeIf(call -> call.isDone() || call.isAbandoned());
     if (unchecked.isEmpty()) {
-      return;
+      return false;
     }
+    boolean isNew = false;
     try {
       List<JournalName> rivals = sharedIds.toCheck();
-      SessionJobs.Standing standing = jobs.check(job, rivals);
+      List<JournalName> names = new ArrayList<>(rivals);
+      if (mayBeNew) {
+        names.add(point);
+      }
+      SessionJobs.Standing standing = jobs.check(job, names);
+      isNew = mayBeNew && !standing.used().contains(point);
       otherKindHasId = rivals.stream().anyMatch(standing.used()::contains);
       sharedIds.foundFree(!rivals.isEmpty() && !otherKindHasId);
       standing.cancellation().ifPresent(this::canceledBy);
@@ -97,6 +108,7 @@ final class JobGate {
       unchecked.forEach(call -> operations.fail(call, e));
     }
     unchecked.clear();
+    return isNew;
   }
 
   /** Returns whether a call may have to make the job current before it appends a record. */

@@ -2,7 +2,10 @@ package io.agentsync.internal.session.worker;
 
 import io.agentsync.internal.follow.JournalFollower;
 import io.agentsync.internal.syncpoint.ArriveOperation;
+import io.agentsync.internal.syncpoint.CanceledCalls;
+import io.agentsync.internal.syncpoint.DeliverOperation;
 import io.agentsync.internal.syncpoint.Gather;
+import io.agentsync.internal.syncpoint.GatherRecord.Start;
 import io.agentsync.internal.syncpoint.JoinOperation;
 import io.agentsync.internal.syncpoint.JoinOperation.FindGeneration;
 import io.agentsync.internal.syncpoint.LeadOperation;
@@ -190,22 +193,30 @@ public final class PendingOperation<T> implements Runnable {
   }
 
   /**
-   * Takes the next step if that is to append an arrival, and returns the record; else null.
-   * Refusals are ignored, as the journal may have changed.
+   * Takes the next step if that is to append an arrival or a start, and returns the record; else
+   * null. Refusals are ignored, as the journal may have changed.
    */
   @Nullable SyncRecord stepToArrival(SyncPoint point, Moment now, String id) {
-    if (!(operation instanceof FindGeneration)) {
+    if (!(operation instanceof FindGeneration) && !startsInOpenGather(point)) {
       return null;
     }
     try {
       if (operation.next(point, now, id) instanceof Step.Append<T> append
-          && append.record() instanceof Arrive) {
+          && (append.record() instanceof Arrive || append.record() instanceof Start)) {
         return append(append, point);
       }
     } catch (AgentSyncException refused) {
       // The journal is read first.
     }
     return null;
+  }
+
+  private boolean startsInOpenGather(SyncPoint point) {
+    return operation instanceof DeliverOperation start
+        && start.scope().isJob()
+        && CanceledCalls.needsCheck(start)
+        && point.open().isPresent()
+        && !isAbandoned();
   }
 
   /** Takes a step that appends, and returns its record; null if it may not arrive anymore. */

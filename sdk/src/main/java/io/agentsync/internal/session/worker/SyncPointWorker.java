@@ -299,12 +299,16 @@ public final class SyncPointWorker {
    */
   private void work(boolean longWait) {
     try {
-      job.check(operations);
+      boolean isNew = job.check(operations, journal.expectsFirst());
       boolean news = notified.getAndSet(false);
       boolean onlyNotified = news && !operations.anyActive();
       boolean mustRead = news || checkCurrent || operations.anyActive() || isOverdue();
       RecordBatch batch = arrivalsBeforeReading();
       if (!mustRead && journal.inUse()) {
+        now = time.now();
+      } else if (isNew) {
+        checkCurrent = false;
+        journal.foundUnused();
         now = time.now();
       } else if (batch.isEmpty()) {
         readJournal(onlyNotified);
@@ -359,7 +363,9 @@ public final class SyncPointWorker {
 
   /**
    * Returns arrivals that can be appended before the journal is read, which saves one read. If the
-   * generation has ended meanwhile, the record is ignored, and the agent arrives again.
+   * generation has ended meanwhile, the record is ignored, and the agent arrives again. The start
+   * of a job's worker counts as an arrival here, because its place in the journal decides its
+   * receipt.
    */
   private RecordBatch arrivalsBeforeReading() {
     if (!justRead
