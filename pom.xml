@@ -619,6 +619,13 @@
       </properties>
     </profile>
     <profile>
+      <!-- For scripts/bench dbos. The ordinary build does not download DBOS. -->
+      <id>dbos</id>
+      <modules>
+        <module>benchmark/dbos</module>
+      </modules>
+    </profile>
+    <profile>
       <!-- Adds what Maven Central requires. It runs no other checks, because scripts/check covers them. -->
       <id>release</id>
       <properties>

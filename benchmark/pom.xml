@@ -104,6 +104,19 @@
           </execution>
         </executions>
       </plugin>
+      <plugin>
+        <!-- Also formats the module dbos, which the ordinary build leaves out. -->
+        <groupId>com.diffplug.spotless</groupId>
+        <artifactId>spotless-maven-plugin</artifactId>
+        <configuration>
+          <java>
+            <includes>
+              <include>src/*/java/**/*.java</include>
+              <include>dbos/src/*/java/**/*.java</include>
+            </includes>
+          </java>
+        </configuration>
+      </plugin>
     </plugins>
   </build>
 </project>

@@ -28,7 +28,7 @@ final class Contender implements AutoCloseable {
    */
   record Setup(Path memory, Path disk) {}
 
-  private static final String DATABASE = "postgresql://agents@127.0.0.1:%s/agents";
+  static final String DATABASE = "postgresql://agents@127.0.0.1:%s/agents";
   private static final String ENSEMBLE = "zookeeper://127.0.0.1:%s/benchmark-%s";
   private static final Duration MAX_WAIT = Duration.ofMinutes(5);
   private static final long POLL_NANOS = 10_000_000;

@@ -53,6 +53,8 @@ final class Driver {
   /** A turn beside PostgreSQL has so few rounds that it says little. */
   private static final int SERVER_TURNS = 15;
 
+  private static final int DBOS_TURNS = 5;
+
   /**
    * Two revisions differ by a few percent, and the speed of a shared machine changes far more from
    * one second to the next. So their turns are cut into so many parts.
@@ -120,6 +122,7 @@ final class Driver {
           measure(8, 4, List.of(AGENT_SYNC_ON_ZOOKEEPER, CURATOR), "rounds", "wakeups");
       case "jobs" -> jobs();
       case "postgresql" -> postgres();
+      case "dbos" -> DbosWorkload.measure(setup.disk(), Math.max(DBOS_TURNS, effort.turns()));
       case "list" -> list(10_000);
       default -> throw new IllegalArgumentException("Unknown workload: " + workload + ".");
     }

@@ -7,6 +7,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Scanner;
 import java.util.concurrent.locks.LockSupport;
@@ -60,10 +61,12 @@ final class Server implements AutoCloseable {
             Integer.toString(port)));
   }
 
-  static Server postgres(String script, Path disk) throws IOException {
+  static Server postgres(String script, Path disk, String... options) throws IOException {
     int port = freePort();
-    return new Server(
-        port, "is listening", List.of("env", "TMPDIR=" + disk, script, Integer.toString(port)));
+    List<String> command =
+        new ArrayList<>(List.of("env", "TMPDIR=" + disk, script, Integer.toString(port)));
+    command.addAll(List.of(options));
+    return new Server(port, "is listening", command);
   }
 
   /** Returns the percentage of a core that the server's processes take within a time. */

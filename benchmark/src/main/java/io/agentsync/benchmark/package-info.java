@@ -4,8 +4,9 @@
  *
  * <p>{@code Driver} defines the workloads. Each {@code Contender} starts the worker processes for
  * one {@code Peer}, which is one barrier implementation, and {@code Comparison} measures the
- * contenders in turn. {@code ArrivalCost} is a separate regression check that {@code scripts/check
- * speed} runs.
+ * contenders in turn. {@code DbosWorkload} compares whole jobs with DBOS Transact, whose side is in
+ * the module {@code benchmark/dbos}. {@code ArrivalCost} is a separate regression check that {@code
+ * scripts/check speed} runs.
  */
 @NullMarked
 package io.agentsync.benchmark;
