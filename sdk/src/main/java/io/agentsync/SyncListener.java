@@ -18,8 +18,8 @@ public interface SyncListener {
   /**
    * Called once for each new {@linkplain Cause#urgent urgent} cause of a blocked or failed wait.
    * This covers the synchronizer's run, or the whole store if no run is set. Causes are found by
-   * polling, so they are reported after a few seconds. A new synchronizer also reports the causes
-   * that already exist.
+   * polling, so they are reported after a few seconds, or later in a store with thousands of jobs.
+   * A new synchronizer also reports the causes that already exist.
    */
   default void onCause(Cause cause) {}
 }

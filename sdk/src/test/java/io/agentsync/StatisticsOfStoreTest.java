@@ -110,6 +110,16 @@ class StatisticsOfStoreTest {
   }
 
   @Test
+  void j07_aJournalThatIsSeenBeforeAndAfterItsMoveCountsOnce() throws Exception {
+    completeAlone();
+    sync.cleanupSyncPoint("p");
+    Files.copy(
+        directory.resolve("history/syncpoints/p/1.jsonl"), directory.resolve("syncpoints/p.jsonl"));
+
+    assertThat(sync.admin().statistics().in(SyncState.COMPLETED)).isEqualTo(1);
+  }
+
+  @Test
   void j07_aJournalByAWriterThatHadNotSeenTheRemovalDoesNotCount() {
     completeAlone();
     assertThat(sync.cleanupSyncPoint("p")).isTrue();

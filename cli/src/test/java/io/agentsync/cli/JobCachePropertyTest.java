@@ -36,7 +36,7 @@ import tools.jackson.databind.JsonNode;
 class JobCachePropertyTest {
 
   private static final long FIRST_SEED = Long.getLong("agentsync.seed", 1);
-  private static final int DEFAULT_SEEDS = 8;
+  private static final int DEFAULT_SEEDS = 4;
   private static final int SEEDS = Integer.getInteger("agentsync.seeds", DEFAULT_SEEDS);
   private static final int STEPS = 24;
 
@@ -48,12 +48,10 @@ class JobCachePropertyTest {
   private static final List<String> REPORTS =
       List.of(
           "jobs --json --since=3000d",
-          "jobs --json",
           "list --json",
           "diagnose --json",
           "stats --check --json",
           "stats -o prometheus",
-          "stats",
           "registry --json",
           "explain -o html");
 

@@ -90,7 +90,9 @@ public final class JobCache {
     Search search = new Search(cached, cancellations, wanted.size());
     progress.update(READING, 0, wanted.size());
     try {
-      store.runVersions(wanted, JobJournals.KINDS, search::check);
+      if (!wanted.isEmpty()) {
+        store.runVersions(wanted, JobJournals.KINDS, search::check);
+      }
       search.readChanged();
     } finally {
       progress.update(READING, wanted.size(), wanted.size());

@@ -46,6 +46,7 @@ public final class JobIndex {
   private final Set<String> lookedUp = new HashSet<>();
   private final Map<String, Optional<SettledJob>> withVersion = new HashMap<>();
   private boolean withHistory;
+  private boolean wasComplete;
   private boolean oneSpace;
   private @Nullable Collection<String> current;
   private @Nullable Map<String, Instant> moves;
@@ -136,7 +137,8 @@ public final class JobIndex {
     }
     Set<String> wanted = new HashSet<>(included);
     wanted.removeAll(lookedUp);
-    if (!wanted.isEmpty() || complete) {
+    if (!wanted.isEmpty() || (complete && !wasComplete)) {
+      wasComplete |= complete;
       withVersion.putAll(cache.get().find(wanted, included, complete, cancellations()));
       lookedUp.addAll(wanted);
     }

@@ -8,6 +8,9 @@
  *       sync-diag doctor}, and {@code OperatorRepairs} repairs generations.
  *   <li>The reports on many waits share {@code JobIndex}, which knows the jobs, {@code
  *       SubjectReader}, which reads the waits, and {@code Examination}, which finds their causes.
+ *   <li>The survey cache spares them what has not changed: {@code JobCache} for finished jobs, and
+ *       {@code KnownSyncPoints} for single sync points. {@code SurveyFiles} saves both for the next
+ *       process.
  * </ul>
  */
 @NullMarked

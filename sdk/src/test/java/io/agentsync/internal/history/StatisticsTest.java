@@ -233,9 +233,13 @@ class StatisticsTest {
   }
 
   private SyncStatistics count() {
+    return count(point);
+  }
+
+  private static SyncStatistics count(SyncPoint journal) {
     Statistics statistics = new Statistics();
     ScopedName name = new ScopedName("p", Scope.NONE);
-    point
+    journal
         .generations()
         .forEach(it -> statistics.add(name, CountedGeneration.of(name, it, Standing.ORDINARY)));
     return statistics.result(HEALTH, List.of(), List.of());
