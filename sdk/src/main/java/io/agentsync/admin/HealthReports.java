@@ -73,7 +73,7 @@ public final class HealthReports {
   public static void requireReachable(StoreAdmin admin) {
     admin
         .combined
-        .open(SyncSpaces.syncPoints(admin.scope()).journal("agent-sync-health"))
+        .open(SyncSpaces.syncPoints(admin.scope()).journal("health-probe"))
         .ifPresent(Journal::close);
   }
 
