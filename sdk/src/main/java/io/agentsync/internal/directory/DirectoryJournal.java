@@ -126,6 +126,19 @@ final class DirectoryJournal implements Journal {
     }
   }
 
+  /**
+   * Like {@link #beginning}, for a journal that is about to be read: returns its first record, and
+   * keeps what it has read for the next {@link #read}.
+   */
+  byte[] firstRecord() {
+    try {
+      readAhead = read();
+    } catch (StoreException e) {
+      return new byte[0];
+    }
+    return readAhead.isEmpty() ? new byte[0] : readAhead.get(0).bytes();
+  }
+
   /** Refuses every later append, because the file may be the user's. */
   DirectoryJournal readOnly() {
     readOnly = true;
@@ -149,6 +162,11 @@ final class DirectoryJournal implements Journal {
 
   @Override
   public List<Entry> read() {
+    if (!readAhead.isEmpty()) {
+      List<Entry> first = readAhead;
+      readAhead = List.of();
+      return first;
+    }
     List<Entry> entries = new ArrayList<>();
     byte[] spare = SPARE.getAndSet(null);
     byte[] buffer = spare == null ? new byte[BUFFER_BYTES] : spare;
@@ -214,7 +232,7 @@ final class DirectoryJournal implements Journal {
 
   @Override
   public boolean reachedEnd() {
-    return reachedEnd;
+    return reachedEnd && readAhead.isEmpty();
   }
 
   @Override

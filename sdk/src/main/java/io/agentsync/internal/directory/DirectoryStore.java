@@ -168,12 +168,13 @@ final class DirectoryStore implements JournalStore, StoreCheckup, SharedDirector
 
   @Override
   public Optional<Journal> open(JournalName name) {
-    return open(name, layout.journal(name));
+    return open(name, layout.journal(name), false);
   }
 
-  private Optional<Journal> open(JournalName name, Path path) {
+  private Optional<Journal> open(JournalName name, Path path, boolean readAhead) {
     try {
-      return DirectoryJournal.open(name, path, files).flatMap(it -> unlessForeign(it, path));
+      return DirectoryJournal.open(name, path, files)
+          .flatMap(it -> unlessForeign(it, path, readAhead));
     } catch (StoreException e) {
       if (own.isInStore(name.space(), path)) {
         throw e;
@@ -182,9 +183,9 @@ final class DirectoryStore implements JournalStore, StoreCheckup, SharedDirector
     }
   }
 
-  private Optional<Journal> unlessForeign(DirectoryJournal journal, Path path) {
-    Origin origin =
-        own.origin(journal.name().space(), path, journal.beginning(OwnFiles.FIRST_BYTES));
+  private Optional<Journal> unlessForeign(DirectoryJournal journal, Path path, boolean readAhead) {
+    byte[] first = readAhead ? journal.firstRecord() : journal.beginning(OwnFiles.FIRST_BYTES);
+    Origin origin = own.origin(journal.name().space(), path, first);
     if (origin == Origin.FOREIGN) {
       journal.close();
       return Optional.empty();
@@ -210,7 +211,10 @@ final class DirectoryStore implements JournalStore, StoreCheckup, SharedDirector
   private void readTogether(Path space, List<JournalName> names, Consumer<Contents> reader) {
     List<Optional<Journal>> journals = new ArrayList<>();
     try {
-      names.forEach(name -> journals.add(open(name, DirectoryLayout.journalIn(space, name))));
+      // A single name is often asked for only to see whether it is in use.
+      boolean readAhead = names.size() > 1;
+      names.forEach(
+          name -> journals.add(open(name, DirectoryLayout.journalIn(space, name), readAhead)));
       boolean removals = DirectoryLayout.mayHaveTombstones(space);
       for (int i = 0; i < names.size(); i++) {
         JournalName name = names.get(i);
