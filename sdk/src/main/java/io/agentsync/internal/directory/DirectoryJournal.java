@@ -70,6 +70,7 @@ final class DirectoryJournal implements Journal {
   private final LineSplitter splitter = new LineSplitter();
   private final CRC32 checksum = new CRC32();
   private final byte[] lastRead = new byte[OVERLAP];
+  private List<Entry> readAhead = List.of();
   private long position;
   private boolean reachedEnd;
   private boolean entrySynced;
