@@ -34,7 +34,7 @@ final class Creation implements Combiner.Batch<JournalName, Optional<Long>> {
       throws SQLException {
     beforeWriting.run(connection);
     List<Object> values = new ArrayList<>();
-    values.add(names.stream().mapToLong(name -> Database.newKey()).toArray());
+    values.add(Columns.numbers(names, name -> Database.newKey()));
     Collections.addAll(values, Holdings.parameters(names));
     Collections.addAll(values, Holdings.parameters(names));
     return connection.query(

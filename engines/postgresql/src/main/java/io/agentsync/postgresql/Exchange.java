@@ -78,8 +78,11 @@ final class Exchange implements Combiner.Batch<Exchange.Request, Piece> {
   @Override
   public List<Piece> run(DatabaseConnection connection, List<Request> requests)
       throws SQLException {
-    if (requests.stream().anyMatch(it -> it.append != null && it.read != null)) {
-      beforeWriting.run(connection);
+    for (Request request : requests) {
+      if (request.append != null && request.read != null) {
+        beforeWriting.run(connection);
+        break;
+      }
     }
     List<Object> values = new ArrayList<>();
     String writes = appends(requests, values) + notifications(requests, values);
@@ -129,12 +132,12 @@ final class Exchange implements Combiner.Batch<Exchange.Request, Piece> {
     if (appends.isEmpty()) {
       return "";
     }
-    values.add(appends.stream().mapToLong(it -> it.journal).toArray());
-    values.add(appends.stream().mapToLong(it -> it.lastStart).toArray());
-    values.add(appends.stream().mapToLong(it -> it.lastToken).toArray());
-    values.add(appends.stream().mapToLong(it -> it.token).toArray());
-    values.add(appends.stream().map(Append::again).toArray(Boolean[]::new));
-    values.add(appends.stream().map(it -> it.lines).toArray(byte[][]::new));
+    values.add(Columns.numbers(appends, it -> it.journal));
+    values.add(Columns.numbers(appends, it -> it.lastStart));
+    values.add(Columns.numbers(appends, it -> it.lastToken));
+    values.add(Columns.numbers(appends, it -> it.token));
+    values.add(Columns.flags(appends, Append::again));
+    values.add(Columns.bytes(appends, it -> it.lines));
     return APPEND;
   }
 
@@ -158,16 +161,19 @@ final class Exchange implements Combiner.Batch<Exchange.Request, Piece> {
 
   private List<Piece.Range> shares(List<Request> requests) {
     List<Piece.Range> reads = new ArrayList<>();
+    List<Piece.Range> behind = new ArrayList<>();
     for (Request request : requests) {
       if (request.read != null) {
         reads.add(request.read);
+        if (isBehind(request.read)) {
+          behind.add(request.read);
+        }
       }
     }
-    long behind = reads.stream().filter(Exchange::isBehind).count();
     int all = reads.size();
     reads.replaceAll(
         it -> {
-          long share = database.download.bytes() / (isBehind(it) ? behind : all);
+          long share = database.download.bytes() / (isBehind(it) ? behind.size() : all);
           long length = Math.min(it.length(), Math.max(SMALLEST_SHARE, share));
           return new Piece.Range(it.journal(), it.lastStart(), it.from(), length);
         });

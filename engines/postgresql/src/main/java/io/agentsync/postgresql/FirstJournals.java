@@ -55,16 +55,20 @@ final class FirstJournals implements Combiner.Batch<FirstJournals.Request, Boole
   }
 
   private static long bytes(List<Request> requests) {
-    return requests.stream().mapToLong(it -> it.append.lines.length).sum();
+    long bytes = 0;
+    for (Request request : requests) {
+      bytes += request.append.lines.length;
+    }
+    return bytes;
   }
 
   @Override
   public List<Boolean> run(DatabaseConnection connection, List<Request> requests)
       throws SQLException {
     beforeWriting.run(connection);
-    long[] ids = requests.stream().mapToLong(it -> it.append.journal).toArray();
-    long[] tokens = requests.stream().mapToLong(it -> it.append.token).toArray();
-    byte[][] lines = requests.stream().map(it -> it.append.lines).toArray(byte[][]::new);
+    long[] ids = Columns.numbers(requests, it -> it.append.journal);
+    long[] tokens = Columns.numbers(requests, it -> it.append.token);
+    byte[][] lines = Columns.bytes(requests, it -> it.append.lines);
     Object[] names = Holdings.parameters(requests.stream().map(Request::name).toList());
     Object[] values = {names[0], names[1], names[2], ids, tokens, lines, ids, ids};
     long start = System.nanoTime();

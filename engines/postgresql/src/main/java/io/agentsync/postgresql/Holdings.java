@@ -56,9 +56,9 @@ record Holdings(Optional<Stored> current, Optional<byte[]> tombstone, List<Store
 
   static Object[] parameters(List<JournalName> names) {
     return new Object[] {
-      names.stream().map(name -> name.space().kind()).toArray(String[]::new),
-      names.stream().map(name -> name.space().run().orElse("")).toArray(String[]::new),
-      names.stream().map(JournalName::id).toArray(String[]::new)
+      Columns.texts(names, name -> name.space().kind()),
+      Columns.texts(names, name -> name.space().run().orElse("")),
+      Columns.texts(names, JournalName::id)
     };
   }
 

@@ -61,10 +61,10 @@ record Piece(boolean exists, boolean current, long length, List<Part> parts) {
       List<Object> values)
       throws SQLException {
     List<Object> all = new ArrayList<>(values);
-    all.add(ranges.stream().mapToLong(Range::journal).toArray());
-    all.add(ranges.stream().mapToLong(Range::lastStart).toArray());
-    all.add(ranges.stream().mapToLong(Range::from).toArray());
-    all.add(ranges.stream().mapToLong(range -> range.from + range.length).toArray());
+    all.add(Columns.numbers(ranges, Range::journal));
+    all.add(Columns.numbers(ranges, Range::lastStart));
+    all.add(Columns.numbers(ranges, Range::from));
+    all.add(Columns.numbers(ranges, range -> range.from + range.length));
     List<Piece> pieces = new ArrayList<>(Collections.nCopies(ranges.size(), NONE));
     long start = System.nanoTime();
     List<Integer> sizes =
@@ -73,7 +73,11 @@ record Piece(boolean exists, boolean current, long length, List<Part> parts) {
             before.isEmpty() ? READ : before + READ,
             row -> ROW_BYTES + add(row, pieces),
             all.toArray());
-    database.observe(database.download, sizes.stream().mapToLong(it -> it).sum(), start);
+    long bytes = 0;
+    for (int size : sizes) {
+      bytes += size;
+    }
+    database.observe(database.download, bytes, start);
     return pieces;
   }
 
