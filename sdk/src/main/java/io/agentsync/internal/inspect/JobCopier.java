@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
 /** Reads all journals of many jobs with few requests, and holds one job in memory at a time. */
 final class JobCopier {
 
+  /** On a server, one bad journal may fail every batch that it is in. */
+  private static final int MOST_FAILURES = 32;
+
   private final JournalStore store;
 
   /** The journals of each job that have yet to be passed on. */
@@ -47,7 +50,7 @@ final class JobCopier {
     list(jobs);
     Map<String, RunVersion> byId = new HashMap<>();
     jobs.forEach(it -> byId.put(it.run(), it));
-    while (!unread.isEmpty()) {
+    for (int failures = 0; !unread.isEmpty() && failures < MOST_FAILURES; failures++) {
       copy = null;
       try {
         store.readAll(
