@@ -240,7 +240,7 @@ public final class Surroundings {
   }
 
   private boolean isCurrent(String job) {
-    return few && jobs == null ? JobJournals.isCurrent(store, job) : jobs().contains(job);
+    return (few && jobs == null) ? JobJournals.isCurrent(store, job) : jobs().contains(job);
   }
 
   private NavigableSet<String> jobs() {
