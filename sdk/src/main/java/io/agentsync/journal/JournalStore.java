@@ -110,6 +110,18 @@ public interface JournalStore extends AutoCloseable {
   }
 
   /**
+   * Like {@link #listAll(String)}, for a process that explains its wait every few seconds. It is
+   * exact outside of runs and in the given runs. Elsewhere, it may notice late that the name of a
+   * job is also used for a run.
+   *
+   * @param kind a kind that jobs do not have
+   * @return empty if this would be no cheaper than {@code listAll}
+   */
+  default Optional<List<Listing>> listInUse(String kind, Set<String> runs) {
+    return Optional.empty();
+  }
+
+  /**
    * Passes on one version for each of the given runs, in any order, which covers the run's journals
    * of the given kinds. Reports use it to skip finished jobs that they have read before, so it
    * reflects every append that returned before this call began.

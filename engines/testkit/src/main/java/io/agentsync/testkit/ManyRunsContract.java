@@ -107,6 +107,26 @@ public interface ManyRunsContract extends StoreOpener {
     }
   }
 
+  /** Without many jobs, the listing for a wait is complete, even for runs that were not given. */
+  @Test
+  default void listInUse_findsANewRun() {
+    try (JournalStore store = open();
+        JournalStore other = open()) {
+      Records.append(store, Records.POINT, "outside");
+      store.listInUse("syncpoints", Set.of()).ifPresent(found -> assertThat(found).hasSize(1));
+
+      Records.append(other, point("Night/1"), "one");
+
+      store
+          .listInUse("syncpoints", Set.of())
+          .ifPresent(
+              found ->
+                  assertThat(found)
+                      .extracting(Listing::name)
+                      .containsExactlyInAnyOrder(Records.POINT, point("Night/1")));
+    }
+  }
+
   /** IDs are ordered as Java orders strings, and a removed journal does not count. */
   @Test
   default void lastIds_areTheEndOfTheList() {

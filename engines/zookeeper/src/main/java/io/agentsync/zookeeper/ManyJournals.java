@@ -26,6 +26,9 @@ record ManyJournals(Znodes znodes, ZnodePaths paths, CurrentJournals journals) {
   /** The tokens and tombstones of this many names take one round trip. */
   private static final int NAMES_PER_BATCH = 2048;
 
+  /** With more unknown runs, it is worth a round trip to sort out the jobs first. */
+  private static final int MOST_UNKNOWN = 1024;
+
   /** An odd number with mixed bits, so that changes to the parts of a version do not cancel out. */
   private static final long MIX = 0x9E3779B97F4A7C15L;
 
@@ -52,8 +55,37 @@ record ManyJournals(Znodes znodes, ZnodePaths paths, CurrentJournals journals) {
     return listAll(paths.spaces(kind, znodes.children(paths.runs())));
   }
 
-  List<Listing> listAll(List<Space> spaces) {
+  /** Lists the given runs, and all others that are not known to be jobs. */
+  List<Listing> listInUse(String kind, Set<String> runs, KnownJobs jobs) {
+    List<String> unknown = jobs.toCheck(znodes.children(paths.runs()));
     ReadBatch batch = new ReadBatch(znodes.client());
+    unknown.forEach(run -> batch.addChildren(paths.run(run)));
+    if (unknown.size() > MOST_UNKNOWN) {
+      batch.send();
+    }
+    Set<String> wanted = new TreeSet<>(noteJobs(unknown, batch, jobs));
+    runs.forEach(run -> wanted.add(ZnodePaths.encode(run)));
+    List<Listing> found = listAll(paths.spaces(kind, List.copyOf(wanted)), batch);
+    noteJobs(unknown, batch, jobs);
+    return found;
+  }
+
+  /** Notes what a batch has read so far, and returns the children that may be runs. */
+  private List<String> noteJobs(List<String> children, ReadBatch batch, KnownJobs jobs) {
+    List<String> others = new ArrayList<>();
+    for (String child : children) {
+      if (!jobs.note(child, batch.children(paths.run(child)))) {
+        others.add(child);
+      }
+    }
+    return others;
+  }
+
+  List<Listing> listAll(List<Space> spaces) {
+    return listAll(spaces, new ReadBatch(znodes.client()));
+  }
+
+  private List<Listing> listAll(List<Space> spaces, ReadBatch batch) {
     spaces.forEach(space -> paths.parentsOfNames(space).forEach(batch::addChildren));
     batch.send();
     Set<JournalName> names = new TreeSet<>();

@@ -7,6 +7,7 @@ import io.agentsync.model.Names;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -19,6 +20,9 @@ record ZnodePaths(String root) {
 
   /** The prefix of the sequential znodes that hold records. */
   static final String RECORDS = "r";
+
+  /** The children of a run that have a child for each kind of journal. */
+  static final Set<String> DIVIDED_BY_KIND = Set.of("journals", "tombstones", "history");
 
   private static final String ZEROS = "0000000000";
   private static final Pattern SESSION = Pattern.compile("[A-Za-z0-9-]{1,128}");
@@ -83,6 +87,11 @@ record ZnodePaths(String root) {
     return root + "/runs";
   }
 
+  /** Returns the path of a child of {@link #runs}. */
+  String run(String znode) {
+    return runs() + "/" + znode;
+  }
+
   /** Returns the spaces of a kind outside any run, and in the runs with the given znode names. */
   List<Space> spaces(String kind, List<String> runs) {
     List<Space> all = new ArrayList<>(List.of(Space.of(kind)));
@@ -142,7 +151,7 @@ record ZnodePaths(String root) {
   }
 
   private String base(Optional<String> run) {
-    return run.map(name -> runs() + "/" + encode(name)).orElse(root);
+    return run.map(name -> run(encode(name))).orElse(root);
   }
 
   static String encode(String id) {

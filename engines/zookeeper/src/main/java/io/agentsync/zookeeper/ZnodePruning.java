@@ -24,9 +24,6 @@ import org.apache.zookeeper.KeeperException;
 /** Deletes znodes that are no longer needed: old archived journals, and runs without journals. */
 final class ZnodePruning {
 
-  /** The children of a run that have a child for each kind of journal. */
-  private static final Set<String> DIVIDED_BY_KIND = Set.of("journals", "tombstones", "history");
-
   private final EnsembleClient client;
   private final Znodes znodes;
   private final ZnodePaths paths;
@@ -193,7 +190,9 @@ final class ZnodePruning {
     List<String> parts = znodes.childPathsOfAll(runs);
     List<String> divided =
         parts.stream()
-            .filter(part -> DIVIDED_BY_KIND.contains(part.substring(part.lastIndexOf('/') + 1)))
+            .filter(
+                part ->
+                    ZnodePaths.DIVIDED_BY_KIND.contains(part.substring(part.lastIndexOf('/') + 1)))
             .toList();
     znodes.deleteEach(znodes.childPathsOfAll(divided));
     znodes.deleteEach(parts);

@@ -44,12 +44,14 @@ final class ZooKeeperStore implements JournalStore, StoreCheckup {
   private final ZooKeeperLocks locks;
   private final ZooKeeperSessions sessions;
   private final SessionReader sessionReader;
+  private final KnownJobs jobs;
 
   private ZooKeeperStore(
       EnsembleLocation location,
       ClientSettings settings,
       EnsembleClient client,
-      ZooKeeperSessions sessions) {
+      ZooKeeperSessions sessions,
+      KnownJobs jobs) {
     this.location = location;
     this.settings = settings;
     this.paths = new ZnodePaths(location.root());
@@ -62,6 +64,7 @@ final class ZooKeeperStore implements JournalStore, StoreCheckup {
     this.pruning = new ZnodePruning(znodes, paths, archive);
     this.locks = new ZooKeeperLocks(znodes, paths);
     this.sessions = sessions;
+    this.jobs = jobs;
     this.sessionReader = new SessionReader(znodes, paths);
     client.addConnectionListener(locks::releaseLeftovers);
   }
@@ -70,7 +73,8 @@ final class ZooKeeperStore implements JournalStore, StoreCheckup {
     EnsembleClient client = new EnsembleClient(location, settings);
     ZooKeeperSessions sessions =
         new ZooKeeperSessions(new Znodes(client), new ZnodePaths(location.root()));
-    ZooKeeperStore store = new ZooKeeperStore(location, settings, client, sessions);
+    ZooKeeperStore store =
+        new ZooKeeperStore(location, settings, client, sessions, new KnownJobs());
     client.addConnectionListener(store::renewExpiredSessions);
     return store;
   }
@@ -83,7 +87,7 @@ final class ZooKeeperStore implements JournalStore, StoreCheckup {
   /** Shares connection and sessions with this store. */
   @Override
   public JournalStore withShortTimeout() {
-    return new ZooKeeperStore(location, settings, client.withShortTimeout(), sessions);
+    return new ZooKeeperStore(location, settings, client.withShortTimeout(), sessions, jobs);
   }
 
   @Override
@@ -126,6 +130,11 @@ final class ZooKeeperStore implements JournalStore, StoreCheckup {
   public Optional<List<Listing>> listAll(String kind, Set<String> runs) {
     return Optional.of(
         many.listAll(runs.stream().map(run -> new Space(kind, Optional.of(run))).toList()));
+  }
+
+  @Override
+  public Optional<List<Listing>> listInUse(String kind, Set<String> runs) {
+    return Optional.of(many.listInUse(kind, runs, jobs));
   }
 
   @Override

@@ -29,9 +29,7 @@ public final class PassedOnFailures {
   private final String worker;
 
   public PassedOnFailures(JournalStore store, TimeSource time, Space run, String worker) {
-    this.view =
-        StoreView.of(new CombinedStore(store.withShortTimeout()))
-            .focusedOn(SyncSpaces.jobsOf(List.of(run)));
+    this.view = StoreView.of(new CombinedStore(store.withShortTimeout())).around(List.of(run));
     this.time = time;
     this.run = SyncSpaces.syncPoints(run);
     this.worker = worker;

@@ -67,7 +67,7 @@ public final class Surroundings {
   private final boolean few;
 
   private StoreView store;
-  private @Nullable Set<String> focus;
+  private @Nullable Set<Space> focus;
   private final Map<Space, Set<JournalName>> listed = new HashMap<>();
   private final Set<Space> recent = new HashSet<>();
   private Map<JournalName, Known> known = new HashMap<>();
@@ -109,11 +109,11 @@ public final class Surroundings {
         source, time, () -> source.lastIds(JobJournals.CURRENT, MOST_FOLLOWED_RUNS), true);
   }
 
-  /** Lists only the given jobs together from now on. */
-  void focusOn(Set<String> wanted) {
+  /** Serves the waits in the given spaces from now on. */
+  void focusOn(Set<Space> wanted) {
     if (!wanted.equals(focus)) {
       focus = wanted;
-      store = source.focusedOn(wanted).whole();
+      store = source.around(wanted).whole();
     }
   }
 

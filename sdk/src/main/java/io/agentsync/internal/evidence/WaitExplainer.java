@@ -98,6 +98,7 @@ public final class WaitExplainer {
   private final Surroundings surroundings;
   private final AgentMemory memory;
   private final PauseLog pauses = new PauseLog();
+  private Set<Space> spaces = Set.of();
   private Set<String> jobs = Set.of();
   private long listed;
   private long refreshed;
@@ -267,8 +268,9 @@ public final class WaitExplainer {
     }
     long start = System.nanoTime();
     boolean wasCold = isCold();
-    jobs = SyncSpaces.jobsOf(due.stream().map(each -> each.about().point().space()).toList());
-    surroundings.focusOn(jobs);
+    spaces = due.stream().map(each -> each.about().point().space()).collect(Collectors.toSet());
+    jobs = SyncSpaces.jobsOf(spaces);
+    surroundings.focusOn(spaces);
     try {
       if (repeatAnswers(due)) {
         return;
@@ -377,7 +379,7 @@ public final class WaitExplainer {
     Map<JournalName, Predicate<Subject>> awaited = new HashMap<>();
     due.forEach(each -> awaited.merge(each.about().point(), each.about()::is, Predicate::and));
     surroundings.readUnlessFitting(awaited);
-    Registries read = new Registries(store.focusedOn(jobs), time, memory);
+    Registries read = new Registries(store.around(spaces), time, memory);
     read.prefetch(likelyAgents(due));
     if (remote) {
       early = earlyAnswers(due, read);

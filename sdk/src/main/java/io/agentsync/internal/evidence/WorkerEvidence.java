@@ -112,8 +112,7 @@ public record WorkerEvidence(JournalStore store, TimeSource time, Scope scope) {
     SyncStatus status = gather.status().point();
     JournalName name = SyncSpaces.syncPoints(scope).journal(status.syncId());
     StoreView view =
-        StoreView.of(new CombinedStore(store.withShortTimeout()))
-            .focusedOn(SyncSpaces.jobsOf(List.of(name.space())));
+        StoreView.of(new CombinedStore(store.withShortTimeout())).around(List.of(name.space()));
     Surroundings surroundings = Surroundings.ofWaits(view, time);
     surroundings.readUnlessFitting(Map.of(name, any -> true));
     Generation ended = surroundings.subject(name).flatMap(Subject::newest).orElse(null);

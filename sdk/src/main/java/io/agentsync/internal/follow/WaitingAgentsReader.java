@@ -37,7 +37,7 @@ public final class WaitingAgentsReader {
    * count as agents that may still arrive elsewhere.
    */
   public Map<Space, List<WaitingAgents>> read(Collection<Space> spaces) {
-    StoreView listing = store.whole(spaces);
+    StoreView listing = store.around(spaces).whole();
     List<JournalName> names = spaces.stream().flatMap(it -> listing.list(it).stream()).toList();
     Map<JournalName, Supplier<Optional<WaitingAgents>>> results =
         cache.read(names, listing.versionsOf(names));

@@ -123,7 +123,7 @@ public final class StoreInspector {
           return List.of(new InSpace(point.space(), all, List.of()));
         };
     Examined read =
-        new Examination(store.whole(List.of(point.space())), time, jobsFor(point), ownLast)
+        new Examination(store.around(List.of(point.space())), time, jobsFor(point), ownLast)
             .examine(point.space());
     Subject subject = read.subjects().get(read.subjects().size() - 1);
     List<Explanation> causes =

@@ -37,8 +37,7 @@ final class BatchedView extends ServerView {
   private ReadAhead ahead;
   private @Nullable Map<String, SessionInfo> sessions;
 
-  BatchedView(
-      JournalStore store, Optional<Set<String>> focus, boolean listsAll, boolean withHistory) {
+  BatchedView(JournalStore store, PassFocus focus, boolean listsAll, boolean withHistory) {
     super(store, focus);
     this.listsAll = listsAll;
     this.withHistory = withHistory;
@@ -70,6 +69,11 @@ final class BatchedView extends ServerView {
   @Override
   public StoreView whole(Collection<Space> spaces) {
     return listsAll ? this : super.whole(spaces);
+  }
+
+  @Override
+  public StoreView around(Collection<Space> spaces) {
+    return listsAll ? this : super.around(spaces);
   }
 
   @Override
@@ -133,7 +137,7 @@ final class BatchedView extends ServerView {
 
   @Override
   public List<Space> spacesInUse(String kind) {
-    return ahead.catalogOfAll(kind).map(Catalog::spaces).orElseGet(() -> store.spacesInUse(kind));
+    return ahead.catalogInUse(kind).map(Catalog::spaces).orElseGet(() -> store.spacesInUse(kind));
   }
 
   @Override

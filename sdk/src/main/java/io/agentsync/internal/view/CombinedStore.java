@@ -184,6 +184,11 @@ public final class CombinedStore extends ReadOnlyStore {
     return listBoth(kind, each -> store.listAll(each, runs));
   }
 
+  @Override
+  public Optional<List<Listing>> listInUse(String kind, Set<String> runs) {
+    return listBoth(kind, each -> store.listInUse(each, runs));
+  }
+
   private Optional<List<Listing>> listBoth(
       String kind, Function<String, Optional<List<Listing>>> list) {
     Optional<List<Listing>> own = list.apply(kind);

@@ -2,6 +2,7 @@ package io.agentsync.internal.view;
 
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
+import io.agentsync.journal.Space;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,11 @@ sealed class DirectView extends StoreView permits CopyView {
 
   @Override
   public StoreView focusedOn(Set<String> jobs) {
+    return this;
+  }
+
+  @Override
+  public StoreView around(Collection<Space> spaces) {
     return this;
   }
 

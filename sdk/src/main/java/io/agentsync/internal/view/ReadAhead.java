@@ -51,11 +51,12 @@ final class ReadAhead {
   private record Topic(String kind, Interest interest) {}
 
   private final JournalStore store;
-  private final Optional<Set<String>> focus;
+  private final PassFocus focus;
   private final boolean listsAll;
   private final boolean withHistory;
   private final FetchedJournals fetched;
   private final Map<String, Optional<Catalog>> catalogs = new HashMap<>();
+  private final Map<String, Optional<Catalog>> inUse = new HashMap<>();
   private final Map<String, Set<JournalName>> expected = new HashMap<>();
   private final Map<Topic, Set<JournalName>> guessed = new HashMap<>();
 
@@ -65,8 +66,7 @@ final class ReadAhead {
   private int failedBatches;
   private @Nullable StoreUnreachableException outage;
 
-  ReadAhead(
-      JournalStore store, Optional<Set<String>> focus, boolean listsAll, boolean withHistory) {
+  ReadAhead(JournalStore store, PassFocus focus, boolean listsAll, boolean withHistory) {
     this.focus = focus;
     this.store = store;
     this.listsAll = listsAll;
@@ -76,20 +76,35 @@ final class ReadAhead {
 
   /** Returns a listing that covers a space; empty if the space has to be listed by itself. */
   Optional<Catalog> catalog(Space space) {
-    if (focus.isEmpty() || !space.inJob()) {
-      return catalogOfAll(space.kind());
+    if (focus.jobs().isEmpty() || !space.inJob()) {
+      return catalogInUse(space.kind());
     }
-    return listsAll && focus.get().contains(space.run().orElseThrow())
+    return listsAll && focus.jobs().get().contains(space.run().orElseThrow())
         ? catalogs.computeIfAbsent(
-            space.kind(), kind -> store.listAll(kind, focus.get()).map(Catalog::new))
+            space.kind(), kind -> store.listAll(kind, focus.jobs().get()).map(Catalog::new))
         : Optional.empty();
   }
 
   /** Returns the listing of a whole kind; empty if spaces have to be listed one by one. */
   Optional<Catalog> catalogOfAll(String kind) {
-    return listsAll && (focus.isEmpty() || !new Space(kind, Optional.of("any")).inJob())
+    return listsWhole(kind)
         ? catalogs.computeIfAbsent(kind, any -> store.listAll(kind).map(Catalog::new))
         : Optional.empty();
+  }
+
+  /** Like {@link #catalogOfAll}, but may be exact only in the runs of the focus. */
+  Optional<Catalog> catalogInUse(String kind) {
+    return focus
+        .runs()
+        .filter(runs -> listsWhole(kind) && !catalogs.containsKey(kind))
+        .flatMap(
+            runs ->
+                inUse.computeIfAbsent(kind, any -> store.listInUse(kind, runs).map(Catalog::new)))
+        .or(() -> catalogOfAll(kind));
+  }
+
+  private boolean listsWhole(String kind) {
+    return listsAll && (focus.jobs().isEmpty() || !new Space(kind, Optional.of("any")).inJob());
   }
 
   void expect(Collection<JournalName> names) {

@@ -2,27 +2,36 @@ package io.agentsync.internal.view;
 
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
+import io.agentsync.journal.Space;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** The view of a store on a server, which starts a {@link BatchedView} for each pass of reading. */
 sealed class ServerView extends StoreView permits BatchedView {
 
-  /** The jobs that a whole view lists together; empty for all. */
-  final Optional<Set<String>> focus;
+  final PassFocus focus;
 
-  ServerView(JournalStore store, Optional<Set<String>> focus) {
+  ServerView(JournalStore store, PassFocus focus) {
     super(store);
     this.focus = focus;
   }
 
   @Override
   public StoreView focusedOn(Set<String> jobs) {
-    return new ServerView(store, Optional.of(Set.copyOf(jobs)));
+    return new ServerView(store, new PassFocus(Optional.of(Set.copyOf(jobs)), Optional.empty()));
+  }
+
+  @Override
+  public StoreView around(Collection<Space> spaces) {
+    // The names of jobs count too, since an agent may confuse a job with a run.
+    Set<String> runs = spaces.stream().flatMap(it -> it.run().stream()).collect(Collectors.toSet());
+    return new ServerView(
+        store, new PassFocus(Optional.of(SyncSpaces.jobsOf(spaces)), Optional.of(runs)));
   }
 
   @Override

@@ -40,7 +40,9 @@ public abstract sealed class StoreView permits DirectView, ServerView {
 
   /** Returns the view that suits a store. */
   public static StoreView of(JournalStore store) {
-    return store.onOneMachine() ? new DirectView(store) : new ServerView(store, Optional.empty());
+    return store.onOneMachine()
+        ? new DirectView(store)
+        : new ServerView(store, PassFocus.EVERYTHING);
   }
 
   /** Returns a view that never answers from what has been fetched so far. */
@@ -65,6 +67,13 @@ public abstract sealed class StoreView permits DirectView, ServerView {
    * asked for. That changes no answer, but its cost does not depend on the number of other jobs.
    */
   public abstract StoreView focusedOn(Set<String> jobs);
+
+  /**
+   * Returns a view for explaining the waits in some spaces. It is {@link #focusedOn} their jobs,
+   * and lists the other runs with {@link JournalStore#listInUse}, until {@link #spaces} is called.
+   * A whole view returns itself.
+   */
+  public abstract StoreView around(Collection<Space> spaces);
 
   /** Returns a view for a pass over much of the store, which is this view if it is one already. */
   public abstract StoreView whole();
