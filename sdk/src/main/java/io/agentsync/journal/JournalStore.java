@@ -222,9 +222,8 @@ public interface JournalStore extends AutoCloseable {
 
   /**
    * Creates journals together with their first records, under names that have neither a journal nor
-   * a tombstone. Each journal appears atomically with its records, which need no {@link
-   * Journal#sync}. This is an optional shortcut for remote engines: an engine may skip any name,
-   * and the caller then uses {@link #create}.
+   * a tombstone. Each journal appears atomically with its records. This is an optional shortcut for
+   * remote engines: an engine may skip any name, and the caller then uses {@link #create}.
    *
    * <p>If the call throws an exception, any of the journals may have been created.
    *

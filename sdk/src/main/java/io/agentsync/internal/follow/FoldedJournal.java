@@ -113,6 +113,14 @@ public final class FoldedJournal<R, S extends JournalState<R>> {
     return folded.blank() ? Optional.empty() : Optional.of(folded.state);
   }
 
+  /** Makes the records of the state durable. An engine does that only for those that were read. */
+  void sync() {
+    if (known > 0) {
+      readOn();
+    }
+    journal.sync();
+  }
+
   Journal journal() {
     return journal;
   }

@@ -244,7 +244,7 @@ public final class JournalFollower<R, S extends JournalState<R>> {
 
   public void sync() {
     if (current != null) {
-      current.journal().sync();
+      current.sync();
     }
   }
 
