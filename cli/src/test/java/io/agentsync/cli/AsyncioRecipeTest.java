@@ -69,7 +69,8 @@ class AsyncioRecipeTest {
         from agent_sync import meet
 
         async def main():
-            print(*await asyncio.gather(meet("vote", "a", ["b"], "sí"), meet("vote", "b", ["a"], 2)))
+            print(*await asyncio.gather(
+                meet("j", "vote", "a", ["b"], "sí"), meet("j", "vote", "b", ["a"], 2)))
 
         asyncio.run(main())
         """);
@@ -79,16 +80,17 @@ class AsyncioRecipeTest {
 
   @Test
   void cancelingAWaitWithdrawsTheArrival() throws Exception {
-    shell.save("main.py", CANCELING.formatted("meet('vote', 'a', ['b'], 1)"));
-    try (AgentSynchronizer sync = AgentSynchronizer.open(store())) {
+    shell.save("main.py", CANCELING.formatted("meet('j', 'vote', 'a', ['b'], 1)"));
+    try (AgentSynchronizer sync = AgentSynchronizer.open(store());
+        SyncJob job = sync.job("j")) {
       shell.run("python3 main.py >log 2>&1 &");
-      while (!hasArrival(sync)) {
+      while (!hasArrival(job)) {
         assertThat(shell.run("kill -0 $! || cat log")).isEmpty();
         Thread.sleep(50);
       }
 
       assertThat(shell.run("touch cancel; wait; cat log")).endsWith("canceled\n");
-      assertThat(hasArrival(sync)).isFalse();
+      assertThat(hasArrival(job)).isFalse();
     }
   }
 
@@ -112,8 +114,9 @@ class AsyncioRecipeTest {
     }
   }
 
-  private static boolean hasArrival(AgentSynchronizer sync) {
-    return sync.listActiveSyncPoints().stream().anyMatch(point -> !point.arrived().isEmpty());
+  private static boolean hasArrival(SyncJob job) {
+    return job.synchronizer().listActiveSyncPoints().stream()
+        .anyMatch(point -> !point.arrived().isEmpty());
   }
 
   private Path store() {
