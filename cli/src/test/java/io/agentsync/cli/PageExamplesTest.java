@@ -12,6 +12,7 @@ import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
@@ -117,11 +118,12 @@ class PageExamplesTest {
   @Test
   void aJavaAgentThatUsesTheToolsJarLogsWhyItIsWaiting() throws Exception {
     try (ReadersShell shell = new ReadersShell(directory)) {
-      shell.save("Worker.java", Page.of("README.md").blocks("java").get(0).text());
-      shell.run("sync-diag exec reviewer -- false");
-      shell.run("java -cp cli/target/sync-diag.jar Worker.java writer >log 2>&1 &");
+      shell.save("Author.java", program("docs/java.md", "Author.java"));
+      shell.run("sync-diag exec reviewer --job article -- false");
+      shell.run("java -cp cli/target/sync-diag.jar Author.java article writer >log 2>&1 &");
 
-      new TranscriptStep("cat log | grep -m1 -o 'WARN.*reviewer died' | cut -c1-4", "WARN")
+      new TranscriptStep(
+              "cat log | grep -m1 -o 'WARN.*reviewer .*exited with code 1' | cut -c1-4", "WARN")
           .checkIn(shell);
     }
   }
@@ -131,6 +133,14 @@ class PageExamplesTest {
     List<String> opening = Page.of("README.md").blocks("text").get(0).lines();
     assertThat(Page.of("docs/getting-started.md").blocks("console"))
         .anySatisfy(block -> assertThat(block.lines()).containsSubsequence(opening));
+  }
+
+  private static String program(String page, String name) {
+    return Page.of(page).blocks("java").stream()
+        .filter(block -> block.fileName().equals(Optional.of(name)))
+        .findFirst()
+        .orElseThrow()
+        .text();
   }
 
   private static Stream<Named<Page.Block>> javaBlocks() {

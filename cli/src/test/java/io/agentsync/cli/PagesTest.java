@@ -90,7 +90,7 @@ class PagesTest {
   @Test
   void commandsAreFound() {
     assertThat(typed(Page.of("docs/getting-started.md")))
-        .contains("sync-diag diagnose", "sync-diag sync draft --agent reviewer --with writer");
+        .contains("sync-diag diagnose", "sync-diag exec reviewer -- sh author.sh");
   }
 
   @ParameterizedTest
@@ -123,7 +123,9 @@ class PagesTest {
   @Test
   void versionsAreThoseOfTheBuild() throws IOException {
     String pom = Files.readString(Page.ROOT.resolve("pom.xml"));
-    String text = Files.readString(Page.ROOT.resolve("docs/java.md"));
+    String text =
+        Files.readString(Page.ROOT.resolve("docs/java.md"))
+            + Files.readString(Page.ROOT.resolve("docs/reference.md"));
     String version = "<version>" + between(pom, "<version>", "</version>") + "</version>";
     assertThat(text)
         .contains(version)

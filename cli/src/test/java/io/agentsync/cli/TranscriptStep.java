@@ -38,16 +38,15 @@ record TranscriptStep(String command, String shown) {
   }
 
   /**
-   * Masks what differs between runs: times, durations, processes, user names, JDK frames and line
-   * breaks.
+   * Masks what differs between runs: times, durations, processes, user names, library frames and
+   * line breaks.
    */
   private static String comparable(String output) {
     return output
         .replaceAll("\\s+", " ")
         .replaceAll("(\\d{4}-\\d\\d-\\d\\d[T ])?\\d\\d:\\d\\d:[\\d.]+Z?", "TIME")
         .replaceAll("\\b([\\d.]+(ms|s|m|h))+\\b", "DURATION")
-        .replaceAll("report-\\d{10}", "report-TIME")
-        .replaceAll("at jdk\\.\\S+|of \\d+ frames", "JDK")
+        .replaceAll("at (jdk|io\\.agentsync)\\.\\S+|of \\d+ frames", "FRAME")
         .replaceAll("pid \\d+ on [\\w.-]+", "PROCESS")
         .replaceAll("\\b(you|\\Q%s\\E)\\b".formatted(System.getProperty("user.name")), "USER")
         .strip();
