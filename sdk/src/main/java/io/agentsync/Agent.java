@@ -408,7 +408,7 @@ public final class Agent implements AutoCloseable {
       return set(() -> options.waitForLost());
     }
 
-    /** Selects a round of the run; see {@link SyncOptions.Builder#round}. */
+    /** Selects a round of the job or run; see {@link SyncOptions.Builder#round}. */
     public Arrival round(int round) {
       return set(() -> options.round(round));
     }

@@ -64,7 +64,7 @@ final class ExpectedSpecs {
   void requireRunForRound(SyncOptions options) {
     if (Arguments.require("options", options).round().isPresent() && run.isEmpty()) {
       throw new InvalidRequestException(
-          "Round %d was specified, but rounds require a run. Set one with builder().run(...) or the environment variable %s."
+          "Round %d was specified, but rounds require a job or a run. Use job(...), or set a run with builder().run(...) or the environment variable %s."
               .formatted(options.round().get(), RunName.VARIABLE));
     }
   }

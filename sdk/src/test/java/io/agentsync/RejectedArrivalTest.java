@@ -100,7 +100,7 @@ class RejectedArrivalTest {
 
     assertThat(rejection())
         .map(RejectedArrival::reason)
-        .hasValue("round 2 was specified, but rounds require a run");
+        .hasValue("round 2 was specified, but rounds require a job or a run");
   }
 
   static Stream<Consumer<Agent.Arrival>> mistakes() {

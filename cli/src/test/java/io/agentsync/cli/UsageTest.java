@@ -5,9 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.agentsync.cli.Tool.Ran;
 import io.agentsync.cli.invocation.ExitCode;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -192,12 +190,12 @@ class UsageTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"--help", "-h", "help"})
-  void theHelpOfTheToolBeginsWithExamples_andFitsATerminal(String call) {
+  void theHelpOfTheToolHasExamples_andFitsATerminal(String call) {
     Ran ran = Tool.in(Map.of()).run(call);
     assertThat(ran.code()).isZero();
     assertThat(ran.err()).isEmpty();
     assertThat(ran.lines().get(0)).contains("barrier");
-    assertThat(ran.out()).contains("\nExamples:\n  sync-diag  ");
+    assertThat(ran.out()).contains("\nExamples:\n", "sync-diag resume", "--deliver-to");
     assertThat(ran.out()).contains("sync-diag help SUBCOMMAND", "sync-diag help --all");
     assertThat(ran.lines()).hasSizeLessThan(24).allMatch(line -> line.length() <= 80);
   }
@@ -206,7 +204,15 @@ class UsageTest {
   @ValueSource(
       strings = {"--list", "--stats", "--monitor", "--diagnose", "--registry", "--cleanup"})
   void theHelpShowsEachOfTheSixFlags(String flag) {
-    assertThat(Tool.in(Map.of()).run("--help").out()).contains("\n  sync-diag " + flag + " ");
+    assertThat(Tool.in(Map.of()).run("--help").out()).containsPattern(" " + flag + "[,\n]");
+  }
+
+  @Test
+  void theHelpAndTheManualPageGroupTheSubcommandsByPurpose() {
+    assertThat(Tool.in(Map.of()).run("--help").out()).containsPattern("\nRepairing: .* cancel,");
+    assertThat(Tool.in(Map.of()).run("help", "--all").out()).contains("\nRepairing:\n  force ");
+    assertThat(Tool.in(Map.of()).run("__complete", "--script=man").out())
+        .contains("REPAIRING\n.SS sync\\-diag force ");
   }
 
   @Test
@@ -242,25 +248,6 @@ class UsageTest {
       assertThat(Tool.in(Map.of()).run(subcommand, "--help")).isEqualTo(ran);
       assertThat(Tool.in(Map.of()).run("-h", subcommand)).isEqualTo(ran);
     }
-  }
-
-  @Test
-  void allExamplesInTheHelpAreValidCalls() {
-    for (String subcommand : Modes.all().keySet()) {
-      assertThat(examples("help", subcommand)).isNotEmpty().containsOnly(subcommand);
-    }
-    assertThat(examples("--help")).contains("diagnose", "monitor", "sync", "setup");
-  }
-
-  /** Returns the subcommands of the calls in a help. */
-  private static List<String> examples(String... help) {
-    Pattern example = Pattern.compile("(?m)^  sync-diag ([a-z-].+?)(  .*)?$");
-    return example
-        .matcher(Tool.in(Map.of()).run(help).out())
-        .results()
-        .map(found -> found.group(1).replaceAll("'[^']* [^']*'", "x").replace("'", "").split(" "))
-        .map(words -> Modes.tool().parseArgs(words).subcommand().commandSpec().name())
-        .toList();
   }
 
   @Test

@@ -64,7 +64,7 @@ public final class SyncOptions {
     return timeout;
   }
 
-  /** Returns the round of the run, starting at 1, or empty for the agent's next round. */
+  /** Returns the round of the job or run, starting at 1, or empty for the agent's next round. */
   public Optional<Integer> round() {
     return round;
   }
@@ -159,8 +159,9 @@ public final class SyncOptions {
 
     /**
      * Selects the round that the call applies to. Round <i>n</i> is the <i>n</i>th generation of
-     * the sync point to complete in the run; failed generations do not count. If that round has
-     * already completed, the call returns its outcome immediately. This option requires a run.
+     * the sync point to complete in the job or run; failed generations do not count. If that round
+     * has already completed, the call returns its outcome immediately. This option requires a job
+     * or a run.
      *
      * @throws InvalidRequestException if the round is less than 1
      */

@@ -10,6 +10,7 @@ import io.agentsync.cli.command.agent.SyncCommand;
 import io.agentsync.cli.command.agent.WaitCommand;
 import io.agentsync.cli.command.agent.WithdrawCommand;
 import io.agentsync.cli.help.HelpText;
+import io.agentsync.cli.help.SubcommandGroup;
 import io.agentsync.cli.invocation.Console;
 import io.agentsync.cli.invocation.GlobalOptions;
 import io.agentsync.cli.invocation.Invocation;
@@ -26,46 +27,13 @@ import picocli.CommandLine;
  * only the ones that the arguments name. It needs the full tree only for help, completion and usage
  * errors.
  *
- * <p>To add a subcommand, write its class, add it to {@code SUBCOMMANDS} and {@code command}, and
- * give it an example in {@code HelpExamples}.
+ * <p>To add a subcommand, write its class, add it to a {@link SubcommandGroup} and to {@code
+ * command}, and give it an example in {@code HelpExamples}.
  */
 public final class CommandTree {
 
   /** All subcommands, in the order of the help. */
-  static final List<String> SUBCOMMANDS =
-      List.of(
-          "jobs",
-          "list",
-          "monitor",
-          "stats",
-          "diagnose",
-          "explain",
-          "sync",
-          "arrive",
-          "wait",
-          "withdraw",
-          "deliver",
-          "gather",
-          "step",
-          "resume",
-          "force",
-          "abort",
-          "excuse",
-          "extend",
-          "cancel",
-          "reopen",
-          "registry",
-          "register",
-          "heartbeat",
-          "status",
-          "deregister",
-          "exec",
-          "mcp",
-          "setup",
-          "cleanup",
-          "doctor",
-          "help",
-          "__complete");
+  static final List<String> SUBCOMMANDS = allSubcommands();
 
   /** The subcommands whose arguments are a name, and then a command to run. */
   public static final List<String> RUN_A_COMMAND = List.of("exec", "step");
@@ -121,6 +89,15 @@ public final class CommandTree {
   /** Returns the help of the tool or of one subcommand. */
   public static String help(CommandLine subcommand) {
     return HelpText.of(subcommand);
+  }
+
+  private static List<String> allSubcommands() {
+    List<String> names = new ArrayList<>();
+    for (SubcommandGroup group : SubcommandGroup.values()) {
+      names.addAll(group.names());
+    }
+    names.add("__complete");
+    return List.copyOf(names);
   }
 
   private static Object command(String subcommand, Invocation call) {

@@ -23,7 +23,7 @@ final class HelpCommand extends Subcommand<ExitCode> {
       arity = "0..1",
       paramLabel = "SUBCOMMAND",
       completionCandidates = Subcommands.class,
-      description = "Subcommand to describe. If omitted, show the most common commands.")
+      description = "Subcommand to describe. If omitted, show an overview with examples.")
   Optional<String> subcommand = Optional.empty();
 
   @Option(names = "--all", description = "List all subcommands, global options and exit codes.")

@@ -5,25 +5,19 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The examples in the help. */
+/** The examples in the help. HelpExamplesTest runs the examples of each help twice, in order. */
 final class HelpExamples {
   /** A command and its description on each line. */
   private static final String OF_TOOL =
       """
-      sync-diag                                Show an overview of the store
-      sync-diag jobs                           What is broken now? What has failed?
-      sync-diag explain --job X                What happened in X? Why was it slow?
-      sync-diag explain --job X --agent W      What did worker W deliver?
-      sync-diag --stats                        Which agent fails or costs most?
-      sync-diag --diagnose build               Why is sync point build stuck?
-      sync-diag --list --store ../other        List sync points in another store
-      sync-diag --monitor                      Watch sync points and agents live
-      sync-diag --registry                     Show which agents are alive
-      sync-diag --cleanup --older-than 7d      Remove old completed sync points
-      sync-diag sync build --agent a --with b  As agent a, wait for b
-      sync-diag exec a -- make test            Run a command as agent a
-      sync-diag gather out --agent a --from b  Collect the result of b
-      sync-diag setup claude                   Set up Claude Code for agent-sync
+      export AGENT_SYNC_JOB=j1                                  Name the job
+      sync-diag resume                                          Retry what failed
+      sync-diag step plan --timeout 2m -- ./plan                Run ./plan only once
+      sync-diag exec w1 --deliver-to out --stdout -- ./work &   Start the worker w1
+      sync-diag gather out --agent lead --from w1 --timeout 5m  Collect its result
+      sync-diag sync build --agent a --with b --timeout 5m      As a, wait for b
+      sync-diag --diagnose                                      What is stuck? Why?
+      sync-diag explain                                         What has happened?
       """;
 
   /** Pairs of lines: a description, then the command. */
@@ -47,48 +41,48 @@ final class HelpExamples {
       sync-diag stats --check --changes
       Show the most serious problem in the store
       sync-diag diagnose
-      Find out why the sync point build is stuck
-      sync-diag diagnose build
+      Find out why the sync point build of the job j1 is stuck
+      sync-diag diagnose build --job j1
       Show what has happened in the job whose ID starts with 92dc
       sync-diag explain --job 92dc
-      Show what its worker wind has done and delivered
-      sync-diag explain --job 92dc --agent wind
+      Show what the worker w1 of the job j1 has done and delivered
+      sync-diag explain --job j1 --agent w1
       Draw the job as a waterfall
-      sync-diag explain --job 92dc -o html --outfile job.html
-      Show what has happened at the sync point build
-      sync-diag explain build
-      Show only its third generation
-      sync-diag explain 'build#3'
+      sync-diag explain --job j1 -o html --outfile job.html
+      Show what has happened at its sync point build
+      sync-diag explain build --job j1
+      Show only the first generation of build
+      sync-diag explain 'build#1' --job j1
       Write an HTML report on all sync points
       sync-diag explain -o html --outfile report.html
-      As agent a, wait up to 10 minutes for b and c
-      sync-diag sync build --agent a --with b,c --timeout 10m
-      As agent b, join the team that a has named
-      sync-diag sync build --agent b
-      Arrive for the first time
-      sync-diag arrive build --agent a --with b
+      As agent a of the job j1, wait up to 10 minutes for b and c
+      sync-diag sync build --job j1 --agent a --with b,c --timeout 10m
+      Continue at the deadline if at least two of the three have arrived
+      sync-diag sync review --job j1 --agent a --with b,c --at-least 2 --timeout 1m
+      As agent a of the job j1, arrive for the first time
+      sync-diag arrive build --job j1 --agent a --with b --timeout 10m --after 0
       Arrive again after seeing the outcome of generation 1
-      sync-diag arrive build --agent a --after 1
-      Wait for the latest generation of build to end
-      sync-diag wait build
-      Wait up to 5 minutes for generation 3
-      sync-diag wait 'build#3' --timeout 5m
-      Cancel the arrival of agent a at generation 3 of build
-      sync-diag withdraw 'build#3' --agent a
+      sync-diag arrive build --job j1 --agent a --with b --timeout 10m --after 1
+      Wait up to 5 minutes for the outcome of build in the job j1
+      sync-diag wait build --job j1 --timeout 5m
+      Save the results of the gather findings in the directory found
+      sync-diag wait findings --job j1 --timeout 5m --results-dir found
+      Cancel the arrival of agent a at generation 1 of build
+      sync-diag withdraw 'build#1' --job j1 --agent a
       As worker w1 of the job j1, hand in the result in w1.json
       sync-diag deliver findings --job j1 --agent w1 --payload @w1.json
       Tell the lead that w2 has failed
       sync-diag deliver findings --job j1 --agent w2 --fail 'no sources found'
-      In the job j1, collect the results of three workers, two of which are enough
-      sync-diag gather findings --job j1 --agent lead --from w1,w2,w3 --at-least 2
-      Wait up to 10 minutes for any five workers, and print JSON
-      sync-diag gather findings --job j1 --agent a --expect 5 --timeout 10m --json
-      Continue with the first result
-      sync-diag gather findings --job j1 --agent lead --from w1,w2,w3 --quorum 1
+      In the job j1, save the results of two workers in the directory found
+      sync-diag gather findings --job j1 --agent lead --from w1,w2 --timeout 10m --results-dir found
+      Succeed if at least two of three workers do
+      sync-diag gather reviews --job j1 --agent lead --from w1,w2,w3 --timeout 10m --at-least 2
+      Continue with the first result, and print JSON
+      sync-diag gather answers --job j1 --agent lead --from w1,w2,w3 --timeout 10m --quorum 1 --json
       Print the plan of the job j1, and run ./plan only if there is none yet
       sync-diag step plan --job j1 --timeout 2m -- ./plan
       Summarize standard input, unless the same input has been summarized
-      sync-diag step summary --job j1 --stdin -- ./summarize
+      sync-diag step summary --job j1 --timeout 2m --stdin -- ./summarize
       At the top of a script, prepare the job j1 for this run
       sync-diag resume --job j1
       Also show the state of each gather, as JSON
@@ -102,37 +96,37 @@ final class HelpExamples {
       Get the missing results of a gather that succeeded without them
       sync-diag reopen findings --job j1
       Preview the effect
-      sync-diag force build --dry-run
-      Release the agents that are waiting at build
-      sync-diag force build
+      sync-diag force build --job j1 --dry-run
+      Release the agents that are waiting at build in the job j1
+      sync-diag force build --job j1
       Preview the effect
-      sync-diag abort build --dry-run
-      End the wait at build and tell the agents why
-      sync-diag abort build --reason 'release canceled'
+      sync-diag abort build --job j1 --dry-run
+      End the wait at build in the job j1, and tell the agents why
+      sync-diag abort build --job j1 --reason 'release canceled'
       Preview the effect
-      sync-diag excuse build b --dry-run
-      Let the other agents at build continue without b
-      sync-diag excuse build b
-      Give the missing agents 10 more minutes
-      sync-diag extend build 10m
+      sync-diag excuse build b --job j1 --dry-run
+      Let the other agents at build in the job j1 continue without b
+      sync-diag excuse build b --job j1
+      In the job j1, give the missing agents at build 10 more minutes
+      sync-diag extend build 10m --job j1
       List all registered agents
       sync-diag registry
       Mark the agents that have been silent for 5 minutes
       sync-diag registry --stale-after 5m
-      Register agent a with a role and a capability
-      sync-diag register a --role tester --capability review
+      Register agent a in the job j1, with a role and a capability
+      sync-diag register a --job j1 --role tester --capability review
       Report that agent a is alive
-      sync-diag heartbeat a
+      sync-diag heartbeat a --job j1
       Record what agent a is doing
-      sync-diag status a ACTIVE --action 'running tests'
+      sync-diag status a ACTIVE --job j1 --action 'running tests'
       Remove agent a when its work is done
-      sync-diag deregister a
-      Run "make test" as agent a
-      sync-diag exec a -- make test
-      Run a worker of the job j1, and deliver its file to the gather findings
-      sync-diag exec w1 --job j1 --deliver-to findings --payload @w1.json -- ./work
-      Deliver what a worker prints
-      sync-diag exec w2 --job j1 --deliver-to findings --stdout -- ./work
+      sync-diag deregister a --job j1
+      Run "make test" as agent a of the job j1
+      sync-diag exec a --job j1 -- make test
+      Run a worker, and deliver what it prints to the gather findings
+      sync-diag exec w1 --job j1 --deliver-to findings --stdout -- ./work
+      Deliver the JSON file that a worker writes
+      sync-diag exec w2 --job j1 --deliver-to findings --payload @w2.json -- ./work
       Start the server, as an MCP client does
       sync-diag mcp
       Preview the changes

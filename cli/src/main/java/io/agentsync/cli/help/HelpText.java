@@ -1,7 +1,10 @@
 package io.agentsync.cli.help;
 
 import io.agentsync.cli.invocation.ExitCode;
+import io.agentsync.internal.machine.UserShell;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import picocli.CommandLine;
 
 /** Formats the help for the tool or one subcommand, for a terminal that is 80 columns wide. */
@@ -9,6 +12,12 @@ public final class HelpText {
 
   private static final int WIDTH = 80;
   private static final int LONGEST_TERM = 24;
+  private static final int GROUP_COLUMN = 15;
+  private static final int SUBCOMMAND_COLUMN = 14;
+
+  /** The subcommands that are best known by their spelling as an option. */
+  private static final Set<String> SHOWN_AS_FLAGS =
+      Set.of("list", "stats", "monitor", "diagnose", "registry", "cleanup");
 
   private final StringBuilder text = new StringBuilder();
 
@@ -19,7 +28,8 @@ public final class HelpText {
     HelpText text = new HelpText();
     text.paragraph(help.description()).line("").line("Usage: " + help.synopsis());
     if (subcommand.getParent() == null) {
-      // One line for each example, so that this screen fits in 24 rows.
+      // One line for each group and example, so that this screen fits in 24 rows.
+      text.line("").groups();
       int column = longest(help.examples()) + 4;
       text.line("").line("Examples:");
       help.examples().forEach((command, meaning) -> text.entry(command, meaning, column));
@@ -28,8 +38,7 @@ public final class HelpText {
       text.line("For all subcommands, global options and exit codes, run: sync-diag help --all");
     } else {
       text.line("").line(help.examples().size() == 1 ? "Example:" : "Examples:");
-      help.examples()
-          .forEach((command, meaning) -> text.line("  # " + meaning).line("  " + command));
+      help.examples().forEach((command, meaning) -> text.line("  # " + meaning).command(command));
       text.section("Arguments:", help.arguments());
       text.section("Options:", help.options());
       help.notes().forEach(note -> text.line("").paragraph(note));
@@ -43,7 +52,10 @@ public final class HelpText {
     SubcommandHelp help = SubcommandHelp.of(tool);
     HelpText text = new HelpText();
     text.line("Usage: " + help.synopsis());
-    text.section("Subcommands:", SubcommandHelp.subcommands(tool));
+    text.line("").paragraph(SubcommandHelp.WITHOUT_SUBCOMMAND);
+    for (SubcommandGroup group : SubcommandGroup.values()) {
+      text.section(group.title() + ":", SubcommandHelp.subcommands(tool, group), SUBCOMMAND_COLUMN);
+    }
     text.line("").paragraph(SubcommandHelp.FLAG_SPELLING);
     text.section("Global options (before or after the subcommand):", help.options());
     text.section("Exit codes:", ExitCode.table());
@@ -54,12 +66,38 @@ public final class HelpText {
   }
 
   private HelpText section(String title, Map<String, String> entries) {
+    return section(title, entries, Math.min(longest(entries), LONGEST_TERM) + 4);
+  }
+
+  private HelpText section(String title, Map<String, String> entries, int column) {
     if (!entries.isEmpty()) {
       line("").line(title);
-      int column = Math.min(longest(entries), LONGEST_TERM) + 4;
       entries.forEach((term, meaning) -> entry(term, meaning, column));
     }
     return this;
+  }
+
+  private void groups() {
+    for (SubcommandGroup group : SubcommandGroup.values()) {
+      String title = group.title() + ":";
+      wrap(
+          title + " ".repeat(GROUP_COLUMN - title.length()),
+          " ".repeat(GROUP_COLUMN),
+          group.names().stream()
+              .map(name -> SHOWN_AS_FLAGS.contains(name) ? "--" + name : name)
+              .collect(Collectors.joining(", ")));
+    }
+  }
+
+  /** Continues a long command on a second line, in the shells that use a backslash for that. */
+  private void command(String command) {
+    String whole = "  " + command;
+    if (whole.length() <= WIDTH || UserShell.ofPlatform() != UserShell.POSIX) {
+      line(whole);
+    } else {
+      int option = whole.lastIndexOf(" --", WIDTH - 2);
+      line(whole.substring(0, option) + " \\").line("   " + whole.substring(option));
+    }
   }
 
   private void entry(String term, String meaning, int column) {

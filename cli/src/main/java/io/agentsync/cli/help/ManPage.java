@@ -1,6 +1,7 @@
 package io.agentsync.cli.help;
 
 import io.agentsync.cli.invocation.ExitCode;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import picocli.CommandLine;
@@ -33,14 +34,14 @@ public final class ManPage {
     page.macro("SH NAME").text("sync-diag - use, diagnose and repair barriers across processes");
     page.macro("SH SYNOPSIS").text(help.synopsis());
     page.macro("SH DESCRIPTION").text(help.description());
-    page.macro("PP")
-        .text("Without a subcommand, sync-diag lists the sync points and prints statistics.");
+    page.macro("PP").text(SubcommandHelp.WITHOUT_SUBCOMMAND);
+    page.macro("PP").text(SubcommandHelp.FLAG_SPELLING);
     page.macro("SH OPTIONS")
         .text("These options can come before or after any subcommand.")
         .entries(help.options());
-    page.macro("SH SUBCOMMANDS").text(SubcommandHelp.FLAG_SPELLING);
-    for (CommandLine subcommand : SubcommandHelp.visible(tool)) {
-      page.subcommand(SubcommandHelp.of(subcommand));
+    for (SubcommandGroup group : SubcommandGroup.values()) {
+      page.macro("SH SUBCOMMANDS FOR " + group.title().toUpperCase(Locale.ROOT));
+      group.in(tool).forEach(subcommand -> page.subcommand(SubcommandHelp.of(subcommand)));
     }
     page.macro("SH EXIT STATUS").entries(ExitCode.table());
     page.macro("SH ENVIRONMENT").entries(ENVIRONMENT);

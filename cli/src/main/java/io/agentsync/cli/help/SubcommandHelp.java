@@ -35,6 +35,10 @@ public record SubcommandHelp(
     Map<String, String> options,
     List<String> notes) {
 
+  /** Says what the tool does by itself. */
+  static final String WITHOUT_SUBCOMMAND =
+      "Without a subcommand, sync-diag lists the sync points and prints statistics.";
+
   /** Explains the second spelling of subcommands. */
   public static final String FLAG_SPELLING =
       "Every subcommand except `status` and `help` can also be written as an option: --list is"
@@ -76,10 +80,10 @@ public record SubcommandHelp(
         notes);
   }
 
-  /** Returns the subcommands with their descriptions. */
-  public static Map<String, String> subcommands(CommandLine tool) {
+  /** Returns the subcommands of a group with their descriptions. */
+  public static Map<String, String> subcommands(CommandLine tool, SubcommandGroup group) {
     Map<String, String> subcommands = new LinkedHashMap<>();
-    for (CommandLine subcommand : visible(tool)) {
+    for (CommandLine subcommand : group.in(tool)) {
       CommandSpec spec = subcommand.getCommandSpec();
       subcommands.put(spec.name(), String.join(" ", spec.usageMessage().description()));
     }
@@ -87,7 +91,7 @@ public record SubcommandHelp(
   }
 
   /** Returns the subcommands for users, in the order of the help. */
-  public static List<CommandLine> visible(CommandLine tool) {
+  static List<CommandLine> visible(CommandLine tool) {
     return tool.getSubcommands().values().stream()
         .distinct()
         .filter(subcommand -> !subcommand.getCommandSpec().usageMessage().hidden())

@@ -2,6 +2,7 @@ package io.agentsync.cli.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.cli.help.SubcommandGroup;
 import io.agentsync.cli.help.SubcommandHelp;
 import io.agentsync.cli.invocation.Console;
 import io.agentsync.cli.invocation.GlobalOptions;
@@ -47,14 +48,20 @@ class CommandReferenceTest {
   @Test
   void theReferencePageMatchesTheHelp() throws IOException {
     CommandLine tool = CommandTree.of(Console.ofProcess(), new GlobalOptions());
-    page.append("\n## Subcommands\n\n| Subcommand | Purpose |\n|---|---|\n");
-    SubcommandHelp.subcommands(tool)
-        .forEach((name, purpose) -> row("[`%1$s`](#%1$s)".formatted(name), purpose));
+    page.append("\n## Subcommands\n");
+    for (SubcommandGroup group : SubcommandGroup.values()) {
+      page.append("\n| ").append(group.title()).append(" | Purpose |\n|---|---|\n");
+      SubcommandHelp.subcommands(tool, group)
+          .forEach((name, purpose) -> row("[`%1$s`](#%1$s)".formatted(name), purpose));
+    }
     paragraph(SubcommandHelp.FLAG_SPELLING);
     page.append("\n## Global options\n");
     paragraph("These options can come before or after any subcommand.");
     table("Option", SubcommandHelp.of(tool).options());
-    SubcommandHelp.visible(tool).forEach(this::section);
+    for (SubcommandGroup group : SubcommandGroup.values()) {
+      page.append("\n## ").append(group.title()).append('\n');
+      group.in(tool).forEach(this::section);
+    }
 
     if (WRITE) {
       Files.writeString(PAGE, page);
@@ -66,7 +73,7 @@ class CommandReferenceTest {
 
   private void section(CommandLine subcommand) {
     SubcommandHelp help = SubcommandHelp.of(subcommand);
-    page.append("\n## ").append(subcommand.getCommandName()).append('\n');
+    page.append("\n### ").append(subcommand.getCommandName()).append('\n');
     paragraph(help.description());
     page.append("\n```text\nUsage: ").append(help.synopsis()).append("\n```\n");
     help.notes().forEach(this::paragraph);

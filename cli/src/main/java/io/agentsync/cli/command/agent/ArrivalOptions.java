@@ -82,9 +82,9 @@ final class ArrivalOptions {
       names = "--round",
       paramLabel = "N",
       description =
-          "Arrive for round N of the run, where round 1 is the first generation to"
+          "Arrive for round N of the job or run, where round 1 is the first generation to"
               + " complete. If that round is already complete, print its outcome immediately."
-              + " Requires a run.")
+              + " Requires a job or a run.")
   Optional<Integer> round = Optional.empty();
 
   /** Why the payload was rejected, if it was. */
