@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 class DemoTest {
 
   @Test
-  void theDemoShowsWhereTheReviewerHangs(@TempDir Path directory) throws Exception {
+  void theDemoShowsAHungAgent_andAJobThatRunsAgain(@TempDir Path directory) throws Exception {
     // Otherwise the demo would start a build of its own.
     assumeTrue(Files.exists(Path.of("../cli/target/sync-diag.jar")), "needs the packaged tool");
     Path output = directory.resolve("output");
@@ -29,6 +29,13 @@ class DemoTest {
       assertThat(demo.waitFor(3, TimeUnit.MINUTES)).isTrue();
       assertThat(demo.exitValue()).as("%s", Files.readString(output)).isZero();
       assertThat(output).content().contains("called from HungReviewer.askModel");
+      assertThat(output)
+          .content()
+          .containsSubsequence(
+              "explain --job",
+              "exited with code 1: Error: 429 Too Many Requests",
+              "solar has already delivered a result",
+              "- There are 4 sources about wind.");
     } finally {
       demo.destroy();
     }
