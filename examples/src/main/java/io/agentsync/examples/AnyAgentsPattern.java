@@ -3,6 +3,7 @@ package io.agentsync.examples;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.SyncJob;
 import io.agentsync.model.Gathered;
+import java.time.Duration;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -16,6 +17,7 @@ import java.util.stream.Stream;
  */
 public final class AnyAgentsPattern {
 
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
   private static final int SIZE = 3;
 
   private AnyAgentsPattern() {}
@@ -31,7 +33,8 @@ public final class AnyAgentsPattern {
           names,
           agent -> {
             agent.deliver("ready", "hello");
-            Gathered<String> team = agent.gather("ready", String.class).expect(SIZE).await();
+            Gathered<String> team =
+                agent.gather("ready", String.class).expect(SIZE).within(TIMEOUT).await();
             // Every agent gets the same names in the same order.
             int shard = team.values().keySet().stream().toList().indexOf(agent.name());
             System.out.println("%s takes shard %d of %d".formatted(agent.name(), shard + 1, SIZE));

@@ -3,6 +3,7 @@ package io.agentsync.examples;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.SyncJob;
 import io.agentsync.model.SyncResult;
+import java.time.Duration;
 import java.util.Set;
 import java.util.stream.LongStream;
 
@@ -12,6 +13,8 @@ import java.util.stream.LongStream;
  * <p>{@code BarrierPattern [STORE]}
  */
 public final class BarrierPattern {
+
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   private BarrierPattern() {}
 
@@ -25,7 +28,7 @@ public final class BarrierPattern {
           agent -> {
             long part = LongStream.rangeClosed(1, 1_000_000).sum();
             agent.doing("reporting a sum of " + part);
-            SyncResult result = agent.meet("work_complete");
+            SyncResult result = agent.at("work_complete").within(TIMEOUT).meet();
             System.out.println("all agents have finished: %s".formatted(result.arrived()));
           });
     }

@@ -2,6 +2,7 @@ package io.agentsync.examples;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.SyncJob;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 
@@ -11,6 +12,8 @@ import java.util.Set;
  * <p>{@code PhasesPattern [STORE]}
  */
 public final class PhasesPattern {
+
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   private PhasesPattern() {}
 
@@ -24,7 +27,7 @@ public final class PhasesPattern {
           agent -> {
             for (String phase : List.of("load", "transform", "publish")) {
               System.out.println("%s: %s".formatted(phase, agent.name()));
-              agent.meet("phase:" + phase);
+              agent.at("phase:" + phase).within(TIMEOUT).meet();
             }
           });
       System.out.println("all phases are complete");

@@ -1,6 +1,7 @@
 package io.agentsync.examples;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.SyncJob;
 import io.agentsync.SynchronizedAgent;
 import io.agentsync.model.SyncResult;
 import java.time.Duration;
@@ -78,11 +79,12 @@ public final class RetryingAgent extends SynchronizedAgent {
   /** Runs two agents, one of which is late. */
   public static void main(String[] args) throws Exception {
     CountDownLatch firstFailure = new CountDownLatch(1);
-    try (AgentSynchronizer synchronizer = AgentSynchronizer.open(ExampleStore.of(args))) {
+    try (AgentSynchronizer sync = AgentSynchronizer.open(ExampleStore.of(args));
+        SyncJob job = sync.job()) {
       Crew.execute(
           List.of(
-              new RetryingAgent(synchronizer, firstFailure),
-              new TardyAgent(synchronizer, firstFailure)));
+              new RetryingAgent(job.synchronizer(), firstFailure),
+              new TardyAgent(job.synchronizer(), firstFailure)));
     }
   }
 }

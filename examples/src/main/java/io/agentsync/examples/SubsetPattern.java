@@ -2,6 +2,7 @@ package io.agentsync.examples;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.SyncJob;
+import java.time.Duration;
 import java.util.Set;
 
 /**
@@ -11,6 +12,8 @@ import java.util.Set;
  * <p>{@code SubsetPattern [STORE]}
  */
 public final class SubsetPattern {
+
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   private SubsetPattern() {}
 
@@ -23,10 +26,10 @@ public final class SubsetPattern {
           Set.of("writer1", "writer2", "reader1", "reader2"),
           agent -> {
             if (agent.name().startsWith("writer")) {
-              agent.at("schema_ready").only("writer1", "writer2").meet();
+              agent.at("schema_ready").only("writer1", "writer2").within(TIMEOUT).meet();
               System.out.println(agent.name() + " has passed schema_ready");
             }
-            agent.meet("all_done");
+            agent.at("all_done").within(TIMEOUT).meet();
             System.out.println(agent.name() + " has passed all_done");
           });
     }
