@@ -194,6 +194,17 @@ class JobAdviceTest extends SyncJobTestBase {
   }
 
   @Test
+  void aFailedBarrierNeedsTheWholeTeamAgain() throws Exception {
+    try (Agent a = job.agent("a").with("b").join()) {
+      var met = a.at("p").within(Duration.ofSeconds(10)).meetAsync();
+      time.advance(Duration.ofSeconds(10));
+
+      assertThatThrownBy(met.get()::orThrow)
+          .hasMessageContaining("run all agents again with the same job ID");
+    }
+  }
+
+  @Test
   void aWorkerThatHasLeftWithItsLeadIsNotBlamed() {
     job.synchronizer().registry().registerAgent("a", "", List.of());
     gathers.start("g", "a");

@@ -176,6 +176,36 @@ class GatherCausesTest {
   }
 
   @Test
+  void aJobThatWasKilledAsAWholeOnlyNeedsToRunAgain() throws Exception {
+    assertThat(causesAfterKilling("lead", "w1"))
+        .flatMap(Cause::remedies)
+        .isNotEmpty()
+        .allSatisfy(remedy -> assertThat(remedy.advice()).contains("run the job again"));
+  }
+
+  @Test
+  void aLeadThatIsAliveCanContinueWithoutAKilledWorker() throws Exception {
+    assertThat(causesAfterKilling("w1").get(0).remedies())
+        .anySatisfy(remedy -> assertThat(remedy.command()).contains("excuse", "w1"));
+  }
+
+  /** Kills some agents of a job in which lead is waiting for w1. */
+  private List<Cause> causesAfterKilling(String... agents) throws Exception {
+    AgentSynchronizer inJob = sync.job("j").synchronizer();
+    Process process = new ProcessBuilder("sleep", "600").start();
+    try {
+      for (String agent : agents) {
+        inJob.registry().registerProcess(agent, "", List.of(), Map.of(), process.toHandle());
+      }
+      var unused =
+          inJob.gathers().gather("g", "lead", String.class).from("w1").within(LONG).awaitAsync();
+    } finally {
+      process.destroyForcibly().waitFor();
+    }
+    return inJob.causes();
+  }
+
+  @Test
   void g08_aDeliveryUnderASimilarNameIsATypo() throws Exception {
     sync.gathers().deliver("g", "researcher_1", "done");
     startLead(lead().from("researcher-1"));

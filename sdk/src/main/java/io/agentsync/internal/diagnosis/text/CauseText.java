@@ -120,8 +120,15 @@ public record CauseText(
           ? Advice.runAgain(nextAttempt).after(first.strip())
           : new Advice(first + SPENT, advice.action());
     }
-    String end = over() && severity == Severity.ERROR ? ", then retry." : ".";
+    String end = over() && severity == Severity.ERROR ? retry() : ".";
     return step.isEmpty() ? advice : new Advice(step + end, advice.action());
+  }
+
+  /** The agents of a job usually exit when their wait fails, so restarting one is not enough. */
+  private String retry() {
+    return scope.isJob()
+        ? ". To retry, run all agents again with the same job ID."
+        : ", then retry.";
   }
 
   /** Returns one sentence for each wait that the cause leads to. */

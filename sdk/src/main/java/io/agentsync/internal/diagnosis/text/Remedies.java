@@ -5,6 +5,8 @@ import static io.agentsync.model.text.Phrases.some;
 import io.agentsync.internal.deadlock.WaitAnalysis.WaitRoot;
 import io.agentsync.internal.diagnosis.facts.Facts;
 import io.agentsync.internal.diagnosis.reason.EarlierWait.Refusal;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.Died;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.DiedWaiting;
 import io.agentsync.internal.diagnosis.reason.Reason;
 import io.agentsync.internal.diagnosis.reason.Traits.Trait;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.MisspeltAgent;
@@ -50,6 +52,9 @@ public final class Remedies {
 
   /** Returns the ways to end a wait, the best first. */
   public List<Advice> of(CauseText cause, WaitRoot where) {
+    if (hasDiedWithItsLead(cause.cause().reason(), where)) {
+      return List.of(Advice.runAgain(new Action.Resume(cause.scope())));
+    }
     List<Advice> remedies = new ArrayList<>(teamChanges(cause, where));
     if (remedies.isEmpty() && !cause.advice().text().isEmpty()) {
       remedies.add(cause.advice());
@@ -62,6 +67,27 @@ public final class Remedies {
     }
     remedies.addAll(forEndedAgents(cause, where));
     return remedies;
+  }
+
+  /**
+   * Recognizes a job that was killed as a whole. Its workers may have been threads, which cannot be
+   * restarted one by one, and continuing without them would leave the next run short of results.
+   */
+  private boolean hasDiedWithItsLead(Reason reason, WaitRoot where) {
+    boolean killed =
+        reason instanceof DiedWaiting
+            || (reason instanceof Died died
+                && died.error().isEmpty()
+                && died.leftRunning().isEmpty());
+    return killed && facts(where).stream().allMatch(Remedies::hasOnlyDeadLeads);
+  }
+
+  private static boolean hasOnlyDeadLeads(Facts point) {
+    Set<String> leads = point.status().arrived();
+    return point.scope().isJob()
+        && point.gather().isPresent()
+        && !leads.isEmpty()
+        && point.diedWaiting().containsAll(leads);
   }
 
   /** Fixing the root does not bring back the agents that have ended because of it. */
