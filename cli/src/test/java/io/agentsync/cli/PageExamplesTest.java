@@ -122,8 +122,7 @@ class PageExamplesTest {
       shell.run("sync-diag exec reviewer --job article -- false");
       shell.run("java -cp cli/target/sync-diag.jar Author.java article writer >log 2>&1 &");
 
-      new TranscriptStep(
-              "cat log | grep -m1 -o 'WARN.*reviewer .*exited with code 1' | cut -c1-4", "WARN")
+      new TranscriptStep("cat log | grep -m1 -o 'WARN.*reviewer died' | cut -c1-4", "WARN")
           .checkIn(shell);
     }
   }
