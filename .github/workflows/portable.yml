@@ -8,7 +8,7 @@ permissions:
   contents: read
 
 env:
-  TESTS: ClientProcessTest,DirectoryStoreContractTest,DirectorySynchronizerTest,DirectoryMultiProcessContractTest,ReadmeWorkersTest,WindowsToolTest
+  TESTS: ClientProcessTest,DirectoryStoreContractTest,DirectorySynchronizerTest,DirectoryMultiProcessContractTest,GuideBarrierTest,WindowsToolTest
 
 jobs:
   test:

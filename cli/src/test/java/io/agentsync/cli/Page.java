@@ -108,6 +108,15 @@ record Page(Path file, List<String> prose, List<Block> blocks) {
     }
   }
 
+  /** Returns the source of the Java program that a reader saves under this name. */
+  String program(String fileName) {
+    return blocks("java").stream()
+        .filter(block -> block.fileName().equals(Optional.of(fileName)))
+        .findFirst()
+        .orElseThrow()
+        .text();
+  }
+
   List<Block> blocks(String language) {
     return blocks.stream().filter(block -> block.language().equals(language)).toList();
   }

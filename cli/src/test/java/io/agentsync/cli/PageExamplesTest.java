@@ -12,7 +12,6 @@ import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
@@ -118,7 +117,7 @@ class PageExamplesTest {
   @Test
   void aJavaAgentThatUsesTheToolsJarLogsWhyItIsWaiting() throws Exception {
     try (ReadersShell shell = new ReadersShell(directory)) {
-      shell.save("Author.java", program("docs/java.md", "Author.java"));
+      shell.save("Author.java", Page.of("docs/java.md").program("Author.java"));
       shell.run("sync-diag exec reviewer --job article -- false");
       shell.run("java -cp cli/target/sync-diag.jar Author.java article writer >log 2>&1 &");
 
@@ -132,14 +131,6 @@ class PageExamplesTest {
     List<String> opening = Page.of("README.md").blocks("text").get(0).lines();
     assertThat(Page.of("docs/getting-started.md").blocks("console"))
         .anySatisfy(block -> assertThat(block.lines()).containsSubsequence(opening));
-  }
-
-  private static String program(String page, String name) {
-    return Page.of(page).blocks("java").stream()
-        .filter(block -> block.fileName().equals(Optional.of(name)))
-        .findFirst()
-        .orElseThrow()
-        .text();
   }
 
   private static Stream<Named<Page.Block>> javaBlocks() {

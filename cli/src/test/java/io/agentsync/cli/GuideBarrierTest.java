@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.AfterEach;
@@ -20,10 +19,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the README's {@code Worker} as three processes. It needs no shell, so it runs anywhere. */
+/** Runs the Java guide's barrier in three processes. It needs no shell, so it runs anywhere. */
 @Tag("ci")
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
-class ReadmeWorkersTest {
+class GuideBarrierTest {
 
   private static final String CLASS_PATH = System.getProperty("java.class.path");
   private static final String MEET = "agent.meet(\"draft\");";
@@ -35,16 +34,11 @@ class ReadmeWorkersTest {
   /** Adds an editor to the team, and keeps each worker in its step until its input is closed. */
   @BeforeEach
   void compileTheExample() throws IOException {
-    String example =
-        Page.of("README.md").blocks("java").stream()
-            .filter(block -> block.fileName().equals(Optional.of("Worker.java")))
-            .findFirst()
-            .orElseThrow()
-            .text();
+    String example = Page.of("docs/java.md").program("Author.java");
     assertThat(example).contains("\"reviewer\")", MEET);
     String pause =
         "System.out.println(\"working\"); new java.util.Scanner(System.in).hasNextLine();";
-    Path source = directory.resolve("Worker.java");
+    Path source = directory.resolve("Author.java");
     Files.writeString(
         source,
         example.replace("\"reviewer\")", "\"reviewer\", \"editor\")").replace(MEET, pause + MEET));
@@ -66,7 +60,7 @@ class ReadmeWorkersTest {
     }
 
     for (Process worker : processes) {
-      assertThat(output(worker)).contains(" continues");
+      assertThat(output(worker)).contains(" is done");
       assertThat(worker.waitFor()).isZero();
     }
   }
@@ -99,7 +93,10 @@ class ReadmeWorkersTest {
   /** Returns the writer, the reviewer and the editor, once all are working. */
   private List<Process> startTheTeam() throws IOException {
     List<Process> team =
-        List.of(java("Worker", "writer"), java("Worker", "reviewer"), java("Worker", "editor"));
+        List.of(
+            java("Author", "article", "writer"),
+            java("Author", "article", "reviewer"),
+            java("Author", "article", "editor"));
     for (Process worker : team) {
       List<String> lines = new ArrayList<>();
       assertThat(worker.inputReader(UTF_8).lines().peek(lines::add).anyMatch("working"::equals))
@@ -109,16 +106,15 @@ class ReadmeWorkersTest {
     return team;
   }
 
-  private Process java(String main, String argument) throws IOException {
+  private Process java(String main, String... arguments) throws IOException {
     ProcessBuilder builder =
         new ProcessBuilder(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-XX:TieredStopAtLevel=1",
             "-cp",
             directory + File.pathSeparator + CLASS_PATH,
-            main,
-            argument);
-    builder.environment().remove("AGENT_SYNC_RUN");
+            main);
+    builder.command().addAll(List.of(arguments));
     builder.environment().put("AGENT_SYNC_STORE", directory.resolve("store").toString());
     Process process = builder.redirectErrorStream(true).start();
     processes.add(process);
