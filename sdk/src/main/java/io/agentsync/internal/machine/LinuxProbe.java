@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /** The probe that reads {@code /proc}, as described in proc(5). */
 final class LinuxProbe implements ProcessProbe {
@@ -25,6 +26,9 @@ final class LinuxProbe implements ProcessProbe {
   /** How often to check, at intervals of 10 ms, whether the trial process has begun to wait. */
   private static final int TRIAL_CHECKS = 200;
 
+  /** How often to check, at intervals of 2 ms, whether a process has loaded its program. */
+  private static final int LOADING_CHECKS = 250;
+
   // The access mode in the flags of /proc/PID/fdinfo.
   private static final int ACCESS_MODE = 3;
   private static final int WRITE_ONLY = 1;
@@ -36,6 +40,8 @@ final class LinuxProbe implements ProcessProbe {
   private static final int REAPED_CPU = 13;
   private static final int THREADS = 17;
   private static final int STARTED = 19;
+  private static final int MEMORY = 20;
+  private static final int CODE = 23;
 
   private final ProcFiles proc;
   private final ThreadWaits waits;
@@ -243,10 +249,30 @@ final class LinuxProbe implements ProcessProbe {
     for (long pid : proc.numbers("")) {
       stat(pid)
           .filter(stat -> stat.number(STARTED) >= started)
-          .filter(stat -> hasAll(texts(pid + "/environ"), variables))
+          .filter(stat -> hasAll(environment(pid), variables))
           .ifPresent(stat -> found.add(usage(pid, stat)));
     }
     return found;
+  }
+
+  /** While a process is loading a program, its environment reads as empty or cut off. */
+  private List<String> environment(long pid) {
+    String text = proc.text(pid + "/environ");
+    for (int i = 0; i < LOADING_CHECKS && !text.endsWith("\0"); i++) {
+      Optional<Long> before = codeAddress(pid);
+      text = proc.text(pid + "/environ");
+      if (before.equals(Optional.of(0L))) {
+        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(2));
+      } else if (before.equals(codeAddress(pid))) {
+        break;
+      }
+    }
+    return List.of(text.split("\0", -1));
+  }
+
+  /** Returns 0 while the program is being loaded, and nothing for a thread of the kernel. */
+  private Optional<Long> codeAddress(long pid) {
+    return stat(pid).filter(stat -> stat.number(MEMORY) > 0).map(stat -> stat.number(CODE));
   }
 
   /** A variable that is not set counts as empty. */

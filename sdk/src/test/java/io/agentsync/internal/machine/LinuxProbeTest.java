@@ -76,6 +76,20 @@ class LinuxProbeTest {
         wait -> wait.on() == on && wait.detail().contains(detail));
   }
 
+  @Test
+  void aProcessThatIsLoadingAnotherProgramStillHasItsEnvironment() throws IOException {
+    for (int i = 0; i < 200; i++) {
+      ProcessBuilder builder = new ProcessBuilder("env", "env", "env", "env", "sleep", "60");
+      builder.environment().put("MARK", directory.toString() + i);
+      Process process = builder.start();
+      started.add(process);
+      long since = probe.usage(process.pid()).orElseThrow().started();
+
+      assertThat(probe.inheritors(Set.of("MARK=" + directory + i), since)).hasSize(1);
+      process.destroyForcibly();
+    }
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
