@@ -21,7 +21,7 @@ class DirectoryStoreContractTest implements JournalStoreContract {
     return Engines.open(directory.resolve("store").toString(), Durability.PROCESS);
   }
 
-  /** Makes new files a minute older, since those of the last seconds have no version. */
+  /** Makes new files a minute older, because a recently changed file has no version. */
   @Override
   public void settle() {
     try (Stream<Path> files = Files.walk(directory)) {

@@ -177,7 +177,7 @@ record DirectoryLayout(Path root) {
             .toList();
   }
 
-  /** Returns the directories among the runs, without looking at those of the skipped runs. */
+  /** Returns the directories of the runs. A skipped run costs no file system call. */
   List<Path> runsExcept(Predicate<String> skipped) {
     return StateFiles.list(
         runs(),

@@ -40,7 +40,7 @@ public final class JobIndex {
   private final Optional<JobCache> cache;
   private final List<Problem> damagedMoves = new ArrayList<>();
 
-  /** The jobs that the reports have asked for so far, and those of them that were looked up. */
+  /** The jobs that the reports have asked for so far, whether or not they were looked up yet. */
   private final Set<String> included = new HashSet<>();
 
   private final Set<String> lookedUp = new HashSet<>();

@@ -78,7 +78,7 @@ public abstract sealed class StoreView permits DirectView, ServerView {
   /** Returns a view for a pass over much of the store, which is this view if it is one already. */
   public abstract StoreView whole();
 
-  /** Like {@link #whole()}, but a new pass lists no other jobs than those of the given spaces. */
+  /** Like {@link #whole()}, but a new pass lists only the jobs of the given spaces. */
   public StoreView whole(Collection<Space> spaces) {
     return focusedOn(SyncSpaces.jobsOf(spaces)).whole();
   }
