@@ -152,6 +152,16 @@ class JobProcessesTest {
     assertThat(ProcessProbe.ofPlatform().usage(child)).isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource({"exec w", "exec w --deliver-to g", "step s --timeout 5m"})
+  void aSignalWhileTheCommandIsStartingLeavesNoDescendantRunning(String call) throws Exception {
+    write("work", "env -i sh -c 'echo $$ >pids; kill $0; exec sleep 600' $PPID; echo done");
+    Process tool = start("exec sync-diag %s work".formatted(call));
+    long child = pids(1).get(0);
+    assertExit(143, tool);
+    assertThat(ProcessProbe.ofPlatform().usage(child)).isEmpty();
+  }
+
   @Test
   void aHungWorkerThatBlocksItsRetryIsNamed() throws Exception {
     write("work", "echo $$ >pids; exec sleep 600");

@@ -188,10 +188,9 @@ final class CommandRun {
   private void signaled(String name) {
     result.signaled(name);
     signal.complete(name);
-    if (started.isDone()) {
-      // The signal may end the parent by which a descendant is found.
-      job.ifPresent(it -> it.remember(started.join()));
-    }
+    // The signal may end the parent by which a descendant is found. The command can already have
+    // descendants while this process is still recording its start.
+    job.ifPresent(it -> it.remember(started.join()));
     if (leavesUndone()) {
       job.ifPresent(ExecJob::giveUp);
     }
