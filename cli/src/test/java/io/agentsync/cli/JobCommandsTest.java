@@ -298,9 +298,7 @@ class JobCommandsTest {
     run("arrive p --agent b --with a");
     run(call);
 
-    assertThat(run(call).err())
-        .contains("A job that is run again replays its results")
-        .doesNotContain("reused");
+    assertThat(run(call).err()).contains("For new work, use a new job ID").doesNotContain("reused");
   }
 
   @Test

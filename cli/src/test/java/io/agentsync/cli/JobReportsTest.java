@@ -190,6 +190,21 @@ class JobReportsTest {
 
   @Test
   void anAbandonedGatherIsNeitherOverdueNorUnhealthy() throws Exception {
+    anAbandonedGather();
+    given("kill w", "later 2h");
+    assertThat(run("list").out()).contains("ABANDONED").doesNotContainIgnoringCase("overdue");
+    assertThat(run("diagnose g --run x").out()).containsPattern("w +no result");
+    assertThat(run("stats --warn-after 1m").out())
+        .contains("Not counted: 1 abandoned", "\nHEALTHY");
+  }
+
+  @Test
+  void aWorkerIsStillAwaitedAfterItsLeadHasStoppedWaiting() throws Exception {
+    anAbandonedGather();
+    assertThat(run("explain --run x").out()).contains("awaited").doesNotContain("not needed");
+  }
+
+  private void anAbandonedGather() throws Exception {
     given("start w --run x --deliver-to g");
     try (AgentSynchronizer sync =
             AgentSynchronizer.builder()
@@ -205,11 +220,6 @@ class JobReportsTest {
       SituationMaker.until(
           "the lead has left", () -> sync.gathers().status("g").orElseThrow().leads().isEmpty());
     }
-    given("kill w", "later 2h");
-    assertThat(run("list").out()).contains("ABANDONED").doesNotContainIgnoringCase("overdue");
-    assertThat(run("diagnose g --run x").out()).containsPattern("w +no result");
-    assertThat(run("stats --warn-after 1m").out())
-        .contains("Not counted: 1 abandoned", "\nHEALTHY");
   }
 
   @Test
@@ -237,6 +247,24 @@ class JobReportsTest {
   void theAdviceAfterAFailedGatherNamesResume() throws Exception {
     aFailedGather();
     assertThat(run("diagnose").out()).contains(" resume --job x").doesNotContain("new run");
+  }
+
+  @Test
+  void theAdviceToCleanUpAJobSaysThatItsResultsAreLost() throws Exception {
+    aFailedGather();
+    assertThat(run("diagnose").out()).contains("delete its results");
+  }
+
+  @Test
+  void aForcedGatherSaysHowToRepeatTheOtherWorkers() throws Exception {
+    given("start w --job x --deliver-to g", "gather g --agent lead --from w --job x");
+    assertThat(run("force g --job x").out()).contains("`reopen g`");
+  }
+
+  @Test
+  void theStorySaysThatAKilledAgentWasStartedAgain() throws Exception {
+    given("start a --job x", "kill a", "later 1m", "start a --job x");
+    assertThat(run("explain --job x").out()).contains("and was started again");
   }
 
   @Test

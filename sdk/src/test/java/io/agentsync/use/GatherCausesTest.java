@@ -184,6 +184,14 @@ class GatherCausesTest {
   }
 
   @Test
+  void aKilledLeadIsNoLongerWaiting() throws Exception {
+    List<Cause> causes = causesAfterKilling("lead", "w1");
+
+    assertThat(causes).flatMap(Cause::blocked).isEmpty();
+    assertThat(causes).flatMap(Cause::waits).containsExactly("lead waited at g for w1");
+  }
+
+  @Test
   void aLeadThatIsAliveCanContinueWithoutAKilledWorker() throws Exception {
     assertThat(causesAfterKilling("w1").get(0).remedies())
         .anySatisfy(remedy -> assertThat(remedy.command()).contains("excuse", "w1"));

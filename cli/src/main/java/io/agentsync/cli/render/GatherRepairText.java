@@ -40,7 +40,8 @@ record GatherRepairText(GatherStatus before, SyncStatus after, Scope scope) {
                 ? ""
                 : "; missing: " + Phrases.first(after.missing(), MOST_NAMES),
             scope.isJob()
-                ? "The gather can be reopened for the other workers"
+                ? "To give the other workers a new attempt, use `reopen %s`"
+                    .formatted(after.syncId())
                 : "The ID cannot be used again" + (after.run().isPresent() ? " in this run" : ""));
   }
 

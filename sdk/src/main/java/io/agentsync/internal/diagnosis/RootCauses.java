@@ -434,7 +434,7 @@ public final class RootCauses {
             first.scope(),
             first.now(),
             CauseText.Occasion.OPEN_WAIT);
-    List<String> waits = new ArrayList<>(text.waits(wait -> !points.containsKey(wait.syncId())));
+    List<String> waits = new ArrayList<>(text.waits(this::isOver));
     if (waits.size() == MOST_WAITS && where.syncIds().size() > MOST_WAITS) {
       waits.add(
           "and so on, at " + Phrases.count(where.syncIds().size() - MOST_WAITS, "more sync point"));
@@ -445,7 +445,7 @@ public final class RootCauses {
             root.severity(),
             text.scope().run(),
             where.agents(),
-            where.blocked(),
+            blockedBy(where),
             where.syncIds(),
             where.syncId(),
             where.syncIds().stream()
@@ -464,6 +464,23 @@ public final class RootCauses {
                 root.cause().identity(root.severity()))
             .withGist(root.cause().reason().gist());
     return root.cause().is(Trait.SECONDARY) && !cause.urgent() ? found.asSecondary() : found;
+  }
+
+  /** Leaves out dead leads. At a barrier, the arrival of a dead agent still counts. */
+  private Set<String> blockedBy(WaitRoot where) {
+    Set<String> blocked = new TreeSet<>(where.blocked());
+    where.syncIds().stream()
+        .map(this::point)
+        .filter(it -> it.gather().isPresent())
+        .forEach(it -> blocked.removeAll(it.diedWaiting()));
+    return blocked;
+  }
+
+  /** Returns whether a wait has ended, or all of its waiting agents have died. */
+  private boolean isOver(Wait wait) {
+    Facts point = points.get(wait.syncId());
+    return point == null
+        || (!wait.arrived().isEmpty() && point.diedWaiting().containsAll(wait.arrived()));
   }
 
   static WaitRoot where(

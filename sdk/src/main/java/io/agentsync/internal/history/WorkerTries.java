@@ -167,7 +167,9 @@ final class WorkerTries {
     if (point.status().excused().contains(worker)) {
       return State.EXCUSED;
     }
-    if (!point.missing().contains(worker)) {
+    // A lead that has stopped waiting still needs the result when it comes back.
+    boolean abandoned = point.standing() == WaitStatus.Standing.ABANDONED;
+    if (!(abandoned ? point.status().missing() : point.missing()).contains(worker)) {
       return State.NOT_NEEDED;
     }
     return point.status().open() ? State.AWAITED : State.MISSING;

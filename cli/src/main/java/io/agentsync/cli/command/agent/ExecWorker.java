@@ -109,9 +109,7 @@ final class ExecWorker {
     if (start.status() == Delivery.Status.ALREADY_DELIVERED) {
       throw new CommandException(
           ExitCode.DONE,
-          start.message()
-              + " The command was not run."
-              + courier.describeEarlierResult().map(" "::concat).orElse(""));
+          "The command was not run. " + courier.describeEarlierResult().orElseGet(start::message));
     }
     Optional<JobReceipt> late = new JobReader(synchronizer).lateReceipt(start);
     if (late.isPresent()) {

@@ -35,7 +35,7 @@ public final class GatherWarnings {
 
   /** A job that runs again replays every step that has completed. */
   static final String REPLAY_IN_JOB =
-      "A job that is run again replays its results, so new work needs a new job ID. In a loop, put the round into the ID";
+      "For new work, use a new job ID. In a loop, put the round into the ID";
 
   /** Explains why a later attempt may have no room for a small result (G-10). */
   public static final String SUPERSEDED =

@@ -233,7 +233,11 @@ public final class Remedies {
   }
 
   public static Advice cleanup(Scope scope) {
-    return new Advice("To remove failed sync points from the list:", new Action.Cleanup(scope));
+    return new Advice(
+        scope.isJob()
+            ? "To give up the job and delete its results:"
+            : "To remove failed sync points from the list:",
+        new Action.Cleanup(scope));
   }
 
   /** Suggests no cleanup, because only a person can decide to discard results (G-9). */

@@ -62,7 +62,7 @@ record JobSummarizer(
                           "canceled by " + it.actor() + it.reason().map(": "::concat).orElse(""),
                           Set.of()));
           case ABANDONED ->
-              at(it -> it.standing() == Standing.ABANDONED, it -> "no lead waited for the outcome")
+              at(it -> it.standing() == Standing.ABANDONED, it -> "its lead stopped waiting")
                   .or(
                       () ->
                           at(
