@@ -27,8 +27,12 @@ record Page(Path file, List<String> prose, List<Block> blocks) {
   private static final Pattern SCRIPT_FILE = Pattern.compile("^(?:#|//) (\\w+\\.(?:py|sh|mjs))");
   private static final Pattern LINK = Pattern.compile("\\]\\(([^)\\s]+)\\)");
 
-  /** A fenced block with its language, or an indented block. */
-  record Block(String language, List<String> lines) {
+  /**
+   * A fenced block with its language, or an indented block.
+   *
+   * @param spansAfter the code spans in the prose between this block and the next
+   */
+  record Block(String language, List<String> lines, List<String> spansAfter) {
     String text() {
       return String.join("\n", lines) + "\n";
     }
@@ -89,6 +93,9 @@ record Page(Path file, List<String> prose, List<Block> blocks) {
       } else {
         block = null;
         prose.add(line);
+        if (!blocks.isEmpty()) {
+          found(SPAN, line).forEach(blocks.get(blocks.size() - 1).spansAfter()::add);
+        }
       }
     }
     return new Page(file, prose, blocks);
@@ -96,7 +103,7 @@ record Page(Path file, List<String> prose, List<Block> blocks) {
 
   private static List<String> open(List<Block> blocks, String language) {
     List<String> lines = new ArrayList<>();
-    blocks.add(new Block(language, lines));
+    blocks.add(new Block(language, lines, new ArrayList<>()));
     return lines;
   }
 

@@ -99,6 +99,7 @@ class PageExamplesTest {
   @MethodSource("pagesWithTranscripts")
   void commandsPrintWhatThePageShows(Page page) throws Exception {
     try (ReadersShell shell = new ReadersShell(directory)) {
+      boolean begun = false;
       for (Page.Block block : page.blocks()) {
         if (block.fileName().isPresent()) {
           shell.save(block.fileName().get(), block.text());
@@ -108,6 +109,12 @@ class PageExamplesTest {
                 .filter(List.of(step.command().split(" "))::contains)
                 .forEach(Installed::assumeInstalled);
             step.checkIn(shell);
+          }
+          begun = true;
+        }
+        if (begun) {
+          for (RecommendedCommand command : RecommendedCommand.after(block)) {
+            command.checkIn(shell);
           }
         }
       }
