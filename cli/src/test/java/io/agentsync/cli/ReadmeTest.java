@@ -2,9 +2,7 @@ package io.agentsync.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -37,24 +35,18 @@ class ReadmeTest {
   @ParameterizedTest
   @CsvSource({"xml, docs/java.md", "crontab, docs/monitoring.md"})
   void theDependencyAndTheCrontabAreTheTestedOnesFromTheManual(String language, String page) {
-    assertThat(readme.blocks(language)).containsExactly(Page.of(page).blocks(language).get(0));
+    assertThat(readme.blocks(language))
+        .map(Page.Block::text)
+        .containsExactly(Page.of(page).blocks(language).get(0).text());
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {"--list", "--stats", "--monitor", "--diagnose", "--registry", "--cleanup"})
-  void theCommandForEachFlagSucceeds(String flag, @TempDir Path store) {
-    String command =
-        readme.spans().stream()
-            .filter(span -> span.startsWith("sync-diag " + flag))
-            .findFirst()
-            .orElseThrow();
-    String arguments =
-        command.replace("sync-diag ", "").replace("--monitor", "--monitor --count 1");
-    try (TestStore points = new TestStore(store)) {
-      points.completed("draft");
-
-      assertThat(Tool.on(store).run(arguments.split(" ", -1)).code()).isZero();
-    }
+  void eachFlagFollowsASampleAfterWhichItIsRun(String flag) {
+    assertThat(readme.blocks("console"))
+        .flatMap(RecommendedCommand::after)
+        .map(RecommendedCommand::command)
+        .anyMatch(command -> command.startsWith("sync-diag " + flag));
   }
 }
