@@ -35,6 +35,12 @@ final class LockingJournalFile implements JournalFile {
 
   private static final long RETRY_NANOS = TimeUnit.MICROSECONDS.toNanos(100);
 
+  /**
+   * Guards each close of a channel that has held a lock. If two channels of one file are closed at
+   * the same time, the JDK can forget the locks of a third, and {@link #isCurrent} depends on them.
+   */
+  private static final Object LOCK_TABLE = new Object();
+
   private final Path path;
   private final Duration maxWait;
   private final AsynchronousFileChannel channel;
@@ -107,23 +113,31 @@ final class LockingJournalFile implements JournalFile {
     }
   }
 
-  /**
-   * Compares the files by locking a random byte through both. Java has no file key on Windows, but
-   * it does know whether two of its own locks are on the same file.
-   */
   @Override
   public boolean isCurrent() {
-    long mark = APPEND_LOCK + ThreadLocalRandom.current().nextLong(1, APPEND_LOCK);
-    try (FileChannel named = BusyFiles.retry(() -> FileChannel.open(path));
-        FileLock own = channel.tryLock(mark, 1, true);
-        FileLock other = named.tryLock(mark, 1, true)) {
-      return false;
-    } catch (OverlappingFileLockException sameFile) {
-      return true;
+    try {
+      return isSameFileAs(BusyFiles.retry(() -> FileChannel.open(path)));
     } catch (NoSuchFileException e) {
       return false;
     } catch (IOException e) {
       throw FileErrors.of(path, "cannot be accessed", e);
+    }
+  }
+
+  /**
+   * Compares the files by locking a random byte through both, and closes the other one. Java has no
+   * file key on Windows, but it does know whether two of its own locks are on the same file.
+   */
+  private boolean isSameFileAs(FileChannel named) throws IOException {
+    long mark = APPEND_LOCK + ThreadLocalRandom.current().nextLong(1, APPEND_LOCK);
+    synchronized (LOCK_TABLE) {
+      try (named;
+          FileLock own = channel.tryLock(mark, 1, true);
+          FileLock other = named.tryLock(mark, 1, true)) {
+        return false;
+      } catch (OverlappingFileLockException sameFile) {
+        return true;
+      }
     }
   }
 
@@ -151,7 +165,9 @@ final class LockingJournalFile implements JournalFile {
 
   @Override
   public void close() throws IOException {
-    channel.close();
+    synchronized (LOCK_TABLE) {
+      channel.close();
+    }
   }
 
   private void requireWritable() throws AccessDeniedException {

@@ -11,6 +11,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -114,6 +119,28 @@ class JournalFileTest {
         writer.join(1);
       }
       assertThat(flushes.get()).isEqualTo(21);
+    }
+  }
+
+  @Test
+  void aLockingFileStaysCurrentWhileOtherThreadsCloseTheirs() throws Exception {
+    Callable<Boolean> reader =
+        () -> {
+          boolean current = true;
+          for (int i = 0; i < 5_000 && current; i++) {
+            try (JournalFile file = new LockingJournalFile(path)) {
+              current = file.isCurrent();
+            }
+          }
+          return current;
+        };
+    ExecutorService threads = Executors.newCachedThreadPool();
+    try {
+      for (Future<Boolean> current : threads.invokeAll(Collections.nCopies(8, reader))) {
+        assertThat(current.get()).isTrue();
+      }
+    } finally {
+      threads.shutdown();
     }
   }
 
