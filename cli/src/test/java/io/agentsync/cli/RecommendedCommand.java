@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 record RecommendedCommand(String command) {
 
   /** Without arguments, these only name a subcommand. */
-  private static final Set<String> NAMES =
+  private static final Set<String> ONLY_MENTIONED =
       Set.of("sync-diag exec", "sync-diag sync", "sync-diag resume");
 
   private static final Pattern JOB = Pattern.compile("\"job\" *: *\"([^\"]+)\"");
@@ -19,7 +19,7 @@ record RecommendedCommand(String command) {
 
   static List<RecommendedCommand> after(Page.Block block) {
     return block.spansAfter().stream()
-        .filter(span -> span.startsWith("sync-diag ") && !NAMES.contains(span))
+        .filter(span -> span.startsWith("sync-diag ") && !ONLY_MENTIONED.contains(span))
         .map(RecommendedCommand::new)
         .toList();
   }

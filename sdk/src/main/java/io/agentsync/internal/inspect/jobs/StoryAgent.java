@@ -68,11 +68,11 @@ record StoryAgent(
     if (ending instanceof Ending.Died died) {
       String step = died.action().map(" (%s)"::formatted).orElse("");
       String words = stint.current() ? "died" : "did not record its end";
-      String since =
+      String restarted =
           own.stream().anyMatch(it -> it.from().isAfter(stint.from()))
               ? ", and was started again"
               : "";
-      return Optional.of(new Fault(lastSign(stint), words + step + since, ErrorDetail.NONE));
+      return Optional.of(new Fault(lastSign(stint), words + step + restarted, ErrorDetail.NONE));
     }
     // An error is worth showing even if the agent has continued, or has left properly.
     return (ending instanceof Ending.Failed failed ? Optional.of(failed) : stint.reportedError())
