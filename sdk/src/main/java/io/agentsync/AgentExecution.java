@@ -143,11 +143,9 @@ final class AgentExecution {
 
   private boolean wasStopped(Throwable thrown) {
     AgentLease held = lease;
-    return (held != null && held.stopped())
-        || ofJob.wasStopped()
-        || thrown.equals(givingUp)
-        || Failures.isInterrupt(thrown)
-        || Failures.isCancellation(thrown, synchronizer.scope());
+    boolean told =
+        (held != null && held.stopped()) || ofJob.wasStopped() || thrown.equals(givingUp);
+    return Failures.isStop(thrown, told, synchronizer.scope(), Failures.Interrupt.STOPS);
   }
 
   private Map<String, Object> takeStages() throws Exception {

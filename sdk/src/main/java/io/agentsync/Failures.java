@@ -23,14 +23,40 @@ final class Failures {
     void run() throws Exception;
   }
 
-  /** Returns whether the agent was interrupted, which is a stop and not a failure. */
+  /** What it means for an agent if code other than the library interrupts it. */
+  enum Interrupt {
+    /** Its launcher is stopping it, and may start it again. */
+    STOPS,
+    /** No launcher would start it again, so its lead has to be told. */
+    FAILS
+  }
+
+  /**
+   * Decides whether an agent that has thrown an exception was stopped, or has failed (R-6, JOB-6).
+   * Call it on the agent's thread.
+   *
+   * @param toldToStop whether the library had stopped the agent
+   */
+  static boolean isStop(Throwable thrown, boolean toldToStop, Scope scope, Interrupt interrupt) {
+    return toldToStop
+        || isCancellation(thrown, scope)
+        || (interrupt == Interrupt.STOPS && isInterrupt(thrown));
+  }
+
+  /** Returns whether the current thread, which has thrown the exception, was interrupted. */
   static boolean isInterrupt(Throwable thrown) {
-    return Thread.currentThread().isInterrupted()
-        || find(InterruptedException.class, thrown).isPresent();
+    return Thread.currentThread().isInterrupted() || wrapsInterrupt(thrown);
+  }
+
+  /** Ignores the causes of a future's wrapper, because another thread has thrown them. */
+  static boolean wrapsInterrupt(Throwable thrown) {
+    return Throwables.chain(thrown).stream()
+        .takeWhile(it -> !FutureResults.isWrapper(it))
+        .anyMatch(InterruptedException.class::isInstance);
   }
 
   /** Returns whether a wait has ended because the agent's own job was canceled. */
-  static boolean isCancellation(Throwable thrown, Scope scope) {
+  private static boolean isCancellation(Throwable thrown, Scope scope) {
     return scope.isJob()
         && find(SyncFailedException.class, thrown)
             .map(SyncFailedException::result)

@@ -256,12 +256,11 @@ final class FanOutWorker {
     return Thread.currentThread().equals(thread);
   }
 
-  /** No launcher restarts this worker, so an interrupt by other code is a failure too. */
   private Optional<AgentFailure> judge(Throwable e) {
     if (timedOut.isPresent()) {
       return Optional.empty();
     }
-    if (!joined.wasStopped(e)) {
+    if (!joined.isStop(e, Failures.Interrupt.FAILS)) {
       thrown = Optional.of(FutureResults.unwrap(e));
       failure = thrown.map(it -> Failures.ofBlock(it, synchronizer.run()));
     }

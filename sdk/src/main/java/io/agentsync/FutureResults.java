@@ -20,24 +20,35 @@ final class FutureResults {
    * Returns the value behind any number of futures. An interrupt does not cancel a future, because
    * other code may be waiting for it too.
    *
-   * @throws CompletionException if a future fails with a checked exception. Other exceptions are
-   *     thrown as they are.
+   * @throws CompletionException if a future fails with a checked exception, or because of an
+   *     interrupt. Other exceptions are thrown as they are.
    */
   static @Nullable Object await(@Nullable Object returned) throws InterruptedException {
     Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
     Object value = returned;
     // A future that contains itself is returned, and is then refused as a payload.
     while ((value instanceof Future || value instanceof CompletionStage) && seen.add(value)) {
-      value = get(value instanceof CompletionStage<?> stage ? asFuture(stage) : (Future<?>) value);
+      try {
+        value =
+            get(value instanceof CompletionStage<?> stage ? asFuture(stage) : (Future<?>) value);
+      } catch (RuntimeException | Error e) {
+        if (Failures.wrapsInterrupt(e)) {
+          // Without a wrapper, it would look like an interrupt of this thread.
+          throw new CompletionException(e);
+        }
+        throw e;
+      }
     }
     return value;
   }
 
   /** Returns the exception without the wrapper that a future has put around it. */
   static Throwable unwrap(Throwable thrown) {
-    return thrown instanceof CompletionException || thrown instanceof ExecutionException
-        ? Objects.requireNonNullElse(thrown.getCause(), thrown)
-        : thrown;
+    return isWrapper(thrown) ? Objects.requireNonNullElse(thrown.getCause(), thrown) : thrown;
+  }
+
+  static boolean isWrapper(Throwable thrown) {
+    return thrown instanceof CompletionException || thrown instanceof ExecutionException;
   }
 
   /**
@@ -52,7 +63,7 @@ final class FutureResults {
     return future;
   }
 
-  /** Waits for one future, and throws as {@link #await} does. */
+  /** Waits for one future, and wraps only a checked exception. */
   static <T extends @Nullable Object> T get(Future<? extends T> future)
       throws InterruptedException {
     try {

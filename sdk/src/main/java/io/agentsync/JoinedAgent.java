@@ -75,16 +75,14 @@ final class JoinedAgent {
 
   /** Returns what to record about an exception; empty if the agent was only stopped. */
   Optional<AgentFailure> failure(Throwable thrown) {
-    return wasStopped(thrown) || Failures.isInterrupt(thrown)
+    return isStop(thrown, Failures.Interrupt.STOPS)
         ? Optional.empty()
         : Optional.of(Failures.ofBlock(thrown, synchronizer.run()));
   }
 
-  /** Returns whether the library had stopped the agent when it threw an exception (JOB-6). */
-  boolean wasStopped(Throwable thrown) {
-    return lease.stopped()
-        || need.wasStopped()
-        || Failures.isCancellation(thrown, synchronizer.scope());
+  boolean isStop(Throwable thrown, Failures.Interrupt interrupt) {
+    boolean told = lease.stopped() || need.wasStopped();
+    return Failures.isStop(thrown, told, synchronizer.scope(), interrupt);
   }
 
   /**
