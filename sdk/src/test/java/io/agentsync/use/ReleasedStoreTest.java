@@ -27,14 +27,14 @@ class ReleasedStoreTest {
   @TempDir private Path directory;
 
   @ParameterizedTest
-  @ValueSource(strings = {"7335d32", "65662ba", "3a9868d7", "595563b0"})
+  @ValueSource(strings = {"7335d32", "65662ba", "3a9868d7", "595563b0", "56382627"})
   void everythingIsStillKnown(String release) throws Exception {
     assertThat(SampleStore.describe(copy(release)))
         .isEqualTo(Files.readAllLines(RECORDED.resolve(release).resolve("facts.txt")));
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"7335d32", "65662ba", "3a9868d7", "595563b0", ROTATED})
+  @ValueSource(strings = {"7335d32", "65662ba", "3a9868d7", "595563b0", "56382627", ROTATED})
   void theNextGenerationHasTheNextNumber(String release) throws Exception {
     try (AgentSynchronizer sync = AgentSynchronizer.open(copy(release))) {
       for (String syncId : List.of("Build/Linux:x64@2", "removed")) {
@@ -59,21 +59,33 @@ class ReleasedStoreTest {
     }
   }
 
-  @Test
-  void gathersAndSamplesMeanWhatTheyMeantToTheRelease() throws Exception {
-    try (AgentSynchronizer sync = AgentSynchronizer.open(copy("595563b0-gathers"))) {
+  @ParameterizedTest
+  @ValueSource(strings = {"595563b0-gathers", "56382627-gathers"})
+  void gathersAndSamplesMeanWhatTheyMeantToTheRelease(String release) throws Exception {
+    try (AgentSynchronizer sync = AgentSynchronizer.open(copy(release))) {
       assertThat(SampleGathers.describeAndContinue(sync))
           .containsExactlyElementsOf(
-              Files.readAllLines(RECORDED.resolve("595563b0-gathers/facts.txt")));
+              Files.readAllLines(RECORDED.resolve(release).resolve("facts.txt")));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"900d35e5-jobs", "56382627-jobs"})
+  void jobsMeanWhatTheyMeantToTheRelease_andContinueWithoutRepeatingAWorker(String release)
+      throws Exception {
+    try (AgentSynchronizer sync = AgentSynchronizer.open(copy(release))) {
+      assertThat(SampleJobs.describeAndContinue(sync))
+          .containsExactlyElementsOf(
+              Files.readAllLines(RECORDED.resolve(release).resolve("facts.txt")));
     }
   }
 
   @Test
-  void jobsMeanWhatTheyMeantToTheRelease_andContinueWithoutRepeatingAWorker() throws Exception {
-    try (AgentSynchronizer sync = AgentSynchronizer.open(copy("900d35e5-jobs"))) {
-      assertThat(SampleJobs.describeAndContinue(sync))
+  void resumeFinishesAKilledJobWithoutRepeatingACall_whateverItsInputs() throws Exception {
+    try (AgentSynchronizer sync = AgentSynchronizer.open(copy("56382627-resumed"))) {
+      assertThat(SampleResumedJobs.describeAndContinue(sync))
           .containsExactlyElementsOf(
-              Files.readAllLines(RECORDED.resolve("900d35e5-jobs/facts.txt")));
+              Files.readAllLines(RECORDED.resolve("56382627-resumed/facts.txt")));
     }
   }
 

@@ -10,6 +10,8 @@ import org.apache.curator.test.InstanceSpec;
 import org.apache.curator.test.TestingServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A namespace that a released commit wrote opens whole, and its gathers and jobs continue. */
 class ReleasedEnsembleTest {
@@ -18,14 +20,22 @@ class ReleasedEnsembleTest {
 
   @TempDir private Path directory;
 
-  @Test
-  void gathersAndSamplesMeanWhatTheyMeantToTheRelease() throws Exception {
-    assertSameFacts("595563b0", "SampleGathers");
+  @ParameterizedTest
+  @ValueSource(strings = {"595563b0", "56382627-gathers"})
+  void gathersAndSamplesMeanWhatTheyMeantToTheRelease(String release) throws Exception {
+    assertSameFacts(release, "SampleGathers");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"900d35e5", "56382627-jobs"})
+  void jobsMeanWhatTheyMeantToTheRelease_andContinueWithoutRepeatingAWorker(String release)
+      throws Exception {
+    assertSameFacts(release, "SampleJobs");
   }
 
   @Test
-  void jobsMeanWhatTheyMeantToTheRelease_andContinueWithoutRepeatingAWorker() throws Exception {
-    assertSameFacts("900d35e5", "SampleJobs");
+  void resumeFinishesAKilledJobWithoutRepeatingACall_whateverItsInputs() throws Exception {
+    assertSameFacts("56382627-resumed", "SampleResumedJobs");
   }
 
   private void assertSameFacts(String release, String program) throws Exception {
