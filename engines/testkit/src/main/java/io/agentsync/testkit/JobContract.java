@@ -11,6 +11,8 @@ import io.agentsync.Gathers;
 import io.agentsync.SyncJob;
 import io.agentsync.journal.Engines;
 import io.agentsync.journal.JournalStore;
+import io.agentsync.journal.Space;
+import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Cause;
 import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.Delivery.Status;
@@ -18,6 +20,7 @@ import io.agentsync.model.Durability;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Gathered;
 import io.agentsync.model.InvalidRequestException;
+import io.agentsync.model.StoreException;
 import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncResult;
@@ -30,6 +33,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Tests the behavior of jobs that users rely on, which must be the same on every engine. */
@@ -370,6 +375,91 @@ public interface JobContract extends StoreOfTest {
       assertThat(gathers(job).result("g", String.class).orElseThrow().values())
           .containsOnlyKeys("a");
     }
+  }
+
+  /** A process that still has the journal of a deleted gather open does not replay its results. */
+  @Test
+  default void job08_aDeletedFanOutIsRefused() throws Exception {
+    try (AgentSynchronizer sync = synchronizer()) {
+      fanOut(sync);
+      deleteJobs();
+
+      assertThatThrownBy(() -> fanOut(sync)).isInstanceOf(InvalidRequestException.class);
+    }
+  }
+
+  /** A worker is not told that a result counts which the store no longer has. */
+  @Test
+  default void job08_aDeletedResultDoesNotCountAsDelivered() throws Exception {
+    try (AgentSynchronizer sync = synchronizer();
+        SyncJob job = sync.job("nightly")) {
+      deliver(job, "a");
+      lead(job, "a").await();
+      deleteJobs();
+
+      assertThat(deliver(job, "a")).isEqualTo(Status.LATE);
+    }
+  }
+
+  /** An agent that starts again does not get the payloads of a deleted sync point. */
+  @Test
+  default void job08_aDeletedSyncPointIsNotReplayed() throws Exception {
+    try (AgentSynchronizer sync = synchronizer();
+        SyncJob job = sync.job("nightly")) {
+      meetAlone(job, "old");
+      deleteJobs();
+
+      try {
+        assertThat(meetAlone(job, "new").payloads()).doesNotContainValue("old");
+      } catch (AgentSyncException refused) {
+        assertThat(refused).isNotInstanceOf(StoreException.class);
+      }
+    }
+  }
+
+  /** An observer does not get the outcome of a deleted sync point. */
+  @Test
+  default void job08_aDeletedSyncPointCannotBeObserved() throws Exception {
+    try (AgentSynchronizer sync = synchronizer();
+        SyncJob job = sync.job("nightly")) {
+      meetAlone(job, "old");
+      deleteJobs();
+
+      assertThatThrownBy(() -> job.synchronizer().awaitSyncPoint("p", 1, Duration.ofMinutes(1)))
+          .hasMessageContaining("cleaned up");
+    }
+  }
+
+  /** Moves all finished jobs to the history, and deletes that, as another client. */
+  private void deleteJobs() {
+    CleanupOptions everything =
+        new CleanupOptions(
+            Duration.ZERO,
+            Set.of(SyncState.COMPLETED),
+            Optional.empty(),
+            Optional.of(Duration.ZERO),
+            false);
+    try (AgentSynchronizer operator = synchronizer();
+        JournalStore store = Engines.open(location(), Durability.PROCESS)) {
+      BooleanSupplier deleted =
+          () -> {
+            operator.cleanup(everything);
+            return Stream.of("jobpoints", "jobgathers")
+                .map(kind -> new Space(kind, Optional.of("nightly")))
+                .allMatch(space -> store.list(space).isEmpty() && store.archived(space).isEmpty());
+          };
+      assertThat(Eventually.so(deleted)).isTrue();
+    }
+  }
+
+  private static void fanOut(AgentSynchronizer sync) throws InterruptedException {
+    try (SyncJob job = sync.job("nightly")) {
+      job.fanOut("g", List.of("a"), String.class, (me, input) -> input).await();
+    }
+  }
+
+  private static SyncResult meetAlone(SyncJob job, String payload) throws InterruptedException {
+    return job.agent("x").call(me -> me.at("p").only("x").bring(payload).meet());
   }
 
   /** Ends the first attempt with a result from a and a failure of b. */

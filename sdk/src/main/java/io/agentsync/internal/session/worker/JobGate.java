@@ -139,10 +139,14 @@ final class JobGate {
    * Returns whether a call has to be answered by the next journal, because it has no part in the
    * one that is being left. That one may hold the deleted results of an expired job (JOB-8).
    */
-  boolean isStrangerTo(SyncPoint left, Operation<?> call) {
+  boolean isStrangerTo(SyncPoint left, PendingOperation<?> pending) {
     if (job == null) {
       return false;
     }
+    if (observes(pending)) {
+      return !pending.hasWaited();
+    }
+    Operation<?> call = pending.operation();
     if (call instanceof DeliverOperation delivery) {
       return left.gather().flatMap(delivery::ownReceipt).isEmpty();
     }

@@ -423,7 +423,7 @@ final class OperationRunner implements LocalOperations {
   }
 
   private <T> boolean isFinished(PendingOperation<T> operation, Moment now) {
-    if (job.isStrangerTo(journal.state(), operation.operation())) {
+    if (job.isStrangerTo(journal.state(), operation)) {
       return false;
     }
     try {

@@ -59,6 +59,7 @@ public final class PendingOperation<T> implements Runnable {
   private @Nullable AgentSyncException appendFailure;
   private volatile TimeLimit limit = TimeLimit.NONE;
   private boolean readsHistory;
+  private boolean waited;
   private int appends;
   private int streamed;
   private volatile @Nullable T result;
@@ -234,6 +235,7 @@ public final class PendingOperation<T> implements Runnable {
    * the journal.
    */
   void waitAt(Step<T> step) {
+    waited = true;
     if (step instanceof Step.Wait<T> wait) {
       continueWith(wait.then(), false);
     } else if (step instanceof Step.Recall<T> recall) {
@@ -242,6 +244,10 @@ public final class PendingOperation<T> implements Runnable {
       continueWith(again.then(), true);
     }
     appendFailure = null;
+  }
+
+  boolean hasWaited() {
+    return waited;
   }
 
   private void continueWith(Operation<T> next, boolean history) {

@@ -391,7 +391,8 @@ public final class SyncPointWorker {
   }
 
   private void readJournal(boolean onlyNotified) {
-    if (checkCurrent) {
+    // A cleanup deletes a job's journal along with the record that has closed it (JOB-8).
+    if (checkCurrent || (!onlyNotified && point.space().inJob())) {
       checkCurrent = false;
       journal.readAndCheck();
     } else if (onlyNotified) {
