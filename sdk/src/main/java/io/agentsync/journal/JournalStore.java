@@ -128,6 +128,9 @@ public interface JournalStore extends AutoCloseable {
    *
    * <p>The engine omits a run that has no such journal, or has a tombstone or a history of these
    * kinds. It may omit any other run, which is then read in full. The consumer may call the store.
+   *
+   * <p>Reports save this and all other versions by location, so a store that is created again there
+   * must not use the same numbers for other contents.
    */
   default void runVersions(Set<String> runs, List<String> kinds, Consumer<RunVersion> each) {
     Map<String, List<Listing>> byRun = new HashMap<>();

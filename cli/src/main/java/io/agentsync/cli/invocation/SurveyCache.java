@@ -2,19 +2,26 @@ package io.agentsync.cli.invocation;
 
 import io.agentsync.internal.machine.PathSyntax;
 import io.agentsync.journal.Location;
-import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URISyntaxException;
+import java.net.URL;
 import java.nio.file.DirectoryStream;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.security.CodeSource;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The files in which reports keep what they have read of large stores. The cache only saves time,
@@ -32,22 +39,55 @@ record SurveyCache(Path directory, String build) {
 
   static final int MOST_FILES = 64;
 
-  /** Returns nothing if this process has a locale in which it cannot name the directory. */
+  private static final Optional<String> THIS_BUILD = thisBuild();
+
+  /** Returns nothing if the build is unknown, or the directory cannot be named in this locale. */
   static Optional<SurveyCache> of(Map<String, String> environment) {
+    if (THIS_BUILD.isEmpty()) {
+      return Optional.empty();
+    }
     try {
       return PathSyntax.ofPlatform()
           .cacheDirectory(name -> Optional.ofNullable(environment.get(name)))
           .map(Path::of)
           .or(() -> Location.home(environment).map(home -> Path.of(home, ".cache")))
-          .map(cache -> new SurveyCache(cache.resolve("agent-sync"), thisBuild()));
+          .map(cache -> new SurveyCache(cache.resolve("agent-sync"), THIS_BUILD.get()));
     } catch (InvalidPathException e) {
       return Optional.empty();
     }
   }
 
-  private static String thisBuild() {
-    File jar = new File(System.getProperty("java.class.path", ""));
-    return Long.toHexString(31 * jar.lastModified() + jar.length());
+  /** Identifies the code of the tool and of the library, wherever they were loaded from. */
+  private static Optional<String> thisBuild() {
+    List<Path> code = new ArrayList<>();
+    for (Class<?> type : List.of(SurveyCache.class, Location.class)) {
+      CodeSource source = type.getProtectionDomain().getCodeSource();
+      URL url = source == null ? null : source.getLocation();
+      if (url == null || !url.getProtocol().equals("file")) {
+        return Optional.empty();
+      }
+      try {
+        code.add(Path.of(url.toURI()));
+      } catch (URISyntaxException | IllegalArgumentException e) {
+        return Optional.empty();
+      }
+    }
+    return buildOf(code);
+  }
+
+  /** Identifies some jars or directories of classes; empty if one cannot be read. */
+  static Optional<String> buildOf(List<Path> code) {
+    long build = 0;
+    for (Path place : code) {
+      try (Stream<Path> files = Files.walk(place, FileVisitOption.FOLLOW_LINKS)) {
+        for (Path file : files.sorted().toList()) {
+          build = 31 * (31 * build + Files.getLastModifiedTime(file).toMillis()) + Files.size(file);
+        }
+      } catch (IOException | UncheckedIOException e) {
+        return Optional.empty();
+      }
+    }
+    return Optional.of(Long.toHexString(build));
   }
 
   Path file(String name) {

@@ -7,6 +7,7 @@ import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,6 +57,32 @@ class SurveyCacheTest {
   void anotherBuildReadsNothingOfThisOne() {
     new SurveyCache(directory, "1").replace("a", CONTENT);
     assertThat(new SurveyCache(directory, "2").read("a")).isEmpty();
+  }
+
+  @Test
+  void aChangeOfAnyJarMakesAnotherBuild() throws IOException {
+    List<Path> jars =
+        List.of(Files.createFile(directory.resolve("a")), Files.createFile(directory.resolve("b")));
+    String before = SurveyCache.buildOf(jars).orElseThrow();
+
+    Files.write(jars.get(1), CONTENT);
+
+    assertThat(SurveyCache.buildOf(jars)).get().isNotEqualTo(before);
+  }
+
+  @Test
+  void aChangeInADirectoryOfClassesMakesAnotherBuild() throws IOException {
+    Path file = Files.createFile(Files.createDirectory(directory.resolve("io")).resolve("A.class"));
+    String before = SurveyCache.buildOf(List.of(directory)).orElseThrow();
+
+    Files.write(file, CONTENT);
+
+    assertThat(SurveyCache.buildOf(List.of(directory))).get().isNotEqualTo(before);
+  }
+
+  @Test
+  void aBuildWhoseFilesCannotBeFoundIsUnknown() {
+    assertThat(SurveyCache.buildOf(List.of(directory, directory.resolve("gone.jar")))).isEmpty();
   }
 
   @Test

@@ -86,6 +86,17 @@ class RunVersionsTest {
   }
 
   @Test
+  void theSameWritesGiveOtherVersionsInANewStore() {
+    JournalName name = name("first", "a");
+    try (JournalStore other = TestServer.open(server.location("agents", TestServer.newName()))) {
+      store.create(name).append(RECORD);
+      other.create(name).append(RECORD);
+
+      assertThat(other.versionsOf(List.of(name))).isNotEqualTo(store.versionsOf(List.of(name)));
+    }
+  }
+
+  @Test
   void aRunWithATombstoneIsOmitted() {
     store.create(name("first", "a"));
     store.remove(store.create(name("second", "a")), new byte[1]);

@@ -4,11 +4,13 @@ import io.agentsync.journal.Contents;
 import io.agentsync.journal.Journal;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.Listing;
+import io.agentsync.journal.RunVersion;
 import io.agentsync.journal.Space;
 import io.agentsync.zookeeper.ArchivedJournals.Removal;
 import io.agentsync.zookeeper.ZnodeRequest.Znode;
 import io.agentsync.zookeeper.ZooKeeperJournal.State;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -29,17 +31,23 @@ record ManyJournals(Znodes znodes, ZnodePaths paths, CurrentJournals journals) {
   /** With more unknown runs, it is worth a round trip to sort out the jobs first. */
   private static final int MOST_UNKNOWN = 1024;
 
-  /** An odd number with mixed bits, so that changes to the parts of a version do not cancel out. */
-  private static final long MIX = 0x9E3779B97F4A7C15L;
+  /**
+   * What has last changed a name's journal or tombstone.
+   *
+   * @param last the zxid of that transaction; 0 if there is neither
+   */
+  private record Changes(long last, long version) {
 
-  /** The last transactions that changed a name's journal and tombstone; 0 where there is none. */
-  private record Changes(long journal, long tombstone) {
-    long version() {
-      return journal * MIX + tombstone;
+    static final Changes NONE = new Changes(0, 0);
+
+    /** A server that is created again reuses its zxids, so the znode's time and data count too. */
+    static Changes of(long zxid, Znode znode) {
+      long origin = RunVersion.share(znode.stat().getMtime(), Arrays.hashCode(znode.data()));
+      return new Changes(zxid, RunVersion.share(origin, zxid));
     }
 
-    long last() {
-      return Math.max(journal, tombstone);
+    Changes and(Changes other) {
+      return new Changes(Math.max(last, other.last), version + other.version);
     }
   }
 
@@ -132,13 +140,17 @@ record ManyJournals(Znodes znodes, ZnodePaths paths, CurrentJournals journals) {
     batch.send();
     Map<JournalName, Changes> changes = new HashMap<>();
     for (JournalName name : names) {
-      Optional<Znode> journal = current(name, batch).flatMap(found -> batch.data(found.path()));
-      Optional<Znode> tombstone = batch.data(paths.tombstone(name));
-      changes.put(
-          name,
-          new Changes(
-              journal.map(znode -> znode.stat().getPzxid()).orElse(0L),
-              tombstone.map(znode -> znode.stat().getMzxid()).orElse(0L)));
+      Znode token = batch.data(paths.currentJournal(name)).orElse(null);
+      Znode journal = current(name, batch).flatMap(it -> batch.data(it.path())).orElse(null);
+      Znode tombstone = batch.data(paths.tombstone(name)).orElse(null);
+      Changes found = Changes.NONE;
+      if (token != null && journal != null) {
+        found = Changes.of(journal.stat().getPzxid(), token);
+      }
+      if (tombstone != null) {
+        found = found.and(Changes.of(tombstone.stat().getMzxid(), tombstone));
+      }
+      changes.put(name, found);
     }
     return changes;
   }
