@@ -164,9 +164,14 @@ public final class AgentSynchronizer implements AutoCloseable {
     return new SyncJob(this, id, false);
   }
 
-  /** Opens a new job with a random ID of 12 characters, whatever the environment says. */
+  /**
+   * Opens a new job with a random ID of 12 characters. It does not use {@code AGENT_SYNC_JOB}, and
+   * logs one warning for the process if that variable is set.
+   */
   public SyncJob job() {
-    return new SyncJob(this, ShortIds.random(), true);
+    String id = ShortIds.random();
+    RunName.warnIfIgnored(shared.jobVariable, id);
+    return new SyncJob(this, id, true);
   }
 
   /**

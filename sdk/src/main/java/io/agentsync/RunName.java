@@ -5,6 +5,8 @@ import io.agentsync.model.Names;
 import io.agentsync.model.text.Scope;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.LoggerFactory;
 
 /** Determines the current run from an explicit name or from {@code AGENT_SYNC_RUN}. */
 public final class RunName {
@@ -15,7 +17,21 @@ public final class RunName {
   /** The environment variable that names the job. */
   public static final String JOB_VARIABLE = "AGENT_SYNC_JOB";
 
+  private static final AtomicBoolean WARNED = new AtomicBoolean();
+
   private RunName() {}
+
+  /** Warns, once for the process, if an ID was made up although the environment names a job. */
+  static void warnIfIgnored(String jobVariable, String madeUp) {
+    if (!jobVariable.isBlank() && WARNED.compareAndSet(false, true)) {
+      LoggerFactory.getLogger(SyncJob.class)
+          .warn(
+              "AGENT_SYNC_JOB is set to {}, but job() does not use it, and has made up the ID {}."
+                  + " To use the variable, call job(System.getenv(\"AGENT_SYNC_JOB\")).",
+              jobVariable,
+              madeUp);
+    }
+  }
 
   /**
    * Returns the given scope, or else the job named in the environment, or else its run. This is

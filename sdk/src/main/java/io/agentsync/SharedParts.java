@@ -37,6 +37,7 @@ final class SharedParts {
   final JournalStore store;
   final TimeSource time;
   final Duration timeout;
+  final String jobVariable;
   final ArrivalLog arrivals;
   final ResultWriter results;
   final List<UnaryOperator<Runnable>> decorators;
@@ -69,6 +70,7 @@ final class SharedParts {
     this.time = StoreClock.of(store, settings.time);
     this.localTime = settings.time;
     this.timeout = settings.timeout;
+    this.jobVariable = settings.jobVariable();
     this.results = new ResultWriter(settings.resultMapper);
     this.decorators = List.copyOf(settings.decorators);
     this.listener = ListenerThread.of(settings.listeners);

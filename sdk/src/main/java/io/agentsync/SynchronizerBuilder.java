@@ -252,6 +252,10 @@ public final class SynchronizerBuilder {
         this);
   }
 
+  String jobVariable() {
+    return environment.getOrDefault(RunName.JOB_VARIABLE, "");
+  }
+
   boolean sampling() {
     return sampling.orElseGet(() -> samplingIn(environment));
   }

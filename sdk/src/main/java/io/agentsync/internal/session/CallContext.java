@@ -12,10 +12,12 @@ import java.util.concurrent.Executor;
  * @param notifications listens for as long as any call waits
  * @param agents shows other processes where the agent is waiting
  * @param callbacks completes the futures for which no thread blocks
+ * @param unnamed warns about payloads that the call did not expect
  */
 record CallContext(
     TimeSource time,
     OngoingWork work,
     Notifications notifications,
     RegisteredAgents agents,
-    Executor callbacks) {}
+    Executor callbacks,
+    UnnamedPayloads unnamed) {}

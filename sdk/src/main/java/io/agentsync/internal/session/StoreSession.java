@@ -142,7 +142,8 @@ public final class StoreSession {
             Duration.ofSeconds(10),
             (gather, worker) -> agents.held().isHeld(AgentJournals.at(gather, worker)));
     this.work = new OngoingWork(ticker);
-    this.calls = new CallContext(time, work, notifications, agents, callbacks);
+    this.calls =
+        new CallContext(time, work, notifications, agents, callbacks, new UnnamedPayloads());
 
     this.explainer = explainer;
     this.deadlocks = new DeadlockScanner(new CombinedStore(store), time, ticker);

@@ -49,6 +49,7 @@ public final class SyncFuture extends AwaitedFuture<SyncResult>
 
   private final CallContext context;
   private final StoreHandle owner;
+  private final JoinRequest request;
   private final String agent;
   private final JournalName registered;
   private final DeliveredOutcomes.Told told;
@@ -85,6 +86,7 @@ public final class SyncFuture extends AwaitedFuture<SyncResult>
     this.context = context;
     this.worker = worker;
     this.owner = owner;
+    this.request = request;
     this.agent = request.agent();
     this.registered = AgentJournals.at(worker.point(), agent);
     this.told = told;
@@ -199,6 +201,7 @@ public final class SyncFuture extends AwaitedFuture<SyncResult>
     // A canceled job refuses every call, with the number of a generation that need not exist.
     if (result.outcome().ofGeneration() && !result.canceled()) {
       told.tell(result.generation(), nonce, doubtsBefore);
+      context.unnamed().check(worker.point(), request, result);
     }
     SyncResult outcome = result.withWaited(start.elapsedUntil(context.time().now()));
     if (outcome.outcome() == SyncOutcome.WITHDRAWN && owner.isExiting()) {
