@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Timeout(60)
 class StopOrFailureTest extends SyncJobTestBase {
 
+  @SuppressWarnings("FutureReturnValueIgnored") // The worker waits for them.
   static Stream<Callable<Object>> interruptsOfOtherThreads() {
     InterruptedException interrupt = new InterruptedException();
     return Stream.of(
