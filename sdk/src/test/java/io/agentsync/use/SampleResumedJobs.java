@@ -74,7 +74,7 @@ import java.util.stream.IntStream;
  * <p>The recorded workers are named after the inputs below, including the names of their classes
  * and fields. Changing an input therefore looks like a change of the digest.
  */
-@SuppressWarnings({"serial", "unused"}) // Only the digest reads the inputs' fields.
+@SuppressWarnings("unused") // Only the digest reads the inputs' fields.
 final class SampleResumedJobs {
 
   enum Depth {
@@ -255,7 +255,7 @@ final class SampleResumedJobs {
   }
 
   private Finding research(SyncJob job) throws InterruptedException {
-    Map<Object, String> kinds = new IdentityHashMap<>();
+    IdentityHashMap<Object, String> kinds = new IdentityHashMap<>();
     inputs.forEach((kind, input) -> kinds.putIfAbsent(input, kind));
     note(
         job.fanOut("findings", inputs.values(), Finding.class, (me, it) -> call(kinds.get(it)))
@@ -329,7 +329,7 @@ final class SampleResumedJobs {
     return inputs;
   }
 
-  @SuppressWarnings("JavaUtilDate")
+  @SuppressWarnings({"JavaUtilDate", "JdkObsolete", "UnnecessaryStringBuilder"})
   private static void addValues(Map<String, Object> inputs) throws IOException {
     inputs.put("null", null);
     inputs.put("string", "grüße €");
