@@ -106,6 +106,7 @@ class JobEndingsTest {
 
       checkReports(row, script, "");
       checkFirstMail(row, script.tool());
+      checkNotifications(script.tool());
       softly.assertThat(mail(script).text()).as("second mail").isEmpty();
 
       softly.assertThat(cleanUp(script)).as("cleanup").isEqualTo(row.cell("cleanup"));
@@ -169,6 +170,17 @@ class JobEndingsTest {
       checkWords(row, mail.text(), "mail");
     }
     followAdvice(row, mail, tool, "mail");
+  }
+
+  private void checkNotifications(Tool tool) throws IOException {
+    Path log = Files.createFile(directory.resolve("notified"));
+    String command = "echo \"$CAUSE_AGENTS $CAUSE_SYNC_POINTS\" >>" + log;
+    tool.run("monitor", "--interval=100ms", "--count=2", "--notify", command);
+    List<String> subjects = PrintedAlarms.of(tool.run("stats", "--check", "-q")).subjects();
+    softly.assertThat(Files.readAllLines(log)).as("notifications").hasSameSizeAs(subjects);
+    for (String subject : subjects) {
+      softly.assertThat(Files.readString(log)).as("notifications").contains(subject);
+    }
   }
 
   /** What the crontab of the manual ends or removes is no news. */

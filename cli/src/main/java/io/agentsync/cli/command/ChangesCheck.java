@@ -1,5 +1,9 @@
 package io.agentsync.cli.command;
 
+import static io.agentsync.admin.ProblemPlaces.TOPIC;
+import static io.agentsync.admin.ProblemPlaces.current;
+import static io.agentsync.admin.ProblemPlaces.place;
+
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.admin.HealthCheck;
 import io.agentsync.admin.HealthReports;
@@ -7,6 +11,7 @@ import io.agentsync.admin.KnownProblems;
 import io.agentsync.admin.KnownProblems.Current;
 import io.agentsync.admin.KnownProblems.Known;
 import io.agentsync.admin.KnownProblems.Patience;
+import io.agentsync.admin.ProblemPlaces;
 import io.agentsync.admin.ReportedReasons;
 import io.agentsync.admin.ReportedReasons.Example;
 import io.agentsync.admin.ReportedReasons.News;
@@ -24,7 +29,6 @@ import io.agentsync.cli.text.ScopeOption;
 import io.agentsync.cli.text.TimeText;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Problem;
-import io.agentsync.model.Severity;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
@@ -36,7 +40,6 @@ import io.agentsync.model.report.HealthProblem.Kind;
 import io.agentsync.model.report.Incident;
 import io.agentsync.model.report.Roster;
 import io.agentsync.model.report.SameReason;
-import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.FreeText;
@@ -54,7 +57,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -87,9 +89,6 @@ final class ChangesCheck {
   private static final String NO_STORE_YET = "store: missing";
 
   private static final Set<String> WHOLE_STORE = Set.of(STORE, NO_STORE_YET);
-
-  /** Separates the place of a sync point from its topic; no name contains it. */
-  private static final String TOPIC = ": ";
 
   private final Invocation call;
   private final HealthCheck health;
@@ -349,9 +348,7 @@ final class ChangesCheck {
   }
 
   private void unreadable(String place, String reason, String sentence) {
-    Current problem =
-        new Current(place, Set.of(place), Severity.ERROR, Set.of(), Optional.empty(), reason);
-    if (known.add(problem, health.now())) {
+    if (known.add(ProblemPlaces.unreadable(place, reason), health.now())) {
       lines.add("New: " + sentence);
       otherCommands.add("doctor");
     }
@@ -427,24 +424,6 @@ final class ChangesCheck {
     SyncStatus point = wait.status();
     String when = point.endedAt().map(end -> " " + TimeText.ago(end, health.now())).orElse("");
     return point.outcome().map(outcome -> " (%s%s)".formatted(wait.word(), when)).orElse("");
-  }
-
-  private static Current current(HealthProblem problem) {
-    String topic = problem.topic().isEmpty() ? "" : TOPIC + problem.topic();
-    Function<String, String> key =
-        id -> place(problem.kind(), new ScopedName(id, problem.scope()).label()) + topic;
-    return new Current(
-        key.apply(problem.id()),
-        problem.ids().stream().map(key).collect(Collectors.toSet()),
-        problem.severity(),
-        problem.agents(),
-        problem.failedAt(),
-        problem.message());
-  }
-
-  /** Returns the key of a sync point or agent. These keys are part of the state file's format. */
-  private static String place(Kind kind, String name) {
-    return (kind == Kind.AGENT ? "agent " : "sync point ") + name;
   }
 
   private static String subject(String place) {

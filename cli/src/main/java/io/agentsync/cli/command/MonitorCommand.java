@@ -16,14 +16,12 @@ import io.agentsync.cli.live.ScreenLoop;
 import io.agentsync.cli.live.StorePoller;
 import io.agentsync.cli.monitor.MonitorEnd;
 import io.agentsync.cli.monitor.MonitorNotice;
-import io.agentsync.cli.monitor.PollResult;
 import io.agentsync.internal.machine.UserShell;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -72,9 +70,9 @@ final class MonitorCommand extends Subcommand<ExitCode> {
       names = "--notify",
       paramLabel = "COMMAND",
       description =
-          "Run a shell command once for each new cause that needs attention. The command"
-              + " receives the cause in $$CAUSE, and details in $$CAUSE_KIND, $$CAUSE_AGENTS,"
-              + " $$CAUSE_SYNC_POINTS and $$CAUSE_REMEDY.")
+          "Run a shell command once for each new problem that `stats --check` would report. The"
+              + " command receives a description in $$CAUSE, and details in $$CAUSE_KIND,"
+              + " $$CAUSE_AGENTS, $$CAUSE_SYNC_POINTS and $$CAUSE_REMEDY.")
   Optional<String> notify = Optional.empty();
 
   MonitorCommand(Invocation call) {
@@ -104,7 +102,7 @@ final class MonitorCommand extends Subcommand<ExitCode> {
                     synchronizer,
                     call.store()::openIn,
                     call.time(),
-                    listener(synchronizer.location())),
+                    notifier(synchronizer.location())),
                 new PollInterval(interval))) {
       return code(run(polling, synchronizer.location()));
     } finally {
@@ -117,17 +115,14 @@ final class MonitorCommand extends Subcommand<ExitCode> {
     return call.hasScreen() && UserShell.ofPlatform() == UserShell.POSIX;
   }
 
-  private Consumer<PollResult> listener(String store) {
-    return notify
-        .<Consumer<PollResult>>map(
-            command ->
-                new CauseNotifier(
-                        command,
-                        call.withInheritedPassword(store),
-                        hasScreen(),
-                        hasScreen() ? afterScreen::add : call.messages()::printError)
-                    ::accept)
-        .orElse(result -> {});
+  private Optional<CauseNotifier> notifier(String store) {
+    return notify.map(
+        command ->
+            new CauseNotifier(
+                command,
+                call.withInheritedPassword(store),
+                hasScreen(),
+                hasScreen() ? afterScreen::add : call.messages()::printError));
   }
 
   private MonitorEnd run(PollingThread polling, String store) throws IOException {

@@ -1,12 +1,11 @@
 package io.agentsync.cli.live;
 
-import io.agentsync.admin.NewCauses;
+import io.agentsync.admin.Reports;
+import io.agentsync.cli.live.NewProblems.Notice;
 import io.agentsync.cli.monitor.PollResult;
 import io.agentsync.cli.text.ScopeOption;
 import io.agentsync.internal.machine.UserShell;
-import io.agentsync.model.Cause;
-import io.agentsync.model.Remedy;
-import io.agentsync.model.report.Explanation;
+import io.agentsync.model.CauseKind;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -14,11 +13,12 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.lang.ProcessBuilder.Redirect;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Runs a command once for each new cause that needs attention. Not thread-safe. */
+/** Runs a command once for each new problem that the health check finds. Not thread-safe. */
 public final class CauseNotifier {
 
   private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(30);
@@ -28,7 +28,7 @@ public final class CauseNotifier {
   private final String store;
   private final boolean quiet;
   private final Consumer<String> failures;
-  private final NewCauses causes = new NewCauses();
+  private final NewProblems problems = new NewProblems();
 
   /**
    * Creates a notifier.
@@ -44,16 +44,17 @@ public final class CauseNotifier {
     this.failures = failures;
   }
 
-  /** Runs the command for each cause in the result that is new. */
-  public void accept(PollResult result) {
-    if (!(result instanceof PollResult.Snapshot snapshot)) {
-      return;
-    }
-    causes.amongExplanations(snapshot.survey().explanations(), snapshot.at()).forEach(this::run);
+  /** Checks the store, and runs the command for each problem that is new. */
+  void check(Reports reports, Instant now) {
+    problems.check(reports, now).forEach(this::run);
   }
 
-  private void run(Explanation found) {
-    Cause cause = found.cause();
+  /** Runs the command if the store has just become unreadable. */
+  void failed(PollResult.Failure failure) {
+    problems.failed(failure.problem(), failure.at()).forEach(this::run);
+  }
+
+  private void run(Notice found) {
     ProcessBuilder shell =
         new ProcessBuilder(
             SHELL.running(SHELL == UserShell.POSIX ? "exec >&2; " + command : command));
@@ -61,12 +62,11 @@ public final class CauseNotifier {
     UserEnvironment.restore(environment);
     environment.put("AGENT_SYNC_STORE", store);
     ScopeOption.export(found.scope(), environment);
-    environment.put("CAUSE", SHELL.inert(cause.message()));
-    environment.put("CAUSE_KIND", cause.kind().name());
-    environment.put("CAUSE_AGENTS", String.join(" ", cause.agents()));
-    environment.put("CAUSE_SYNC_POINTS", String.join(" ", cause.syncIds()));
-    environment.put(
-        "CAUSE_REMEDY", SHELL.inert(found.fix().map(found::remedy).map(Remedy::line).orElse("")));
+    environment.put("CAUSE", SHELL.inert(found.message()));
+    environment.put("CAUSE_KIND", found.kind().map(CauseKind::name).orElse(""));
+    environment.put("CAUSE_AGENTS", String.join(" ", found.agents()));
+    environment.put("CAUSE_SYNC_POINTS", String.join(" ", found.syncIds()));
+    environment.put("CAUSE_REMEDY", SHELL.inert(found.remedy()));
     shell.redirectInput(Redirect.from(Redirect.DISCARD.file()));
     shell.redirectError(quiet ? Redirect.DISCARD : Redirect.INHERIT);
     try {

@@ -14,9 +14,9 @@ import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.Survey;
 import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.text.Scope;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Polls a store without writing to it. Not thread-safe. */
@@ -25,29 +25,30 @@ public final class StorePoller {
   private final AgentSynchronizer synchronizer;
   private final Function<Scope, AgentSynchronizer> openIn;
   private final TimeSource time;
-  private final Consumer<PollResult> listener;
+  private final Optional<CauseNotifier> notifier;
   private boolean existed;
 
   /**
    * Reads a store.
    *
    * @param openIn opens the same store for one of its runs or jobs
-   * @param listener receives each result
    */
   public StorePoller(
       AgentSynchronizer synchronizer,
       Function<Scope, AgentSynchronizer> openIn,
       TimeSource time,
-      Consumer<PollResult> listener) {
+      Optional<CauseNotifier> notifier) {
     this.synchronizer = synchronizer;
     this.openIn = openIn;
     this.time = time;
-    this.listener = listener;
+    this.notifier = notifier;
   }
 
   PollResult poll(Optional<ScopedName> focus) {
     PollResult result = read(focus);
-    listener.accept(result);
+    if (result instanceof PollResult.Failure failure) {
+      notifier.ifPresent(it -> it.failed(failure));
+    }
     return result;
   }
 
@@ -64,7 +65,9 @@ public final class StorePoller {
       Optional<WaitDiagnosis> diagnosis = focus.flatMap(this::diagnose);
       List<AgentEntry> agents = agents(reports, survey);
       ProgressMark progress = new ProgressReader(reports, time.now().wall()).ofAgents(agents);
-      return new PollResult.Snapshot(time.now().wall(), survey, agents, progress, diagnosis);
+      Instant now = time.now().wall();
+      notifier.ifPresent(it -> it.check(reports, now));
+      return new PollResult.Snapshot(now, survey, agents, progress, diagnosis);
     } catch (StoreException e) {
       return new PollResult.Failure(time.now().wall(), new Problem(e.place(), e.reason()));
     } catch (AgentSyncException e) {

@@ -1,0 +1,122 @@
+package io.agentsync.cli.live;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.agentsync.AgentSynchronizer;
+import io.agentsync.cli.live.NewProblems.Notice;
+import io.agentsync.model.AgentStatus;
+import io.agentsync.model.CauseKind;
+import io.agentsync.model.Problem;
+import io.agentsync.model.text.Scope;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Changes a store between the polls of a monitor. */
+class NewProblemsTest {
+
+  private static final Scope JOB = Scope.ofJob("j");
+
+  @TempDir Path directory;
+  private final Instant now = Instant.now();
+  private final NewProblems problems = new NewProblems();
+  private AgentSynchronizer store;
+
+  @BeforeEach
+  void open() {
+    store = AgentSynchronizer.open(directory);
+  }
+
+  @AfterEach
+  void close() {
+    store.close();
+  }
+
+  private List<Notice> poll() {
+    return problems.check(store.admin().reports().inOnePass(), now);
+  }
+
+  private void fail(Scope job, String agent) {
+    store.in(job).registry().registerAgent(agent, "", Set.of());
+    store.in(job).registry().updateAgentStatus(agent, AgentStatus.ERROR, "no key");
+  }
+
+  private void timeOut(String id) {
+    store.joinOrCreateSyncPoint(id, "a", Set.of("a", "b"), Duration.ofMillis(1)).join();
+  }
+
+  private void complete(String id) {
+    store.joinOrCreateSyncPoint(id, "a", Set.of("a")).join();
+  }
+
+  @Test
+  void anAgentThatNobodyWaitsForIsReportedOnce() {
+    fail(JOB, "w");
+    String message = "agent w (job j): reported status ERROR: no key";
+    assertThat(poll())
+        .containsExactly(
+            new Notice(JOB, message, Optional.of(CauseKind.FAILED), Set.of("w"), Set.of(), ""));
+    assertThat(poll()).isEmpty();
+  }
+
+  @Test
+  void theSameFailureInAnotherJobIsNew() {
+    fail(JOB, "w");
+    poll();
+    fail(Scope.ofJob("k"), "w");
+    assertThat(poll()).extracting(Notice::scope).containsExactly(Scope.ofJob("k"));
+  }
+
+  @Test
+  void aFailureThatWasRetriedBetweenTwoPollsIsReportedOnce() {
+    poll();
+    timeOut("p");
+    complete("p");
+    assertThat(poll()).extracting(Notice::syncIds).containsExactly(Set.of("p"));
+    assertThat(poll()).isEmpty();
+  }
+
+  @Test
+  void aRetryDoesNotRepeatTheReportOfItsFailure() {
+    poll();
+    timeOut("p");
+    assertThat(poll()).hasSize(1);
+    complete("p");
+    assertThat(poll()).isEmpty();
+  }
+
+  @Test
+  void aFailureThatWasRetriedBeforeTheFirstPollIsNotReported() {
+    timeOut("p");
+    complete("p");
+    assertThat(poll()).isEmpty();
+    assertThat(poll()).isEmpty();
+  }
+
+  @Test
+  void anUnreadableJournalIsReportedOnce() throws IOException {
+    complete("p");
+    Files.createDirectories(directory.resolve("syncpoints/q.jsonl"));
+    assertThat(poll()).singleElement().matches(it -> it.message().contains("q.jsonl"));
+    assertThat(poll()).isEmpty();
+  }
+
+  @Test
+  void anOutageIsReportedOnce_andRepeatsNoOtherReport() {
+    fail(JOB, "w");
+    poll();
+    Instant later = now.plus(Duration.ofHours(1));
+    assertThat(problems.failed(new Problem("db", "refused"), now)).hasSize(1);
+    assertThat(problems.failed(new Problem("db", "timed out"), later)).isEmpty();
+    assertThat(problems.check(store.admin().reports(), later)).isEmpty();
+  }
+}
