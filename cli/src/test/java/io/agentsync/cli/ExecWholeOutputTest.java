@@ -81,6 +81,12 @@ class ExecWholeOutputTest {
   }
 
   @Test
+  void outputIsNotAResultAfterSigquit() throws Exception {
+    assertThat(exec("trap '' QUIT; echo half; kill -s QUIT 0", Map.of())).isEqualTo(1);
+    assertThat(gathered().at("/failures/w/message").asString()).contains("received SIGQUIT");
+  }
+
+  @Test
   void aSignalToTheGroupCountsEvenIfExecHasNotHandledIt() throws Exception {
     // Only the idle process gets the signal, so the handler of exec never runs.
     String script =

@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class JobProcessesTest {
 
   private static final String AWAIT_GO = "until [ -e go ]; do sleep 0.1; done; ";
+  private static final String WORKER = "sync-diag exec w --deliver-to g cat";
 
   @TempDir Path directory;
   private final List<ProcessHandle> started = new ArrayList<>();
@@ -138,6 +139,83 @@ class JobProcessesTest {
     start("kill -s %s %d".formatted(signal, first.pid()));
     assertExit(0, second);
     assertThat(text("out")).isEqualTo("answer");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"exit 0", "exec sleep 600"})
+  void aStepStoresNothingAfterSigquit(String reaction) throws Exception {
+    write(
+        "work",
+        "trap '' QUIT; echo half; [ -e go ] || { kill -s QUIT 0; %s; }; echo whole"
+            .formatted(reaction));
+    assertExit(131, start("setsid -w sync-diag step s --timeout 5m work"));
+    assertExit(0, start("touch go; sync-diag step s --timeout 5m work >out"));
+    assertThat(text("out")).isEqualTo("half\nwhole");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"{ %s; } <list", "cat list | { %s; }"})
+  void aStepWarnsOfInputThatItDoesNotRead(String feed) throws Exception {
+    String lines = "read first; sync-diag step s true; cat >out";
+    assertExit(0, start("seq 3 >list; " + feed.formatted(lines)));
+    assertThat(text("log")).contains("warning", "--stdin");
+    assertThat(text("out")).isEqualTo("2\n3");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "seq 100000, %s",
+    "seq 100000, timeout 600 %s",
+    "seq 100000, { %1$s; %1$s; }",
+    "until grep -q 'not run' log; do sleep 0.1; done; sleep 1; seq 100000, %s"
+  })
+  @NeedsProc
+  void aSkippedWorkerLetsItsPipeFinish(String writer, String reader) throws Exception {
+    run("deliver g --agent w");
+    assertExit(0, start("{ %s; echo $? >code; } | %s".formatted(writer, reader.formatted(WORKER))));
+    assertThat(text("code")).isEqualTo("0");
+  }
+
+  @Test
+  @NeedsProc
+  void aStoppedWorkerLetsItsPipeFinish() throws Exception {
+    write("work", "echo $$ >pids; exec sleep 600");
+    Process pipeline =
+        start(
+            "{ seq 100000; echo $? >code; } | sync-diag exec w --deliver-to g --stop-when-ended work");
+    pids(1);
+    run("gather g --agent lead --from w --timeout 1ms");
+    assertExit(0, pipeline);
+    assertThat(text("code")).isEqualTo("0");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"yes", "while echo line; do sleep 1; done"})
+  @Tag("slow")
+  void aSkippedWorkerEndsAnEndlessPipeline(String writer) throws Exception {
+    run("deliver g --agent w");
+    assertExit(0, start(writer + " | " + WORKER));
+    assertThat(text("log")).contains("SIGPIPE");
+  }
+
+  @Test
+  void aSkippedWorkerDoesNotWaitForAnOpenPipe() throws Exception {
+    run("deliver g --agent w");
+    assertExit(0, start("{ %s } | { %s; touch go; }".formatted(AWAIT_GO, WORKER)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "{ %s; %s; } <list",
+    "cat list | { %s; %s; }",
+    "cat list | { timeout 600 %s; %s; }",
+    "cat list | { %s; exec 3<&0; { %s; } <&3 & }"
+  })
+  void aSkippedWorkerLeavesInputThatAnotherCommandReads(String script) throws Exception {
+    run("deliver g --agent w");
+    start("seq 3 >list; " + script.formatted(WORKER, "sleep 1; cat >out; touch done"));
+    await(() -> Files.exists(directory.resolve("done")));
+    assertThat(text("out")).isEqualTo("1\n2\n3");
   }
 
   @ParameterizedTest

@@ -180,6 +180,12 @@ class LauncherTest {
         .contains(" -Xmx32m ");
   }
 
+  @Test
+  void aClosedStandardInputIsEmpty() throws Exception {
+    assertThat(run("\"$tool\" --store \"$store\" step s --job j --stdin wc -c <&-").strip())
+        .isEqualTo("0");
+  }
+
   @ParameterizedTest
   @CsvSource({"COLUMNS=, agent waiting for", "COLUMNS=40, waiting for"})
   void anExportedWidthComesBeforeThatOfTheTerminal(String variable, String secondLine)

@@ -90,7 +90,9 @@ class StepCommandTest {
 
   @Test
   void withoutTheOption_standardInputIsEmpty() {
-    assertThat(stepReading(new byte[] {'a'}, "cat")).isEqualTo(new Ran(0, "", ""));
+    Ran ran = stepReading(new byte[] {'a'}, "cat");
+    assertThat(ran.out()).isEmpty();
+    assertThat(ran.code()).isZero();
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.agentsync.cli.command.agent;
 import io.agentsync.cli.invocation.CommandException;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Where the command of {@code exec} leaves its result. The methods are in the order of their use.
@@ -26,6 +27,9 @@ interface CommandResult extends AutoCloseable {
   default void beforeCommand(ProcessBuilder command) throws IOException, InterruptedException {}
 
   default void commandStarted() {}
+
+  /** Reports a signal to the process group, including SIGQUIT, if the output is captured. */
+  default void onGroupSignal(Consumer<String> action) {}
 
   /** Notes that exec has received a signal, such as {@code INT}. Any thread may call this. */
   default void signaled(String signal) {}

@@ -71,6 +71,7 @@ final class CommandRun {
   private final CompletableFuture<Process> started = new CompletableFuture<>();
   private final CompletableFuture<String> signal = new CompletableFuture<>();
   private Optional<ExecWorker> worker = Optional.empty();
+  private boolean wasStopped;
 
   CommandRun(
       Invocation call,
@@ -125,13 +126,15 @@ final class CommandRun {
               ? worker.get().start(settings.role(), capabilities, builder, this::signaled)
               : registry.startAgent(agent, settings.role(), capabilities, builder);
       started.complete(process);
+      result.onGroupSignal(this::signaled);
       stderr.commandStarted(process, detail -> registry.recordStderr(process, detail));
       Optional<AgentInfo> first = registration(registry);
       DroppedDetails.between(earlier, first)
           .ifPresent(it -> call.messages().printError("warning: " + it.sentence()));
       Optional<Stop> stop = await(process, () -> sendHeartbeat(registry, first));
-      finishOutput(process, stop.isPresent());
-      if (stop.isPresent() || (signal.isDone() && leavesUndone())) {
+      wasStopped = stop.isPresent();
+      finishOutput(process, wasStopped);
+      if (wasStopped || (signal.isDone() && leavesUndone())) {
         ExitCode stored =
             worker.map(it -> it.deliverIfFinished(process.exitValue())).orElse(ExitCode.DONE);
         recordEnd(registry, first, any -> registry.deregisterAgent(agent));
@@ -156,6 +159,11 @@ final class CommandRun {
   /** Returns the first signal that this process received during the run, such as {@code INT}. */
   Optional<String> signal() {
     return signal.isDone() ? Optional.of(signal.join()) : Optional.empty();
+  }
+
+  /** Returns whether the command was stopped because its job no longer needed it. */
+  boolean wasStopped() {
+    return wasStopped;
   }
 
   /** See {@link ExecWorker#couldNotDeliver}. */

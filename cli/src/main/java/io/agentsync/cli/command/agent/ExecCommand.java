@@ -3,6 +3,7 @@ package io.agentsync.cli.command.agent;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.DurationConverter;
+import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.Subcommand;
 import io.agentsync.cli.invocation.SuggestedCommand;
@@ -46,9 +47,13 @@ import picocli.CommandLine.Spec;
         result that --stdout, --text-file or --payload names, or else a success without a result. It
         delivers a failure instead if the exit code is not 0, or if the result is missing, empty,
         invalid, too large or left over from before the command. After SIGINT, SIGTERM or SIGHUP,
-        the output of --stdout is not a result. Output that is not delivered is kept in a file. If the
-        command succeeds but its result does not count, exec exits as deliver does. The command is
-        not run if the gather already has a result from this agent.
+        or SIGQUIT to the process group, the output of --stdout is not a result. Output that is not
+        delivered is kept in a file. If the command succeeds but its result does not count, exec
+        exits as deliver does.
+
+        The command is not run if the gather already has a result from this agent. On Linux, piped
+        input that no other command can read is then discarded, so that its writer does not get
+        SIGPIPE. That stops after 10 seconds or 1 GiB, so save slower or larger input in a file.
 
         If its job is canceled, the command is stopped or not started, and exec exits with 1. The
         command and its descendants get SIGTERM and then SIGKILL, except for well-known daemons such
@@ -168,7 +173,15 @@ public final class ExecCommand extends Subcommand<Integer> {
       CommandRun run = new CommandRun(call, synchronizer, settings, result, stderr);
       int code = run.run(CommandRun.builder(call, command, !stdout));
       run.explainShellSyntax(spec, command);
+      if (code == 0 && run.wasStopped()) {
+        UnreadInput.spareWriter(call);
+      }
       return code;
+    } catch (CommandException e) {
+      if (e.code() == ExitCode.DONE) {
+        UnreadInput.spareWriter(call);
+      }
+      throw e;
     }
   }
 

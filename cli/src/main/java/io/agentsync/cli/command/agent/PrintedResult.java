@@ -70,6 +70,11 @@ final class PrintedResult implements CommandResult {
   }
 
   @Override
+  public void onGroupSignal(Consumer<String> action) {
+    witness.orElseThrow().onSignal(action);
+  }
+
+  @Override
   public void signaled(String name) {
     signal = Optional.of(name);
   }

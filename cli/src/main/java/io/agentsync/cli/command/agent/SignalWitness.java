@@ -5,30 +5,55 @@ import io.agentsync.model.text.ExitCodes;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Finds out whether this process group has received a signal, such as a terminal's Ctrl-C. A
- * command can handle the signal and exit before the JVM has run its own handler. An idle process in
- * the same group has no such delay: once it has been sent the signal, it can no longer exit
- * normally.
+ * command can handle the signal and exit before the JVM has run its own handler, and Java code
+ * cannot handle SIGQUIT at all. An idle process in the same group has neither problem: once it has
+ * been sent the signal, it can no longer exit normally.
  */
 final class SignalWitness implements AutoCloseable {
+
+  /**
+   * Before Java 20, a child starts with SIGQUIT blocked. Commands such as Node unblock it, so the
+   * witness has to do that too, which takes GNU env or Perl.
+   */
+  private static final String IDLE =
+      """
+      ulimit -c 0
+      env --default-signal=QUIT true && exec env --default-signal=QUIT cat
+      perl -MPOSIX -e 1 &&
+        exec perl -MPOSIX -e 'sigprocmask(SIG_UNBLOCK, POSIX::SigSet->new(SIGQUIT)); exec "cat"'
+      exec cat
+      """;
 
   private final Process idle;
 
   SignalWitness() throws IOException {
     idle =
-        HelperShell.of("exec cat", "sync-diag-witness")
+        HelperShell.of(IDLE, "sync-diag-witness")
             .redirectOutput(Redirect.DISCARD)
             .redirectError(Redirect.DISCARD)
             .start();
   }
 
+  /** Passes the name of a signal to an action, on another thread, as soon as there is one. */
+  void onSignal(Consumer<String> action) {
+    CompletableFuture<Void> unused =
+        idle.onExit().thenAccept(ended -> signal(ended.exitValue()).ifPresent(action));
+  }
+
   /** Ends the watch, and returns the name of the signal, as in {@code INT}, if there was one. */
   Optional<String> finish() throws InterruptedException {
     close();
-    int code = idle.waitFor();
-    return SignalHandlers.FORWARDED.stream()
+    return signal(idle.waitFor());
+  }
+
+  private static Optional<String> signal(int code) {
+    return Stream.concat(SignalHandlers.FORWARDED.stream(), Stream.of("QUIT"))
         .filter(name -> ExitCodes.signalName(code).equals(Optional.of("SIG" + name)))
         .findFirst();
   }

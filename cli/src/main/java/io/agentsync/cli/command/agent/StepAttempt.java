@@ -28,6 +28,7 @@ final class StepAttempt {
   private static final long FIRST_POLL_MILLIS = 20;
   private static final long POLL_MILLIS = 1_000;
   private static final int HANGUP = 129;
+  private static final int QUIT = 131;
 
   private final Invocation call;
   private final AgentSynchronizer synchronizer;
@@ -169,6 +170,7 @@ final class StepAttempt {
             switch (signal) {
               case "INT" -> ExitCode.INTERRUPTED.code();
               case "HUP" -> HANGUP;
+              case "QUIT" -> QUIT;
               default -> ExitCode.TERMINATED.code();
             });
   }

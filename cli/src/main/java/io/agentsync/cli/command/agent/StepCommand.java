@@ -89,6 +89,8 @@ public final class StepCommand extends Subcommand<Integer> {
     try (StepInput input = new StepInput(call, command)) {
       if (stdin) {
         input.readStdin();
+      } else {
+        UnreadInput.warnStep(call, id);
       }
       try (AgentSynchronizer synchronizer = call.store().openOrCreate()) {
         return run(synchronizer, input, limit);
