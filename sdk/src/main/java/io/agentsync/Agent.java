@@ -1,5 +1,7 @@
 package io.agentsync;
 
+import io.agentsync.internal.session.RunningWorkers.Run;
+import io.agentsync.internal.session.StoreHandle;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Arguments;
 import io.agentsync.model.ArrivalStatus;
@@ -313,6 +315,18 @@ public final class Agent implements AutoCloseable {
       Arguments.require("block", block);
       // Closing a job discards no result, so a worker that has begun outlives the job's view.
       AgentSynchronizer owner = synchronizer.isClosed() ? synchronizer : synchronizer.lasting();
+      StoreHandle handle = owner.gathers().handle;
+      try (Run unused =
+          handle
+              .workers()
+              .admit(handle.workers().ofThisThread())
+              .orElseThrow(() -> handle.refusal("Worker " + name))) {
+        return deliver(owner, gatherId, block);
+      }
+    }
+
+    private <E extends Exception> Delivery deliver(
+        AgentSynchronizer owner, String gatherId, Task<?, E> block) throws E, InterruptedException {
       Agent worker = register(owner, Optional.of(gatherId));
       JoinedAgent joined = worker.joined;
       WorkerBlock work =

@@ -781,6 +781,9 @@ public final class AgentSynchronizer implements AutoCloseable {
    * Withdraws all waiting calls, deregisters each {@link Agent} and executing {@link
    * SynchronizedAgent} of this synchronizer and its views, and closes the store. Closing a
    * {@linkplain #inRun view} affects only its own calls and agents.
+   *
+   * <p>While the JVM is shutting down, this first lets the running workers deliver; see {@link
+   * SynchronizerBuilder#shutdownGrace}.
    */
   @Override
   public void close() {

@@ -5,7 +5,6 @@ import io.agentsync.internal.naming.WorkerNames;
 import io.agentsync.internal.session.context.Ticker;
 import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.internal.syncpoint.LeadOperation.Request;
-import io.agentsync.internal.thread.Threads;
 import io.agentsync.model.GatherFailedException;
 import io.agentsync.model.Gathered;
 import io.agentsync.model.ResultType;
@@ -20,7 +19,6 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +30,6 @@ import org.jspecify.annotations.Nullable;
 final class FanOutLead<T> implements GatherOwner {
 
   private static final int MOST_STACK_TRACES = 3;
-  private static final long IDLE_MILLIS = 50;
 
   final Gathering<T> gathering;
 
@@ -42,16 +39,7 @@ final class FanOutLead<T> implements GatherOwner {
   private final Executor steps;
   private final BlockingQueue<Runnable> forCaller = new LinkedBlockingQueue<>();
 
-  /** Has a thread only while there is news. The common pool may be full of workers or leads. */
-  private final Executor stepThread =
-      new ThreadPoolExecutor(
-          0,
-          1,
-          IDLE_MILLIS,
-          TimeUnit.MILLISECONDS,
-          new LinkedBlockingQueue<>(),
-          step -> Threads.child("agent-sync-fan-out", step));
-
+  private CompletableFuture<?> lastStep = CompletableFuture.completedFuture(true);
   private volatile Optional<FanOutTeam> team = Optional.empty();
   private volatile boolean blocking = true;
   private @Nullable CompletableFuture<Gathered<T>> outcome;
@@ -63,12 +51,17 @@ final class FanOutLead<T> implements GatherOwner {
     this.replaces = replaces;
     this.work = work;
     LogContext context = LogContext.ofThisThread();
-    this.steps = step -> stepThread.execute(context.around(step));
+    this.steps = step -> addStep(context.around(step));
     this.gathering =
         job.view
             .gathers()
             .gather(gatherId, WorkerNames.ofLead(gatherId), type, this)
             .from(work.tasks().keySet());
+  }
+
+  /** Runs the steps in order, whether or not the previous one has failed. */
+  private synchronized void addStep(Runnable step) {
+    lastStep = lastStep.handle((value, failure) -> true).thenRunAsync(step, FanOutTeam.CHORES);
   }
 
   void onResult(BiConsumer<String, T> callback) {
@@ -178,6 +171,11 @@ final class FanOutLead<T> implements GatherOwner {
     FanOutTeam own = team.orElseThrow();
     // A derived future would count as a waiter, and keep the wait from being withdrawn.
     wait.minimalCompletionStage().whenComplete((value, failure) -> own.end());
+    job.view
+        .gathers()
+        .handle
+        .workers()
+        .afterDrain(wait, () -> wait.completeExceptionally(gathering.stopped()));
     try {
       own.launch(this::ranInline);
     } catch (RuntimeException | Error e) {

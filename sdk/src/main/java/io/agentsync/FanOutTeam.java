@@ -4,7 +4,10 @@ import io.agentsync.internal.naming.WorkerNames;
 import io.agentsync.internal.registry.Assignment;
 import io.agentsync.internal.registry.Profile;
 import io.agentsync.internal.session.AgentLease;
+import io.agentsync.internal.session.RunningWorkers;
+import io.agentsync.internal.session.RunningWorkers.Run;
 import io.agentsync.internal.session.context.Ticker;
+import io.agentsync.internal.thread.LimitedPool;
 import io.agentsync.internal.thread.Threads;
 import io.agentsync.model.AgentConflictException;
 import io.agentsync.model.AgentInfo;
@@ -40,6 +43,12 @@ final class FanOutTeam implements Need {
 
   static final int MOST_THREADS = 256;
 
+  /**
+   * Does the brief work of all fan-outs, such as passing results to a lead. The common pool may be
+   * full of workers or leads.
+   */
+  static final Executor CHORES = new LimitedPool("agent-sync-leads", 16);
+
   private static final Logger LOG = LoggerFactory.getLogger(FanOut.class);
 
   /** Bounds the wait for workers that are in the middle of a write. */
@@ -58,6 +67,10 @@ final class FanOutTeam implements Need {
   private final WorkerStarts starts;
   private final WorkerReleases releases = new WorkerReleases();
   private final StopWatcher watcher;
+  private final RunningWorkers running;
+
+  /** The worker whose block has started this fan-out, if it is nested. */
+  private final Optional<Run> parent;
 
   private volatile @Nullable Thread submitter;
   private volatile boolean stopped;
@@ -75,6 +88,8 @@ final class FanOutTeam implements Need {
     this.gatherId = gatherId;
     this.executor = work.executor();
     this.results = work.results();
+    this.running = synchronizer.gathers().handle.workers();
+    this.parent = running.ofThisThread();
     this.decorators = synchronizer.gathers().shared.decorators;
     this.storeIsFailing = () -> isFailing(synchronizer.gathers(), gatherId);
     this.starts = new WorkerStarts(synchronizer.gathers(), gatherId, this, work.tasks().size());
@@ -250,6 +265,18 @@ final class FanOutTeam implements Need {
   }
 
   private Optional<StoredPayload> run(FanOutWorker worker, Runnable onInterrupt) {
+    Run admitted = running.admit(parent).orElse(null);
+    if (admitted == null) {
+      // It stays registered until the team ends, so that the lead does not count it as lost.
+      worker.stop();
+      return Optional.empty();
+    }
+    try (admitted) {
+      return runAdmitted(worker, onInterrupt);
+    }
+  }
+
+  private Optional<StoredPayload> runAdmitted(FanOutWorker worker, Runnable onInterrupt) {
     if (!worker.take()) {
       return Optional.empty();
     }
@@ -290,7 +317,7 @@ final class FanOutTeam implements Need {
       awaitWrites();
       if (storeIsFailing.getAsBoolean()) {
         // Each withdrawal would wait for the store.
-        Threads.daemon("agent-sync-fan-out", () -> WorkerReleases.withdrawWaits(workers)).start();
+        CHORES.execute(() -> WorkerReleases.withdrawWaits(workers));
       } else {
         WorkerReleases.withdrawWaits(workers);
       }

@@ -4,7 +4,6 @@ import io.agentsync.admin.FailureLog;
 import io.agentsync.internal.registry.AgentFailure;
 import io.agentsync.internal.sampling.HungThread;
 import io.agentsync.internal.session.AgentLease;
-import io.agentsync.internal.thread.Threads;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Delivery;
 import io.agentsync.model.Durations;
@@ -193,7 +192,7 @@ final class FanOutWorker {
         block.gathers().shared.localTime, limit, () -> timeOut(limit, context));
   }
 
-  /** The delivery gets a thread of its own, because it may have to wait for the store. */
+  /** The delivery runs on another thread, because it may have to wait for the store. */
   private synchronized void timeOut(Duration limit, LogContext context) {
     if (thread == null || !joined.isNeeded()) {
       return;
@@ -221,7 +220,7 @@ final class FanOutWorker {
             reported.complete(true);
           }
         };
-    Threads.daemon("agent-sync-fan-out", context.around(report)).start();
+    FanOutTeam.CHORES.execute(context.around(report));
     timedOut = Optional.of(reported);
     interrupted = true;
     thread.interrupt();

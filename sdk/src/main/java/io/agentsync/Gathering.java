@@ -423,7 +423,7 @@ public final class Gathering<T> {
     return gathered;
   }
 
-  private AgentSyncException stopped() {
+  AgentSyncException stopped() {
     String why = gathers.handle.isExiting() ? ", because its process is shutting down" : "";
     return new AgentSyncException(
         "Agent %s was stopped while it was waiting at %s%s.".formatted(lead, name.id(), why),

@@ -1,16 +1,20 @@
 package io.agentsync;
 
 import io.agentsync.admin.JobAdmin;
+import io.agentsync.internal.follow.AgentJournals;
+import io.agentsync.internal.session.StoreHandle;
+import io.agentsync.internal.session.watch.TakenNames;
 import io.agentsync.internal.thread.Threads;
+import io.agentsync.journal.JournalName;
 import io.agentsync.model.AgentConflictException;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.report.ReopenReport;
 import io.agentsync.model.report.ReopenReport.Item;
+import io.agentsync.model.report.StopWatcher;
 import io.agentsync.model.text.Phrases;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
-import java.util.Collections;
-import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,11 +29,11 @@ final class ResumedRun<T extends @Nullable Object, E extends Exception> {
 
   private static final String HOLDER = "resume:lead";
   private static final Duration FIRST_PAUSE = Duration.ofMillis(20);
-  private static final Duration LONGEST_PAUSE = Duration.ofMillis(500);
 
   private final JobFanOuts fanOuts;
   private final AgentSynchronizer view;
   private final JobAdmin job;
+  private final StoreHandle handle;
   private final Agent.Task<T, E> block;
   private boolean waited;
   private boolean entered;
@@ -38,6 +42,7 @@ final class ResumedRun<T extends @Nullable Object, E extends Exception> {
     this.fanOuts = fanOuts;
     this.view = fanOuts.view;
     this.job = view.admin().job();
+    this.handle = view.gathers().handle;
     this.block = block;
   }
 
@@ -49,7 +54,7 @@ final class ResumedRun<T extends @Nullable Object, E extends Exception> {
     }
     Duration pause = FIRST_PAUSE;
     while (true) {
-      fanOuts.requireOpen();
+      requireRunning();
       job.requireNotCanceled("resumed");
       try {
         return view.agent(HOLDER).role("lead").call(this::hold);
@@ -59,8 +64,30 @@ final class ResumedRun<T extends @Nullable Object, E extends Exception> {
         }
         announce(conflict);
       }
-      Threads.pauseInterruptibly(pause);
-      pause = Collections.min(List.of(pause.multipliedBy(2), LONGEST_PAUSE));
+      if (pause.compareTo(TakenNames.INTERVAL) < 0) {
+        Threads.pauseInterruptibly(pause);
+        pause = pause.multipliedBy(2);
+      } else {
+        awaitName();
+      }
+    }
+  }
+
+  private void requireRunning() {
+    fanOuts.requireOpen();
+    if (handle.workers().isDraining()) {
+      throw handle.refusal("Job " + job.id());
+    }
+  }
+
+  /** Waits until the name may be free or the job is canceled, without requests of its own. */
+  private void awaitName() throws InterruptedException {
+    JournalName holder = AgentJournals.of(view.scope(), HOLDER);
+    try (StopWatcher canceled = job.watch(Optional.empty(), any -> {})) {
+      do {
+        Threads.pauseInterruptibly(TakenNames.INTERVAL);
+        requireRunning();
+      } while (canceled.stop().isEmpty() && !handle.session().takenNames().mayBeFree(holder));
     }
   }
 

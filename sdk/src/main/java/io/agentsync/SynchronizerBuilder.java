@@ -123,9 +123,13 @@ public final class SynchronizerBuilder {
   }
 
   /**
-   * Sets how long calls may keep waiting once the JVM starts to shut down, for example after
+   * Sets how long waits and jobs may continue once the JVM starts to shut down, for example after
    * SIGTERM. The shutdown is delayed until the synchronizer is closed or this grace period ends.
    * The default is zero, which withdraws waiting calls immediately.
+   *
+   * <p>Close the synchronizer in a shutdown hook, once the last request has been answered. It then
+   * starts no more workers, and the running ones have the rest of the grace period to deliver, so
+   * that the next run of their jobs repeats no call.
    *
    * @throws InvalidRequestException if the duration is negative or longer than 10 years
    */

@@ -556,4 +556,12 @@ public final class StoreAdmin {
   public JobStories stories() {
     return new JobStories(combined, time);
   }
+
+  /**
+   * Prepares for closing the synchronizer as at the JVM's exit: starts no more workers, and gives
+   * the running ones the grace period to deliver (JOB-11).
+   */
+  public void drainWorkers() {
+    handle.drain();
+  }
 }

@@ -427,6 +427,14 @@ public interface JournalStore extends AutoCloseable {
   List<byte[]> notes(String session);
 
   /**
+   * Like {@link #notes(String)}, but any slot other than the given ones may be empty or missing. A
+   * busy session has thousands of notes, so an engine should override this method.
+   */
+  default List<byte[]> notes(String session, Set<Integer> slots) {
+    return notes(session);
+  }
+
+  /**
    * Returns the state and the notes of the given sessions, by ID, omitting sessions that do not
    * exist. A remote engine should override this method to read them all with one request.
    */
@@ -438,6 +446,14 @@ public interface JournalStore extends AutoCloseable {
       }
     }
     return found;
+  }
+
+  /**
+   * Like {@link #readSessions(Set)}, but needs only the notes in the given slots, as in {@link
+   * #notes(String, Set)}.
+   */
+  default Map<String, SessionState> readSessions(Set<String> sessions, Set<Integer> slots) {
+    return readSessions(sessions);
   }
 
   /**

@@ -17,6 +17,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandi
 import org.springframework.boot.context.properties.ConfigurationPropertiesBindHandlerAdvisor;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.PropertyMapper;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
 
@@ -96,6 +97,12 @@ public class AgentSyncAutoConfiguration {
   @ConditionalOnSingleCandidate(AgentSynchronizer.class)
   SynchronizedAgentRegistry agentRegistry(AgentSynchronizer synchronizer) {
     return synchronizer.registry();
+  }
+
+  @Bean
+  @ConditionalOnSingleCandidate(AgentSynchronizer.class)
+  WorkerDrain agentSyncWorkerDrain(ApplicationContext context, AgentSynchronizer synchronizer) {
+    return new WorkerDrain(context, synchronizer);
   }
 
   @Bean

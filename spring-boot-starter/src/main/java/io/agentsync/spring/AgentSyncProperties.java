@@ -18,9 +18,9 @@ import org.springframework.boot.convert.DurationUnit;
  *     set, they belong to no run.
  * @param timeout Maximum time between the first and the last arrival at a sync point. A number
  *     without a unit means seconds.
- * @param shutdownGrace Maximum time to let agents and pending waits finish when the application
- *     stops. If only spring.lifecycle.timeout-per-shutdown-phase is set, that applies instead. A
- *     number without a unit means seconds.
+ * @param shutdownGrace Maximum time to let workers, agents and pending waits finish when the
+ *     application stops. If only spring.lifecycle.timeout-per-shutdown-phase is set, that applies
+ *     instead. A number without a unit means seconds.
  * @param agents Settings for agent beans.
  */
 @ConfigurationProperties(prefix = "agent-sync", ignoreUnknownFields = false)

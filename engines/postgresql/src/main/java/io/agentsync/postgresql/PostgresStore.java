@@ -283,8 +283,17 @@ final class PostgresStore implements JournalStore, StoreCheckup {
 
   @Override
   public Map<String, SessionState> readSessions(Set<String> sessions) {
+    return byId(shared.observer.read(tables, sessions, true));
+  }
+
+  @Override
+  public Map<String, SessionState> readSessions(Set<String> sessions, Set<Integer> slots) {
+    return byId(shared.observer.read(tables, sessions, slots));
+  }
+
+  private static Map<String, SessionState> byId(List<SessionState> sessions) {
     Map<String, SessionState> found = new HashMap<>();
-    shared.observer.read(tables, sessions, true).forEach(it -> found.put(it.info().id(), it));
+    sessions.forEach(it -> found.put(it.info().id(), it));
     return found;
   }
 

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -63,6 +64,13 @@ final class SessionObserver {
       ARRAY(SELECT coalesce((SELECT bytes FROM note WHERE note.session = id AND slot = place), '')
         FROM generate_series(0, (SELECT max(slot) FROM note WHERE note.session = id)) place
         ORDER BY place)
+      """;
+
+  /** Like {@link #NOTES}, but reads only the rows of some slots. */
+  private static final String SOME_NOTES =
+      """
+      ARRAY(SELECT coalesce((SELECT bytes FROM note WHERE note.session = id AND slot = place), '')
+        FROM unnest(?::integer[]) WITH ORDINALITY wanted (place, rank) ORDER BY rank)
       """;
 
   /** Serializes the statements that lock the rows of many processes, which could deadlock. */
@@ -142,10 +150,37 @@ final class SessionObserver {
    * proven is recorded permanently, unless this process may not write.
    */
   List<SessionState> read(Tables tables, Collection<String> ids, boolean withNotes) {
-    String[] valid =
-        ids.stream().filter(ReconnectingLivenessConnection::isSession).toArray(String[]::new);
+    String[] valid = valid(ids);
     String sql = READ + (withNotes ? NOTES : "NULL") + " FROM session WHERE id = ANY (?)";
     return valid.length == 0 ? List.of() : observe(tables, sql, (Object) valid);
+  }
+
+  /** Like the other form, with the notes in some slots. The other slots are empty. */
+  List<SessionState> read(Tables tables, Collection<String> ids, Set<Integer> slots) {
+    String[] valid = valid(ids);
+    if (valid.length == 0) {
+      return List.of();
+    }
+    Integer[] wanted = slots.stream().sorted().toArray(Integer[]::new);
+    String sql = READ + SOME_NOTES + " FROM session WHERE id = ANY (?)";
+    return observe(tables, sql, wanted, valid).stream()
+        .map(it -> new SessionState(it.info(), bySlot(wanted, it.notes())))
+        .toList();
+  }
+
+  private static String[] valid(Collection<String> ids) {
+    return ids.stream().filter(ReconnectingLivenessConnection::isSession).toArray(String[]::new);
+  }
+
+  private static List<byte[]> bySlot(Integer[] slots, List<byte[]> found) {
+    List<byte[]> notes = new ArrayList<>();
+    for (int i = 0; i < slots.length; i++) {
+      if (found.get(i).length > 0) {
+        notes.addAll(Collections.nCopies(slots[i] - notes.size(), new byte[0]));
+        notes.add(found.get(i));
+      }
+    }
+    return notes;
   }
 
   /** Returns the notes of a session without judging it. */

@@ -44,11 +44,18 @@ final class ClientProcess implements AutoCloseable {
    */
   static ClientProcess start(List<String> wrapper, Class<?> main, List<String> arguments)
       throws IOException {
+    return start(wrapper, 100, main, arguments);
+  }
+
+  /** Like the other form, with a heap of the given size. */
+  static ClientProcess start(
+      List<String> wrapper, int heapMegabytes, Class<?> main, List<String> arguments)
+      throws IOException {
     List<String> command = new ArrayList<>(wrapper);
     command.addAll(
         List.of(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-Xmx100m",
+            "-Xmx" + heapMegabytes + "m",
             "-XX:+ExitOnOutOfMemoryError",
             "-XX:TieredStopAtLevel=1",
             // Processes in two containers may have the same PID, which would cause JVM warnings.

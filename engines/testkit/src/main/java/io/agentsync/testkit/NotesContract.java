@@ -8,6 +8,8 @@ import io.agentsync.journal.JournalStore.Life;
 import io.agentsync.journal.JournalStore.Session;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -35,6 +37,29 @@ public interface NotesContract extends StoreOpener {
       session.note(new TreeMap<>());
       assertThat(texts(store, session).subList(0, 4)).containsExactly("zero", "1", "", "three");
       assertThat(texts(store, session).stream().skip(4)).containsOnly("");
+    }
+  }
+
+  /** A reader can ask for some slots, including unused ones, and finds each note in its place. */
+  @Test
+  default void notes_canBeReadSelectively() {
+    try (JournalStore store = open();
+        Session session = store.openSession(new ManualTime().now())) {
+      session.note(notes(0, "zero", 3, "three", 300, "middle", 700, "far"));
+      Set<Integer> slots = Set.of(2, 3, 700, 5000);
+
+      for (List<byte[]> found :
+          List.of(
+              store.notes(session.id(), slots),
+              Objects.requireNonNull(
+                      store.readSessions(Set.of(session.id()), slots).get(session.id()))
+                  .notes())) {
+        assertThat(Stream.of(2, 3, 700).map(found::get).map(Records::text))
+            .containsExactly("", "three", "far");
+        assertThat(found.stream().skip(701).map(Records::text)).allMatch(String::isEmpty);
+      }
+      assertThat(store.readSessions(Set.of(session.id(), "unknown"), Set.of()))
+          .containsOnlyKeys(session.id());
     }
   }
 

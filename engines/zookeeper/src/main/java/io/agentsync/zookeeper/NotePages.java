@@ -48,7 +48,7 @@ final class NotePages {
     notes.forEach(
         (slot, note) -> {
           set(slot, note);
-          changed.add(slot / NOTES_PER_PAGE);
+          changed.add(pageOf(slot));
         });
     writePages(parent, changed);
   }
@@ -57,6 +57,10 @@ final class NotePages {
   void copyTo(String parent) {
     existing.clear();
     writePages(parent, pages.keySet());
+  }
+
+  static int pageOf(int slot) {
+    return slot / NOTES_PER_PAGE;
   }
 
   static String path(String parent, int page) {
@@ -77,7 +81,7 @@ final class NotePages {
   }
 
   private void set(int slot, byte[] note) {
-    List<byte[]> page = pages.computeIfAbsent(slot / NOTES_PER_PAGE, absent -> new ArrayList<>());
+    List<byte[]> page = pages.computeIfAbsent(pageOf(slot), absent -> new ArrayList<>());
     while (page.size() <= slot % NOTES_PER_PAGE) {
       page.add(new byte[0]);
     }

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 
 /**
@@ -50,12 +51,16 @@ record SessionReader(Znodes znodes, ZnodePaths paths) {
     }
     ReadBatch batch = new ReadBatch(znodes.client());
     addFirstNotes(id, batch);
-    addOtherNotes(id, batch.send());
+    addOtherNotes(id, page -> true, batch.send());
     return notes(id, batch.send());
   }
 
-  /** Takes one round trip, and a second one if a session has more than one page of notes. */
-  Map<String, SessionState> read(Set<String> sessions) {
+  /**
+   * Takes one round trip, and a second one for any pages of notes after the first.
+   *
+   * @param wanted selects those pages by their numbers
+   */
+  Map<String, SessionState> read(Set<String> sessions, IntPredicate wanted) {
     List<String> ids = valid(sessions);
     ReadBatch batch = new ReadBatch(znodes.client());
     for (String id : ids) {
@@ -63,7 +68,7 @@ record SessionReader(Znodes znodes, ZnodePaths paths) {
       addFirstNotes(id, batch);
     }
     batch.sendIgnoringRefusals();
-    ids.forEach(id -> addOtherNotes(id, batch));
+    ids.forEach(id -> addOtherNotes(id, wanted, batch));
     batch.sendIgnoringRefusals();
     Map<String, SessionState> found = new HashMap<>();
     for (String id : ids) {
@@ -100,10 +105,14 @@ record SessionReader(Znodes znodes, ZnodePaths paths) {
     batch.addChildren(parent).addData(NotePages.path(parent, 0));
   }
 
-  private void addOtherNotes(String id, ReadBatch batch) {
-    pages(id, batch).values().stream()
-        .filter(page -> batch.data(page).isEmpty())
-        .forEach(batch::addData);
+  private void addOtherNotes(String id, IntPredicate wanted, ReadBatch batch) {
+    pages(id, batch)
+        .forEach(
+            (number, path) -> {
+              if (wanted.test(number) && batch.data(path).isEmpty()) {
+                batch.addData(path);
+              }
+            });
   }
 
   /** Returns the paths of a session's pages by their numbers. */

@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * A store in one namespace of a ZooKeeper ensemble. It delegates each call to the class responsible
@@ -260,7 +261,13 @@ final class ZooKeeperStore implements JournalStore, StoreCheckup {
 
   @Override
   public Map<String, SessionState> readSessions(Set<String> ids) {
-    return sessionReader.read(ids);
+    return sessionReader.read(ids, page -> true);
+  }
+
+  @Override
+  public Map<String, SessionState> readSessions(Set<String> ids, Set<Integer> slots) {
+    Set<Integer> pages = slots.stream().map(NotePages::pageOf).collect(Collectors.toSet());
+    return sessionReader.read(ids, pages::contains);
   }
 
   @Override

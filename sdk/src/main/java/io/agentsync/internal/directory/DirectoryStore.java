@@ -502,6 +502,11 @@ final class DirectoryStore implements JournalStore, StoreCheckup, SharedDirector
   }
 
   @Override
+  public List<byte[]> notes(String session, Set<Integer> slots) {
+    return sessions.readNotes(session, slots);
+  }
+
+  @Override
   public void deleteSession(String session) {
     if (SessionFiles.isId(session)) {
       sessions.delete(session, SocketNotifier.socket(layout.sockets(), session));

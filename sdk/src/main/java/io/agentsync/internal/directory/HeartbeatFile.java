@@ -1,16 +1,23 @@
 package io.agentsync.internal.directory;
 
 import io.agentsync.journal.JournalStore.Session;
+import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.RandomAccessFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,6 +60,31 @@ final class HeartbeatFile implements AutoCloseable {
     List<byte[]> notes = new ArrayList<>();
     for (int at = 0; at < cells.map(bytes -> bytes.length).orElse(0); at += CELL) {
       notes.add(note(cells.get(), at));
+    }
+    return notes;
+  }
+
+  /** Reads some slots, and leaves the others empty. */
+  static List<byte[]> read(Path file, Set<Integer> slots) {
+    return StateFiles.read(file, in -> read(new BufferedInputStream(in), new TreeSet<>(slots)))
+        .orElse(List.of());
+  }
+
+  private static List<byte[]> read(InputStream in, SortedSet<Integer> slots) throws IOException {
+    List<byte[]> notes = new ArrayList<>();
+    for (int slot : slots.subSet(0, Session.MAX_NOTES)) {
+      int skipped = slot - notes.size();
+      try {
+        in.skipNBytes((long) skipped * CELL);
+      } catch (EOFException end) {
+        break;
+      }
+      byte[] cell = in.readNBytes(CELL);
+      if (cell.length == 0) {
+        break;
+      }
+      notes.addAll(Collections.nCopies(skipped, new byte[0]));
+      notes.add(note(cell, 0));
     }
     return notes;
   }

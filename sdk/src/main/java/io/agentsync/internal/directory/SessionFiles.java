@@ -120,6 +120,10 @@ record SessionFiles(Path directory, Optional<String> boot) {
     return isId(id) ? HeartbeatFile.read(notes(id)) : List.of();
   }
 
+  List<byte[]> readNotes(String id, Set<Integer> slots) {
+    return isId(id) ? HeartbeatFile.read(notes(id), slots) : List.of();
+  }
+
   /** Deletes the files of a session if it is dead. */
   void delete(String id, Path socket) {
     if (LivenessLock.probe(this, id) != Life.DEAD) {

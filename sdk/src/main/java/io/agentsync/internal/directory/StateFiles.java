@@ -162,11 +162,20 @@ final class StateFiles {
 
   /** Reads the beginning of a file; empty if there is none. */
   static Optional<byte[]> read(Path file, int maxBytes) {
+    return read(file, in -> in.readNBytes(maxBytes));
+  }
+
+  interface Reading<T> {
+    T from(InputStream in) throws IOException;
+  }
+
+  /** Reads any part of a file; empty if there is none. */
+  static <T> Optional<T> read(Path file, Reading<T> reading) {
     if (regularFile(file).isEmpty()) {
       return Optional.empty();
     }
     try (InputStream in = BusyFiles.retry(() -> Files.newInputStream(file))) {
-      return Optional.of(in.readNBytes(maxBytes));
+      return Optional.of(reading.from(in));
     } catch (NoSuchFileException e) {
       return Optional.empty();
     } catch (IOException e) {

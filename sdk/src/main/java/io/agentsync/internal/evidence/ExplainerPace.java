@@ -12,6 +12,9 @@ final class ExplainerPace {
   /** As often as a single wait asks, so that many waits cost no more requests than one. */
   private static final long NEWS_PAUSE_NANOS = Duration.ofMillis(3_500).toNanos();
 
+  /** Caps the rate of reads for a process that is waiting for thousands of queued workers. */
+  private static final long PAUSE_PER_AGENT_NANOS = Duration.ofMillis(4).toNanos();
+
   /** Lets the workers of one tick, or of one deadline, ask before the round starts. */
   private static final Duration GATHERING = Duration.ofMillis(25);
 
@@ -45,11 +48,12 @@ final class ExplainerPace {
    *
    * @param start when it began, by {@link System#nanoTime}
    * @param pause whether the next round of news has to wait
+   * @param agents how many agents its waits were missing
    */
-  void roundEnded(long start, boolean pause) {
+  void roundEnded(long start, boolean pause, long agents) {
     roundNanos = System.nanoTime() - start;
     if (pause) {
-      newsFrom = start + NEWS_PAUSE_NANOS;
+      newsFrom = start + Math.max(NEWS_PAUSE_NANOS, agents * PAUSE_PER_AGENT_NANOS);
     }
   }
 }

@@ -191,7 +191,11 @@ public final class WaitExplainer {
   private CompletableFuture<Answer> ask(Question question, Duration delay) {
     Runnable enqueue =
         () -> {
-          if (!question.answer().isDone()) {
+          Duration left = question.end().isEmpty() ? pace.untilNews() : Duration.ZERO;
+          if (!left.isZero()) {
+            // A round has ended since the question was asked.
+            var unused = ask(question, left);
+          } else if (!question.answer().isDone()) {
             // All questions that are due share one scan.
             questions.add(question);
             Future<?> unused =
@@ -302,7 +306,10 @@ public final class WaitExplainer {
       due.forEach(each -> each.answer().cancel(false));
       // The first round may only have loaded the code, and must not delay the first news.
       boolean warmUp = wasCold && !isCold();
-      pace.roundEnded(start, !warmUp && due.stream().anyMatch(each -> each.end().isEmpty()));
+      pace.roundEnded(
+          start,
+          !warmUp && due.stream().anyMatch(each -> each.end().isEmpty()),
+          due.stream().mapToLong(each -> each.about().missing().size()).sum());
     }
   }
 

@@ -306,7 +306,7 @@ public final class AgentReader {
 
   private Map<JournalName, AgentInfo> judge(
       Map<JournalName, Registration> standing, SignsOfLifeReader statuses) {
-    statuses.prefetch(standing.values().stream().flatMap(it -> it.session().stream()).toList());
+    statuses.prefetchAgents(standing.values());
     Map<JournalName, AgentInfo> found = new TreeMap<>();
     standing.forEach(
         (agent, held) -> judge(agent.id(), held, statuses).ifPresent(it -> found.put(agent, it)));

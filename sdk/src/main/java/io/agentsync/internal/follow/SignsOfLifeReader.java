@@ -24,18 +24,29 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
  * Reads the sessions that hold agents, and looks for processes that are agents. Reads each session
- * once, however many agents it holds. To be created after the journals of the agents were read.
+ * once, however many agents it holds, and only the heartbeats of the agents that are asked about.
+ * To be created after the journals of the agents were read.
  */
 public final class SignsOfLifeReader {
 
+  /** Reading these with any others saves a second request for most sessions, which are small. */
+  private static final int FIRST_SLOTS = 16;
+
   private final StoreView store;
   private final Map<String, SessionLife> lives = new HashMap<>();
-  private final Map<String, List<byte[]>> notes = new HashMap<>();
+
+  /** The notes that have been read, by session and slot. */
+  private final Map<String, Map<Integer, byte[]>> notes = new HashMap<>();
+
+  /** The slots to read together with the next one that is needed, by session. */
+  private final Map<String, Set<Integer>> announced = new HashMap<>();
+
   private final Map<String, Optional<SessionInfo>> fetched = new HashMap<>();
   private @Nullable Map<String, SessionInfo> traces;
 
@@ -48,19 +59,23 @@ public final class SignsOfLifeReader {
   }
 
   /**
-   * Reads many sessions of a remote store with one request, so that later questions about them cost
-   * none. If that fails, each session is read when it is asked about, and reports its own problem.
+   * Reads many sessions of a remote store with one request, so that later questions about their
+   * lives and processes cost none. If that fails, each session is read when it is asked about, and
+   * reports its own problem.
    *
    * @throws StoreUnreachableException if the store does not respond
    */
   public void prefetch(Collection<String> sessions) {
     Set<String> unread = new HashSet<>(sessions);
     unread.removeIf(fetched::containsKey);
+    unread.addAll(announced.keySet());
     if (unread.isEmpty()) {
       return;
     }
     try {
-      store.readAhead(() -> store.readSessions(unread)).ifPresent(found -> keep(unread, found));
+      store
+          .readAhead(() -> store.readSessions(unread, slotsToRead(unread)))
+          .ifPresent(found -> keep(unread, found));
     } catch (StoreUnreachableException e) {
       throw e;
     } catch (StoreException e) {
@@ -69,12 +84,47 @@ public final class SignsOfLifeReader {
     }
   }
 
+  /** Like {@link #prefetch}, for the sessions of agents, with the heartbeats of these agents. */
+  public void prefetchAgents(Collection<Registration> agents) {
+    agents.forEach(this::announce);
+    prefetch(agents.stream().flatMap(it -> it.session().stream()).toList());
+  }
+
+  private void announce(Registration agent) {
+    String session = agent.session().orElse(null);
+    Integer slot = agent.slot().orElse(null);
+    if (session != null && slot != null && !notesOf(session).containsKey(slot)) {
+      announced.computeIfAbsent(session, any -> firstSlots()).add(slot);
+    }
+  }
+
+  private static Set<Integer> firstSlots() {
+    return IntStream.range(0, FIRST_SLOTS).boxed().collect(Collectors.toCollection(HashSet::new));
+  }
+
+  private Set<Integer> slotsToRead(Set<String> sessions) {
+    Set<Integer> slots = new HashSet<>();
+    sessions.forEach(session -> slots.addAll(announced.getOrDefault(session, Set.of())));
+    return slots;
+  }
+
+  private Map<Integer, byte[]> notesOf(String session) {
+    return notes.computeIfAbsent(session, any -> new HashMap<>());
+  }
+
   private void keep(Set<String> asked, Map<String, SessionState> found) {
     for (String session : asked) {
       Optional<SessionState> state = Optional.ofNullable(found.get(session));
-      fetched.put(session, state.map(SessionState::info));
-      notes.putIfAbsent(session, state.map(SessionState::notes).orElse(List.of()));
+      fetched.putIfAbsent(session, state.map(SessionState::info));
+      keepNotes(session, state.map(SessionState::notes).orElse(List.of()));
     }
+  }
+
+  private void keepNotes(String session, List<byte[]> found) {
+    for (int slot : announced.getOrDefault(session, Set.of())) {
+      notesOf(session).putIfAbsent(slot, slot < found.size() ? found.get(slot) : new byte[0]);
+    }
+    announced.remove(session);
   }
 
   private Life life(String session) {
@@ -85,7 +135,7 @@ public final class SignsOfLifeReader {
 
   /** Returns what the session or the process of an agent reveals about it. */
   public SignsOfLife of(String agent, Registration registration) {
-    registration.session().ifPresent(session -> prefetch(List.of(session)));
+    prefetchAgents(List.of(registration));
     SignsOfLife probed = probe(registration);
     return registration
         .session()
@@ -123,11 +173,13 @@ public final class SignsOfLifeReader {
 
   private Optional<CellHeartbeat> heartbeat(
       String agent, Registration registration, String session) {
-    List<byte[]> cells = notes.computeIfAbsent(session, store::notes);
+    if (announced.containsKey(session)) {
+      keepNotes(session, store.notes(session, slotsToRead(Set.of(session))));
+    }
     return registration
         .slot()
-        .filter(slot -> slot < cells.size())
-        .flatMap(slot -> AgentRecordCodec.decode(cells.get(slot), registration.lastSeen().domain()))
+        .map(notesOf(session)::get)
+        .flatMap(cell -> AgentRecordCodec.decode(cell, registration.lastSeen().domain()))
         .filter(heartbeat -> heartbeat.agent().equals(agent))
         // The slot's previous user may have had the same name in another job.
         .filter(

@@ -23,6 +23,10 @@ public record SignsOfLife(
   public static final SignsOfLife NO_SESSION =
       new SignsOfLife(Optional.empty(), Optional.empty(), Optional.empty(), ProcessLife.UNKNOWN);
 
+  public static final SignsOfLife DEAD_SESSION =
+      new SignsOfLife(
+          Optional.of(SessionLife.DEAD), Optional.empty(), Optional.empty(), ProcessLife.UNKNOWN);
+
   /** Creates the signs of an agent in a store on one machine. */
   public SignsOfLife(
       Optional<SessionLife> life,

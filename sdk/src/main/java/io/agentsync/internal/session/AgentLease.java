@@ -34,6 +34,7 @@ public final class AgentLease implements Withdrawable, AutoCloseable {
   private final JournalName agent;
   private final AgentStatus before;
   private final boolean sampling;
+  private final RunningWorkers workers;
   private final ReentrantLock lock = new ReentrantLock();
   private volatile boolean registered = true;
   private volatile boolean withdrawn;
@@ -43,8 +44,9 @@ public final class AgentLease implements Withdrawable, AutoCloseable {
       OngoingWork work,
       JournalName agent,
       AgentStatus before,
-      boolean sampling) {
-    this.sampling = sampling;
+      StoreHandle owner) {
+    this.sampling = owner.sampling();
+    this.workers = owner.workers();
     this.agents = agents;
     this.work = work;
     this.agent = agent;
@@ -69,7 +71,7 @@ public final class AgentLease implements Withdrawable, AutoCloseable {
     List<AgentLease> leases = new ArrayList<>();
     for (JournalName agent : named.keySet()) {
       AgentStatus before = Objects.requireNonNull(made.get(agent)).status();
-      AgentLease lease = new AgentLease(agents, work, agent, before, owner.sampling());
+      AgentLease lease = new AgentLease(agents, work, agent, before, owner);
       work.begin(lease, owner);
       work.withdrawIfOver(lease, owner);
       leases.add(lease);
@@ -180,9 +182,9 @@ public final class AgentLease implements Withdrawable, AutoCloseable {
     }
   }
 
-  /** Returns whether the owner of the execution was closed, or the JVM is exiting. */
+  /** Returns whether the owner of the execution was closed, or the process is shutting down. */
   public boolean stopped() {
-    return withdrawn || work.isExiting();
+    return withdrawn || work.isExiting() || workers.isDraining();
   }
 
   @Override

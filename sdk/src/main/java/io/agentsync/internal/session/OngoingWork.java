@@ -5,12 +5,15 @@ import io.agentsync.internal.thread.Threads;
 import io.agentsync.model.Durations;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
@@ -44,14 +47,18 @@ final class OngoingWork {
     void withdraw();
   }
 
+  private record Begun(Object owner, long number) {}
+
   private final Ticker ticker;
-  private final Map<Withdrawable, Object> owners = new ConcurrentHashMap<>();
+  private final Map<Withdrawable, Begun> owners = new ConcurrentHashMap<>();
+  private final AtomicLong begun = new AtomicLong();
   private final Map<Object, Duration> graces = new ConcurrentHashMap<>();
   private final Set<Object> closedOwners =
       Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
   private final Map<Object, CompletableFuture<?>> deliveries = new ConcurrentHashMap<>();
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition ownerLeft = lock.newCondition();
+  private volatile OptionalLong exitBegan = OptionalLong.empty();
   private volatile boolean exiting;
   private volatile boolean closed;
 
@@ -65,7 +72,7 @@ final class OngoingWork {
   }
 
   void begin(Withdrawable work, Object owner) {
-    owners.put(work, owner);
+    owners.put(work, new Begun(owner, begun.incrementAndGet()));
   }
 
   /** Makes an exit of the JVM wait briefly for the delivery of work that has been done. */
@@ -110,6 +117,7 @@ final class OngoingWork {
    */
   void exit() {
     long start = ticker.nanos();
+    exitBegan = OptionalLong.of(start);
     Threads.await(
         TO_DELIVER.toNanos(),
         CompletableFuture.allOf(deliveries.values().toArray(CompletableFuture<?>[]::new)));
@@ -117,6 +125,15 @@ final class OngoingWork {
     withdraw(this::isOver);
     while (awaitEndOfGrace(start)) {
       withdraw(this::isOver);
+    }
+  }
+
+  /** Drains workers within a grace period, which counts from the JVM's exit if that has begun. */
+  void drain(RunningWorkers workers, Duration grace) {
+    long now = ticker.nanos();
+    // The exit logs the end of the grace period itself.
+    if (!workers.drain(exitBegan.orElse(now) + grace.toNanos() - now) && exitBegan.isEmpty()) {
+      warnAboutEnd(grace);
     }
   }
 
@@ -160,17 +177,26 @@ final class OngoingWork {
   }
 
   private void warnAboutEndOfGrace(Duration grace) {
-    if (owners.values().stream().anyMatch(owner -> grace.equals(graces.get(root(owner))))) {
-      LOG.warn(
-          "The JVM is shutting down, and the grace period of {} is over. Stopping the remaining waits and agents. To give them longer, raise shutdownGrace (agent-sync.shutdown-grace in Spring Boot).",
-          Durations.format(grace));
+    if (owners.values().stream().anyMatch(it -> grace.equals(graces.get(root(it.owner()))))) {
+      warnAboutEnd(grace);
     }
   }
 
+  private static void warnAboutEnd(Duration grace) {
+    LOG.warn(
+        "The application is shutting down, and the grace period of {} is over. Stopping the remaining waits and agents. To give them longer, raise shutdownGrace (agent-sync.shutdown-grace in Spring Boot).",
+        Durations.format(grace));
+  }
+
+  /**
+   * Withdraws the newest work first. A duplicate that takes over a job as soon as its lead is gone
+   * then finds the names of the workers free.
+   */
   private void withdraw(Predicate<Object> ofOwner) {
     List<Withdrawable> withdrawn =
         owners.entrySet().stream()
-            .filter(work -> ofOwner.test(work.getValue()))
+            .filter(work -> ofOwner.test(work.getValue().owner()))
+            .sorted(Comparator.comparingLong(work -> -work.getValue().number()))
             .map(Map.Entry::getKey)
             .toList();
     // All begin before one is waited for: each may have to wait for a store that does not answer.

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
@@ -62,6 +63,7 @@ public final class StoreHandle implements OngoingWork.Owner {
   private final Moment began;
   private final Duration shutdownGrace;
   private final boolean sampling;
+  private final RunningWorkers workers;
   private final Optional<? extends BiConsumer<String, SyncResult>> results;
   private final ReentrantLock lifecycle = new ReentrantLock();
   private final List<ToldCauses> causeListeners = new CopyOnWriteArrayList<>();
@@ -97,6 +99,7 @@ public final class StoreHandle implements OngoingWork.Owner {
       Optional<? extends BiConsumer<String, SyncResult>> results,
       boolean sampling) {
     this.root = this;
+    this.workers = new RunningWorkers();
     this.sampling = sampling;
     this.store = store;
     this.time = time;
@@ -107,6 +110,7 @@ public final class StoreHandle implements OngoingWork.Owner {
 
   private StoreHandle(StoreHandle root, Scope scope) {
     this.root = root;
+    this.workers = root.workers;
     this.scope = scope;
     this.sampling = root.sampling;
     this.store = root.store;
@@ -175,10 +179,43 @@ public final class StoreHandle implements OngoingWork.Owner {
     }
   }
 
-  /** Returns whether the JVM has begun to exit while this handle's session was open. */
+  /** Returns whether a drain has begun, or the JVM's exit while this handle's session was open. */
   public boolean isExiting() {
     StoreSession known = session;
-    return known != null && known.isExiting();
+    return workers.isDraining() || (known != null && known.isExiting());
+  }
+
+  /** Returns the running workers of the root and all of its views. */
+  public RunningWorkers workers() {
+    return workers;
+  }
+
+  /** Returns the error for work that a drain keeps from starting. */
+  public AgentSyncException refusal(String work) {
+    return new AgentSyncException(
+        work + " was not started, because its process is shutting down.",
+        new CancellationException());
+  }
+
+  /**
+   * Starts no more workers, gives the running ones the rest of the grace period to deliver, and
+   * then stops the fan-outs (JOB-11). Without a grace period, this does nothing.
+   */
+  public void drain() {
+    StoreSession mine = root.present().orElse(null);
+    if (mine != null && !shutdownGrace.isZero()) {
+      mine.drain(workers, shutdownGrace);
+    }
+  }
+
+  /** Hooks start in any order, so the session may not know this yet. */
+  private static boolean isJvmShuttingDown() {
+    try {
+      Runtime.getRuntime().removeShutdownHook(Thread.currentThread());
+      return false;
+    } catch (IllegalStateException exiting) {
+      return true;
+    }
   }
 
   /** Returns the session, if this handle has used it. */
@@ -233,6 +270,9 @@ public final class StoreHandle implements OngoingWork.Owner {
 
   /** Like {@link #close()}, and runs {@code first} as soon as this handle counts as closed. */
   public void close(Runnable first) {
+    if (root == this && isJvmShuttingDown()) {
+      drain();
+    }
     lifecycle.lock();
     try {
       if (closed) {

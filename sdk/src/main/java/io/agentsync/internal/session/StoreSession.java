@@ -18,6 +18,7 @@ import io.agentsync.internal.session.watch.CauseListeners;
 import io.agentsync.internal.session.watch.DeadlockScanner;
 import io.agentsync.internal.session.watch.Monitors;
 import io.agentsync.internal.session.watch.SessionJobs;
+import io.agentsync.internal.session.watch.TakenNames;
 import io.agentsync.internal.session.worker.Notifications;
 import io.agentsync.internal.session.worker.StoreMode;
 import io.agentsync.internal.session.worker.SyncPointWorker;
@@ -84,6 +85,7 @@ public final class StoreSession {
   public final SyncPointWorkers workers;
 
   private final SessionJobs jobs;
+  private final TakenNames takenNames;
   private final OngoingWork work;
   private final RegisteredAgents agents;
   private final ActivityLog activityLog;
@@ -128,6 +130,7 @@ public final class StoreSession {
     this.context = SessionContext.of(store, signOfLife, time, ticker, limits);
 
     this.jobs = new SessionJobs(context);
+    this.takenNames = new TakenNames(context.store(), ticker);
     ConcurrentMap<JournalName, SyncPointWorker> inUse = new ConcurrentHashMap<>();
     AgentLives lives = new AgentLives(context.store(), time, ticker);
     StoreMode mode = StoreMode.of(context, inUse.values(), lives.watched());
@@ -136,7 +139,7 @@ public final class StoreSession {
     this.activityLog = new ActivityLog(context.store(), time);
     this.agents = new RegisteredAgents(store, context, notifications, activityLog);
     agents.restoreWithSession(jobs::enter);
-    lives.recognizeOwn(agents.held()::isHeld);
+    lives.recognizeOwn(agents.held()::registration);
     this.gatherDeadlines =
         new GatherDeadlines(
             Duration.ofSeconds(10),
@@ -196,6 +199,11 @@ public final class StoreSession {
     return jobs;
   }
 
+  /** Returns the names that this process is waiting to take. */
+  public TakenNames takenNames() {
+    return takenNames;
+  }
+
   /** Returns the deadlines of the gathers that this process is working for. */
   public GatherDeadlines gatherDeadlines() {
     return gatherDeadlines;
@@ -210,6 +218,10 @@ public final class StoreSession {
   /** Lets the waits of an owner continue for a grace period after the JVM has begun to exit. */
   public void allowGrace(Object owner, Duration grace) {
     work.allowGrace(owner, grace);
+  }
+
+  void drain(RunningWorkers running, Duration grace) {
+    work.drain(running, grace);
   }
 
   /** Returns the registry, to change agents on behalf of this process. */

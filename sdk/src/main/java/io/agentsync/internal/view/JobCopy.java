@@ -138,4 +138,14 @@ public final class JobCopy extends ReadOnlyStore {
     }
     return Map.of();
   }
+
+  @Override
+  public List<byte[]> notes(String session, Set<Integer> slots) {
+    return notes(session);
+  }
+
+  @Override
+  public Map<String, SessionState> readSessions(Set<String> ids, Set<Integer> slots) {
+    return readSessions(ids);
+  }
 }

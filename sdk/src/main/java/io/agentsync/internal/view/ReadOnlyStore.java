@@ -52,6 +52,16 @@ abstract class ReadOnlyStore implements JournalStore {
   }
 
   @Override
+  public Map<String, SessionState> readSessions(Set<String> ids, Set<Integer> slots) {
+    return store.readSessions(ids, slots);
+  }
+
+  @Override
+  public List<byte[]> notes(String session, Set<Integer> slots) {
+    return store.notes(session, slots);
+  }
+
+  @Override
   public String location() {
     return store.location();
   }

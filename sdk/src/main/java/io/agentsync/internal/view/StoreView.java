@@ -227,11 +227,15 @@ public abstract sealed class StoreView permits DirectView, ServerView {
     return store.probe(session);
   }
 
-  public List<byte[]> notes(String session) {
-    return store.notes(session);
+  public List<byte[]> notes(String session, Set<Integer> slots) {
+    return store.notes(session, slots);
   }
 
   public Map<String, SessionState> readSessions(Set<String> ids) {
     return store.readSessions(ids);
+  }
+
+  public Map<String, SessionState> readSessions(Set<String> ids, Set<Integer> slots) {
+    return store.readSessions(ids, slots);
   }
 }

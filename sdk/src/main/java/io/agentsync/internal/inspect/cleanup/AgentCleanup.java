@@ -150,7 +150,8 @@ public final class AgentCleanup {
   private Map<JournalName, AgentState> findStale(Map<JournalName, AgentState> states) {
     SignsOfLifeReader signs = new SignsOfLifeReader(store);
     if (maxAge.isPresent()) {
-      signs.prefetch(states.values().stream().flatMap(agent -> session(agent).stream()).toList());
+      signs.prefetchAgents(
+          states.values().stream().flatMap(it -> it.registration().stream()).toList());
     }
     Map<JournalName, AgentState> stale = new LinkedHashMap<>();
     states.forEach(

@@ -9,7 +9,7 @@ import io.agentsync.internal.registry.AgentState;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.registry.UpdateAgent;
 import io.agentsync.internal.session.context.OperationIds;
-import io.agentsync.internal.thread.Threads;
+import io.agentsync.internal.thread.LimitedPool;
 import io.agentsync.journal.Entry;
 import io.agentsync.journal.Journal;
 import io.agentsync.journal.JournalName;
@@ -17,7 +17,6 @@ import io.agentsync.journal.JournalStore;
 import io.agentsync.model.JournalAlteredException;
 import io.agentsync.model.Moment;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -26,14 +25,17 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Changes many agents of a remote store with few requests. The agents of a job are usually new, so
@@ -47,13 +49,15 @@ final class AgentBatches {
   /** Enough to hide most of the latency, without a thread for each of thousands of agents. */
   private static final int THREADS = 32;
 
+  private static final Executor HELPERS = new LimitedPool("agent-sync-registry", THREADS);
+
   private final JournalStore store;
-  private final Map<JournalName, Created> created = new ConcurrentHashMap<>();
+  private final Map<JournalName, Kept> kept = new ConcurrentHashMap<>();
 
-  /** A journal that this session has created. Only the thread that has set {@code busy} uses it. */
-  private record Created(Journal journal, AgentState state, AtomicBoolean busy) {}
+  /** A journal that this session keeps open. Only the thread that has set {@code busy} uses it. */
+  private record Kept(Journal journal, AgentState state, AtomicBoolean busy) {}
 
-  private record Pending(Created target, String op) {}
+  private record Pending(Kept target, String op) {}
 
   AgentBatches(JournalStore store) {
     this.store = store;
@@ -80,9 +84,20 @@ final class AgentBatches {
       AgentState state = AgentState.startingAt(Head.FIRST);
       state.accept(Objects.requireNonNull(records.get(journal.name())));
       made.put(journal.name(), state.registration().orElseThrow());
-      created.put(journal.name(), new Created(journal, new AgentState(), new AtomicBoolean()));
+      keepOpen(journal);
     }
     return made;
+  }
+
+  /** Lets {@link #update} change an agent that a transaction has registered, as in a takeover. */
+  void adopt(JournalName agent) {
+    if (mayCreate(agent) && !kept.containsKey(agent)) {
+      store.open(agent).ifPresent(this::keepOpen);
+    }
+  }
+
+  private void keepOpen(Journal journal) {
+    kept.put(journal.name(), new Kept(journal, new AgentState(), new AtomicBoolean()));
   }
 
   /**
@@ -102,7 +117,7 @@ final class AgentBatches {
     try {
       updates.forEach(
           (agent, update) -> {
-            Created target = created.get(agent);
+            Kept target = kept.get(agent);
             Optional<Registration> own = held.apply(agent);
             if (target != null && own.isPresent() && target.busy().compareAndSet(false, true)) {
               String op = ids.next();
@@ -144,22 +159,22 @@ final class AgentBatches {
     return state.last().equals(Optional.of(record.op()));
   }
 
-  private void giveBack(Created target) {
+  private void giveBack(Kept target) {
     target.busy().set(false);
-    if (!target.equals(created.get(target.journal().name()))) {
+    if (!target.equals(kept.get(target.journal().name()))) {
       closeUnlessBusy(target);
     }
   }
 
   /** Closes the journal of an agent that the session no longer holds. */
   void forget(JournalName agent) {
-    Created target = created.remove(agent);
+    Kept target = kept.remove(agent);
     if (target != null) {
       closeUnlessBusy(target);
     }
   }
 
-  private static void closeUnlessBusy(Created target) {
+  private static void closeUnlessBusy(Kept target) {
     if (target.busy().compareAndSet(false, true)) {
       target.journal().close();
     }
@@ -178,18 +193,37 @@ final class AgentBatches {
             left.add(() -> change.accept(agent, value));
           }
         });
-    int threads = store.onOneMachine() ? 1 : Math.min(THREADS, left.size());
-    if (threads <= 1) {
-      drain(left);
-      return;
-    }
-    Executor newThread = work -> Threads.daemon("agent-sync-registry", work).start();
-    CompletableFuture<?>[] running = new CompletableFuture<?>[threads];
-    Arrays.setAll(running, i -> CompletableFuture.runAsync(() -> drain(left), newThread));
+    AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
+    ReadWriteLock helping = new ReentrantReadWriteLock();
+    int helpers = store.onOneMachine() ? 0 : Math.min(THREADS, left.size() - 1);
     try {
-      CompletableFuture.allOf(running).join();
-    } catch (CompletionException e) {
-      throw e.getCause() instanceof RuntimeException failure ? failure : e;
+      for (int i = 0; i < helpers; i++) {
+        HELPERS.execute(() -> help(left, helping.readLock(), failure));
+      }
+      drain(left);
+    } finally {
+      // A helper that begins after this finds nothing to do, so the caller never waits for the
+      // pool.
+      left.clear();
+      helping.writeLock().lock();
+      helping.writeLock().unlock();
+    }
+    if (failure.get() instanceof Error error) {
+      throw error;
+    } else if (failure.get() instanceof RuntimeException exception) {
+      throw exception;
+    }
+  }
+
+  private static void help(
+      Queue<Runnable> changes, Lock helping, AtomicReference<@Nullable Throwable> failure) {
+    helping.lock();
+    try {
+      drain(changes);
+    } catch (RuntimeException | Error e) {
+      failure.compareAndSet(null, e);
+    } finally {
+      helping.unlock();
     }
   }
 

@@ -18,7 +18,9 @@ import io.agentsync.model.StoreBusyException;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.TimeSource;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -43,12 +45,28 @@ public final class AgentTransaction {
   private final TimeSource time;
   private final OperationIds ids;
   private final long longest;
+  private final Map<String, Boolean> deadSessions;
   private final JournalFollower<AgentRecord, AgentState> journal;
   private int appends;
   private @Nullable AgentSyncException appendFailure;
 
   public AgentTransaction(
       JournalStore store, JournalName name, TimeSource time, OperationIds ids, long longest) {
+    this(store, name, time, ids, longest, new HashMap<>());
+  }
+
+  /**
+   * Creates a transaction that shares what it learns about sessions. Death is final, so taking over
+   * the thousands of agents of one session needs only one check.
+   */
+  AgentTransaction(
+      JournalStore store,
+      JournalName name,
+      TimeSource time,
+      OperationIds ids,
+      long longest,
+      Map<String, Boolean> deadSessions) {
+    this.deadSessions = deadSessions;
     this.store = store;
     this.agent = name;
     this.time = time;
@@ -141,28 +159,27 @@ public final class AgentTransaction {
     return append.then();
   }
 
-  /**
-   * A cleanup by a version without jobs deletes the dead sessions that only jobs refer to. So in a
-   * job, a session of which nothing is left does not keep its agents (JOB-1).
-   */
   private SignsOfLife signsOf(Registration held) {
+    String session = held.session().orElse("");
+    if (deadSessions.containsKey(session)) {
+      return SignsOfLife.DEAD_SESSION;
+    }
     SignsOfLife signs = new SignsOfLifeReader(store).of(agent.id(), held);
+    if (signs.life().equals(Optional.of(SessionLife.DEAD))) {
+      deadSessions.put(session, true);
+    }
+    // A cleanup by a version without jobs deletes the dead sessions that only jobs refer to. So in
+    // a job, a session of which nothing is left does not keep its agents (JOB-1).
     boolean deleted =
         agent.space().inJob()
             && signs.life().equals(Optional.of(SessionLife.UNKNOWN))
-            && held.session().filter(this::isDeleted).isPresent();
-    return deleted
-        ? new SignsOfLife(
-            Optional.of(SessionLife.DEAD),
-            signs.process(),
-            signs.heartbeat(),
-            signs.named(),
-            signs.oneMachine())
-        : signs;
+            && isDeleted(session);
+    return deleted ? SignsOfLife.DEAD_SESSION : signs;
   }
 
   private boolean isDeleted(String session) {
-    return store.readSessions(Set.of(session)).isEmpty() && store.notes(session).isEmpty();
+    return store.readSessions(Set.of(session), Set.of()).isEmpty()
+        && store.notes(session).isEmpty();
   }
 
   /** After a failure the record may have been written anyway; if not, the operation asks again. */

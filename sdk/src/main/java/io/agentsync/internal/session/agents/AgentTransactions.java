@@ -11,6 +11,7 @@ import io.agentsync.internal.registry.RegisterAgent;
 import io.agentsync.internal.registry.RegisterAgent.Holder;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.session.context.SessionContext;
+import io.agentsync.internal.view.RecentlyUsed;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import java.util.Collection;
@@ -27,6 +28,7 @@ final class AgentTransactions {
   private final SessionContext context;
   private final JournalReader<AgentRecord, AgentState> reader;
   private final Map<AgentTransaction, JournalName> running = new ConcurrentHashMap<>();
+  private final Map<String, Boolean> deadSessions = RecentlyUsed.map();
 
   AgentTransactions(JournalStore store, SessionContext context) {
     this.store = store;
@@ -42,7 +44,12 @@ final class AgentTransactions {
   <T> T in(JournalStore through, JournalName agent, Function<AgentTransaction, T> work) {
     AgentTransaction transaction =
         new AgentTransaction(
-            through, agent, context.time(), context.ids(), context.limits().longestAgentJournal());
+            through,
+            agent,
+            context.time(),
+            context.ids(),
+            context.limits().longestAgentJournal(),
+            deadSessions);
     running.put(transaction, agent);
     try {
       return work.apply(transaction);

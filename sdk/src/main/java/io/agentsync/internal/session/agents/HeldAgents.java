@@ -156,6 +156,11 @@ public final class HeldAgents {
     return heartbeats.held(agent).isPresent();
   }
 
+  /** Returns the registration by which this session holds an agent, without reading the store. */
+  public Optional<Registration> registration(JournalName agent) {
+    return heartbeats.held(agent);
+  }
+
   /** Returns the agents that this session holds, or is changing at the moment. */
   public Set<JournalName> inUse() {
     Set<JournalName> names = new HashSet<>(transactions.agents());

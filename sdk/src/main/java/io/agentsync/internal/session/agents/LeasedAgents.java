@@ -89,7 +89,12 @@ public final class LeasedAgents {
       batches.forEachExcept(
           profiles,
           made.keySet(),
-          (agent, profile) -> made.put(agent, held.hold(agent, Optional.empty(), profile)));
+          (agent, profile) -> {
+            made.put(agent, held.hold(agent, Optional.empty(), profile));
+            if (profiles.size() > 1) {
+              batches.adopt(agent);
+            }
+          });
       reserved.forEach(held::sendHeartbeats);
       return made;
     } catch (RuntimeException | Error e) {

@@ -7,6 +7,7 @@ import io.agentsync.internal.registry.AgentFailure;
 import io.agentsync.internal.registry.AgentLiveness;
 import io.agentsync.internal.registry.AgentRecord.Deregister;
 import io.agentsync.internal.registry.AgentState;
+import io.agentsync.internal.registry.Assignment;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.registry.SignsOfLife;
 import io.agentsync.internal.session.context.Ticker;
@@ -23,7 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -52,7 +53,7 @@ public final class AgentLives {
   private final Map<JournalName, Long> probesPaidAt = RecentlyUsed.map();
 
   private volatile @Nullable Unregistered unregistered;
-  private volatile Predicate<JournalName> own = agent -> false;
+  private volatile Function<JournalName, Optional<Registration>> own = agent -> Optional.empty();
 
   public AgentLives(JournalStore store, TimeSource time, Ticker ticker) {
     this.store = store;
@@ -60,9 +61,25 @@ public final class AgentLives {
     this.watched = new WatchedAgents(store, time, ticker, this);
   }
 
-  /** Names the agents that this session holds. */
-  public void recognizeOwn(Predicate<JournalName> held) {
+  /** Supplies the registrations of the agents that this session holds. */
+  public void recognizeOwn(Function<JournalName, Optional<Registration>> held) {
     own = held;
+  }
+
+  private boolean isOwnInJob(JournalName agent) {
+    return agent.space().inJob() && own.apply(agent).isPresent();
+  }
+
+  /**
+   * Returns whether this process has registered an agent of a job only to deliver to a gather. Such
+   * a worker cannot be lost while it is held, so a fan-out need not read its own workers.
+   */
+  boolean isOwnWorker(String agent, JournalName gather) {
+    return gather.space().inJob()
+        && own.apply(AgentJournals.at(gather, agent))
+            .flatMap(it -> it.profile().assignment())
+            .flatMap(Assignment::gather)
+            .equals(Optional.of(gather.id()));
   }
 
   JournalStore store() {
@@ -86,9 +103,9 @@ public final class AgentLives {
       return state.newest().map(newest -> new LastRegistration(newest, state.deregistered()));
     }
 
-    /** Returns the session that holds the agent. */
-    Optional<String> holder() {
-      return registration.session().filter(any -> deregistered.isEmpty());
+    /** Returns the registration, unless it has ended. */
+    Optional<Registration> current() {
+      return deregistered.isEmpty() ? Optional.of(registration) : Optional.empty();
     }
   }
 
@@ -159,11 +176,7 @@ public final class AgentLives {
     if (!needsProbe(agent, now)) {
       return;
     }
-    Registration held =
-        read(agent)
-            .filter(last -> last.deregistered().isEmpty())
-            .map(LastRegistration::registration)
-            .orElse(null);
+    Registration held = read(agent).flatMap(LastRegistration::current).orElse(null);
     if (held != null) {
       SignsOfLife signs = sessions.probe(held);
       observe(agent, held, signs, AgentLiveness.of(held, signs, now), now);
@@ -178,7 +191,7 @@ public final class AgentLives {
   /** Returns whether to read an agent. Otherwise, counts it as alive unless it was found dead. */
   private boolean needsProbe(JournalName agent, Moment now) {
     // Such an agent cannot die without this process, and a deregistration has a timestamp.
-    if (agent.space().inJob() && own.test(agent)) {
+    if (isOwnInJob(agent)) {
       return false;
     }
     if (mayProbe(agent, now)) {
@@ -250,8 +263,8 @@ public final class AgentLives {
           now);
     }
     // A fan-out's session can have thousands of heartbeats, and its own agents need none as proof.
-    boolean isOwn = agent.space().inJob() && own.test(agent);
-    SignsOfLife session = isOwn ? sessions.probe(newest) : sessions.of(agent.id(), newest);
+    SignsOfLife session =
+        isOwnInJob(agent) ? sessions.probe(newest) : sessions.of(agent.id(), newest);
     AgentLiveness liveness = AgentLiveness.of(newest, session, now);
     Observation observed = observe(agent, newest, session, liveness, now);
     AgentLife life;

@@ -215,7 +215,7 @@ final class LostAgentMonitor {
       Generation open, Duration grace, boolean failFast, OperationIds ids, Moment now) {
     follow(open);
     try {
-      Set<String> next = lives.watched().isActive() ? open.missing() : nextMissing(open);
+      Set<String> next = nextOf(open.missing());
       suspects.removeAll(next);
       suspects.addAll(gone(open, next, grace, failFast, now).keySet());
       suspects.retainAll(open.missing());
@@ -239,8 +239,9 @@ final class LostAgentMonitor {
     follow(open);
     List<Lose> lost = new ArrayList<>();
     try {
-      Set<String> next = lives.watched().isActive() ? open.missing() : nextMissing(open);
-      Map<String, Loss> gone = gone(open, next, grace, false, now);
+      Set<String> others = new HashSet<>(open.missing());
+      others.removeIf(worker -> lives.isOwnWorker(worker, name));
+      Map<String, Loss> gone = gone(open, nextOf(others), grace, false, now);
       // A child of the command may have taken over the worker's name, and have ended since.
       gone.keySet().removeIf(it -> open.supervisorOf(it).filter(lives::isAlive).isPresent());
       if (earlier.isPresent() && !gone.isEmpty()) {
@@ -309,8 +310,11 @@ final class LostAgentMonitor {
   }
 
   /** Returns the missing agents to check now. The next call continues with the following ones. */
-  private Set<String> nextMissing(Generation open) {
-    TreeSet<String> missing = new TreeSet<>(open.missing());
+  private Set<String> nextOf(Set<String> agents) {
+    if (lives.watched().isActive()) {
+      return agents;
+    }
+    TreeSet<String> missing = new TreeSet<>(agents);
     Set<String> next = new TreeSet<>();
     for (String agent : missing.tailSet(lastAsked, false)) {
       if (next.size() == MOST_AT_ONCE) {

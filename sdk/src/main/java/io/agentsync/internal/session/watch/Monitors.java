@@ -37,7 +37,14 @@ public final class Monitors {
   }
 
   public WaitCauses causesAt(JournalName point, LongSupplier spareNanos) {
-    return new WaitCauses(context, point, explainer, listeners, pointsInUse, spareNanos);
+    return new WaitCauses(
+        context,
+        point,
+        explainer,
+        listeners,
+        pointsInUse,
+        worker -> lives.isOwnWorker(worker, point),
+        spareNanos);
   }
 
   public GenerationMonitor monitorAt(

@@ -104,18 +104,22 @@ public final class WaitCauses {
    */
   private static final Duration TIME_TO_COLLECT = Duration.ofMinutes(10);
 
+  private static final CompletableFuture<?> NO_QUESTION = CompletableFuture.completedFuture(true);
+
   private final SessionContext context;
   private final JournalName point;
   private final JournalStore store;
   private final WaitExplainer explainer;
   private final CauseListeners listeners;
   private final IntSupplier pointsInUse;
+  private final Predicate<String> isOwnWorker;
   private final LongSupplier spareNanos;
   private @Nullable ToldCauses log;
   private String nonce = "";
   private @Nullable Moment askedAt;
   private Duration pause = FIRST;
   private @Nullable CompletableFuture<Answer> beforeDeadline;
+  private CompletableFuture<?> news = NO_QUESTION;
   private @Nullable Answer lastAwaited;
   private final GatherPace pace = new GatherPace();
   private boolean replayLogged;
@@ -127,6 +131,7 @@ public final class WaitCauses {
       WaitExplainer explainer,
       CauseListeners listeners,
       IntSupplier pointsInUse,
+      Predicate<String> isOwnWorker,
       LongSupplier spareNanos) {
     this.context = context;
     this.point = SyncSpaces.syncPoint(point);
@@ -134,6 +139,7 @@ public final class WaitCauses {
     this.explainer = explainer;
     this.listeners = listeners;
     this.pointsInUse = pointsInUse;
+    this.isOwnWorker = isOwnWorker;
     this.spareNanos = spareNanos;
   }
 
@@ -144,6 +150,7 @@ public final class WaitCauses {
       askedAt = now;
       pause = open.number() > MANY || pointsInUse.getAsInt() > MANY ? FIRST_OF_MANY : FIRST;
       log = null;
+      news = NO_QUESTION;
       cancelLastQuestion();
     }
     boolean due = awaited && askedAt.elapsedUntil(now).compareTo(pause) >= 0;
@@ -160,17 +167,25 @@ public final class WaitCauses {
       askedAt = now;
       pause = PAUSE;
     }
-    if (due && pace.allows(open)) {
+    if (due && news.isDone() && !isOnlyQueued(open) && pace.allows(open)) {
       ToldCauses logged = log == null ? new ToldCauses(point, this::log) : log;
       log = logged;
       Wait wait = Wait.of(point, open);
       Answer last = newest;
       Set<String> told = last != null && last.about().equals(wait) ? last.keys() : Set.of();
-      CompletableFuture<?> unused =
+      news =
           explainer
               .askForNews(wait, told)
               .thenAccept(answer -> tell(answer, logged, open instanceof Gather));
     }
+  }
+
+  /** There is no news about workers that are waiting for a thread of this very process. */
+  private boolean isOnlyQueued(Generation open) {
+    return open instanceof Gather gather
+        && !gather.missing().isEmpty()
+        && gather.missing().stream()
+            .allMatch(it -> gather.startOf(it).isEmpty() && isOwnWorker.test(it));
   }
 
   private void cancelLastQuestion() {

@@ -182,9 +182,9 @@ public final class WatchedAgents {
               }
             });
     SignsOfLifeReader sessions = new SignsOfLifeReader(store);
-    sessions.prefetch(
+    sessions.prefetchAgents(
         readable.values().stream()
-            .flatMap(it -> it.flatMap(LastRegistration::holder).stream())
+            .flatMap(it -> it.flatMap(LastRegistration::current).stream())
             .toList());
     readable.forEach(
         (agent, last) -> {

@@ -1,37 +1,30 @@
 package io.agentsync.internal.session.worker;
 
+import io.agentsync.internal.thread.LimitedPool;
 import io.agentsync.internal.thread.Threads;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.SynchronousQueue;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/**
- * The threads on which a session talks to a server. No task waits for another, so there are as many
- * threads as sync points that are being read at the moment.
- */
+/** The threads on which a session talks to a server. */
 final class BackgroundThreads implements Executor {
 
-  /** Long enough to reuse a thread for the next poll. */
-  private static final long IDLE_SECONDS = 10;
+  /** An engine combines concurrent requests, so this many sync points share a round trip. */
+  private static final int MOST_THREADS = 64;
 
   private final ScheduledThreadPoolExecutor timer = Threads.scheduler("agent-sync-time-limits");
-  private final ThreadPoolExecutor pool =
-      new ThreadPoolExecutor(
-          0,
-          Integer.MAX_VALUE,
-          IDLE_SECONDS,
-          TimeUnit.SECONDS,
-          new SynchronousQueue<>(),
-          task -> Threads.daemon("agent-sync-worker", task),
-          (task, closed) -> task.run());
+  private final LimitedPool pool = new LimitedPool("agent-sync-worker", MOST_THREADS);
 
-  /** Starts a task. After {@link #close}, runs it on the calling thread. */
+  /** Starts or queues a task. After {@link #close}, it may run on the calling thread. */
   @Override
   public void execute(Runnable task) {
     pool.execute(task);
+  }
+
+  /** Starts a task that ends an overdue call, and so must not wait behind slow reads. */
+  void executeUrgently(Runnable task) {
+    pool.executeUrgently(task);
   }
 
   /** Runs a task later. It must not block. */
@@ -42,6 +35,6 @@ final class BackgroundThreads implements Executor {
   /** Does not wait for reads in progress, which fail when the store is closed. */
   void close() {
     timer.shutdown();
-    pool.shutdown();
+    pool.close();
   }
 }

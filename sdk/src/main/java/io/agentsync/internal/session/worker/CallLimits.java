@@ -226,7 +226,7 @@ final class CallLimits {
     } else if (limit.expire(now)) {
       StoreException failure = recent == null ? tooSlow(limit, now) : recent;
       worker.noteFailure();
-      threads.execute(() -> end(call, limit, failure));
+      threads.executeUrgently(() -> end(call, limit, failure));
     }
   }
 
@@ -234,7 +234,9 @@ final class CallLimits {
     Arrive arrival = limit.arrival();
     try {
       if (arrival != null && limit.mustWithdraw()) {
-        Threads.await(LAST_APPEND, CompletableFuture.runAsync(() -> withdraw(arrival), threads));
+        Threads.await(
+            LAST_APPEND,
+            CompletableFuture.runAsync(() -> withdraw(arrival), threads::executeUrgently));
       }
     } finally {
       // Queued first, so that it precedes the caller's next call.

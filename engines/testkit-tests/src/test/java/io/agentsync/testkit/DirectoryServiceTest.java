@@ -1,0 +1,16 @@
+package io.agentsync.testkit;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("ci")
+class DirectoryServiceTest implements ServiceContract {
+
+  @TempDir Path directory;
+
+  @Override
+  public String location() {
+    return directory.resolve("store").toString();
+  }
+}
