@@ -1,5 +1,9 @@
 package io.agentsync;
 
+import io.agentsync.admin.JobAdmin.StoredWorkers;
+import io.agentsync.internal.naming.InputDigest;
+import io.agentsync.internal.naming.StoredNames;
+import io.agentsync.internal.naming.UnreadableInputException;
 import io.agentsync.internal.naming.WorkerNames;
 import io.agentsync.model.AgentConflictException;
 import io.agentsync.model.Arguments;
@@ -9,6 +13,7 @@ import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Names;
 import io.agentsync.model.ResultType;
 import io.agentsync.model.Timeouts;
+import io.agentsync.model.text.StoredPayload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -84,6 +89,7 @@ public final class FanOut<I extends @Nullable Object, T> {
   private final Set<String> passed = ConcurrentHashMap.newKeySet();
 
   private List<?> keys;
+  private boolean keyed;
   private boolean step;
   private Optional<Executor> executor = Optional.empty();
   private Optional<Duration> timeout = Optional.empty();
@@ -126,12 +132,18 @@ public final class FanOut<I extends @Nullable Object, T> {
    * Identifies each input by a key, such as its ID, which also begins the name of its worker.
    * Inputs with equal keys must be interchangeable.
    *
-   * <p>By default, an input is identified by its class and all of its fields. The order of a set or
-   * map counts, except in the JDK's unordered ones, such as {@code HashMap} and {@code Set.of}. Use
-   * a key if a worker modifies its input, or if the inputs contain something that differs after a
-   * restart or cannot be read, such as a timestamp, a lambda, a connection, or a class whose module
-   * is not open to {@code io.agentsync}. Without a key, they count as other inputs the next time:
-   * the fan-out gets {@code MISMATCH} or, if it has been reopened, repeats their work.
+   * <p>By default, an input is identified by its class and all of its fields, and a collection of
+   * the JDK by its elements, without its comparator. The order of a set or map counts, except in
+   * the JDK's unordered ones, such as {@code HashMap} and {@code Set.of}, and in the JDK's views of
+   * them. Use a key if a worker modifies its input, or if the inputs contain something that differs
+   * after a restart, such as the current time or a random ID. Without a key, they count as other
+   * inputs the next time: the fan-out gets {@code MISMATCH} or, if it has been reopened or is
+   * inside {@link SyncJob#resume}, repeats their work.
+   *
+   * <p>Also use a key if an input cannot be read: if it contains a lambda, a connection or a class
+   * whose module is not open to {@code io.agentsync}, or has more than 10,000,000 values, where a
+   * primitive array counts as one. Inside {@code resume}, such an input is refused. Elsewhere, it
+   * counts as another input after a restart.
    */
   public FanOut<I, T> keyedBy(Function<? super I, ?> key) {
     Arguments.require("key", key);
@@ -139,6 +151,7 @@ public final class FanOut<I extends @Nullable Object, T> {
         inputs.stream()
             .map(input -> Arguments.require("key of an input", key.apply(input)))
             .toList();
+    this.keyed = true;
     return this;
   }
 
@@ -276,12 +289,7 @@ public final class FanOut<I extends @Nullable Object, T> {
 
   private FanOutLead<T> newLead() throws InterruptedException {
     boolean replaces = step || job.isResumed();
-
-    Map<String, FanOutWork.Task> tasks = new LinkedHashMap<>();
-    for (String name : replaces ? lastingNames() : job.names.of(gatherId, keys)) {
-      int index = tasks.size();
-      tasks.put(name, new FanOutWork.Task(index, me -> worker.call(me, inputs.get(index))));
-    }
+    Map<String, FanOutWork.Task> tasks = tasks(replaces);
     SharedParts shared = job.view.gathers().shared;
     ResultCheck results = new ResultCheck(job.view.scope().inLog(gatherId), type, shared.results);
     FanOutLead<T> lead =
@@ -310,15 +318,55 @@ public final class FanOut<I extends @Nullable Object, T> {
     return lead;
   }
 
-  /** Returns names that the next run will find again, and whose stored results can be read. */
-  private List<String> lastingNames() {
+  /**
+   * Returns the work by worker, under the names that the gather already has for these inputs.
+   *
+   * @param replaces whether changed inputs and unreadable results get a new attempt
+   */
+  private Map<String, FanOutWork.Task> tasks(boolean replaces) {
+    List<StoredNames.Input> named = new ArrayList<>();
     for (Object key : keys) {
-      if (!WorkerNames.isRecognizable(key)) {
-        throw new InvalidRequestException(FanOutText.unrecognizable(gatherId, step, key));
+      InputDigest digest = replaces ? lastingDigest(key, named.size()) : job.names.digestAny(key);
+      named.add(new StoredNames.Input(digest, WorkerNames.label(gatherId, key)));
+    }
+    StoredWorkers stored = job.view.admin().job().workers(gatherId);
+    ParsableResults results =
+        new ParsableResults(job.view.scope().inLog(gatherId), type, stored.results());
+    StoredNames names =
+        new StoredNames(gatherId, stored.planned(), stored.results().keySet(), results::contains);
+
+    Map<String, FanOutWork.Task> tasks = new LinkedHashMap<>();
+    List<String> repeated = new ArrayList<>();
+    for (StoredNames.Worker each : names.workersFor(named, replaces)) {
+      int index = tasks.size();
+      FanOutWork.Block block = me -> worker.call(me, inputs.get(index));
+      if (each.copies() != null) {
+        StoredPayload result = results.of(each.copies());
+        block = me -> result;
+      }
+      tasks.put(each.name(), new FanOutWork.Task(index, block));
+      if (each.repeats() != null) {
+        repeated.add(each.repeats());
       }
     }
-    return new ReadableNames(
-            job.view.scope().inLog(gatherId), type, job.view.admin().job().results(gatherId))
-        .of(job.names.of(gatherId, keys));
+    results.warnOfRepeating(repeated);
+    return tasks;
+  }
+
+  private InputDigest lastingDigest(@Nullable Object key, int index) {
+    try {
+      return InputDigest.of(key);
+    } catch (UnreadableInputException e) {
+      String why = String.valueOf(e.getMessage());
+      InvalidRequestException refusal =
+          new InvalidRequestException(
+              step
+                  ? FanOutText.unrecognizableStep(gatherId, why)
+                  : FanOutText.unrecognizable(gatherId, index, keyed, why));
+      if (e.getCause() != null) {
+        refusal.addSuppressed(e.getCause());
+      }
+      throw refusal;
+    }
   }
 }

@@ -1,17 +1,21 @@
 package io.agentsync;
 
+import io.agentsync.internal.naming.WorkerNames;
 import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.model.SyncStatus;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Explains a changed fan-out in terms of its inputs, because its caller never names a worker. */
 final class FanOutText {
 
   private static final String USE_KEYS =
       "By default, an input is new if any of its fields has changed. To recognize inputs by an ID, use keyedBy from the first run on.";
+
+  private static final String UNRECOGNIZABLE =
+      "cannot be recognized in another run, so its work would be repeated every time.";
 
   static final String UNREADABLE =
       "To repeat only the workers whose stored results cannot be read, run the job again with the same ID, inside job.resume(...).";
@@ -29,23 +33,33 @@ final class FanOutText {
         .formatted(same, workers.size() - same, point.required().size() - same, USE_KEYS);
   }
 
-  static String unrecognizable(String gatherId, boolean step, @Nullable Object input) {
-    return "%s of \"%s\" (a %s) cannot be recognized in another run, so its work would be repeated every time. It contains something that cannot be read, such as a lambda, a connection or a class whose module is not open to io.agentsync. %s"
+  static String unrecognizable(String gatherId, int index, boolean keyed, String why) {
+    return "The %s at index %d of \"%s\" %s %s %s"
         .formatted(
-            step ? "The input" : "An input",
+            keyed ? "key of the input" : "input",
+            index,
             gatherId,
-            Objects.requireNonNull(input).getClass().getName(),
-            step
-                ? "Pass only the data that the result depends on."
+            UNRECOGNIZABLE,
+            why,
+            keyed
+                ? "Let keyedBy return plain data, such as an ID."
                 : "Identify the inputs with keyedBy.");
+  }
+
+  static String unrecognizableStep(String stepId, String why) {
+    return "The input of \"%s\" %s %s Pass only the data that the result depends on."
+        .formatted(stepId, UNRECOGNIZABLE, why);
   }
 
   static Optional<String> unusedResults(GatherSnapshot gather) {
     SyncStatus point = gather.status().point();
-    long count =
-        gather.firstResults().keySet().stream()
-            .filter(it -> !point.required().contains(it))
-            .count();
+    Set<String> stored = gather.firstResults().keySet();
+    Set<String> required = ids(point.required().stream());
+    Set<String> all = ids(Stream.concat(stored.stream(), point.required().stream()));
+    // A result that has a successor has been replaced.
+    Set<String> unused =
+        ids(stored.stream().filter(it -> !all.contains(WorkerNames.successorId(it))));
+    long count = unused.stream().filter(it -> !required.contains(it)).count();
     if (count == 0) {
       return Optional.empty();
     }
@@ -53,5 +67,9 @@ final class FanOutText {
         "%d stored %s no input of the fan-out \"%s\". %s"
             .formatted(
                 count, count == 1 ? "result matches" : "results match", point.syncId(), USE_KEYS));
+  }
+
+  private static Set<String> ids(Stream<String> names) {
+    return names.map(WorkerNames::idIn).collect(Collectors.toSet());
   }
 }

@@ -7,6 +7,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -69,6 +70,21 @@ class StepCommandTest {
     assertThat(step("echo b").out()).isEqualTo("b\n");
     assertThat(step("echo a").out()).isEqualTo("a\n");
     assertThat(runs()).isEqualTo(2);
+  }
+
+  @Test
+  @NeedsProc
+  @Tag("ci")
+  void job10_aCommandIsTheSameInputInAnyLocale() throws Exception {
+    for (String locale : List.of("C", "C.UTF-8")) {
+      ProcessBuilder builder =
+          new ProcessBuilder("sh", "-c", "\"$@\" \"$(printf 'caf\\303\\251')\"", "sh");
+      builder.directory(directory.toFile()).environment().put("LC_ALL", locale);
+      String[] step = {"step", "s", "--job", "j", "--", "sh", "-c", "echo >>runs"};
+      builder.command().addAll(Tool.command(directory.resolve("store"), step));
+      assertThat(builder.start().waitFor()).isZero();
+    }
+    assertThat(runs()).isEqualTo(1);
   }
 
   @Test

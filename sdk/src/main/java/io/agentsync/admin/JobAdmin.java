@@ -4,12 +4,16 @@ import io.agentsync.internal.diagnosis.GatherOutcomes;
 import io.agentsync.internal.follow.JobJournals;
 import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.follow.SyncPointReader;
+import io.agentsync.internal.inspect.GatherReader;
 import io.agentsync.internal.inspect.jobs.JobCanceling;
 import io.agentsync.internal.inspect.jobs.JobReopening;
 import io.agentsync.internal.inspect.jobs.JobResuming;
 import io.agentsync.internal.inspect.jobs.JobStages;
+import io.agentsync.internal.naming.InputDigest;
+import io.agentsync.internal.naming.StoredNames;
 import io.agentsync.internal.naming.WorkerNames;
 import io.agentsync.internal.session.StoreHandle;
+import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherPlan;
 import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.internal.syncpoint.ReopenOperation.Retry;
@@ -200,10 +204,20 @@ public final class JobAdmin {
    * Does the same for a step of the tool, and returns the names of its lead and its worker.
    *
    * @param input the texts that the step's result depends on
+   * @param formerInput the texts by which earlier releases identified the same input
    */
-  public StepAgents makeWayForStep(String gatherId, List<String> input, Duration timeout)
+  public StepAgents makeWayForStep(
+      String gatherId, List<String> input, List<String> formerInput, Duration timeout)
       throws InterruptedException {
-    String worker = new WorkerNames().of(Names.require("step ID", gatherId), List.of(input)).get(0);
+    StoredWorkers stored = workers(Names.require("step ID", gatherId));
+    StoredNames.Input only =
+        new StoredNames.Input(
+            InputDigest.ofTexts(input, formerInput), WorkerNames.label(gatherId, null));
+    String worker =
+        new StoredNames(gatherId, stored.planned(), stored.results().keySet(), any -> true)
+            .workersFor(List.of(only), false)
+            .get(0)
+            .name();
     makeWayFor(gatherId, new GatherPlan(Set.of(worker), 1, Optional.empty(), timeout));
     return new StepAgents(WorkerNames.ofLead(gatherId), worker);
   }
@@ -211,9 +225,24 @@ public final class JobAdmin {
   /** The lead and the only worker of a step. */
   public record StepAgents(String lead, String worker) {}
 
-  /** Returns the stored results of all workers that have ever succeeded at a gather. */
-  public Map<String, Optional<StoredPayload>> results(String gatherId) {
-    return resuming.results(gatherId);
+  /**
+   * The workers that a gather knows.
+   *
+   * @param planned the workers that the lead of the newest attempt has named
+   * @param results the results of all workers that have ever succeeded
+   */
+  public record StoredWorkers(Set<String> planned, Map<String, Optional<StoredPayload>> results) {}
+
+  /** Reads the workers of a gather, even if the job is in the history. */
+  public StoredWorkers workers(String gatherId) {
+    Gather newest =
+        new GatherReader(reopening.store(), time)
+            .newestAttempt(gather(gatherId), SyncPointJournals.KIND)
+            .orElse(null);
+    return newest == null
+        ? new StoredWorkers(Set.of(), Map.of())
+        : new StoredWorkers(
+            newest.plan().map(GatherPlan::workers).orElse(Set.of()), newest.allResults());
   }
 
   /** Returns the newest attempt of each gather that has been reopened. */

@@ -3,6 +3,7 @@ package io.agentsync.cli.invocation;
 import io.agentsync.internal.machine.OwnProcess;
 import java.io.File;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
@@ -68,11 +69,29 @@ public final class TypedArguments {
   }
 
   /**
-   * Returns words that differ whenever the bytes of two commands do.
+   * Returns words that differ whenever the bytes of two commands do. They are the same in an ASCII
+   * locale as in a UTF-8 locale.
    *
    * @throws CommandException if a part of the command is lost for good
    */
   public static List<String> identifying(List<String> command) {
+    List<String> words = inThisLocale(command);
+    if (words.equals(command)) {
+      return command;
+    }
+    List<String> decoded = new ArrayList<>();
+    for (byte[] word : typed(command)) {
+      String text = new String(word, StandardCharsets.UTF_8);
+      if (!Arrays.equals(word, text.getBytes(StandardCharsets.UTF_8))) {
+        return words;
+      }
+      decoded.add(text);
+    }
+    return decoded;
+  }
+
+  /** Like {@link #identifying}, but the words depend on what the locale can decode. */
+  public static List<String> inThisLocale(List<String> command) {
     return command.stream().anyMatch(TypedArguments::isLost) ? fromBytes(command) : command;
   }
 
@@ -94,18 +113,21 @@ public final class TypedArguments {
         .toList();
   }
 
-  private static List<String> fromBytes(List<String> command) {
+  private static List<byte[]> typed(List<String> command) {
     List<byte[]> typed = OwnProcess.ofPlatform().commandLine();
     if (typed.size() < command.size()) {
       refuseLost(command);
     }
+    return typed.subList(typed.size() - command.size(), typed.size());
+  }
+
+  private static List<String> fromBytes(List<String> command) {
     // Java can only hand on what it can read, so a shell puts the bytes together. It gets each word
     // by itself, since Linux limits the length of one argument.
-    List<byte[]> words = typed.subList(typed.size() - command.size(), typed.size());
     return inShell(
         "IFS=; eval \"set --$(printf \"$*\")\"; "
             + (envCanRun(command) ? "exec /usr/bin/env -- \"$@\"" : EXEC),
-        words.stream().map(TypedArguments::quote));
+        typed(command).stream().map(TypedArguments::quote));
   }
 
   private static List<String> inShell(String script, Stream<String> arguments) {

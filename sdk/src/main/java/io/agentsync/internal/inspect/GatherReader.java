@@ -2,6 +2,7 @@ package io.agentsync.internal.inspect;
 
 import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.follow.SyncPointReader;
+import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
@@ -26,6 +27,12 @@ public record GatherReader(JournalStore store, TimeSource time) {
 
   private Optional<GatherSnapshot> read(JournalName point, SyncPointJournals kind) {
     JournalName name = SyncSpaces.gather(point);
+    return newestAttempt(name, kind)
+        .map(gather -> GatherSnapshot.of(name.id(), name.space().run(), gather, time.now()));
+  }
+
+  /** Returns the newest attempt in the journal of a gather, even if it has been cleaned up. */
+  public Optional<Gather> newestAttempt(JournalName name, SyncPointJournals kind) {
     // Each fan-out asks for a gather that does not exist yet, which takes one request this way.
     StoreView view =
         name.space().inJob()
@@ -34,7 +41,6 @@ public record GatherReader(JournalStore store, TimeSource time) {
     return new SyncPointReader(kind, view.prefetch(List.of(name)))
         .read(name)
         .or(() -> new JournalHistory(kind, view).read(name).newest())
-        .flatMap(reading -> reading.state().gather())
-        .map(gather -> GatherSnapshot.of(name.id(), name.space().run(), gather, time.now()));
+        .flatMap(reading -> reading.state().gather());
   }
 }

@@ -1,245 +1,234 @@
 package io.agentsync.internal.naming;
 
-import java.io.File;
-import java.lang.reflect.Array;
-import java.lang.reflect.Field;
-import java.lang.reflect.InaccessibleObjectException;
-import java.lang.reflect.Modifier;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.URI;
-import java.net.URL;
-import java.nio.ByteBuffer;
-import java.nio.charset.Charset;
-import java.nio.file.FileSystems;
-import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import io.agentsync.internal.naming.InputNode.Value;
+import io.agentsync.internal.naming.InputReader.Unreadable;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Collection;
-import java.util.Comparator;
-import java.util.Currency;
-import java.util.Date;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.Hashtable;
-import java.util.HexFormat;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalDouble;
-import java.util.OptionalInt;
-import java.util.OptionalLong;
-import java.util.Properties;
-import java.util.Set;
-import java.util.UUID;
-import java.util.WeakHashMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Digests the contents of an input, so that the same input is recognized in another JVM. It reads
+ * The digest of an input's contents, by which the same input is recognized in another JVM. It reads
  * fields, because getters, JSON and {@code toString} may all omit what tells two inputs apart.
  *
  * <p>Equal inputs with different digests only repeat work, but different inputs with one digest get
- * a wrong result. Whatever cannot be read is therefore identified by its instance.
+ * a wrong result. Whatever cannot be read is therefore refused, or identified by its instance.
  */
-final class InputDigest {
+public final class InputDigest {
 
-  // These bound the stack and the time that a reference to a whole application can take.
-  private static final int DEEPEST = 64;
-  private static final int MOST_OBJECTS = 1_000_000;
+  private final String text;
+  private final Supplier<@Nullable String> former;
 
-  /** The JDK's implementations of these types print their whole value. */
-  private static final List<Class<?>> PRINTED =
-      List.of(
-          CharSequence.class,
-          Number.class,
-          Boolean.class,
-          Character.class,
-          UUID.class,
-          URI.class,
-          URL.class,
-          File.class,
-          Locale.class,
-          Currency.class,
-          Class.class,
-          Charset.class,
-          InetAddress.class,
-          InetSocketAddress.class,
-          OptionalInt.class,
-          OptionalLong.class,
-          OptionalDouble.class);
+  private InputDigest(String text, Supplier<@Nullable String> former) {
+    this.text = text;
+    this.former = former;
+  }
 
-  /** The order of these sets and maps, and of their views, means nothing and may vary. */
-  private static final Set<Class<?>> UNORDERED =
-      Set.of(
-          HashSet.class,
-          HashMap.class,
-          Hashtable.class,
-          Properties.class,
-          IdentityHashMap.class,
-          WeakHashMap.class,
-          ConcurrentHashMap.class,
-          Set.of().getClass().getNestHost());
-
-  private final Function<Object, String> instanceId;
-  private final IdentityHashMap<Object, Integer> ancestors = new IdentityHashMap<>();
-  private int objects;
-
-  private InputDigest(Function<Object, String> instanceId) {
-    this.instanceId = instanceId;
+  /** Digests an input, in time proportional to its size. */
+  public static InputDigest of(@Nullable Object input) throws UnreadableInputException {
+    return of(input, new InputReader(false, null));
   }
 
   /**
-   * Returns the digest of an input.
+   * Digests any input.
    *
    * @param instanceId returns an ID that no other object has in any JVM
    */
-  static String of(@Nullable Object input, Function<Object, String> instanceId) {
+  static InputDigest of(@Nullable Object input, Function<Object, String> instanceId) {
     try {
-      return new InputDigest(instanceId).digest(input);
-    } catch (RuntimeException | LinkageError unreadable) {
+      return of(input, new InputReader(false, instanceId));
+    } catch (UnreadableInputException e) {
       // Part of the input is unknown, so not even the same instance is sure to be the same input.
-      return ShortIds.random();
+      return new InputDigest(ShortIds.random(), () -> null);
     }
   }
 
-  /** Returns a digest of texts, in hexadecimal. */
-  static String hash(List<String> parts) {
+  private static InputDigest of(@Nullable Object input, InputReader reader)
+      throws UnreadableInputException {
+    Object root = new Walk(reader).read(input);
+    String text = root instanceof InputNode node ? CyclicDigest.byPaths(node) : (String) root;
+    boolean changed = text == null || reader.differsFromFormer();
+    return new InputDigest(
+        text == null ? CyclicDigest.byLinks((InputNode) root) : text,
+        () -> changed ? formerOf(input) : null);
+  }
+
+  /** Digests texts that earlier releases may have seen in another form. */
+  public static InputDigest ofTexts(List<String> texts, List<String> formerTexts) {
+    return new InputDigest(
+        of(texts, any -> ShortIds.random()).text,
+        () -> texts.equals(formerTexts) ? null : formerOf(formerTexts));
+  }
+
+  private static @Nullable String formerOf(@Nullable Object input) {
     try {
-      MessageDigest hash = MessageDigest.getInstance("SHA-256");
-      for (String part : parts) {
-        // An encoder would replace all lone surrogates with the same character.
-        ByteBuffer bytes = ByteBuffer.allocate(Integer.BYTES + Character.BYTES * part.length());
-        bytes.putInt(part.length()).asCharBuffer().put(part);
-        hash.update(bytes.rewind());
+      Object root = new Walk(new InputReader(true, null)).read(input);
+      return root instanceof InputNode node ? CyclicDigest.former(node) : (String) root;
+    } catch (UnreadableInputException e) {
+      return null;
+    }
+  }
+
+  String text() {
+    return text;
+  }
+
+  /**
+   * Returns the digest that earlier releases may have given this input instead, and no different
+   * input. This reads the input again, and can take a second if it has many cycles.
+   */
+  @Nullable String former() {
+    return former.get();
+  }
+
+  /** Reads an input depth first. It has its own stack, because a linked list can be very deep. */
+  private static final class Walk {
+
+    /** An object that takes less work than this is read again, rather than remembered. */
+    private static final int WORTH_REMEMBERING = 32;
+
+    private static final int CHARACTERS_PER_STEP = 64;
+    private static final int DEEPEST = 500_000;
+    private static final int MOST_FIELDS_SHOWN = 8;
+
+    /** A node whose parts are being read. */
+    private static final class Frame {
+      final InputNode node;
+      final Value source;
+      final long stepsBefore;
+      int next;
+
+      Frame(InputNode node, Value source, long stepsBefore) {
+        this.node = node;
+        this.source = source;
+        this.stepsBefore = stepsBefore;
       }
-      return HexFormat.of().formatHex(hash.digest());
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("Every JDK has SHA-256.", e);
     }
-  }
 
-  private String digest(@Nullable Object value) {
-    if (value == null) {
-      return "null";
-    }
-    Integer depth = ancestors.putIfAbsent(value, ancestors.size());
-    if (depth != null) {
-      return "cycle to " + depth;
-    }
-    if (ancestors.size() > DEEPEST || ++objects > MOST_OBJECTS) {
-      throw new IllegalArgumentException("The input is too large to compare.");
-    }
-    String digest = hash(parts(value));
-    ancestors.remove(value);
-    return digest;
-  }
+    private static final Value NO_SOURCE = new Value(null);
 
-  private List<String> parts(Object value) {
-    Class<?> type = value.getClass();
-    if (value instanceof Enum<?> constant) {
-      return List.of(constant.getDeclaringClass().getName(), constant.name());
-    }
-    if (value instanceof byte[] bytes) {
-      return List.of("bytes", HexFormat.of().formatHex(bytes));
-    }
-    if (type.isArray()) {
-      return List.of(
-          type.getName(),
-          inOrder(IntStream.range(0, Array.getLength(value)).mapToObj(i -> Array.get(value, i))));
-    }
-    if (value instanceof Path path) {
-      boolean local = path.getFileSystem().equals(FileSystems.getDefault());
-      return List.of("path", local ? path.toString() : path.toUri().toString());
-    }
-    if (isOfJdk(type)
-        && (type.getPackageName().equals("java.time")
-            || PRINTED.stream().anyMatch(it -> it.isInstance(value)))) {
-      return List.of(type.getName(), value.toString());
-    }
-    return withFields(value, contents(value));
-  }
+    private final InputReader reader;
+    private final TextHash hash = new TextHash();
+    private final List<Frame> stack = new ArrayList<>();
 
-  /** Returns what a container holds, whatever its class; empty for other objects. */
-  @SuppressWarnings("JavaUtilDate")
-  private List<String> contents(Object value) {
-    if (value instanceof Set<?> set) {
-      return List.of("set", members(set, set.stream()));
-    } else if (value instanceof Collection<?> list) {
-      return List.of("list", inOrder(list.stream()));
-    } else if (value instanceof Map<?, ?> map) {
-      return List.of(
-          "map",
-          members(
-              map, map.entrySet().stream().map(it -> Arrays.asList(it.getKey(), it.getValue()))));
-    } else if (value instanceof Map.Entry<?, ?> entry) {
-      return List.of("entry", digest(entry.getKey()), digest(entry.getValue()));
-    } else if (value instanceof Optional<?> optional) {
-      return List.of("optional", digest(optional.orElse(null)));
-    } else if (value instanceof Date date && date.getClass() == Date.class) {
-      return List.of("date", Long.toString(date.getTime()));
-    }
-    return List.of();
-  }
+    /** The digest of an object or, while it is being read or if it leads to a cycle, its node. */
+    private final IdentityHashMap<Object, Object> known = new IdentityHashMap<>();
 
-  private List<String> withFields(Object value, List<String> contents) {
-    boolean container = !contents.isEmpty();
-    List<String> parts = new ArrayList<>(contents);
-    // The class of a lambda has a name that may belong to another lambda in another JVM.
-    boolean complete = !value.getClass().isHidden() && (container || !isOfJdk(value.getClass()));
-    for (Class<?> type = value.getClass(); type != null; type = type.getSuperclass()) {
-      List<Field> fields = container && isOfJdk(type) ? List.of() : fieldsOf(type, container);
-      if (isOfJdk(type)) {
-        complete &= fields.isEmpty();
-        continue;
+    private long steps;
+    private int values;
+    private int depth;
+
+    Walk(InputReader reader) {
+      this.reader = reader;
+    }
+
+    /** Returns the digest of an input, or its node if it has a cycle. */
+    Object read(@Nullable Object input) throws UnreadableInputException {
+      Frame top = new Frame(InputNode.of(new Value(input)), NO_SOURCE, 0);
+      stack.add(top);
+      try {
+        while (top.next == 0) {
+          Frame frame = stack.get(stack.size() - 1);
+          if (frame.next < frame.node.parts.size()) {
+            readNextPart(frame);
+          } else {
+            finish(frame);
+          }
+        }
+      } catch (Unreadable e) {
+        throw new UnreadableInputException("%s %s.".formatted(place(), e.getMessage()), null);
+      } catch (RuntimeException | LinkageError e) {
+        throw new UnreadableInputException(
+            "%s threw %s while it was being read.".formatted(place(), e.getClass().getName()), e);
       }
-      parts.add(type.getName());
-      for (Field field : fields) {
-        try {
-          field.setAccessible(true);
-          parts.addAll(List.of(field.getName(), digest(field.get(value))));
-        } catch (IllegalAccessException | InaccessibleObjectException closed) {
-          complete = false;
+      return top.node.parts.get(0);
+    }
+
+    private void readNextPart(Frame frame) throws Unreadable, UnreadableInputException {
+      Object part = frame.node.parts.get(frame.next);
+      steps++;
+      if (part instanceof Value value) {
+        readValue(frame, value);
+      } else if (part instanceof InputNode elements) {
+        stack.add(new Frame(elements, NO_SOURCE, steps));
+      } else {
+        steps +=
+            part instanceof String text ? text.length() / CHARACTERS_PER_STEP : WORTH_REMEMBERING;
+        frame.next++;
+      }
+    }
+
+    private void readValue(Frame frame, Value value) throws Unreadable, UnreadableInputException {
+      Object object = value.object();
+      Object result = object == null ? "null" : known.get(object);
+      if (object == null || result != null) {
+        resolve(frame, value, result == null ? "null" : result);
+        return;
+      }
+      if (++values > InputReader.MOST_VALUES) {
+        throw new UnreadableInputException("It %s.".formatted(InputReader.TOO_LARGE), null);
+      }
+      if (++depth > DEEPEST) {
+        throw new UnreadableInputException(
+            "Its objects are nested more than 500,000 deep, which is the limit.", null);
+      }
+      InputNode node = reader.read(object);
+      known.put(object, node);
+      stack.add(new Frame(node, value, steps));
+    }
+
+    private void finish(Frame frame) {
+      InputNode node = frame.node;
+      boolean cyclic = false;
+      for (Object part : node.parts) {
+        cyclic |= part instanceof InputNode;
+      }
+      Object result = cyclic ? node : node.digest(node.parts, hash);
+      Object object = frame.source.object();
+      if (object != null) {
+        depth--;
+        // The reader has already hashed the elements of a primitive array, which took no steps.
+        if (cyclic
+            || object.getClass().isArray()
+            || steps - frame.stepsBefore > WORTH_REMEMBERING) {
+          known.put(object, result);
+        } else {
+          known.remove(object);
         }
       }
+      stack.remove(stack.size() - 1);
+      resolve(stack.get(stack.size() - 1), frame.source, result);
     }
-    if (!complete) {
-      parts.addAll(
-          List.of(
-              instanceId.apply(value), Integer.toString(value.hashCode()), String.valueOf(value)));
+
+    private static void resolve(Frame frame, Value value, Object result) {
+      frame.node.parts.set(frame.next++, result);
+      if (value.object() != null && result instanceof String) {
+        frame.node.digested++;
+      }
     }
-    return parts;
-  }
 
-  /** The transient fields of a container hold its elements again, in an order that may vary. */
-  private static List<Field> fieldsOf(Class<?> type, boolean container) {
-    int skipped = container ? Modifier.STATIC | Modifier.TRANSIENT : Modifier.STATIC;
-    return Arrays.stream(type.getDeclaredFields())
-        .filter(field -> (field.getModifiers() & skipped) == 0)
-        .sorted(Comparator.comparing(Field::getName))
-        .toList();
-  }
-
-  private String inOrder(Stream<?> elements) {
-    return hash(elements.map(this::digest).toList());
-  }
-
-  private String members(Object container, Stream<?> elements) {
-    return UNORDERED.contains(container.getClass().getNestHost())
-        ? hash(elements.map(this::digest).sorted().toList())
-        : "ordered " + inOrder(elements);
-  }
-
-  private static boolean isOfJdk(Class<?> type) {
-    ClassLoader loader = type.getClassLoader();
-    return loader == null || loader.equals(ClassLoader.getPlatformClassLoader());
+    /** Names the value that is being read, without the keys of maps, which may be secret. */
+    private String place() {
+      List<String> fields = new ArrayList<>();
+      for (Frame frame : stack) {
+        if (frame.next < frame.node.parts.size()
+            && frame.node.parts.get(frame.next) instanceof Value value
+            && !value.field().isEmpty()) {
+          fields.add(value.field());
+        }
+      }
+      if (fields.isEmpty()) {
+        return stack.size() == 1 ? "It" : "One of its elements";
+      }
+      String path =
+          fields.size() <= MOST_FIELDS_SHOWN
+              ? String.join(".", fields)
+              : String.join(".", fields.subList(0, MOST_FIELDS_SHOWN - 1))
+                  + "..."
+                  + fields.get(fields.size() - 1);
+      return "A value in its field \"%s\"".formatted(path);
+    }
   }
 }

@@ -4,9 +4,7 @@ import io.agentsync.model.Names;
 import io.agentsync.model.text.FanOutNames;
 import java.nio.file.Path;
 import java.text.Normalizer;
-import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -19,19 +17,15 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Names the agents of a job's fan-outs. A worker's name, such as {@code solar-power-7k2m9x4qhd0c},
- * ends in a digest of the gather's ID and the input, because results are stored by name. It does
- * not depend on the input's position. This class is thread-safe.
+ * Makes the parts of the names of a job's fan-outs. A worker's name, such as {@code
+ * solar-power-7k2m9x4qhd0c}, is a label and an ID. The label is only for people. The ID is a digest
+ * of the gather's ID and the input, and does not depend on the input's position. This class is
+ * thread-safe.
  */
 public final class WorkerNames {
 
-  /** The lead's record lists all names, and has to fit in 256 KiB. */
-  private static final int ROOM = 225_000;
-
-  /** The quotes and the comma around a name in that record. */
-  private static final int PUNCTUATION = 3;
-
-  public static final int MOST = ROOM / (ShortIds.LENGTH + PUNCTUATION);
+  /** The most inputs of a fan-out. Their IDs fit into the lead's record. */
+  public static final int MOST = 15_000;
 
   private static final int LONGEST_LABEL = 24;
   private static final Pattern ACCENTS = Pattern.compile("\\p{M}");
@@ -45,37 +39,44 @@ public final class WorkerNames {
     return Names.allowed(name) ? name : "lead-" + id(gatherId);
   }
 
-  /** Returns a different name for each input, even for duplicates. */
-  public List<String> of(String gatherId, List<?> inputs) {
-    int room =
-        Math.min(
-            LONGEST_LABEL, ROOM / Math.max(1, inputs.size()) - PUNCTUATION - ShortIds.LENGTH - 1);
-    Map<String, Integer> seen = new HashMap<>();
-    List<String> names = new ArrayList<>();
-    for (Object input : inputs) {
-      String digest =
-          InputDigest.of(input, it -> instances.computeIfAbsent(it, any -> ShortIds.random()));
-      String id = id(gatherId, digest, String.valueOf(seen.merge(digest, 1, Integer::sum)));
-      String label = words(text(input));
-      label = truncate(label.isEmpty() ? words(gatherId) : label, room);
-      names.add(label.isEmpty() || label.endsWith("-") ? label + id : label + "-" + id);
-    }
-    return List.copyOf(names);
+  /** Digests any input. Only this object recognizes the parts that cannot be read. */
+  public InputDigest digestAny(@Nullable Object input) {
+    return InputDigest.of(input, it -> instances.computeIfAbsent(it, any -> ShortIds.random()));
   }
 
-  /** Returns the name under which a worker repeats its work, because a success is final (G-5). */
-  public static String successorOf(String worker) {
-    return worker.substring(0, worker.length() - ShortIds.LENGTH) + id(worker);
+  /** Returns the words of a value that may be shown, or else the words of the gather's ID. */
+  public static String label(String gatherId, @Nullable Object value) {
+    String label = words(text(value));
+    return truncate(label.isEmpty() ? words(gatherId) : label, LONGEST_LABEL);
   }
 
-  /** Returns whether an input would get the same name in another JVM. */
-  public static boolean isRecognizable(@Nullable Object input) {
-    return InputDigest.of(input, any -> ShortIds.random())
-        .equals(InputDigest.of(input, any -> ShortIds.random()));
+  /** Returns a name with at most {@code room} characters of the label. */
+  static String name(String label, int room, String id) {
+    String start = truncate(label, room);
+    return start.isEmpty() || start.endsWith("-") ? start + id : start + "-" + id;
+  }
+
+  /**
+   * Returns the ID of an input's worker.
+   *
+   * @param occurrence tells equal inputs apart, and counts from 1
+   */
+  static String idOf(String gatherId, String digest, int occurrence) {
+    return id(gatherId, digest, String.valueOf(occurrence));
+  }
+
+  /** Returns the ID at the end of a name, or the whole name if it has none. */
+  public static String idIn(String name) {
+    return FanOutNames.hasDigest(name) ? name.substring(name.length() - ShortIds.LENGTH) : name;
+  }
+
+  /** Returns the ID under which a worker repeats its work, because a success is final (G-5). */
+  public static String successorId(String worker) {
+    return id(worker);
   }
 
   private static String id(String... parts) {
-    return ShortIds.of(HexFormat.fromHexDigitsToLong(InputDigest.hash(List.of(parts)), 0, 16));
+    return ShortIds.of(HexFormat.fromHexDigitsToLong(new TextHash().of(List.of(parts)), 0, 16));
   }
 
   /** Other objects may print differently in each JVM, or print a secret. */

@@ -36,7 +36,16 @@ class WorkerNamesTest {
   }
 
   private static String name(Object input) {
-    return new WorkerNames().of("g", List.of(input)).get(0);
+    return names(new WorkerNames(), "g", List.of(input)).get(0);
+  }
+
+  private static List<String> names(WorkerNames names, String gather, List<?> inputs) {
+    List<StoredNames.Input> named =
+        inputs.stream()
+            .map(it -> new StoredNames.Input(names.digestAny(it), WorkerNames.label(gather, it)))
+            .toList();
+    return new StoredNames(gather, Set.of(), Set.of(), any -> true)
+        .workersFor(named, false).stream().map(StoredNames.Worker::name).toList();
   }
 
   @Test
@@ -107,16 +116,16 @@ class WorkerNamesTest {
   void anUnreadableInputIsRecognizedByItsInstanceUntilItChanges() throws Exception {
     WorkerNames names = new WorkerNames();
     AtomicReference<String> input = new AtomicReference<>("a");
-    List<String> before = names.of("g", List.of(input));
+    List<String> before = names(names, "g", List.of(input));
 
-    assertThat(names.of("g", List.of(input))).isEqualTo(before);
+    assertThat(names(names, "g", List.of(input))).isEqualTo(before);
     input.set("b");
-    assertThat(names.of("g", List.of(input))).isNotEqualTo(before);
+    assertThat(names(names, "g", List.of(input))).isNotEqualTo(before);
   }
 
   @Test
   void twoFanOutsOfTheSameInputsShareNoName() throws Exception {
-    assertThat(new WorkerNames().of("h", List.of("a"))).doesNotContain(name("a"));
+    assertThat(names(new WorkerNames(), "h", List.of("a"))).doesNotContain(name("a"));
   }
 
   @Test
@@ -127,8 +136,10 @@ class WorkerNamesTest {
   @Test
   void theNamesOfTheLargestFanOutFitInTheLeadsRecord() throws Exception {
     List<String> names =
-        new WorkerNames()
-            .of("g", Collections.nCopies(WorkerNames.MOST, "a topic with a long title"));
+        names(
+            new WorkerNames(),
+            "g",
+            Collections.nCopies(WorkerNames.MOST, "a topic with a long title"));
 
     try (AgentSynchronizer sync = AgentSynchronizer.open("memory://" + UUID.randomUUID());
         SyncJob job = sync.job()) {

@@ -103,7 +103,11 @@ public final class StepCommand extends Subcommand<Integer> {
     while (true) {
       StepAgents agents;
       try (WaitingNotice unused = WaitingNotice.start(call, synchronizer, id)) {
-        agents = synchronizer.admin().job().makeWayForStep(id, input.texts(), limit);
+        agents =
+            synchronizer
+                .admin()
+                .job()
+                .makeWayForStep(id, input.texts(), input.formerTexts(), limit);
       }
       StepAttempt attempt = new StepAttempt(call, synchronizer, id, agents, input);
       Gathered<Object> gathered = attempt.await(limit).orElse(null);

@@ -63,6 +63,11 @@ final class StepInput implements AutoCloseable {
     return Stream.concat(Stream.of(digest), words.stream()).toList();
   }
 
+  /** Returns the texts of earlier releases, which depended on the locale. */
+  List<String> formerTexts() {
+    return Stream.concat(Stream.of(digest), TypedArguments.inThisLocale(command).stream()).toList();
+  }
+
   /** Prepares the command, which can read nothing but this input from its standard input. */
   ProcessBuilder builder() {
     return CommandRun.builder(call, command, false)

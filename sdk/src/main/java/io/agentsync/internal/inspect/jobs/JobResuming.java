@@ -3,7 +3,6 @@ package io.agentsync.internal.inspect.jobs;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.JobJournals;
 import io.agentsync.internal.follow.JournalReader;
-import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.registry.Ending;
 import io.agentsync.internal.registry.Stint;
@@ -25,12 +24,10 @@ import io.agentsync.model.report.ReopenReport;
 import io.agentsync.model.report.ReopenReport.Effect;
 import io.agentsync.model.report.ReopenReport.Item;
 import io.agentsync.model.text.Scope;
-import io.agentsync.model.text.StoredPayload;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** Prepares the gathers of a job for a program that is run again (JOB-10). */
@@ -99,11 +96,6 @@ public final class JobResuming {
     }
   }
 
-  /** Returns the stored results of all workers that have ever succeeded at a gather. */
-  public Map<String, Optional<StoredPayload>> results(String gatherId) {
-    return read(SyncPointJournals.KIND, gatherId).map(Gather::allResults).orElse(Map.of());
-  }
-
   /** Gives an open gather without a live lead a whole timeout again. */
   private boolean renewDeadline(Gather gather, String id, Duration whole) {
     Duration left = new DeadlineClock().untilNext(gather, time.now()).orElse(null);
@@ -149,11 +141,7 @@ public final class JobResuming {
   }
 
   private Optional<Gather> read(String gatherId) {
-    return read(SyncPointJournals.WITHOUT_PAYLOADS, gatherId);
-  }
-
-  private Optional<Gather> read(SyncPointJournals kind, String gatherId) {
-    return new SyncPointReader(kind, store).read(name(gatherId)).flatMap(it -> it.state().gather());
+    return new SyncPointReader(store).read(name(gatherId)).flatMap(it -> it.state().gather());
   }
 
   private JournalName name(String gatherId) {
