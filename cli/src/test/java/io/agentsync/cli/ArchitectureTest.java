@@ -57,6 +57,7 @@ class ArchitectureTest {
                 "mcp",
                 "invocation",
                 "help",
+                "runner",
                 "command.agent",
                 "command")
             .map("io.agentsync.cli."::concat)

@@ -1,5 +1,6 @@
 package io.agentsync.cli.invocation;
 
+import io.agentsync.model.Delivery;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -23,6 +24,15 @@ public enum ExitCode {
   ExitCode(int code, String meaning) {
     this.code = code;
     this.meaning = meaning;
+  }
+
+  /** Returns the exit code for the receipt of a delivery. */
+  public static ExitCode of(Delivery delivery) {
+    return switch (delivery.status()) {
+      case RECORDED, ALREADY_DELIVERED -> DONE;
+      case LATE, TOO_LARGE -> FINDINGS;
+      case UNEXPECTED -> UNKNOWN;
+    };
   }
 
   public int code() {

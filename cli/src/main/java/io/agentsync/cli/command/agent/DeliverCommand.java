@@ -9,6 +9,9 @@ import io.agentsync.cli.invocation.Subcommand;
 import io.agentsync.cli.live.JobReader;
 import io.agentsync.cli.render.DeliveryReport;
 import io.agentsync.cli.render.JobReceipt;
+import io.agentsync.cli.runner.Redelivery;
+import io.agentsync.cli.runner.SpooledText;
+import io.agentsync.cli.runner.TextSource;
 import io.agentsync.model.Delivery;
 import io.agentsync.model.StoreBusyException;
 import io.agentsync.model.StoreException;
@@ -92,10 +95,10 @@ public final class DeliverCommand extends Subcommand<ExitCode> {
     }
     Redelivery again = new Redelivery(call, id, worker);
     if (textFile.isPresent()) {
-      return codeOf(deliverText(worker, textFile.get(), again));
+      return ExitCode.of(deliverText(worker, textFile.get(), again));
     }
     Optional<Object> result = payload.map(this::read);
-    return codeOf(handIn(worker, result, () -> redelivery(again, result)));
+    return ExitCode.of(handIn(worker, result, () -> redelivery(again, result)));
   }
 
   private Delivery deliverText(String worker, String name, Redelivery again) {
@@ -208,13 +211,5 @@ public final class DeliverCommand extends Subcommand<ExitCode> {
       RejectedArrivals.record(call, id, agent, source.rejection());
       throw e;
     }
-  }
-
-  static ExitCode codeOf(Delivery delivery) {
-    return switch (delivery.status()) {
-      case RECORDED, ALREADY_DELIVERED -> ExitCode.DONE;
-      case LATE, TOO_LARGE -> ExitCode.FINDINGS;
-      case UNEXPECTED -> ExitCode.UNKNOWN;
-    };
   }
 }

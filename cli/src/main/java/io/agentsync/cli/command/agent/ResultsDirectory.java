@@ -8,6 +8,7 @@ import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.OutputFile;
 import io.agentsync.cli.render.GatherReport;
+import io.agentsync.cli.runner.TextSource;
 import io.agentsync.cli.text.JsonText;
 import io.agentsync.model.text.Payloads;
 import java.io.IOException;

@@ -9,6 +9,7 @@ import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.Subcommand;
 import io.agentsync.cli.render.GatherReport;
 import io.agentsync.cli.render.JobText;
+import io.agentsync.cli.runner.UnreadInput;
 import io.agentsync.cli.text.JsonText;
 import io.agentsync.model.Gathered;
 import io.agentsync.model.Names;

@@ -5,6 +5,8 @@ import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.OutputFile;
 import io.agentsync.cli.invocation.TypedArguments;
+import io.agentsync.cli.runner.CommandRun;
+import io.agentsync.cli.runner.TemporaryFiles;
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,4 +1,4 @@
-package io.agentsync.cli.command.agent;
+package io.agentsync.cli.runner;
 
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.internal.machine.InputPipe;
@@ -11,12 +11,12 @@ import java.util.List;
  * Deals with standard input that no command gets. Nothing is read here, because the input may
  * belong to a {@code while read} loop.
  */
-final class UnreadInput {
+public final class UnreadInput {
 
   private UnreadInput() {}
 
   /** Warns if a file or a pipe holds data for a step that has no {@code --stdin}. */
-  static void warnStep(Invocation call, String id) {
+  public static void warnStep(Invocation call, String id) {
     try {
       if (!call.inputIsTerminal() && call.input().available() > 0) {
         call.messages()
@@ -30,7 +30,7 @@ final class UnreadInput {
   }
 
   /** Lets the writer of a pipe finish, although exec has skipped or stopped its command. */
-  static void spareWriter(Invocation call) {
+  public static void spareWriter(Invocation call) {
     if (!(call.input() instanceof FileInputStream)) {
       return;
     }

@@ -1,4 +1,4 @@
-package io.agentsync.cli.command.agent;
+package io.agentsync.cli.runner;
 
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.OutputFile;
@@ -19,7 +19,7 @@ import java.util.Optional;
  * Text from a stream that cannot be read twice. It goes to a private file, which stays unless the
  * text is delivered. As much as can be delivered is also held in memory, in case the disk is full.
  */
-final class SpooledText {
+public final class SpooledText {
 
   /** Far more than any result, but endless output must not fill the disk. */
   static final int LARGEST_FILE = 16 * 1024 * 1024;
@@ -36,13 +36,13 @@ final class SpooledText {
    *
    * @param name names the stream in errors
    */
-  SpooledText(Invocation call, String name) throws IOException {
+  public SpooledText(Invocation call, String name) throws IOException {
     this.call = call;
     this.name = name;
     this.file = TemporaryFiles.forResult(call, ".txt");
   }
 
-  Path file() {
+  public Path file() {
     return file;
   }
 
@@ -63,7 +63,7 @@ final class SpooledText {
     }
   }
 
-  void appendAll(InputStream in) throws IOException {
+  public void appendAll(InputStream in) throws IOException {
     byte[] buffer = new byte[TextSource.LONGEST];
     for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
       append(Arrays.copyOf(buffer, count));
@@ -71,7 +71,7 @@ final class SpooledText {
   }
 
   /** See {@link TextSource#decode}. */
-  String read() {
+  public String read() {
     return TextSource.decode(head.toByteArray(), name);
   }
 
@@ -93,7 +93,7 @@ final class SpooledText {
   }
 
   /** Says how to deliver the text later. */
-  String redelivery(Redelivery again) {
+  public String redelivery(Redelivery again) {
     return writeError.isEmpty() ? again.ofTextFile(file) : again.ofPipedText();
   }
 
@@ -102,7 +102,7 @@ final class SpooledText {
    *
    * @param lastResort receives the text if the file could not be written
    */
-  void settle(String worker, boolean delivered, OutputStream lastResort) {
+  public void settle(String worker, boolean delivered, OutputStream lastResort) {
     if (delivered || isBlank()) {
       delete();
     } else if (writeError.isEmpty()) {

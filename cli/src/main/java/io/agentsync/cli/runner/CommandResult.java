@@ -1,4 +1,4 @@
-package io.agentsync.cli.command.agent;
+package io.agentsync.cli.runner;
 
 import io.agentsync.cli.invocation.CommandException;
 import java.io.IOException;
@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 /**
  * Where the command of {@code exec} leaves its result. The methods are in the order of their use.
  */
-interface CommandResult extends AutoCloseable {
+public interface CommandResult extends AutoCloseable {
 
   /** For a command whose exit code is all that counts. */
   CommandResult NONE =

@@ -1,4 +1,4 @@
-package io.agentsync.cli.command.agent;
+package io.agentsync.cli.runner;
 
 import java.util.ArrayList;
 import java.util.List;

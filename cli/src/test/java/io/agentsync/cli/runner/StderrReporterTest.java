@@ -1,4 +1,4 @@
-package io.agentsync.cli.command.agent;
+package io.agentsync.cli.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.agentsync.cli.command.agent;
+package io.agentsync.cli.runner;
 
 import io.agentsync.cli.invocation.CommandException;
 import java.io.BufferedInputStream;
@@ -11,10 +11,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
 /** Reads a result that is text. The text is UTF-8 in every locale, and is never altered. */
-final class TextSource {
+public final class TextSource {
 
   /** No longer text fits into a delivery. The exact limit is checked when it is encoded. */
-  static final int LONGEST = 256 * 1024;
+  public static final int LONGEST = 256 * 1024;
 
   private TextSource() {}
 
@@ -23,7 +23,7 @@ final class TextSource {
    *
    * @throws CommandException if it cannot be read, or is no valid result
    */
-  static String read(Path file, String name) {
+  public static String read(Path file, String name) {
     try (InputStream in = new BufferedInputStream(new FileInputStream(file.toFile()))) {
       return decode(in.readNBytes(LONGEST + 1), name);
     } catch (IOException e) {

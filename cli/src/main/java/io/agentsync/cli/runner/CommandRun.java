@@ -1,4 +1,4 @@
-package io.agentsync.cli.command.agent;
+package io.agentsync.cli.runner;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.SynchronizedAgentRegistry;
@@ -31,10 +31,10 @@ import java.util.function.Consumer;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** Runs a command once for {@code exec} or {@code step}, as an agent until it exits. */
-final class CommandRun {
+public final class CommandRun {
 
   /** What becomes of a command after this process has passed a signal on to it. */
-  enum AfterSignal {
+  public enum AfterSignal {
     /** The command decides when it ends, and its exit counts like any other. */
     RECORD_EXIT,
     /** The command is stopped, and nothing is delivered, so that another process can take over. */
@@ -47,7 +47,7 @@ final class CommandRun {
    * @param gatherId the gather that receives the result
    * @param killAfter the time between SIGTERM and SIGKILL
    */
-  record Settings(
+  public record Settings(
       String agent,
       String role,
       Set<String> capabilities,
@@ -73,7 +73,7 @@ final class CommandRun {
   private Optional<ExecWorker> worker = Optional.empty();
   private boolean wasStopped;
 
-  CommandRun(
+  public CommandRun(
       Invocation call,
       AgentSynchronizer synchronizer,
       Settings settings,
@@ -94,7 +94,7 @@ final class CommandRun {
    *
    * @param showsOutput whether it will write to the standard output of this process
    */
-  static ProcessBuilder builder(Invocation call, List<String> command, boolean showsOutput) {
+  public static ProcessBuilder builder(Invocation call, List<String> command, boolean showsOutput) {
     List<String> words =
         InheritedDescriptors.passedTo(
             TypedArguments.starting(command), showsOutput, call.messages()::printError);
@@ -106,7 +106,7 @@ final class CommandRun {
    *
    * @throws CommandException if the command is not needed, or is already running as this worker
    */
-  int run(ProcessBuilder builder) throws InterruptedException {
+  public int run(ProcessBuilder builder) throws InterruptedException {
     try (SignalHandlers unused = SignalHandlers.forwardingTo(started, this::signaled)) {
       SynchronizedAgentRegistry registry = synchronizer.registry();
       worker =
@@ -152,27 +152,27 @@ final class CommandRun {
   }
 
   /** Runs an action as soon as the command has been started. */
-  void afterStart(Runnable action) {
+  public void afterStart(Runnable action) {
     CompletableFuture<Void> unused = started.thenRun(action);
   }
 
   /** Returns the first signal that this process received during the run, such as {@code INT}. */
-  Optional<String> signal() {
+  public Optional<String> signal() {
     return signal.isDone() ? Optional.of(signal.join()) : Optional.empty();
   }
 
   /** Returns whether the command was stopped because its job no longer needed it. */
-  boolean wasStopped() {
+  public boolean wasStopped() {
     return wasStopped;
   }
 
   /** See {@link ExecWorker#couldNotDeliver}. */
-  boolean couldNotDeliver() {
+  public boolean couldNotDeliver() {
     return worker.filter(ExecWorker::couldNotDeliver).isPresent();
   }
 
   /** Suggests another command if the program was not found, and looks like a whole command line. */
-  void explainShellSyntax(CommandSpec spec, List<String> command) {
+  public void explainShellSyntax(CommandSpec spec, List<String> command) {
     String program = command.get(0);
     if (started.isDone()
         && started.join().exitValue() == NOT_FOUND

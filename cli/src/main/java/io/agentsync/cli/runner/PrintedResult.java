@@ -1,4 +1,4 @@
-package io.agentsync.cli.command.agent;
+package io.agentsync.cli.runner;
 
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.Invocation;
@@ -12,7 +12,7 @@ import java.util.function.Consumer;
  * The result of {@code exec --stdout} or {@code step}. The output of a command that was stopped or
  * sent a signal is never a result, because half of a text looks no different from a whole one.
  */
-final class PrintedResult implements CommandResult {
+public final class PrintedResult implements CommandResult {
 
   private static final Duration OTHER_WRITERS = Duration.ofSeconds(2);
 
@@ -39,12 +39,12 @@ final class PrintedResult implements CommandResult {
     this.ofStep = ofStep;
   }
 
-  static PrintedResult ofExec(Invocation call, String agent) {
+  public static PrintedResult ofExec(Invocation call, String agent) {
     return new PrintedResult(call, agent, false);
   }
 
   /** A step's result may be blank, and what is not delivered never reaches standard output. */
-  static PrintedResult ofStep(Invocation call, String agent) {
+  public static PrintedResult ofStep(Invocation call, String agent) {
     return new PrintedResult(call, agent, true);
   }
 

@@ -1,4 +1,4 @@
-package io.agentsync.cli.command.agent;
+package io.agentsync.cli.runner;
 
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.model.AgentSyncException;
@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Learns the error of the command of {@code exec} from what it has printed. */
-final class ExecStderr implements AutoCloseable {
+public final class ExecStderr implements AutoCloseable {
 
   private static final Duration OTHER_WRITERS = Duration.ofMillis(500);
   private static final Duration AFTER_A_STOP = Duration.ofSeconds(2);
@@ -29,7 +29,7 @@ final class ExecStderr implements AutoCloseable {
    *
    * @param output supplies the end of the standard output, or nothing if that is not captured
    */
-  ExecStderr(Invocation call, Supplier<String> output) {
+  public ExecStderr(Invocation call, Supplier<String> output) {
     this.call = call;
     this.output = output;
   }

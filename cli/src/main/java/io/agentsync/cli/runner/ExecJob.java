@@ -1,4 +1,4 @@
-package io.agentsync.cli.command.agent;
+package io.agentsync.cli.runner;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.invocation.CommandException;
@@ -21,12 +21,12 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /** Keeps the command of {@code exec} from running when its job no longer needs it (JOB-6). */
-final class ExecJob {
+public final class ExecJob {
 
   /** Short enough to keep the agent from being considered late, which happens after 30 seconds. */
   static final long HEARTBEAT_SECONDS = 20;
 
-  static final Duration KILL_AFTER = Duration.ofSeconds(5);
+  public static final Duration KILL_AFTER = Duration.ofSeconds(5);
 
   private final Invocation call;
   private final AgentSynchronizer synchronizer;

@@ -1,4 +1,4 @@
-package io.agentsync.cli.command.agent;
+package io.agentsync.cli.runner;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.Gathers;
@@ -224,7 +224,7 @@ final class ExecWorker {
       return ExecJob.codeOf(late.get());
     }
     call.messages().printError(delivery.message());
-    return DeliverCommand.codeOf(delivery);
+    return ExitCode.of(delivery);
   }
 
   private static String describe(int exitCode) {

@@ -1,4 +1,4 @@
-package io.agentsync.cli.command.agent;
+package io.agentsync.cli.runner;
 
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.OutputFile;
@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Creates temporary files and directories that only this user can read. */
-final class TemporaryFiles {
+public final class TemporaryFiles {
 
   private interface Creation {
     Path in(Path folder) throws IOException;
@@ -19,7 +19,7 @@ final class TemporaryFiles {
     return create(call, folder -> Files.createTempFile(folder, "agent-sync-result-", suffix));
   }
 
-  static Path forInput(Invocation call) throws IOException {
+  public static Path forInput(Invocation call) throws IOException {
     return create(call, folder -> Files.createTempFile(folder, "agent-sync-input-", ""));
   }
 

@@ -1,4 +1,4 @@
-package io.agentsync.cli.command.agent;
+package io.agentsync.cli.runner;
 
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.text.JsonText;
@@ -9,21 +9,21 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Gives the command that makes up for a delivery that has failed. */
-record Redelivery(Invocation call, String id, String worker) {
+public record Redelivery(Invocation call, String id, String worker) {
 
-  String withoutResult() {
+  public String withoutResult() {
     return command("");
   }
 
-  String ofFailure(String reason) {
+  public String ofFailure(String reason) {
     return command(" --fail=" + ShellWord.of(reason));
   }
 
-  String ofFile(Path file) {
+  public String ofFile(Path file) {
     return command(" --payload " + ShellWord.of("@" + file.toAbsolutePath()));
   }
 
-  String ofTextFile(Path file) {
+  public String ofTextFile(Path file) {
     return command(" --text-file " + ShellWord.of(file.toAbsolutePath().toString()));
   }
 
@@ -32,7 +32,7 @@ record Redelivery(Invocation call, String id, String worker) {
   }
 
   /** Saves a result that is in no file, because a pipe cannot be read a second time. */
-  String ofUnsaved(Object result) {
+  public String ofUnsaved(Object result) {
     String json = JsonText.write(result);
     try {
       return ofFile(Files.writeString(TemporaryFiles.forResult(call, ".json"), json));

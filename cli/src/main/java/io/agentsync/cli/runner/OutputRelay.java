@@ -1,4 +1,4 @@
-package io.agentsync.cli.command.agent;
+package io.agentsync.cli.runner;
 
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.internal.machine.Pipes;
