@@ -31,6 +31,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -75,6 +76,12 @@ public final class Gathering<T> {
 
   private static final Logger LOG = LoggerFactory.getLogger(Gathering.class);
 
+  /** The time beyond a worker's timeout for which a gather outlasts a lead that renews it. */
+  private static final Duration MARGIN = Duration.ofSeconds(30);
+
+  /** The longest timeout that a record can hold. */
+  private static final Duration LONGEST = Duration.ofDays(3650);
+
   private final Gathers gathers;
   private final JournalName name;
   private final String lead;
@@ -88,6 +95,7 @@ public final class Gathering<T> {
   private Optional<ResultStream> stream = Optional.empty();
   private Optional<Integer> quorum = Optional.empty();
   private Optional<Duration> retryGrace = Optional.empty();
+  private Optional<Duration> eachWithin = Optional.empty();
   private boolean failFast;
   private boolean noWorkers;
   private boolean resumes;
@@ -188,6 +196,18 @@ public final class Gathering<T> {
    */
   public Gathering<T> within(Duration timeout) {
     options.timeout(timeout);
+    this.eachWithin = Optional.empty();
+    return this;
+  }
+
+  /**
+   * Keeps the gather from timing out for as long as this lead is waiting (G-16). The caller has to
+   * enforce the timeout of each worker. This replaces an earlier call of {@link #within}.
+   */
+  Gathering<T> withoutCountingQueue(Duration each) {
+    Duration limit = Timeouts.require(each);
+    options.timeout(Collections.min(List.of(limit.plus(MARGIN), LONGEST)));
+    this.eachWithin = Optional.of(limit);
     return this;
   }
 
@@ -443,7 +463,7 @@ public final class Gathering<T> {
       throw new InvalidRequestException(
           "A gather cannot have both a quorum and a minimum. Use quorum to stop at the first results, or atLeast to wait for the other workers too.");
     }
-    EndRules rules = new EndRules(quorum.isPresent(), failFast, retryGrace);
+    EndRules rules = new EndRules(quorum.isPresent(), failFast, retryGrace, eachWithin);
     return new GatherPlan(workers, count, quorum.or(() -> atLeast), timeout, rules);
   }
 

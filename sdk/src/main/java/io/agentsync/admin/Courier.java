@@ -79,6 +79,7 @@ public final class Courier {
   private final Consumer<String> notes;
   private final DeliveryRetries retries;
   private boolean expectsReplay;
+  private Optional<String> displayName = Optional.empty();
 
   /**
    * Creates a courier that retries for ten minutes, or until the gather's deadline if that is
@@ -101,7 +102,15 @@ public final class Courier {
 
   /** Returns a courier that retries only for the given time, whatever the deadline. */
   public Courier within(Duration limit) {
-    return new Courier(route, worker, notes, Optional.of(limit)).expectingReplay(expectsReplay);
+    Courier limited = new Courier(route, worker, notes, Optional.of(limit));
+    limited.displayName = displayName;
+    return limited.expectingReplay(expectsReplay);
+  }
+
+  /** Sets the {@linkplain FreeText#displayName display name} that a start records, unless blank. */
+  public Courier shownAs(String name) {
+    displayName = name.isBlank() ? Optional.empty() : Optional.of(FreeText.displayName(name));
+    return this;
   }
 
   /** Says whether skipped work is normal, as it is inside {@code resume}, and needs no warning. */
@@ -112,14 +121,17 @@ public final class Courier {
 
   /** Records the worker's start. This is not retried, because no work can be lost yet. */
   public Delivery start() {
-    return route
-        .arrivals()
-        .attempt(id, worker, () -> record(DeliverOperation.of(worker, scope, Optional.empty())));
+    return route.arrivals().attempt(id, worker, () -> record(startOperation()));
+  }
+
+  private DeliverOperation startOperation() {
+    return DeliverOperation.of(worker, scope, Optional.empty()).shownAs(displayName);
   }
 
   /** Records the start of a worker that lives as long as this process (G-6). */
   public Delivery startSupervised() {
-    return record(DeliverOperation.supervisedStart(worker, scope, route.handle().session().id()));
+    String session = route.handle().session().id();
+    return record(DeliverOperation.supervisedStart(worker, scope, session).shownAs(displayName));
   }
 
   /** Returns whether the gather is over, and a cleanup has taken its job off the current ones. */
@@ -156,11 +168,7 @@ public final class Courier {
     Route route = couriers.get(0).route;
     StoreSession session = route.handle().session();
     List<Receipt> receipts =
-        session.runAll(
-            route.gather(),
-            couriers.stream()
-                .map(it -> DeliverOperation.of(it.worker, it.scope, Optional.empty()))
-                .toList());
+        session.runAll(route.gather(), couriers.stream().map(Courier::startOperation).toList());
     return IntStream.range(0, couriers.size())
         .mapToObj(i -> couriers.get(i).started(session, receipts.get(i)))
         .toList();

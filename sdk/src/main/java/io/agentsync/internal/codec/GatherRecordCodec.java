@@ -51,6 +51,7 @@ public final class GatherRecordCodec {
               in.agent("agent"),
               in.optionalId("session"),
               in.optionalFlag("inJob"),
+              in.optionalText("displayName"),
               in.moment());
       case "deliver" ->
           new Deliver(
@@ -125,7 +126,8 @@ public final class GatherRecordCodec {
           new EndRules(
               in.optionalFlag("quorum"),
               in.optionalFlag("failFast"),
-              in.optionalTimeout("retryGraceMillis")));
+              in.optionalTimeout("retryGraceMillis"),
+              in.optionalTimeout("eachWithinMillis")));
     } catch (InvalidRequestException e) {
       throw new DamagedRecordException("has an invalid plan: " + e.getMessage());
     }
@@ -134,7 +136,7 @@ public final class GatherRecordCodec {
   static void write(FieldWriter out, GatherRecord record) {
     if (record instanceof Start it) {
       begin(out, "start", it).put("agent", it.agent()).put("session", it.supervisor());
-      out.putIfTrue("inJob", it.inJob());
+      out.putIfTrue("inJob", it.inJob()).put("displayName", it.displayName());
     } else if (record instanceof Deliver it) {
       begin(out, "deliver", it).put("agent", it.agent()).put("payload", it.payload());
       if (it.bytes() > 0) {
@@ -153,6 +155,7 @@ public final class GatherRecordCodec {
       EndRules rules = plan.endRules();
       out.putIfTrue("quorum", rules.quorum()).putIfTrue("failFast", rules.failFast());
       out.put("retryGraceMillis", rules.retryGrace().map(Duration::toMillis));
+      out.put("eachWithinMillis", rules.eachWithin().map(Duration::toMillis));
     } else if (record instanceof Lose it) {
       begin(out, "lose", it, it.attempt()).put("agent", it.agent());
       out.put("start", it.start()).put("reason", it.reason());

@@ -197,6 +197,7 @@ public final class SyncRecordCodec {
               in.duration("byMillis"),
               in.text("actor"),
               in.optionalText("reason"),
+              in.optionalFlag("renewal"),
               in.moment());
       case "timeout" ->
           new Timeout(
@@ -296,7 +297,7 @@ public final class SyncRecordCodec {
     } else if (record instanceof Extend it) {
       begin(out, "extend", it.op(), it.generation(), it.nonce());
       out.put("deadline", it.judged()).putIfTrue("overdue", it.overdue());
-      out.put("byMillis", it.by().toMillis());
+      out.put("byMillis", it.by().toMillis()).putIfTrue("renewal", it.renewal());
       out.put("actor", it.actor()).put("reason", it.reason()).at(it.at());
     } else if (record instanceof Timeout it) {
       begin(out, "timeout", it.op(), it.generation(), it.nonce());

@@ -56,6 +56,7 @@ public final class FailedWaits {
    * @param occasion what has ended
    * @param uncollected whether it is a gather whose outcome no lead has received (G-9)
    * @param nextAttempt what repeats it, if it is a gather in a job
+   * @param renewed whether it is a gather whose lead was renewing the deadline (G-16)
    */
   public record Failure(
       SyncStatus point,
@@ -64,7 +65,8 @@ public final class FailedWaits {
       RootCause root,
       CauseText.Occasion occasion,
       boolean uncollected,
-      Action nextAttempt) {
+      Action nextAttempt,
+      boolean renewed) {
 
     public Failure {
       root = occasion == CauseText.Occasion.ENDED_BARRIER ? root : root.inGather(point.syncId());
@@ -97,7 +99,8 @@ public final class FailedWaits {
           ended instanceof Gather gather && scope.isJob()
               ? Action.nextAttempt(
                   scope, GatherSnapshot.status(syncId, scope.run(), gather, end.at()))
-              : new Action.Manual());
+              : new Action.Manual(),
+          ended.asGather().flatMap(Gather::eachWithin).isPresent());
     }
 
     /** Returns the cause as its agents get it: without the outcome, which they know. */
@@ -135,7 +138,7 @@ public final class FailedWaits {
     CauseText text(CauseText.Occasion purpose, Optional<Duration> ownPause) {
       boolean failed = point.state() == SyncState.ERROR && !(root.reason() instanceof Canceled);
       Severity severity = failed ? Severity.ERROR : Severity.INFO;
-      return new CauseText(root, severity, scope, due, purpose, ownPause, nextAttempt);
+      return new CauseText(root, severity, scope, due, purpose, ownPause, nextAttempt, renewed);
     }
 
     private Set<String> responsible() {

@@ -258,7 +258,8 @@ public record GatherOutcomes(GatherSnapshot gather, Scope scope, Audience audien
         root,
         Failure.ofAttempt(gather.reopened()),
         !gather.status().collected(),
-        nextAttempt());
+        nextAttempt(),
+        gather.renewed());
   }
 
   private SyncStatus point() {

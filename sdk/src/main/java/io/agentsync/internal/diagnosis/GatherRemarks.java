@@ -116,6 +116,12 @@ record GatherRemarks(Facts facts, GatherSnapshot snapshot, GatherStatus gather, 
         .anyMatch(it -> StoredReasons.ofDelivery(it.message()) instanceof ResultTooLarge)) {
       return EndedAgentText.DELIVER_A_PATH + ", and " + again;
     }
+    int limited = JournalCauses.rateLimited(gather).size();
+    if (limited > 0) {
+      return EndedAgentText.FEWER_AT_A_TIME
+          + (limited < failures.size() ? ", fix the other errors, and " : ", and ")
+          + (gather.point().open() ? "run the job again after the gather has ended" : again);
+    }
     if (!gather.point().open()) {
       return "the gather has ended, so " + again;
     }

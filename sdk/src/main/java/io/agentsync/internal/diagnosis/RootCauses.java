@@ -10,6 +10,7 @@ import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.Busy;
 import io.agentsync.internal.diagnosis.reason.Timing;
 import io.agentsync.internal.diagnosis.reason.Traits.Trait;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.AwaitingThread;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.UnnamedWorkers;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Deadlock;
 import io.agentsync.internal.diagnosis.rules.Absence;
@@ -22,10 +23,13 @@ import io.agentsync.internal.diagnosis.text.CauseText;
 import io.agentsync.internal.diagnosis.text.OtherAgentsText;
 import io.agentsync.internal.diagnosis.text.Remedies;
 import io.agentsync.internal.syncpoint.CauseFacts.Wait;
+import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
+import io.agentsync.model.Moment;
 import io.agentsync.model.Severity;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.Action;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.text.Phrases;
 import java.time.Duration;
@@ -174,13 +178,9 @@ public final class RootCauses {
    */
   public List<Explanation> pauses(String syncId) {
     Instant began = point(syncId).now().minus(ProgressRules.NOTEWORTHY_PAUSE);
-    Outlook least =
-        point(syncId).now().isBefore(halfTime(status(syncId)))
-            ? Outlook.BLOCKED
-            : Outlook.SLOW_OR_HUNG;
     return rootsAt(syncId, false)
         .filter(root -> root.severity() == Severity.INFO)
-        .filter(root -> outlook(root).compareTo(least) >= 0)
+        .filter(root -> outlook(root).compareTo(leastToLog(root, point(syncId))) >= 0)
         .filter(root -> root.cause().reason().work().progress().filter(began::isAfter).isPresent())
         // A measured standstill says more than a wait that may hide progress.
         .sorted(
@@ -190,8 +190,53 @@ public final class RootCauses {
         .toList();
   }
 
+  private static Outlook leastToLog(Root root, Facts at) {
+    boolean late = halfTimes(at, involved(root.where())).anyMatch(it -> !at.now().isBefore(it));
+    return late ? Outlook.SLOW_OR_HUNG : Outlook.BLOCKED;
+  }
+
+  private static Set<String> involved(WaitRoot where) {
+    Set<String> agents = new HashSet<>(where.agents());
+    agents.addAll(where.blocked());
+    return agents;
+  }
+
+  /** Returns the times from which {@link #pauses} includes agents that may only be slow. */
+  public Stream<Instant> halfTimes(String syncId) {
+    return halfTimes(point(syncId), status(syncId).missing());
+  }
+
+  /** Returns when half of the time of some agents is over. Workers may each have their own. */
+  private static Stream<Instant> halfTimes(Facts at, Set<String> agents) {
+    Duration each = at.gather().flatMap(Gather::eachWithin).orElse(null);
+    return each == null
+        ? Stream.of(halfTime(at.status()))
+        : starts(at, agents).map(start -> start.plus(each.dividedBy(2)));
+  }
+
+  /** Returns when those of some agents have started that are missing from a gather. */
+  private static Stream<Instant> starts(Facts at, Set<String> agents) {
+    return agents.stream()
+        .filter(at.status().missing()::contains)
+        .flatMap(it -> at.gather().orElseThrow().startTimeOf(it).stream())
+        .map(Moment::wall);
+  }
+
+  /** Returns since when a cause has held up a wait. A queue that moves holds up nothing (G-16). */
+  private static Optional<Instant> since(Root root, Facts at) {
+    if (!at.renewed()) {
+      return at.status().startedAt();
+    }
+    Optional<Instant> idleSince =
+        at.gather().flatMap(Gather::lastWork).map(Moment::wall).or(at.status()::startedAt);
+    if (root.cause().reason() instanceof AwaitingThread queue) {
+      return queue.ahead() > 0 ? Optional.empty() : idleSince;
+    }
+    return starts(at, involved(root.where())).min(Comparator.naturalOrder()).or(() -> idleSince);
+  }
+
   /** Returns the time halfway between the start of a wait and its deadline. */
-  public static Instant halfTime(SyncStatus wait) {
+  private static Instant halfTime(SyncStatus wait) {
     return wait.startedAt()
         .flatMap(
             start ->
@@ -433,7 +478,10 @@ public final class RootCauses {
             root.severity(),
             first.scope(),
             first.now(),
-            CauseText.Occasion.OPEN_WAIT);
+            CauseText.Occasion.OPEN_WAIT,
+            Optional.empty(),
+            new Action.Resume(first.scope()),
+            first.renewed());
     List<String> waits = new ArrayList<>(text.waits(this::isOver));
     if (waits.size() == MOST_WAITS && where.syncIds().size() > MOST_WAITS) {
       waits.add(
@@ -449,7 +497,7 @@ public final class RootCauses {
             where.syncIds(),
             where.syncId(),
             where.syncIds().stream()
-                .flatMap(id -> status(id).startedAt().stream())
+                .flatMap(id -> since(root, point(id)).stream())
                 .min(Comparator.naturalOrder()),
             false,
             text.message(),

@@ -546,9 +546,8 @@ public final class WaitExplainer {
         Stream.of(
                 graceEnds,
                 causes.turningPoints(),
-                Stream.of(
-                    PauseLog.startFor(point.status(), now.wall()),
-                    RootCauses.halfTime(point.status())))
+                causes.halfTimes(point.name().id()),
+                Stream.of(PauseLog.startFor(point.status(), now.wall())))
             .flatMap(times -> times)
             .filter(time -> !time.isBefore(now.wall()))
             .min(Comparator.naturalOrder())

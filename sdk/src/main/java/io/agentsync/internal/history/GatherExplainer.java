@@ -70,7 +70,9 @@ record GatherExplainer(SyncPoint point) {
       return event(record, reopening(it, gather));
     }
     if (retry && gather.receipt(record.op()).equals(Optional.of(Status.RECORDED))) {
-      return event(record, effect("started a retry, which takes back its failure"));
+      return event(
+          record,
+          effect("started a retry%s, which takes back its failure".formatted(subject(record))));
     }
     boolean open = wasOpen && attemptOf(record) >= gather.number();
     return event(record, open ? whileOpen(record, gather, hadPlan) : afterTheEnd(record));
@@ -123,7 +125,7 @@ record GatherExplainer(SyncPoint point) {
     } else if (record instanceof Start) {
       return receipt == Status.UNEXPECTED
           ? new Explanation(false, "unexpected: started, but the lead did not ask for this worker")
-          : effect("started its work");
+          : effect("started its work" + subject(record));
     } else if (record instanceof Deliver it) {
       return delivery(it, receipt, counted);
     } else if (record instanceof Lead it) {
@@ -151,6 +153,10 @@ record GatherExplainer(SyncPoint point) {
     return gather.open()
         ? ignored("the gather had changed since the cleanup read it")
         : effect("a cleanup ended the gather, because no lead had collected it");
+  }
+
+  private static String subject(GatherRecord record) {
+    return record instanceof Start it ? it.displayName().map(" on "::concat).orElse("") : "";
   }
 
   private static Explanation afterTheEnd(GatherRecord record) {
@@ -183,7 +189,14 @@ record GatherExplainer(SyncPoint point) {
   }
 
   private static String waitsFor(GatherPlan plan) {
-    return "began to wait: needs %s within %s".formatted(workers(plan), time(plan.timeout()))
+    String limit =
+        plan.endRules()
+            .eachWithin()
+            .map(each -> ", each within %s of its start".formatted(time(each)))
+            .orElse(" within " + time(plan.timeout()));
+    return "began to wait: needs "
+        + workers(plan)
+        + limit
         + (plan.endRules().failFast() ? "; fails fast" : "")
         + plan.endRules()
             .retryGrace()

@@ -31,6 +31,7 @@ import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.text.Phrases;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,6 +52,7 @@ public final class JournalExplainer {
   private final RecordExplainer records = new RecordExplainer(point);
   private final Map<Long, Moment> firstArrivals = new HashMap<>();
   private final List<StoryLine> lines = new ArrayList<>();
+  private final Set<Long> renewed = new HashSet<>();
   private boolean closed;
 
   private JournalExplainer() {}
@@ -130,6 +132,8 @@ public final class JournalExplainer {
       add("abort", it.generation(), it.actor(), it.at(), records.abort(it));
     } else if (record instanceof Excuse it) {
       add("excuse", it.generation(), it.actor(), it.at(), records.excuse(it));
+    } else if (record instanceof Extend it && it.renewal()) {
+      explainRenewal(it);
     } else if (record instanceof Extend it) {
       add("extend", it.generation(), it.actor(), it.at(), records.extend(it));
     } else if (record instanceof Lost it) {
@@ -142,6 +146,16 @@ public final class JournalExplainer {
       add("removed", it.generation(), null, it.at(), records.removed(it));
     } else if (record instanceof Head it) {
       add("journal", 0, null, it.at().orElse(null), records.head(it));
+    }
+  }
+
+  /** A long batch has hundreds of these records, and they all say the same (G-16). */
+  private void explainRenewal(Extend record) {
+    point.accept(record);
+    boolean counted = point.gather().filter(it -> it.lastOp().equals(record.op())).isPresent();
+    if (counted && renewed.add(record.generation())) {
+      String meaning = "kept the gather open for its workers; further renewals are not listed";
+      add("extend", record.generation(), record.actor(), record.at(), Explanation.effect(meaning));
     }
   }
 

@@ -19,6 +19,7 @@ import java.util.Optional;
  *
  * @param content what the worker delivers; empty if it only says that it has started
  * @param supervisor see {@link Start#supervisor}
+ * @param displayName see {@link Start#displayName}
  * @param op the ID for the record, which all attempts of a delivery share; empty for a new one
  * @param written the record that was appended; empty before that
  */
@@ -27,6 +28,7 @@ public record DeliverOperation(
     Scope scope,
     Optional<Content> content,
     Optional<String> supervisor,
+    Optional<String> displayName,
     Optional<String> op,
     Optional<GatherRecord> written)
     implements GatherOperation<DeliverOperation.Receipt> {
@@ -60,18 +62,36 @@ public record DeliverOperation(
   /** Returns the operation before its first step. */
   public static DeliverOperation of(String worker, Scope scope, Optional<Content> content) {
     return new DeliverOperation(
-        worker, scope, content, Optional.empty(), Optional.empty(), Optional.empty());
+        worker,
+        scope,
+        content,
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
   }
 
   /** Returns the start of a worker for which a session will deliver. */
   public static DeliverOperation supervisedStart(String worker, Scope scope, String session) {
     return new DeliverOperation(
-        worker, scope, Optional.empty(), Optional.of(session), Optional.empty(), Optional.empty());
+        worker,
+        scope,
+        Optional.empty(),
+        Optional.of(session),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
+  }
+
+  /** Returns a start that also records a display name. */
+  public DeliverOperation shownAs(Optional<String> name) {
+    return new DeliverOperation(worker, scope, content, supervisor, name, op, written);
   }
 
   /** Returns an operation that can be retried, because it recognizes its own record (J-6). */
   public DeliverOperation withId(String id) {
-    return new DeliverOperation(worker, scope, content, supervisor, Optional.of(id), written);
+    return new DeliverOperation(
+        worker, scope, content, supervisor, displayName, Optional.of(id), written);
   }
 
   @Override
@@ -96,7 +116,9 @@ public record DeliverOperation(
       return new Step.Append<>(record, withId(record.op()));
     }
     return new Step.Append<>(
-        record, new DeliverOperation(worker, scope, content, supervisor, op, Optional.of(record)));
+        record,
+        new DeliverOperation(
+            worker, scope, content, supervisor, displayName, op, Optional.of(record)));
   }
 
   /** Returns what became of this call's record, if a gather has it. */
@@ -139,7 +161,7 @@ public record DeliverOperation(
 
   private GatherRecord record(Optional<Gather> gather, Moment now, String op) {
     if (content.isEmpty()) {
-      return new Start(op, worker, supervisor, scope.isJob(), now);
+      return new Start(op, worker, supervisor, scope.isJob(), displayName, now);
     }
     if (gather.filter(it -> it.open() && it.hasCountedSuccess(worker)).isPresent()) {
       // This record cannot count, and its result would escape the limit on the size (G-10).

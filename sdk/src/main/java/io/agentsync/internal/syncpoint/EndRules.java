@@ -9,8 +9,18 @@ import java.util.Optional;
  * @param quorum whether it succeeds as soon as it has the minimum number of results (JOB-3)
  * @param failFast whether it fails as soon as it cannot succeed (JOB-3)
  * @param retryGrace how long a failed worker has to start again (JOB-2)
+ * @param eachWithin the timeout of each worker, if the lead renews the gather's deadline (G-16)
  */
-public record EndRules(boolean quorum, boolean failFast, Optional<Duration> retryGrace) {
+public record EndRules(
+    boolean quorum,
+    boolean failFast,
+    Optional<Duration> retryGrace,
+    Optional<Duration> eachWithin) {
   /** The gather ends when every worker is accounted for. */
   public static final EndRules USUAL = new EndRules(false, false, Optional.empty());
+
+  /** Creates the rules of a gather with a fixed deadline. */
+  public EndRules(boolean quorum, boolean failFast, Optional<Duration> retryGrace) {
+    this(quorum, failFast, retryGrace, Optional.empty());
+  }
 }

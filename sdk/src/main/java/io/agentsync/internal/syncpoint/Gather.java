@@ -49,7 +49,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One attempt of a gather (G-1 to G-14). Only a gather in a job can have more than one (JOB-4).
+ * One attempt of a gather (G-1 to G-16). Only a gather in a job can have more than one (JOB-4).
  *
  * <p>At a {@link Barrier}, the agents that arrive are also the ones that wait. Here they differ:
  * the {@link #claims} are the waiting leads, while {@link #arrived} and {@link #missing} are
@@ -80,6 +80,9 @@ public final class Gather extends Generation {
   /** What became of each record of a worker or lead, by {@code op}, in all attempts. */
   private final Map<String, Status> receipts;
 
+  /** The newest display name of each worker that has one, in all attempts. */
+  private final Map<String, String> displayNames;
+
   /** All attempts, oldest first. They share this list. */
   private final List<Gather> attempts;
 
@@ -100,6 +103,8 @@ public final class Gather extends Generation {
   private final Set<String> running = new HashSet<>();
   private final Set<String> late = new HashSet<>();
   private @Nullable LastDelivery last;
+  private Optional<Duration> eachWithin = Optional.empty();
+  private Optional<Moment> lastWork = Optional.empty();
   private long bytes;
   private int details;
   private boolean hasResults = true;
@@ -107,15 +112,20 @@ public final class Gather extends Generation {
   private Moment changedAt;
 
   Gather(GatherRecord first) {
-    this(first, new ArrayList<>(), new HashMap<>());
+    this(first, new ArrayList<>(), new HashMap<>(), new HashMap<>());
   }
 
-  private Gather(GatherRecord first, List<Gather> attempts, Map<String, Status> receipts) {
+  private Gather(
+      GatherRecord first,
+      List<Gather> attempts,
+      Map<String, Status> receipts,
+      Map<String, String> displayNames) {
     super(NUMBER + attempts.size(), first.op(), Duration.ZERO, first.at());
     this.lastOp = first.op();
     this.changedAt = first.at();
     this.attempts = attempts;
     this.receipts = receipts;
+    this.displayNames = displayNames;
     attempts.add(this);
   }
 
@@ -213,6 +223,26 @@ public final class Gather extends Generation {
   /** Returns the operation ID of a worker's newest {@link Start}. */
   public Optional<String> startOf(String worker) {
     return workers.startOf(worker).map(Start::op);
+  }
+
+  /** Returns when a worker last started. */
+  public Optional<Moment> startTimeOf(String worker) {
+    return workers.startOf(worker).map(Start::at);
+  }
+
+  /** Returns when any worker last started or delivered in this attempt. */
+  public Optional<Moment> lastWork() {
+    return lastWork;
+  }
+
+  /** Returns the names under which workers are shown, by worker, from all attempts. */
+  public Map<String, String> displayNames() {
+    return Collections.unmodifiableMap(displayNames);
+  }
+
+  /** Returns the timeout of each worker, if the newest lead renews the deadline (G-16). */
+  public Optional<Duration> eachWithin() {
+    return eachWithin;
   }
 
   /** Returns the session with which a worker lives, whatever the registry says (G-6). */
@@ -505,8 +535,10 @@ public final class Gather extends Generation {
     if (receipts.putIfAbsent(record.op(), receiptFor(record.agent())) != null) {
       return;
     }
+    record.displayName().ifPresent(name -> displayNames.put(record.agent(), name));
     lastReceipts.remove(record.agent());
     if (open()) {
+      lastWork = Optional.of(record.at());
       workers.start(record);
       running.add(record.agent());
       evidence.remove(record.agent());
@@ -548,6 +580,7 @@ public final class Gather extends Generation {
       return;
     } else if (failure.isEmpty() || !workers.isExcused(worker)) {
       running.remove(worker);
+      lastWork = Optional.of(record.at());
       workers.set(worker, fate);
       if (record.failure().isPresent()) {
         workers.allowRetry(record);
@@ -570,6 +603,7 @@ public final class Gather extends Generation {
     }
     receipts.put(record.op(), Status.RECORDED);
     leads.add(record);
+    eachWithin = record.plan().endRules().eachWithin();
     claims.add(record.asArrival(number()));
     if (plan().isEmpty()) {
       workers.fix(record.plan());
@@ -620,7 +654,7 @@ public final class Gather extends Generation {
                   : "it had no lead, and was reopened for other workers");
       end = new End(SyncOutcome.ABORTED, reason, Optional.empty(), record.op(), record.at());
     }
-    Gather next = new Gather(record, attempts, receipts);
+    Gather next = new Gather(record, attempts, receipts, displayNames);
     workers.allSuccesses().forEach(next.workers::set);
     lateSuccesses.forEach(next.workers::set);
     next.firstResults.putAll(firstResults);
@@ -639,7 +673,7 @@ public final class Gather extends Generation {
   /** Returns an open copy of this attempt's deliveries, with the plan of a refused lead (JOB-5). */
   Gather copyFor(Lead refused) {
     List<Gather> earlier = new ArrayList<>(attempts.subList(0, attempts.indexOf(this)));
-    Gather copy = new Gather(refused, earlier, new HashMap<>());
+    Gather copy = new Gather(refused, earlier, new HashMap<>(), displayNames);
     workers.placed(any -> true).forEach(copy.workers::set);
     copy.workers.fix(refused.plan());
     return copy;
@@ -665,11 +699,12 @@ public final class Gather extends Generation {
   }
 
   @Override
-  void extend(Extend record) {
-    super.extend(record);
-    if (changedBy(record.op())) {
+  boolean extend(Extend record) {
+    boolean extended = super.extend(record);
+    if (extended) {
       changed(record.op(), record.at());
     }
+    return extended;
   }
 
   @Override

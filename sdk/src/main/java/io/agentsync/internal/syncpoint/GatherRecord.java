@@ -25,13 +25,20 @@ public sealed interface GatherRecord extends SyncRecord {
    *
    * @param supervisor the session that will deliver for the worker when its command has ended
    * @param inJob whether it takes back the worker's earlier failure (JOB-2)
+   * @param displayName what screens may show in place of the worker's name
    */
-  record Start(String op, String agent, Optional<String> supervisor, boolean inJob, Moment at)
+  record Start(
+      String op,
+      String agent,
+      Optional<String> supervisor,
+      boolean inJob,
+      Optional<String> displayName,
+      Moment at)
       implements GatherRecord {
 
     /** Creates the start of a worker that delivers by itself. */
     public Start(String op, String agent, Moment at) {
-      this(op, agent, Optional.empty(), false, at);
+      this(op, agent, Optional.empty(), false, Optional.empty(), at);
     }
 
     @Override

@@ -32,6 +32,8 @@ import java.util.stream.Collectors;
  * @param reopened whether there is a later attempt
  * @param collectors the number of leads that have received the outcome
  * @param plan what the first lead asked for; empty before it has come
+ * @param displayNames the names under which workers are shown, by worker, from all attempts
+ * @param renewed whether its lead renews the deadline (G-16)
  */
 public record GatherSnapshot(
     GatherStatus status,
@@ -49,7 +51,9 @@ public record GatherSnapshot(
     boolean reopened,
     int collectors,
     Optional<GatherPlan> plan,
-    Map<String, ErrorDetail> errorDetails) {
+    Map<String, ErrorDetail> errorDetails,
+    Map<String, String> displayNames,
+    boolean renewed) {
 
   /** Returns whether a lead with this plan would have to wait (G-3). */
   public boolean isOpenTo(GatherPlan other) {
@@ -74,7 +78,9 @@ public record GatherSnapshot(
         reopened,
         collectors,
         plan,
-        errorDetails);
+        errorDetails,
+        displayNames,
+        renewed);
   }
 
   /** Copies only the state of a gather. */
@@ -115,6 +121,8 @@ public record GatherSnapshot(
         gather.reopened(),
         gather.leads.collectors().size(),
         gather.plan(),
-        gather.errorDetails());
+        gather.errorDetails(),
+        Map.copyOf(gather.displayNames()),
+        gather.eachWithin().isPresent());
   }
 }

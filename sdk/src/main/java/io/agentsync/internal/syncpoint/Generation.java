@@ -173,6 +173,7 @@ public abstract sealed class Generation permits Barrier, Gather {
     return excuses.values().stream().filter(excuse -> absent.contains(excuse.agent())).toList();
   }
 
+  /** Returns the extensions by operators, which omits the renewals of a lead (G-16). */
   public List<Extend> extensions() {
     return Collections.unmodifiableList(extensions);
   }
@@ -227,15 +228,17 @@ public abstract sealed class Generation permits Barrier, Gather {
 
   abstract void excuse(Excuse record);
 
-  void extend(Extend record) {
-    deadlines
-        .running(record.judged())
-        .map(record::replacementOf)
-        .ifPresent(
-            later -> {
-              deadlines.replaceBy(later);
-              extensions.add(record);
-            });
+  /** Returns whether the record has had an effect. */
+  boolean extend(Extend record) {
+    Deadline judged = deadlines.running(record.judged()).orElse(null);
+    if (judged == null) {
+      return false;
+    }
+    deadlines.replaceBy(record.replacementOf(judged));
+    if (!record.renewal()) {
+      extensions.add(record);
+    }
+    return true;
   }
 
   abstract void timeout(Timeout record);

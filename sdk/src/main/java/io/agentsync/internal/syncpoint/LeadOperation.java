@@ -3,11 +3,14 @@ package io.agentsync.internal.syncpoint;
 import io.agentsync.internal.syncpoint.GatherRecord.Collect;
 import io.agentsync.internal.syncpoint.GatherRecord.Lead;
 import io.agentsync.internal.syncpoint.Operation.WaitingOperation;
+import io.agentsync.internal.syncpoint.SyncRecord.Extend;
 import io.agentsync.internal.syncpoint.SyncRecord.Withdraw;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Moment;
 import io.agentsync.model.text.Phrases;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Waits for a gather as its lead, and collects the outcome (G-3, G-7, G-9). Returns nothing if the
@@ -141,6 +144,44 @@ public record LeadOperation(
   public boolean resumesEndedWait(SyncPoint point) {
     return request.resumes()
         && point.gather().filter(it -> !it.open() && it.hasLed(request.lead())).isPresent();
+  }
+
+  /** Returns whether this lead keeps an open gather from timing out, even before it has joined. */
+  public boolean renews(Gather open) {
+    long wanted = attempt > 0 ? attempt : request.attempt();
+    return request.plan().endRules().eachWithin().isPresent()
+        && !givenUpAlready
+        && (wanted == 0 || wanted == open.number())
+        && open.accepts(request.plan());
+  }
+
+  /**
+   * Returns the record that renews the deadline, once half of the lead's timeout is left (G-16).
+   *
+   * @param left the time until the deadline, by the monotonic clock
+   */
+  public Optional<Extend> renewal(Gather open, Duration left, Moment now, Supplier<String> ids) {
+    Duration whole = request.plan().timeout();
+    Duration half = whole.dividedBy(2);
+    // Reports go by the wall clock, which keeps running while the machine is suspended.
+    if (left.compareTo(half) > 0
+        && SyncStatuses.deadline(open).orElseThrow().isAfter(now.wallAfter(half))) {
+      return Optional.empty();
+    }
+    // With "overdue", the new deadline counts from this record. Otherwise, it would count from the
+    // first lead's, and after a reboot, all of that time would start over (SP-11).
+    return Optional.of(
+        new Extend(
+            ids.get(),
+            open.number(),
+            open.nonce(),
+            open.deadlines().get(0).id(),
+            true,
+            whole,
+            request.lead(),
+            Optional.of("the lead is still waiting"),
+            true,
+            now));
   }
 
   private boolean isOwnCall(Gather led) {

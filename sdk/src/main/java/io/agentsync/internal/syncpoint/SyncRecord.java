@@ -192,6 +192,7 @@ public sealed interface SyncRecord
    *     ignored.
    * @param overdue whether that deadline had passed; then the new one counts from {@code at}
    * @param by how much later the new deadline is
+   * @param renewal whether a waiting lead has written it as a matter of routine (G-16)
    */
   record Extend(
       String op,
@@ -202,8 +203,23 @@ public sealed interface SyncRecord
       Duration by,
       String actor,
       Optional<String> reason,
+      boolean renewal,
       Moment at)
       implements SyncRecord {
+
+    /** Creates an operator's extension. */
+    public Extend(
+        String op,
+        long generation,
+        String nonce,
+        String judged,
+        boolean overdue,
+        Duration by,
+        String actor,
+        Optional<String> reason,
+        Moment at) {
+      this(op, generation, nonce, judged, overdue, by, actor, reason, false, at);
+    }
 
     @Override
     public void applyTo(SyncPoint point) {

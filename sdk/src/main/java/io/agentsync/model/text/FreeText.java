@@ -11,6 +11,7 @@ public final class FreeText {
 
   private static final int LONGEST_ACTION = 4_000;
   private static final int LONGEST_REASON = 16_000;
+  private static final int LONGEST_DISPLAY_NAME = 200;
 
   private FreeText() {}
 
@@ -22,6 +23,19 @@ public final class FreeText {
   /** Returns the reason for a failure or a repair in the form in which it is stored. */
   public static String reason(String text) {
     return toStore(text, LONGEST_REASON);
+  }
+
+  /**
+   * Returns a worker's display name in the form in which it is stored. A long name loses its
+   * middle, because paths and URLs often differ only at the end.
+   */
+  public static String displayName(String text) {
+    String name = SafeText.of(Secrets.mask(text).strip());
+    if (name.codePointCount(0, name.length()) <= LONGEST_DISPLAY_NAME) {
+      return name;
+    }
+    int half = LONGEST_DISPLAY_NAME / 2;
+    return truncate(name, half - 1) + name.substring(name.offsetByCodePoints(name.length(), -half));
   }
 
   /** Returns the text with its {@linkplain Secrets secrets} masked, and then truncated. */

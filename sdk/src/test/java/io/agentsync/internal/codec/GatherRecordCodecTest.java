@@ -73,7 +73,7 @@ class GatherRecordCodecTest {
         new Collect("o", 1, "lead", AT),
         new Collect("o", 2, "lead", AT),
         new Lose("o", 3, "w", Optional.empty(), "it died", AT),
-        new Start("o", "w", Optional.empty(), true, AT),
+        new Start("o", "w", Optional.empty(), true, Optional.of("docs/a b.txt"), AT),
         new Lead(
             "o",
             "lead",
@@ -83,7 +83,11 @@ class GatherRecordCodecTest {
                 3,
                 Optional.of(2),
                 Duration.ofSeconds(5),
-                new EndRules(true, true, Optional.of(Duration.ofSeconds(2)))),
+                new EndRules(
+                    true,
+                    true,
+                    Optional.of(Duration.ofSeconds(2)),
+                    Optional.of(Duration.ofSeconds(3)))),
             AT),
         new GiveUp("o", "w", "d", AT),
         new Reopen("o", 2, Optional.of("d"), "operator", AT),

@@ -194,8 +194,29 @@ public record Facts(
 
   /** Returns whether 80 % of the time from the first arrival to the deadline has passed. */
   public boolean nearDeadline() {
+    if (renewed()) {
+      return false;
+    }
     Duration near = whole().multipliedBy(100 - NEAR_PERCENT).dividedBy(100);
     return untilDeadline.filter(left -> left.compareTo(near) <= 0).isPresent();
+  }
+
+  /** Returns whether this is a gather whose workers have a timeout each, and it has none (G-16). */
+  public boolean renewed() {
+    return gather.flatMap(Gather::eachWithin).isPresent();
+  }
+
+  /**
+   * Returns how long an agent has been awaited. With {@link #renewed}, its queue does not count.
+   */
+  public Duration waitedFor(String agent) {
+    if (!renewed()) {
+      return status.waited();
+    }
+    return gather
+        .flatMap(it -> it.startTimeOf(agent))
+        .map(start -> Duration.between(start.wall(), now))
+        .orElse(Duration.ZERO);
   }
 
   /** Returns the time from the first arrival to the deadline that runs. */

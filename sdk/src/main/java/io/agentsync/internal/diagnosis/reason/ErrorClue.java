@@ -11,8 +11,11 @@ import java.util.Optional;
  * @param frame the first frame of the application's code
  * @param signal the signal that asked a worker's command to stop; derived from its delivery, and
  *     not stored
+ * @param rateLimited whether this is one of several workers that have hit a rate limit; derived
+ *     from their deliveries, and not stored
  */
-public record ErrorClue(Optional<String> frame, Stderr stderr, Optional<String> signal) {
+public record ErrorClue(
+    Optional<String> frame, Stderr stderr, Optional<String> signal, boolean rateLimited) {
   public static final ErrorClue NONE = new ErrorClue(Optional.empty(), Stderr.NONE);
 
   /** What became of a command's standard error. */
@@ -23,7 +26,7 @@ public record ErrorClue(Optional<String> frame, Stderr stderr, Optional<String> 
   }
 
   public ErrorClue(Optional<String> frame, Stderr stderr) {
-    this(frame, stderr, Optional.empty());
+    this(frame, stderr, Optional.empty(), false);
   }
 
   /** Returns SIGINT or SIGTERM, if that signal has ended a worker's command. */
@@ -31,9 +34,9 @@ public record ErrorClue(Optional<String> frame, Stderr stderr, Optional<String> 
     return failure.exitCode().filter(ExitCodes::isRequestToStop).flatMap(ExitCodes::signalName);
   }
 
-  public static ErrorClue of(WorkerFailure failure, ErrorDetail detail) {
+  public static ErrorClue of(WorkerFailure failure, ErrorDetail detail, boolean rateLimited) {
     ErrorClue clue = of(detail);
-    return new ErrorClue(clue.frame, clue.stderr, stopSignal(failure));
+    return new ErrorClue(clue.frame, clue.stderr, stopSignal(failure), rateLimited);
   }
 
   public static ErrorClue of(ErrorDetail detail) {

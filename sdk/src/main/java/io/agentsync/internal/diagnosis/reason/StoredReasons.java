@@ -314,7 +314,8 @@ public final class StoredReasons {
 
     @Override
     public CauseFacts visit(AwaitingThread it) {
-      return bare.with(Fact.QUEUED, true);
+      CauseFacts queued = bare.with(Fact.QUEUED, true);
+      return it.ahead() > 0 ? queued.with(Fact.COUNT, it.ahead()) : queued;
     }
 
     @Override
@@ -518,7 +519,10 @@ public final class StoredReasons {
                 ? new ExitLoop(count(Fact.EXITS), sign(), time(Fact.RESTARTED))
                 : new Left(sign());
         case DIED_WAITING -> new DiedWaiting(names(Fact.POINT));
-        case BUSY -> has(Fact.QUEUED) ? new AwaitingThread() : late(Timing.IN_TIME);
+        case BUSY ->
+            has(Fact.QUEUED)
+                ? new AwaitingThread(has(Fact.COUNT) ? count(Fact.COUNT) : 0)
+                : late(Timing.IN_TIME);
         case DEADLINE_NEAR -> late(Timing.NEAR);
         case DEADLINE_PASSED ->
             has(Fact.OUTAGE)

@@ -105,8 +105,12 @@ public sealed interface UnknownAgent extends Reason {
     }
   }
 
-  /** A fan-out has submitted the worker to an executor, which has not run it yet. */
-  record AwaitingThread() implements UnknownAgent {
+  /**
+   * A fan-out has queued the worker, and has not run it yet.
+   *
+   * @param ahead the number of workers that are running, or 1 if one has only just finished
+   */
+  record AwaitingThread(long ahead) implements UnknownAgent {
     @Override
     public Traits traits() {
       return Traits.of(CauseKind.BUSY, Repairs.NONE, Trait.SECONDARY, Trait.SELF_EXPLANATORY);

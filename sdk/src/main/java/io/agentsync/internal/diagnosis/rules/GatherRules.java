@@ -48,7 +48,20 @@ public final class GatherRules {
         .filter(
             it ->
                 it.status() == AgentStatus.INACTIVE && it.metadata().containsKey(AgentInfo.QUEUED))
-        .map(any -> worker.info(new AwaitingThread()));
+        .map(any -> worker.info(new AwaitingThread(workersAhead(worker))));
+  }
+
+  /** In a queue that moves, there are moments between two workers in which none is running. */
+  private static long workersAhead(MissingAgent worker) {
+    Instant recently = worker.at().now().minus(MissingAgent.REACTION);
+    boolean moving =
+        worker
+            .at()
+            .gather()
+            .flatMap(Gather::lastWork)
+            .filter(it -> it.wall().isAfter(recently))
+            .isPresent();
+    return Math.max(worker.runningWorkers(), moving ? 1 : 0);
   }
 
   /**

@@ -24,9 +24,12 @@ import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.WorkerFailure.Kind;
+import io.agentsync.model.text.RateLimits;
 import io.agentsync.model.text.StoredPayload;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -116,6 +119,7 @@ public final class JournalCauses {
 
   /** Returns one cause for each reason why workers have failed or were lost, the failures first. */
   public static List<RootCause> failedWorkers(GatherSnapshot gather, Predicate<String> wanted) {
+    Set<String> limited = rateLimited(gather.status());
     List<RootCause> failed = new ArrayList<>();
     List<RootCause> lost = new ArrayList<>();
     gather
@@ -124,7 +128,7 @@ public final class JournalCauses {
         .forEach(
             (worker, failure) -> {
               if (failure.kind() == Kind.FAILED && wanted.test(worker)) {
-                failed.add(ofFailure(gather, worker, failure));
+                failed.add(ofFailure(gather, worker, failure, limited.contains(worker)));
               } else if (failure.kind() == Kind.LOST) {
                 lost.add(
                     evidence(gather, worker)
@@ -134,17 +138,35 @@ public final class JournalCauses {
                                     StoredReasons.ofLoss(failure.message()), Set.of(worker))));
               }
             });
+    // An ended gather gives only the advice for its first cause.
+    failed.sort(Comparator.comparing(it -> Collections.disjoint(limited, it.agents())));
     failed.addAll(lost);
     return RootCause.grouped(failed);
   }
 
+  /** Returns the workers that have hit a rate limit, if there are several. */
+  public static Set<String> rateLimited(GatherStatus gather) {
+    Set<String> workers = new HashSet<>();
+    gather
+        .failures()
+        .forEach(
+            (worker, failure) -> {
+              if (failure.kind() == Kind.FAILED && RateLimits.isReportedIn(failure.message())) {
+                workers.add(worker);
+              }
+            });
+    return workers.size() > 1 ? workers : Set.of();
+  }
+
   /** A block or command that has only passed a failure on leaves its root as evidence (G-11). */
-  private static RootCause ofFailure(GatherSnapshot gather, String worker, WorkerFailure failure) {
+  private static RootCause ofFailure(
+      GatherSnapshot gather, String worker, WorkerFailure failure, boolean rateLimited) {
     RootCause root = evidence(gather, worker).orElse(null);
     boolean reported = failure.exitCode().isEmpty() && failure.exception().isEmpty();
     if (root == null || reported || root.agents().isEmpty() || root.agents().contains(worker)) {
       ErrorClue clue =
-          ErrorClue.of(failure, gather.errorDetails().getOrDefault(worker, ErrorDetail.NONE));
+          ErrorClue.of(
+              failure, gather.errorDetails().getOrDefault(worker, ErrorDetail.NONE), rateLimited);
       return RootCause.of(StoredReasons.ofDelivery(failure.message(), clue), Set.of(worker));
     }
     GatherStatus status = gather.status();

@@ -76,9 +76,9 @@ public record ProgressRules(AgentInfo agent, AgentActivity known, Facts at) {
   }
 
   /** Returns whether progress at a given time suggests that the agent is still on its way. */
-  static boolean isRecent(Instant progress, Facts at) {
+  static boolean isRecent(Instant progress, String agent, Facts at) {
     // In a long wait, agents that report their steps do so less often.
-    Duration limit = Collections.max(List.of(Work.RECENT, at.status().waited().dividedBy(10)));
+    Duration limit = Collections.max(List.of(Work.RECENT, at.waitedFor(agent).dividedBy(10)));
     return !progress.plus(limit).isBefore(at.now());
   }
 
@@ -152,7 +152,7 @@ public record ProgressRules(AgentInfo agent, AgentActivity known, Facts at) {
           case NO_EVIDENCE ->
               sampled == Activity.UNKNOWN
                   && hasProgressed()
-                  && (isRecent(known.lastProgress(), at) || keepsItsPace());
+                  && (isRecent(known.lastProgress(), agent.agentId(), at) || keepsItsPace());
           // Every call that hangs began recently at first, so that alone means nothing.
           case SLOW_OR_HUNG ->
               sampled == Activity.STALLED ? pause().compareTo(Work.RECENT) <= 0 : keepsItsPace();
@@ -184,7 +184,7 @@ public record ProgressRules(AgentInfo agent, AgentActivity known, Facts at) {
 
   /** Returns whether the agent has progressed late in this wait, and this pause is nothing new. */
   private boolean keepsItsPace() {
-    return pause().compareTo(at.status().waited().dividedBy(2)) < 0
+    return pause().compareTo(at.waitedFor(agent.agentId()).dividedBy(2)) < 0
         && known
             .longestEarlierStep()
             .filter(longest -> pause().compareTo(longest) <= 0)

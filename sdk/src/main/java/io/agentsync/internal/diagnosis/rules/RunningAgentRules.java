@@ -80,7 +80,7 @@ final class RunningAgentRules {
         .map(
             seen -> {
               Activity activity =
-                  ProgressRules.isRecent(seen.at(), agent.at())
+                  ProgressRules.isRecent(seen.at(), agent.id(), agent.at())
                       ? Activity.ADVANCING
                       : Activity.UNKNOWN;
               return agent.info(new Busy(Timing.IN_TIME, Work.of(seen.sign(), activity)));

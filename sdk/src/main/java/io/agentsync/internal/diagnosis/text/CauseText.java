@@ -31,6 +31,8 @@ import java.util.function.Predicate;
  *     wait never changes
  * @param ownPause how long the reader's own process did not run while the deadline passed
  * @param nextAttempt what repeats the gather that has ended, if it is in a job
+ * @param renewed whether the wait is a gather whose lead renews the deadline, so that more time
+ *     would not help (G-16)
  */
 public record CauseText(
     RootCause cause,
@@ -39,7 +41,8 @@ public record CauseText(
     Instant now,
     Occasion occasion,
     Optional<Duration> ownPause,
-    Action nextAttempt) {
+    Action nextAttempt,
+    boolean renewed) {
 
   /** Introduces where an agent was waiting when it was stopped. */
   public static final String LAST_SAMPLE = "; last sample: ";
@@ -66,7 +69,7 @@ public record CauseText(
 
   public CauseText(
       RootCause cause, Severity severity, Scope scope, Instant now, Occasion occasion) {
-    this(cause, severity, scope, now, occasion, Optional.empty(), new Action.Resume(scope));
+    this(cause, severity, scope, now, occasion, Optional.empty(), new Action.Resume(scope), false);
   }
 
   private Wording wording() {

@@ -19,6 +19,7 @@ import io.agentsync.internal.diagnosis.reason.LastSign;
 import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.model.text.ExitCodes;
 import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.RateLimits;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -30,6 +31,9 @@ public record EndedAgentText(CauseText text) implements EndedAgent.Visitor<Wordi
 
   public static final String DELIVER_A_PATH =
       "have the workers deliver a path or URL instead of the data";
+
+  public static final String FEWER_AT_A_TIME =
+      "run fewer workers at a time (atATime in Java, or -P with sync-diag fanout)";
 
   @Override
   public Wording visit(Exited reason) {
@@ -59,8 +63,21 @@ public record EndedAgentText(CauseText text) implements EndedAgent.Visitor<Wordi
 
   @Override
   public Wording visit(Failed reason) {
+    if (isRateLimited(reason)) {
+      String next = text.over() ? "" : ", and run the job again after the gather has ended";
+      return failed(
+          reason, "failed", "Several workers hit a rate limit, so " + FEWER_AT_A_TIME + next);
+    }
     return failed(
         reason, "failed", reason.clue().signal().map(this::afterStop).orElseGet(this::fixTheError));
+  }
+
+  /** A cause that was stored with another wait has lost its clue, but still names its workers. */
+  private boolean isRateLimited(Failed reason) {
+    return reason.clue().rateLimited()
+        || (text.inGather()
+            && !text.one()
+            && reason.error().filter(RateLimits::isReportedIn).isPresent());
   }
 
   @Override

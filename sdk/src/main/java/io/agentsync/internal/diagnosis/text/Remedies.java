@@ -191,8 +191,10 @@ public final class Remedies {
     List<Facts> pressed = facts(where).stream().filter(Facts::nearDeadline).toList();
     List<Advice> remedies = new ArrayList<>();
     for (Facts point : pressed.isEmpty() ? List.of(points.apply(where.syncId())) : pressed) {
-      remedies.add(
-          extend(remedies.isEmpty() ? "Extend the deadline:" : andAt(point.status()), point));
+      if (!point.renewed()) {
+        remedies.add(
+            extend(remedies.isEmpty() ? "Extend the deadline:" : andAt(point.status()), point));
+      }
     }
     return Stream.concat(firstOf(remedies).stream(), without(where).stream()).toList();
   }
@@ -224,7 +226,11 @@ public final class Remedies {
             : "The deadline of %s has passed. To keep the wait open while you fix the cause:";
     List<Advice> found = new ArrayList<>();
     for (String syncId : where.syncIds()) {
-      if (overdue(syncId)) {
+      if (overdue(syncId) && points.apply(syncId).renewed()) {
+        String words =
+            "The lead of %s has stopped renewing its deadline. Unless that lead is only suspended, run the job again with the same ID.";
+        found.add(Advice.manual(words.formatted(syncId)));
+      } else if (overdue(syncId)) {
         String words = found.isEmpty() ? first : "Do the same at %s:";
         found.add(extend(words.formatted(syncId), points.apply(syncId)));
       }

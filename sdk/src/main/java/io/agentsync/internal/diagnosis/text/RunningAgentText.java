@@ -44,7 +44,9 @@ record RunningAgentText(CauseText text) implements RunningAgent.Visitor<Wording>
                   ? "stopped making progress"
                   : (text.over() ? "had" : text.have()) + " been quiet for unusually long";
         };
-    Advice wait = Advice.manual("Wait for %s, or extend the deadline".formatted(text.agents()));
+    Advice wait =
+        Advice.manual(
+            "Wait for " + text.agents() + (text.renewed() ? "" : ", or extend the deadline"));
     return new Wording(
         text.headline(message + action(reason)),
         progress().evidence(),
@@ -141,6 +143,9 @@ record RunningAgentText(CauseText text) implements RunningAgent.Visitor<Wording>
   }
 
   private Advice moreTime(Advice whileOpen) {
+    if (text.over() && text.renewed()) {
+      return Advice.manual("Keep the lead running, because the gather times out only without it");
+    }
     return text.over() ? Wording.longerTimeout("Use a longer timeout") : whileOpen;
   }
 

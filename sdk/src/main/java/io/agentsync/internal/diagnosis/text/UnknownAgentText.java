@@ -72,6 +72,12 @@ record UnknownAgentText(CauseText text) implements UnknownAgent.Visitor<Wording>
 
   @Override
   public Wording visit(AwaitingThread reason) {
+    if (reason.ahead() > 0) {
+      return new Wording(
+          text.headline(text.be() + " queued"),
+          "the fan-out %s running other workers first".formatted(text.isOrWas()),
+          text.over() ? "Check the workers that were running" : "Wait for the running workers");
+    }
     return new Wording(
         text.headline(text.be() + " queued"),
         "the executor of the fan-out %s not given %s a thread"

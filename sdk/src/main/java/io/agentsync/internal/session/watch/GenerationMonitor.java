@@ -14,10 +14,12 @@ import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherRecord.Evidence;
 import io.agentsync.internal.syncpoint.GatherRecord.Lose;
 import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.syncpoint.LeadOperation;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord;
 import io.agentsync.internal.syncpoint.SyncRecord.Abort;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
+import io.agentsync.internal.syncpoint.SyncRecord.Extend;
 import io.agentsync.internal.syncpoint.SyncRecord.Lost;
 import io.agentsync.journal.JournalName;
 import io.agentsync.model.Moment;
@@ -34,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * Decides whether an open generation has to end without all of its agents. {@code SyncPointWorker}
  * asks on every turn, and appends the record that this class returns. There are four reasons,
  * checked in this order: the deadline has passed, the machine was rebooted, a missing agent is
- * lost, or the agents are deadlocked.
+ * lost, or the agents are deadlocked. A lead may instead renew the deadline of its gather (G-16).
  *
  * <p>Every waiting process runs its own monitor, so no coordinator is needed. If several of them
  * append a record, the first valid one ends the generation.
@@ -91,6 +93,16 @@ public final class GenerationMonitor {
 
   /** Returns the record that ends the generation and, in a gather, those about single workers. */
   public List<SyncRecord> dueRecords(Generation open, LocalOperations operations, Moment now) {
+    if (open instanceof Gather gather) {
+      Optional<Extend> renewal = renewal(gather, operations, now);
+      if (renewal.isPresent()) {
+        return List.of(renewal.get());
+      }
+      // A fan-out that continues a gather records some starts before its lead joins.
+      if (gather.eachWithin().isPresent() && isOverdue(gather, now) && operations.anyStarting()) {
+        return List.of();
+      }
+    }
     SyncRecord overdue = endAtDeadline(open, operations, now);
     if (open instanceof Gather gather) {
       return dueInGather(gather, overdue, operations, now);
@@ -98,6 +110,16 @@ public final class GenerationMonitor {
     SyncRecord end =
         overdue != null ? overdue : earlyEnd((Barrier) open, operations, now).orElse(null);
     return end == null ? List.of() : List.of(end);
+  }
+
+  private Optional<Extend> renewal(Gather gather, LocalOperations operations, Moment now) {
+    LeadOperation lead = operations.renewingLead(gather);
+    if (lead == null) {
+      return Optional.empty();
+    }
+    return deadlines
+        .untilNext(gather, now)
+        .flatMap(left -> lead.renewal(gather, left, now, ids::next));
   }
 
   private List<SyncRecord> dueInGather(

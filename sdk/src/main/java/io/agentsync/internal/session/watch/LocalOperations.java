@@ -1,5 +1,7 @@
 package io.agentsync.internal.session.watch;
 
+import io.agentsync.internal.syncpoint.Gather;
+import io.agentsync.internal.syncpoint.LeadOperation;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +22,12 @@ public interface LocalOperations {
 
   /** Returns the shortest loss grace of the operations; null if none has one. */
   @Nullable Duration shortestGrace(long generation);
+
+  /** Returns a lead that keeps the gather from timing out (G-16); null if there is none. */
+  @Nullable LeadOperation renewingLead(Gather open);
+
+  /** Returns whether a worker is recording its start. */
+  boolean anyStarting();
 
   /** Returns whether an active operation asks for more time than the deadline that has passed. */
   boolean sparesOverdue();

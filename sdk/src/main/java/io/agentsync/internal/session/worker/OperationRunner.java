@@ -8,6 +8,7 @@ import io.agentsync.internal.syncpoint.DeliverOperation;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.JoinOperation;
+import io.agentsync.internal.syncpoint.LeadOperation;
 import io.agentsync.internal.syncpoint.Operation.Step;
 import io.agentsync.internal.syncpoint.RefusedArrival;
 import io.agentsync.internal.syncpoint.Success;
@@ -214,6 +215,25 @@ final class OperationRunner implements LocalOperations {
       }
     }
     return shortest;
+  }
+
+  @Override
+  public @Nullable LeadOperation renewingLead(Gather open) {
+    for (List<PendingOperation<?>> some : List.of(waitingFor(open.number()), active)) {
+      for (PendingOperation<?> pending : some) {
+        if (pending.operation() instanceof LeadOperation lead && lead.renews(open)) {
+          return lead;
+        }
+      }
+    }
+    return null;
+  }
+
+  @Override
+  public boolean anyStarting() {
+    return active.stream()
+        .anyMatch(
+            it -> it.operation() instanceof DeliverOperation start && start.content().isEmpty());
   }
 
   @Override
