@@ -1,5 +1,6 @@
 package io.agentsync;
 
+import io.agentsync.admin.CommandBatch;
 import io.agentsync.admin.JobAdmin.StoredWorkers;
 import io.agentsync.internal.naming.InputDigest;
 import io.agentsync.internal.naming.StoredNames;
@@ -91,6 +92,9 @@ public final class FanOut<I extends @Nullable Object, T> {
   private List<?> keys;
   private boolean keyed;
   private boolean step;
+  private List<String> displayNames = List.of();
+  private Optional<Integer> atATime = Optional.empty();
+  private Optional<CommandBatch> batch = Optional.empty();
   private Optional<Executor> executor = Optional.empty();
   private Optional<Duration> timeout = Optional.empty();
   private Optional<Duration> workerTimeout = Optional.empty();
@@ -120,8 +124,8 @@ public final class FanOut<I extends @Nullable Object, T> {
 
   /**
    * Runs the workers on an executor, which is never shut down. By default, they run on up to 256
-   * daemon threads. The deadline keeps running while a worker is queued, and a worker that the
-   * executor rejects has failed.
+   * daemon threads. Unless you use {@link #atATime}, the deadline keeps running while a worker is
+   * queued. A worker that the executor rejects has failed.
    */
   public FanOut<I, T> on(Executor threads) {
     this.executor = Optional.of(Arguments.require("executor", threads));
@@ -129,8 +133,44 @@ public final class FanOut<I extends @Nullable Object, T> {
   }
 
   /**
-   * Identifies each input by a key, such as its ID, which also begins the name of its worker.
-   * Inputs with equal keys must be interchangeable.
+   * Runs at most this many workers at the same time, for example to stay within a rate limit. They
+   * start in the order of the inputs. With {@link #on}, the fan-out occupies up to this many of the
+   * executor's threads.
+   *
+   * <p>Unless you call {@link #within}, time in the queue does not count: the fan-out takes as long
+   * as it needs, and each worker has its {@link #eachWithin}, or else the default timeout. A worker
+   * that ignores the interrupt at its timeout no longer counts as running.
+   *
+   * @throws InvalidRequestException if the number is less than 1
+   */
+  public FanOut<I, T> atATime(int workers) {
+    if (workers < 1) {
+      throw new InvalidRequestException(
+          "The fan-out \"%s\" cannot run %d workers at a time. Use 1 or more."
+              .formatted(gatherId, workers));
+    }
+    this.atATime = Optional.of(workers);
+    return this;
+  }
+
+  /**
+   * Names the worker of each input, as in {@code namedBy(Chapter::title)}. The names are only for
+   * people, and need not be unique. Inputs are still recognized by their contents, so adding or
+   * changing this call repeats no work.
+   */
+  public FanOut<I, T> namedBy(Function<? super I, ?> name) {
+    Arguments.require("name", name);
+    this.displayNames =
+        inputs.stream()
+            .map(input -> Arguments.require("name of an input", name.apply(input)).toString())
+            .toList();
+    return this;
+  }
+
+  /**
+   * Identifies each input by a key, such as its ID, instead of by its contents. Inputs with equal
+   * keys must be interchangeable: an input that is edited but keeps its key also keeps its stored
+   * result. To get readable names, use {@link #namedBy}.
    *
    * <p>By default, an input is identified by its class and all of its fields, and a collection of
    * the JDK by its elements, without its comparator. The order of a set or map counts, except in
@@ -173,7 +213,8 @@ public final class FanOut<I extends @Nullable Object, T> {
    * <p>A read from a classic socket ignores interrupts. The gather does not wait for such a worker,
    * but its thread stays occupied, so give your HTTP client a timeout too.
    *
-   * <p>Unless you call {@link #within}, this time is added to the default timeout of the fan-out.
+   * <p>Unless you call {@link #within} or {@link #atATime}, this time is added to the default
+   * timeout of the fan-out.
    */
   public FanOut<I, T> eachWithin(Duration timeout) {
     this.workerTimeout = Optional.of(Timeouts.require(timeout));
@@ -272,6 +313,16 @@ public final class FanOut<I extends @Nullable Object, T> {
   }
 
   /**
+   * Like {@link #awaitOutcome} inside a {@link SyncJob#resume} that covers only this gather. This
+   * is only for {@code sync-diag}.
+   */
+  @SuppressWarnings("exports")
+  public Gathered<T> awaitCommands(CommandBatch commands) throws InterruptedException {
+    batch = Optional.of(commands);
+    return ResumedRun.ofGather(job, gatherId, commands::waitsFor, me -> awaitOutcome()).call();
+  }
+
+  /**
    * Makes this fan-out follow its inputs even outside {@code resume}, and replay any number of
    * times.
    */
@@ -292,10 +343,16 @@ public final class FanOut<I extends @Nullable Object, T> {
     Map<String, FanOutWork.Task> tasks = tasks(replaces);
     SharedParts shared = job.view.gathers().shared;
     ResultCheck results = new ResultCheck(job.view.scope().inLog(gatherId), type, shared.results);
-    FanOutLead<T> lead =
-        new FanOutLead<>(
-            job, gatherId, type, new FanOutWork(tasks, executor, workerTimeout, results), replaces);
-    timeout.or(() -> workerTimeout.map(shared.timeout::plus)).ifPresent(lead.gathering::within);
+    boolean queueIsFree = atATime.isPresent() && timeout.isEmpty();
+    Optional<Duration> each =
+        queueIsFree ? Optional.of(workerTimeout.orElse(shared.timeout)) : workerTimeout;
+    FanOutWork work = new FanOutWork(tasks, executor, each, atATime, batch.isPresent(), results);
+    FanOutLead<T> lead = new FanOutLead<>(job, gatherId, type, work, replaces);
+    if (queueIsFree) {
+      lead.gathering.withoutCountingQueue(each.orElseThrow());
+    } else {
+      timeout.or(() -> each.map(shared.timeout::plus)).ifPresent(lead.gathering::within);
+    }
     options.forEach(option -> option.accept(lead.gathering));
     if (step) {
       job.attempts.forget(gatherId);
@@ -327,7 +384,11 @@ public final class FanOut<I extends @Nullable Object, T> {
     List<StoredNames.Input> named = new ArrayList<>();
     for (Object key : keys) {
       InputDigest digest = replaces ? lastingDigest(key, named.size()) : job.names.digestAny(key);
-      named.add(new StoredNames.Input(digest, WorkerNames.label(gatherId, key)));
+      String label =
+          displayName(named.size())
+              .map(name -> WorkerNames.labelOfName(gatherId, name))
+              .orElseGet(() -> WorkerNames.label(gatherId, key));
+      named.add(new StoredNames.Input(digest, label));
     }
     StoredWorkers stored = job.view.admin().job().workers(gatherId);
     ParsableResults results =
@@ -344,13 +405,21 @@ public final class FanOut<I extends @Nullable Object, T> {
         StoredPayload result = results.of(each.copies());
         block = me -> result;
       }
-      tasks.put(each.name(), new FanOutWork.Task(index, block));
+      tasks.put(each.name(), new FanOutWork.Task(index, displayName(index), block));
       if (each.repeats() != null) {
         repeated.add(each.repeats());
       }
     }
     results.warnOfRepeating(repeated);
+    if (batch.isPresent()) {
+      long done = tasks.keySet().stream().filter(stored.results()::containsKey).count();
+      batch.get().begins(List.copyOf(tasks.keySet()), (int) done);
+    }
     return tasks;
+  }
+
+  private Optional<String> displayName(int index) {
+    return displayNames.isEmpty() ? Optional.empty() : Optional.of(displayNames.get(index));
   }
 
   private InputDigest lastingDigest(@Nullable Object key, int index) {

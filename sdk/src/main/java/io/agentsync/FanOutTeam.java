@@ -1,5 +1,6 @@
 package io.agentsync;
 
+import io.agentsync.admin.CommandFailure;
 import io.agentsync.internal.naming.WorkerNames;
 import io.agentsync.internal.registry.Assignment;
 import io.agentsync.internal.registry.Profile;
@@ -57,7 +58,15 @@ final class FanOutTeam implements Need {
   /** How often a wait for the workers checks whether the store has begun to fail. */
   private static final long STEP_NANOS = Duration.ofMillis(50).toNanos();
 
+  /** A queued worker, and its run in the context of the lead. */
+  private record Turn(FanOutWorker worker, Runnable run) {}
+
   private final Optional<Executor> executor;
+
+  /** How many workers may run at the same time. A lane runs one queued worker after the other. */
+  private final int lanes;
+
+  private final Queue<Turn> queue = new ConcurrentLinkedQueue<>();
   private final ResultCheck results;
   private final List<UnaryOperator<Runnable>> decorators;
   private final BooleanSupplier storeIsFailing;
@@ -73,6 +82,7 @@ final class FanOutTeam implements Need {
   private final Optional<Run> parent;
 
   private volatile @Nullable Thread submitter;
+  private @Nullable Throwable callbackFailure;
   private volatile boolean stopped;
   private volatile boolean ended;
   private volatile boolean leadInterrupted;
@@ -92,11 +102,15 @@ final class FanOutTeam implements Need {
     this.parent = running.ofThisThread();
     this.decorators = synchronizer.gathers().shared.decorators;
     this.storeIsFailing = () -> isFailing(synchronizer.gathers(), gatherId);
-    this.starts = new WorkerStarts(synchronizer.gathers(), gatherId, this, work.tasks().size());
+    this.lanes =
+        Math.min(
+            work.tasks().size(),
+            work.atATime().orElse(executor.isPresent() ? Integer.MAX_VALUE : MOST_THREADS));
+    this.starts = new WorkerStarts(synchronizer.gathers(), this, lanes);
     List<String> names = List.copyOf(work.tasks().keySet());
     List<AgentLease> leases =
         open
-            ? register(synchronizer, gatherId, names, executor.isPresent() ? 0 : MOST_THREADS)
+            ? register(synchronizer, gatherId, names, executor.isPresent() ? 0 : lanes)
             : List.of();
     this.lead = leases.stream().findFirst();
     this.workers =
@@ -158,40 +172,86 @@ final class FanOutTeam implements Need {
     if (!isNeeded()) {
       return;
     }
+    for (FanOutWorker worker : workers) {
+      queue.add(turnOf(worker, inline));
+    }
     if (executor.isEmpty()) {
-      startThreads();
-      return;
+      starts.startAll(workers.subList(0, lanes));
     }
     submitter = Thread.currentThread();
     try {
-      for (FanOutWorker worker : workers) {
-        if (!isNeeded()) {
-          break;
+      // Taken first, because a lane that is quick would otherwise run the others' first workers.
+      List<Turn> first = Stream.generate(queue::remove).limit(lanes).toList();
+      for (Turn turn : first) {
+        if (isNeeded()) {
+          startLane(turn);
         }
-        submit(executor.get(), worker).ifPresent(result -> inline.accept(worker.name, result));
       }
     } finally {
       submitter = null;
     }
-  }
-
-  private void startThreads() {
-    List<Runnable> runs =
-        workers.stream().map(it -> inCallersContext(it, () -> run(it, () -> {}))).toList();
-    int threads = Math.min(MOST_THREADS, runs.size());
-    Queue<Runnable> rest = new ConcurrentLinkedQueue<>(runs.subList(threads, runs.size()));
-    starts.startAll(workers.subList(0, threads));
-    for (Runnable first : runs.subList(0, threads)) {
-      Threads.child("agent-sync-fan-out", () -> runInTurn(first, rest)).start();
+    if (callbackFailure instanceof RuntimeException exception) {
+      throw exception;
+    } else if (callbackFailure instanceof Error error) {
+      throw error;
     }
   }
 
-  private static void runInTurn(Runnable first, Queue<Runnable> rest) {
-    for (Runnable next = first; next != null; next = rest.poll()) {
-      next.run();
+  /** Starts a lane. If the executor rejects it, its worker fails, and the next one is tried. */
+  private void startLane(@Nullable Turn first) {
+    Executor threads = executor.orElse(lane -> Threads.child("agent-sync-fan-out", lane).start());
+    for (Turn next = first; next != null && isNeeded(); next = queue.poll()) {
+      Turn turn = next;
+      try {
+        threads.execute(() -> runLane(turn));
+        return;
+      } catch (RuntimeException rejected) {
+        if (Thread.currentThread().isInterrupted()) {
+          interruptLead();
+        } else {
+          unlessTaken(turn.worker(), () -> turn.worker().fail(rejected));
+        }
+      }
+    }
+  }
+
+  private void runLane(Turn first) {
+    Turn turn = first;
+    while (turn.worker().occupy(turn.run(), () -> startLane(queue.poll()))) {
+      Turn next = isNeeded() ? queue.poll() : null;
+      if (next == null) {
+        return;
+      }
       // An interrupt was meant for the block that has just ended.
       Thread.interrupted();
+      turn = next;
     }
+  }
+
+  private Turn turnOf(FanOutWorker worker, BiConsumer<String, StoredPayload> inline) {
+    List<StoredPayload> ranInline = new ArrayList<>();
+    Runnable run =
+        inCallersContext(
+            worker,
+            () -> {
+              if (Thread.currentThread().equals(submitter)) {
+                run(worker, this::interruptLead).ifPresent(ranInline::add);
+              } else {
+                run(worker, () -> {});
+              }
+            });
+    return new Turn(
+        worker,
+        () -> {
+          run.run();
+          try {
+            ranInline.forEach(result -> inline.accept(worker.name, result));
+          } catch (RuntimeException | Error e) {
+            // Thrown through the executor, it would look like a rejection.
+            callbackFailure = e;
+            stop();
+          }
+        });
   }
 
   /** Captures the context of this thread for a worker's run, including its delivery and its log. */
@@ -230,30 +290,6 @@ final class FanOutTeam implements Need {
     return taken;
   }
 
-  private Optional<StoredPayload> submit(Executor threads, FanOutWorker worker) {
-    List<StoredPayload> inline = new ArrayList<>();
-    Runnable run =
-        inCallersContext(
-            worker,
-            () -> {
-              if (Thread.currentThread().equals(submitter)) {
-                run(worker, this::interruptLead).ifPresent(inline::add);
-              } else {
-                run(worker, () -> {});
-              }
-            });
-    try {
-      threads.execute(run);
-    } catch (RuntimeException rejected) {
-      if (Thread.currentThread().isInterrupted()) {
-        interruptLead();
-      } else {
-        unlessTaken(worker, () -> worker.fail(rejected));
-      }
-    }
-    return inline.stream().findFirst();
-  }
-
   /** An interrupt of the thread that is submitting the workers is meant for the lead. */
   private void interruptLead() {
     leadInterrupted = true;
@@ -286,13 +322,24 @@ final class FanOutTeam implements Need {
         worker.skip(reason.get());
         return Optional.empty();
       }
-      return starts.start(worker) ? worker.run(onInterrupt) : Optional.empty();
+      Optional<StoredPayload> result =
+          starts.start(worker) ? worker.run(onInterrupt) : Optional.empty();
+      if (worker.thrown().orElse(null) instanceof CommandFailure failure) {
+        failure.reasonToGiveUp().ifPresent(this::skipQueued);
+      }
+      return result;
     } catch (CompletionException notStarted) {
       worker.fail(FutureResults.unwrap(notStarted));
       return Optional.empty();
     } finally {
       finish(worker);
     }
+  }
+
+  private void skipQueued(String reason) {
+    List<FanOutWorker> skipped = workers.stream().filter(FanOutWorker::take).toList();
+    FanOutWorker.skipAll(skipped, reason);
+    skipped.forEach(this::finish);
   }
 
   private void finish(FanOutWorker worker) {

@@ -1,5 +1,6 @@
 package io.agentsync;
 
+import io.agentsync.admin.CommandBatch;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -11,15 +12,19 @@ import org.jspecify.annotations.Nullable;
  *
  * @param tasks the work, by worker, in the order of the inputs
  * @param limit the timeout of each worker
+ * @param atATime how many workers may run at the same time
+ * @param commands whether the workers run the commands of a {@link CommandBatch}
  */
 record FanOutWork(
     Map<String, Task> tasks,
     Optional<Executor> executor,
     Optional<Duration> limit,
+    Optional<Integer> atATime,
+    boolean commands,
     ResultCheck results) {
 
   /** The work for the input at a position. */
-  record Task(int index, Block block) {}
+  record Task(int index, Optional<String> displayName, Block block) {}
 
   /** The application's code for one input. */
   interface Block {
@@ -27,6 +32,6 @@ record FanOutWork(
   }
 
   FanOutWork withTasks(Map<String, Task> others) {
-    return new FanOutWork(others, executor, limit, results);
+    return new FanOutWork(others, executor, limit, atATime, commands, results);
   }
 }

@@ -1,9 +1,12 @@
 package io.agentsync;
 
+import io.agentsync.admin.CommandFailure;
+import io.agentsync.admin.Courier;
 import io.agentsync.admin.FailureLog;
 import io.agentsync.internal.registry.AgentFailure;
 import io.agentsync.internal.sampling.HungThread;
 import io.agentsync.internal.session.AgentLease;
+import io.agentsync.internal.thread.Threads;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Delivery;
 import io.agentsync.model.Durations;
@@ -12,6 +15,7 @@ import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.text.FreeText;
 import io.agentsync.model.text.StoredPayload;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -29,6 +33,9 @@ final class FanOutWorker {
 
   private static final Logger LOG = LoggerFactory.getLogger(FanOutWorker.class);
 
+  /** A worker that is still in its block this long after its timeout is ignoring the interrupt. */
+  private static final Duration TO_UNWIND = Duration.ofSeconds(1);
+
   final String name;
   final AgentLease lease;
   final JoinedAgent joined;
@@ -44,6 +51,7 @@ final class FanOutWorker {
   private final FanOutWork work;
   private final FanOutWork.Task task;
   private final AtomicBoolean taken = new AtomicBoolean();
+  private final AtomicReference<@Nullable Runnable> ifStuck = new AtomicReference<>();
   private volatile Optional<Throwable> thrown = Optional.empty();
   private volatile Optional<AgentFailure> failure = Optional.empty();
 
@@ -84,6 +92,22 @@ final class FanOutWorker {
     return taken.compareAndSet(false, true);
   }
 
+  /** Returns a courier that records the worker's display name with its start. */
+  Courier courier() {
+    Courier courier = block.gathers().courier(block.gatherId(), name);
+    return task.displayName().map(courier::shownAs).orElse(courier);
+  }
+
+  /**
+   * Runs this worker's task, and returns true. If the worker times out and keeps its thread, this
+   * calls {@code replaceThread} meanwhile, and returns false.
+   */
+  boolean occupy(Runnable task, Runnable replaceThread) {
+    ifStuck.set(replaceThread);
+    task.run();
+    return ifStuck.getAndSet(null) != null;
+  }
+
   /**
    * Runs the block and delivers its outcome. Returns the result if it counts.
    *
@@ -116,19 +140,37 @@ final class FanOutWorker {
 
   /** Delivers a failure instead of starting the block. */
   void skip(String reason) {
-    failInPlace(WorkerFailure.reported("was not started, because " + reason), ErrorDetail.NONE);
+    failInPlace(notStarted(reason), ErrorDetail.NONE);
     joined.delivered.complete(true);
+  }
+
+  /** Does the same for many workers with one append. */
+  static void skipAll(List<FanOutWorker> workers, String reason) {
+    WorkerFailure failure = notStarted(reason);
+    try {
+      Courier.failAll(workers.stream().map(FanOutWorker::courier).toList(), failure);
+      workers.forEach(it -> it.joined.delivered.complete(true));
+    } catch (AgentSyncException e) {
+      // A single delivery is retried until the store is back.
+      workers.forEach(it -> it.skip(reason));
+    }
+  }
+
+  private static WorkerFailure notStarted(String reason) {
+    return WorkerFailure.reported(FreeText.reason("was not started, because " + reason));
+  }
+
+  private AgentFailure asAgentFailure(WorkerFailure reason, ErrorDetail detail) {
+    return new AgentFailure(
+        FreeText.truncate(reason.message(), Failures.LONGEST_TEXT),
+        synchronizer.run(),
+        Optional.empty(),
+        detail);
   }
 
   /** Delivers a failure that the block has not thrown. */
   private void failInPlace(WorkerFailure reason, ErrorDetail detail) {
-    failure =
-        Optional.of(
-            new AgentFailure(
-                FreeText.truncate(reason.message(), Failures.LONGEST_TEXT),
-                synchronizer.run(),
-                Optional.empty(),
-                detail));
+    failure = Optional.of(asAgentFailure(reason, detail));
     try {
       block.deliverFailure(reason, detail);
     } catch (AgentSyncException undelivered) {
@@ -143,7 +185,7 @@ final class FanOutWorker {
       // The lead reports it. Rethrown, it would only end a thread of the executor.
       if (judge(e).isEmpty()) {
         LOG.debug("Worker {} was stopped.", name, e);
-      } else if (!FailureLog.has(e)) {
+      } else if (!FailureLog.has(e) && !(e instanceof CommandFailure)) {
         block.log(e);
       }
       return false;
@@ -180,9 +222,12 @@ final class FanOutWorker {
       return false;
     }
     thread = Thread.currentThread();
-    lease.beginSampling();
-    lease.pinThread();
-    timeout = work.limit().map(this::startTimeout);
+    // A command is sampled and timed by the block that runs it.
+    if (!work.commands()) {
+      lease.beginSampling();
+      lease.pinThread();
+      timeout = work.limit().map(this::startTimeout);
+    }
     return true;
   }
 
@@ -218,6 +263,9 @@ final class FanOutWorker {
                 Failures.detail(hang));
           } finally {
             reported.complete(true);
+          }
+          if (work.atATime().isPresent() && !Threads.await(TO_UNWIND.toNanos(), done)) {
+            Optional.ofNullable(ifStuck.getAndSet(null)).ifPresent(Runnable::run);
           }
         };
     FanOutTeam.CHORES.execute(context.around(report));
@@ -261,7 +309,12 @@ final class FanOutWorker {
     }
     if (!joined.isStop(e, Failures.Interrupt.FAILS)) {
       thrown = Optional.of(FutureResults.unwrap(e));
-      failure = thrown.map(it -> Failures.ofBlock(it, synchronizer.run()));
+      failure =
+          thrown.map(
+              it ->
+                  it instanceof CommandFailure command
+                      ? asAgentFailure(command.failure(), command.detail())
+                      : Failures.ofBlock(it, synchronizer.run()));
     }
     return failure;
   }

@@ -2,6 +2,7 @@ package io.agentsync;
 
 import io.agentsync.admin.JobAdmin;
 import io.agentsync.internal.follow.AgentJournals;
+import io.agentsync.internal.naming.WorkerNames;
 import io.agentsync.internal.session.StoreHandle;
 import io.agentsync.internal.session.watch.TakenNames;
 import io.agentsync.internal.thread.Threads;
@@ -15,6 +16,7 @@ import io.agentsync.model.text.Phrases;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,10 +37,35 @@ final class ResumedRun<T extends @Nullable Object, E extends Exception> {
   private final JobAdmin job;
   private final StoreHandle handle;
   private final Agent.Task<T, E> block;
+  private final Optional<String> gatherId;
+  private final String holder;
+  private final Consumer<String> onWait;
   private boolean waited;
   private boolean entered;
 
-  ResumedRun(JobFanOuts fanOuts, Agent.Task<T, E> block) {
+  static <T extends @Nullable Object, E extends Exception> ResumedRun<T, E> ofJob(
+      JobFanOuts fanOuts, Agent.Task<T, E> block) {
+    return new ResumedRun<>(fanOuts, Optional.empty(), process -> {}, block);
+  }
+
+  /**
+   * Returns a run that prepares only one gather, and keeps out only callers with the same ID.
+   *
+   * @param onWait receives the process that the caller has to wait for
+   */
+  static <T extends @Nullable Object, E extends Exception> ResumedRun<T, E> ofGather(
+      JobFanOuts fanOuts, String gatherId, Consumer<String> onWait, Agent.Task<T, E> block) {
+    return new ResumedRun<>(fanOuts, Optional.of(gatherId), onWait, block);
+  }
+
+  private ResumedRun(
+      JobFanOuts fanOuts,
+      Optional<String> gatherId,
+      Consumer<String> onWait,
+      Agent.Task<T, E> block) {
+    this.gatherId = gatherId;
+    this.holder = gatherId.map(WorkerNames::ofBatch).orElse(HOLDER);
+    this.onWait = onWait;
     this.fanOuts = fanOuts;
     this.view = fanOuts.view;
     this.job = view.admin().job();
@@ -57,7 +84,7 @@ final class ResumedRun<T extends @Nullable Object, E extends Exception> {
       requireRunning();
       job.requireNotCanceled("resumed");
       try {
-        return view.agent(HOLDER).role("lead").call(this::hold);
+        return view.agent(holder).role("lead").call(this::hold);
       } catch (AgentConflictException conflict) {
         if (entered) {
           throw conflict;
@@ -82,21 +109,23 @@ final class ResumedRun<T extends @Nullable Object, E extends Exception> {
 
   /** Waits until the name may be free or the job is canceled, without requests of its own. */
   private void awaitName() throws InterruptedException {
-    JournalName holder = AgentJournals.of(view.scope(), HOLDER);
+    JournalName name = AgentJournals.of(view.scope(), holder);
     try (StopWatcher canceled = job.watch(Optional.empty(), any -> {})) {
       do {
         Threads.pauseInterruptibly(TakenNames.INTERVAL);
         requireRunning();
-      } while (canceled.stop().isEmpty() && !handle.session().takenNames().mayBeFree(holder));
+      } while (canceled.stop().isEmpty() && !handle.session().takenNames().mayBeFree(name));
     }
   }
 
   private void announce(AgentConflictException conflict) {
     if (!waited) {
+      String process = conflict.process().orElse("another caller");
+      onWait.accept(process);
       LOG.info(
           "Job {} is already being run by {}, since {}. Waiting to share its outcome.",
           job.id(),
-          conflict.process().orElse("another caller"),
+          process,
           conflict.since().truncatedTo(ChronoUnit.SECONDS));
     }
     waited = true;
@@ -105,8 +134,8 @@ final class ResumedRun<T extends @Nullable Object, E extends Exception> {
   private T hold(Agent me) throws E, InterruptedException {
     entered = true;
     // Otherwise, ten duplicates of a failing request would be ten retries.
-    if (!waited || job.wasCutShort(HOLDER)) {
-      job.resume().gathers().forEach(this::log);
+    if (!waited || job.wasCutShort(holder)) {
+      job.resume(gatherId).gathers().forEach(this::log);
     }
     T result;
     try (ResumedJobs.Entered unused = fanOuts.resumed()) {

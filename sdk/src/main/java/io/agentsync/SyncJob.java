@@ -74,8 +74,7 @@ public final class SyncJob implements AutoCloseable {
    *         job.fanOut("findings", List.of(plan.split(",")), String.class, (me, topic) -> "All about " + topic)
    *             .within(limit)
    *             .await();
-   *     List<String> findings = List.copyOf(found.values().values());
-   *     return job.step("summary", findings, String.class, limit, (me, all) -> String.join(". ", all));
+   *     return job.step("summary", found.list(), String.class, limit, (me, all) -> String.join(". ", all));
    *   });
    * }
    * }</pre>
@@ -105,7 +104,7 @@ public final class SyncJob implements AutoCloseable {
       throws E, InterruptedException {
     Arguments.require("block", block);
     begun = true;
-    return new ResumedRun<>(fanOuts, block).call();
+    return ResumedRun.ofJob(fanOuts, block).call();
   }
 
   /**

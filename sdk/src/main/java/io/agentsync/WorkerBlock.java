@@ -1,5 +1,6 @@
 package io.agentsync;
 
+import io.agentsync.admin.CommandFailure;
 import io.agentsync.internal.registry.AgentFailure;
 import io.agentsync.model.Delivery;
 import io.agentsync.model.ErrorDetail;
@@ -85,6 +86,10 @@ record WorkerBlock(
   /** The frames come from the whole exception: often, only a future's wrapper has the user's. */
   private void deliverFailure(Throwable whole) {
     Throwable thrown = FutureResults.unwrap(whole);
+    if (thrown instanceof CommandFailure command) {
+      Failures.inSpiteOf(thrown, () -> deliverFailure(command.failure(), command.detail()));
+      return;
+    }
     log(thrown);
     Optional<String> failedWait = failure.apply(thrown).flatMap(AgentFailure::passedOn);
     Failures.inSpiteOf(

@@ -23,8 +23,6 @@ final class WorkerStarts {
   /** How long the first workers wait for an executor to start the others, to save round trips. */
   private static final long FOR_OTHERS_NANOS = Duration.ofMillis(10).toNanos();
 
-  private final Gathers gathers;
-  private final String gatherId;
   private final Need need;
   private final BlockingQueue<FanOutWorker> ready = new LinkedBlockingQueue<>();
   private final CountDownLatch allReady;
@@ -32,9 +30,7 @@ final class WorkerStarts {
       new AtomicReference<>();
   private boolean waitsForOthers;
 
-  WorkerStarts(Gathers gathers, String gatherId, Need need, int workers) {
-    this.gathers = gathers;
-    this.gatherId = gatherId;
+  WorkerStarts(Gathers gathers, Need need, int workers) {
     this.need = need;
     this.allReady = new CountDownLatch(workers);
     this.waitsForOthers = !gathers.shared.store.onOneMachine();
@@ -43,7 +39,7 @@ final class WorkerStarts {
   /** Starts workers that have never been queued. */
   void startAll(List<FanOutWorker> workers) {
     List<Delivery> receipts =
-        Courier.startAll(workers.stream().map(it -> gathers.courier(gatherId, it.name)).toList());
+        Courier.startAll(workers.stream().map(FanOutWorker::courier).toList());
     for (int i = 0; i < workers.size(); i++) {
       workers.get(i).start.complete(receipts.get(i).status() == Delivery.Status.RECORDED);
     }

@@ -230,6 +230,22 @@ public final class Courier {
     return route.arrivals().attempt(id, worker, () -> send(content));
   }
 
+  /** Delivers the same failure for many workers of one gather with one append, and no retries. */
+  public static void failAll(List<Courier> couriers, WorkerFailure failure) {
+    if (!couriers.isEmpty()) {
+      Route route = couriers.get(0).route;
+      Optional<Content> content = Optional.of(Content.of(failure));
+      route
+          .handle()
+          .session()
+          .runAll(
+              route.gather(),
+              couriers.stream()
+                  .map(it -> DeliverOperation.of(it.worker, it.scope, content))
+                  .toList());
+    }
+  }
+
   private String afterExit(int code, ErrorDetail detail) {
     String context = afterFailedWait(code).or(() -> afterStall(code)).orElse("");
     // What a command printed need not be why it was stopped, or why it has no result.

@@ -1,6 +1,7 @@
 package io.agentsync.admin;
 
 import io.agentsync.internal.diagnosis.GatherOutcomes;
+import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.JobJournals;
 import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.follow.SyncPointReader;
@@ -182,8 +183,13 @@ public final class JobAdmin {
    * @throws InvalidRequestException if the job is canceled
    */
   public ReopenReport resume() throws InterruptedException {
+    return resume(Optional.empty());
+  }
+
+  /** Like the other form, for only one gather if that is given. It need not exist. */
+  public ReopenReport resume(Optional<String> gatherId) throws InterruptedException {
     requireNotCanceled("resumed");
-    return resuming.resume();
+    return resuming.resume(gatherId);
   }
 
   /** Returns whether the previous holder of an agent's name has died or was stopped. */
@@ -259,6 +265,11 @@ public final class JobAdmin {
    */
   public StopWatcher watch(Optional<String> gatherId, Consumer<Stop> listener) {
     return handle.session().jobs().watch(id, gatherId.map(this::gather), listener);
+  }
+
+  /** Samples the command of a worker that this process holds, until the command has ended. */
+  public SampledCommand sample(String worker, Process command) {
+    return new SampledCommand(handle, time, AgentJournals.of(Scope.ofJob(id), worker), command);
   }
 
   /** Returns the outcome of one attempt of a gather; empty if that attempt is open or unknown. */

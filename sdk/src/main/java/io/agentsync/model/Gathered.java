@@ -2,6 +2,7 @@ package io.agentsync.model;
 
 import io.agentsync.model.WorkerFailure.Kind;
 import io.agentsync.model.text.Payloads;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -175,6 +176,14 @@ public final class Gathered<T> {
    */
   public Map<String, T> values() {
     return Collections.unmodifiableMap(values);
+  }
+
+  /**
+   * Returns the results in the order of {@link #workers}, which for a fan-out is the order of its
+   * inputs. Workers without a result are left out; use {@link #value} to see which.
+   */
+  public List<T> list() {
+    return Collections.unmodifiableList(new ArrayList<>(values.values()));
   }
 
   /** Returns why each of the other workers has no result, in the order of {@link #workers}. */

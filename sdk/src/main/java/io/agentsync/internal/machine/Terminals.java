@@ -1,6 +1,7 @@
 package io.agentsync.internal.machine;
 
 import java.io.Console;
+import java.util.OptionalInt;
 
 /**
  * Says which standard streams of this process are terminals. Java cannot report that for a single
@@ -27,6 +28,14 @@ public interface Terminals {
 
   /** Returns whether stdin (0), stdout (1) or stderr (2) is a terminal. */
   boolean isTerminal(int descriptor);
+
+  /** Returns the present width of this process's terminal, if {@code stty} can tell. */
+  static OptionalInt columns() {
+    String size = SystemCommand.output("/bin/sh", "-c", "stty size </dev/tty");
+    return size.matches("\\d+ [1-9]\\d{0,4}")
+        ? OptionalInt.of(Integer.parseInt(size.substring(size.indexOf(' ') + 1)))
+        : OptionalInt.empty();
+  }
 
   private static boolean isTerminalDevice(int descriptor) {
     String device = ProcFiles.SYSTEM.link("self/fd/" + descriptor);

@@ -2,6 +2,7 @@ package io.agentsync.internal.naming;
 
 import io.agentsync.model.Names;
 import io.agentsync.model.text.FanOutNames;
+import io.agentsync.model.text.Secrets;
 import java.nio.file.Path;
 import java.text.Normalizer;
 import java.util.Collections;
@@ -39,6 +40,12 @@ public final class WorkerNames {
     return Names.allowed(name) ? name : "lead-" + id(gatherId);
   }
 
+  /** Returns the agent that keeps out a second copy of the tool's fan-out. */
+  public static String ofBatch(String gatherId) {
+    String name = "fanout:" + gatherId;
+    return Names.allowed(name) ? name : "fanout:" + id(gatherId);
+  }
+
   /** Digests any input. Only this object recognizes the parts that cannot be read. */
   public InputDigest digestAny(@Nullable Object input) {
     return InputDigest.of(input, it -> instances.computeIfAbsent(it, any -> ShortIds.random()));
@@ -48,6 +55,14 @@ public final class WorkerNames {
   public static String label(String gatherId, @Nullable Object value) {
     String label = words(text(value));
     return truncate(label.isEmpty() ? words(gatherId) : label, LONGEST_LABEL);
+  }
+
+  /** Returns the label for a display name. Long paths and URLs mostly differ at their ends. */
+  public static String labelOfName(String gatherId, String displayName) {
+    String masked = Secrets.mask(displayName);
+    String last = masked.substring(masked.lastIndexOf('/') + 1);
+    boolean shortened = words(masked).length() > LONGEST_LABEL && !words(last).isEmpty();
+    return label(gatherId, shortened ? last : masked);
   }
 
   /** Returns a name with at most {@code room} characters of the label. */

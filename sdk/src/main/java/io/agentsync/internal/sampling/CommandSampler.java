@@ -6,10 +6,12 @@ import io.agentsync.internal.registry.ActivitySample;
 import io.agentsync.internal.thread.Threads;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Moment;
+import io.agentsync.model.ProcessEvidence.Blocked;
 import io.agentsync.model.TimeSource;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -102,6 +104,13 @@ public final class CommandSampler {
   /** Returns the command and its descendants, as of the last reading. */
   public Collection<ProcessUsage> lastSeen() {
     return seen.processes();
+  }
+
+  /** Returns the processes of a command that are blocked at this moment. */
+  public static List<Blocked> blockedNow(ProcessProbe probe, long command) {
+    ProcessTree now = new ProcessTree(probe).next(command);
+    now.readWaits();
+    return BlockedProcesses.in(now);
   }
 
   /** Takes one reading, and returns whether to continue. */

@@ -3,7 +3,9 @@ package io.agentsync.internal.diagnosis.rules;
 import io.agentsync.internal.registry.ActivityRecord.Sampled;
 import io.agentsync.internal.registry.ActivitySample;
 import io.agentsync.model.ProcessEvidence;
+import io.agentsync.model.ProcessEvidence.Blocked;
 import io.agentsync.model.ThreadEvidence;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -56,10 +58,14 @@ public final class LastStall {
 
   /** Leaves out the process ID, so that workers that hung in the same way share one cause. */
   private static String describe(ProcessEvidence processes) {
-    return processes.blocked().stream()
+    return describe(processes.blocked()).orElseGet(processes::describe);
+  }
+
+  /** Says what the first of some blocked processes is waiting for, if that is known. */
+  public static Optional<String> describe(List<Blocked> processes) {
+    return processes.stream()
         .findFirst()
         .filter(it -> !it.detail().isEmpty())
-        .map(it -> it.program() + " is " + it.detail())
-        .orElseGet(processes::describe);
+        .map(it -> it.program() + " is " + it.detail());
   }
 }

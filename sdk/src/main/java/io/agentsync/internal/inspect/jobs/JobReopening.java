@@ -96,8 +96,8 @@ public record JobReopening(
   /**
    * Returns whether a gather to resume has ended after a time, and its workers are still running.
    */
-  boolean hasWorkersSince(Instant since) {
-    return plans(Retry.RESUMED, Optional.empty()).stream()
+  boolean hasWorkersSince(Instant since, Optional<String> gatherId) {
+    return plans(Retry.RESUMED, gatherId).stream()
         .filter(it -> it.endedAt().filter(since::isBefore).isPresent())
         .anyMatch(it -> !item(it, it.expected()).running().isEmpty());
   }

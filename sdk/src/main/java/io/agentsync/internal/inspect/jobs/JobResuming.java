@@ -54,14 +54,17 @@ public final class JobResuming {
   }
 
   /** Reopens every gather that lacks results by accident, and renews the deadlines of open ones. */
-  public ReopenReport resume() throws InterruptedException {
+  public ReopenReport resume(Optional<String> only) throws InterruptedException {
+    if (only.isPresent() && !store.list(SyncSpaces.gathers(scope)).contains(name(only.get()))) {
+      return new ReopenReport(reopening.job(), false, List.of());
+    }
     // Counting the polls keeps the wait short even if the store's clock stands still.
     for (long polls = TO_STOP.dividedBy(POLL);
-        polls > 0 && reopening.hasWorkersSince(time.now().wall().minus(TO_STOP));
+        polls > 0 && reopening.hasWorkersSince(time.now().wall().minus(TO_STOP), only);
         polls--) {
       Threads.pauseInterruptibly(POLL);
     }
-    ReopenReport report = reopening.run(Retry.RESUMED, Optional.empty(), false);
+    ReopenReport report = reopening.run(Retry.RESUMED, only, false);
     List<Item> items = new ArrayList<>();
     for (Item item : report.gathers()) {
       boolean extended =

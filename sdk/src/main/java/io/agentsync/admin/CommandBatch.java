@@ -1,0 +1,26 @@
+package io.agentsync.admin;
+
+import io.agentsync.internal.naming.WorkerNames;
+import java.util.List;
+
+/**
+ * The tool's side of a fan-out whose workers run commands. Such a worker samples its command with
+ * {@link JobAdmin#sample}, enforces its own timeout, and throws a {@link CommandFailure}.
+ */
+public interface CommandBatch {
+
+  int MOST_INPUTS = WorkerNames.MOST;
+
+  /**
+   * Reports that another copy is running the batch, in a process such as {@code pid 42 on host}.
+   */
+  void waitsFor(String process);
+
+  /**
+   * Reports that the batch is about to run.
+   *
+   * @param workers their names, in the order of the inputs
+   * @param stored how many of them already have a result
+   */
+  void begins(List<String> workers, int stored);
+}

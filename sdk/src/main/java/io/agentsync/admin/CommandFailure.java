@@ -1,0 +1,44 @@
+package io.agentsync.admin;
+
+import io.agentsync.model.ErrorDetail;
+import io.agentsync.model.WorkerFailure;
+import java.util.Optional;
+
+/** The failure of a command in a {@link CommandBatch}. It is delivered as it is, and not logged. */
+public final class CommandFailure extends Exception {
+  private static final long serialVersionUID = 1;
+
+  private final transient WorkerFailure failure;
+  private final transient ErrorDetail detail;
+  private final transient Optional<String> reasonToGiveUp;
+
+  /** Creates the failure of a command that has printed nothing. */
+  public CommandFailure(String message) {
+    this(WorkerFailure.reported(message), ErrorDetail.NONE, Optional.empty());
+  }
+
+  /**
+   * Creates a failure.
+   *
+   * @param reasonToGiveUp why no further command is to start, if that is so
+   */
+  public CommandFailure(
+      WorkerFailure failure, ErrorDetail detail, Optional<String> reasonToGiveUp) {
+    super(failure.message(), null, true, false);
+    this.failure = failure;
+    this.detail = detail;
+    this.reasonToGiveUp = reasonToGiveUp;
+  }
+
+  public WorkerFailure failure() {
+    return failure;
+  }
+
+  public ErrorDetail detail() {
+    return detail;
+  }
+
+  public Optional<String> reasonToGiveUp() {
+    return reasonToGiveUp;
+  }
+}
