@@ -3,7 +3,9 @@ package io.agentsync.cli;
 import io.agentsync.cli.command.CommandTree;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.TypedArguments;
+import java.io.File;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,8 +18,8 @@ import picocli.CommandLine.Model.PositionalParamSpec;
 
 /**
  * Rewrites the arguments into the form that the parser reads. Users may spell a subcommand as a
- * flag anywhere among the options, and omit {@code --} before the command of {@code exec} or {@code
- * step}.
+ * flag anywhere among the options, and omit {@code --} before the command of {@code exec}, {@code
+ * step} or {@code fanout}.
  */
 final class ArgumentRewriter {
 
@@ -40,10 +42,11 @@ final class ArgumentRewriter {
 
   /**
    * Returns the arguments with the subcommand as a word, {@code list} for {@code --list}, and
-   * {@code --} before the command of {@code exec} or {@code step}.
+   * {@code --} before a command that is to be run.
    */
   static List<String> rewrite(CommandLine line, List<String> args) {
-    List<String> separated = args;
+    CommandLine fanout = line.getSubcommands().get("fanout");
+    List<String> separated = fanout == null ? args : withFileOptions(args, fanout);
     for (String name : CommandTree.RUN_A_COMMAND) {
       CommandLine runner = line.getSubcommands().get(name);
       if (runner != null) {
@@ -54,6 +57,54 @@ final class ArgumentRewriter {
     int end = separated.indexOf(END_OF_OPTIONS);
     TypedArguments.refuseLost(end < 0 ? separated : separated.subList(0, end));
     return new ArgumentRewriter(subcommands(line), withValue(line)).toWords(separated);
+  }
+
+  /**
+   * Turns each word after {@code --files} into an option. The words come from a glob, so one that
+   * begins with a dash is a file too, unless it is a known option and no such file exists.
+   */
+  private static List<String> withFileOptions(List<String> arguments, CommandLine fanout) {
+    int start = 0;
+    while (start < arguments.size() && !arguments.get(start).matches("(?s)--|--files(=.*)?")) {
+      start++;
+    }
+    if (start == arguments.size() || arguments.get(start).equals(END_OF_OPTIONS)) {
+      return arguments;
+    }
+    List<String> before = arguments.subList(0, start);
+    if (!withSeparator(before, "fanout", withValue(fanout), Set.of()).equals(before)) {
+      // It is an option of the command.
+      return arguments;
+    }
+    if (!arguments.contains(END_OF_OPTIONS)
+        && Collections.disjoint(arguments, List.of("-h", "--help"))) {
+      throw CommandException.usage(
+          "the files after --files must be followed by -- and the command, as in: --files *.txt -- wc -w");
+    }
+    List<String> words = new ArrayList<>(before);
+    words.add("--files");
+    if (arguments.get(start).startsWith("--files=")) {
+      words.add(arguments.get(start).replaceFirst("^--files", "--file"));
+    }
+    int next = start + 1;
+    while (next < arguments.size() && !endsFiles(arguments.get(next), fanout)) {
+      words.add("--file=" + arguments.get(next++));
+    }
+    words.addAll(withFileOptions(arguments.subList(next, arguments.size()), fanout));
+    return words;
+  }
+
+  private static boolean endsFiles(String word, CommandLine fanout) {
+    if (word.equals(END_OF_OPTIONS)) {
+      return true;
+    }
+    boolean option =
+        word.startsWith("-")
+            && fanout
+                .getCommandSpec()
+                .optionsMap()
+                .containsKey(word.replaceFirst("(?s)=.*|(?<=^-P)\\d+$", ""));
+    return option && !new File(word).exists();
   }
 
   /**

@@ -32,7 +32,7 @@ public final class Main {
   /** Not an exit code: asks for the arguments to be parsed again with all subcommands. */
   private static final int NEEDS_ALL_SUBCOMMANDS = -1;
 
-  /** exec and step rely on signals, and the hook that setup installs is a shell script. */
+  /** exec, step and fanout rely on signals, and the hook that setup installs is a shell script. */
   private static final Map<String, String> NEED_POSIX_SHELL =
       Map.of(
           "exec",
@@ -40,6 +40,8 @@ public final class Main {
               + " sync or sync-diag deliver, or run all agents in WSL.",
           "step",
           "step is not available on Windows. Use SyncJob.step in Java, or run the script in WSL.",
+          "fanout",
+          "fanout is not available on Windows. Use SyncJob.fanOut in Java, or run the script in WSL.",
           "setup",
           "setup is not available on Windows. Add an MCP server with the command"
               + " \"cmd /c sync-diag mcp\" to your client's settings, or run the client in WSL.");

@@ -3,6 +3,7 @@ package io.agentsync.cli.command;
 import io.agentsync.cli.command.agent.ArriveCommand;
 import io.agentsync.cli.command.agent.DeliverCommand;
 import io.agentsync.cli.command.agent.ExecCommand;
+import io.agentsync.cli.command.agent.FanoutCommand;
 import io.agentsync.cli.command.agent.GatherCommand;
 import io.agentsync.cli.command.agent.RegistrationCommand;
 import io.agentsync.cli.command.agent.StepCommand;
@@ -36,7 +37,7 @@ public final class CommandTree {
   static final List<String> SUBCOMMANDS = allSubcommands();
 
   /** The subcommands whose arguments are a name, and then a command to run. */
-  public static final List<String> RUN_A_COMMAND = List.of("exec", "step");
+  public static final List<String> RUN_A_COMMAND = List.of("exec", "step", "fanout");
 
   private CommandTree() {}
 
@@ -115,6 +116,7 @@ public final class CommandTree {
       case "deliver" -> new DeliverCommand(call);
       case "gather" -> new GatherCommand(call);
       case "step" -> new StepCommand(call);
+      case "fanout" -> new FanoutCommand(call);
       case "resume" -> new ResumeCommand(call);
       case "cancel" -> new CancelCommand(call);
       case "reopen" -> new ReopenCommand(call);

@@ -11,10 +11,9 @@ final class HelpExamples {
   private static final String OF_TOOL =
       """
       export AGENT_SYNC_JOB=j1                                  Name the job
-      sync-diag resume                                          Retry what failed
+      sync-diag fanout notes --files *.txt -- ./work            Run ./work for each file
+      sync-diag resume                                          Retry the failed steps
       sync-diag step plan --timeout 2m -- ./plan                Run ./plan only once
-      sync-diag exec w1 --deliver-to out --stdout -- ./work &   Start the worker w1
-      sync-diag gather out --agent lead --from w1 --timeout 5m  Collect its result
       sync-diag sync build --agent a --with b --timeout 5m      As a, wait for b
       sync-diag --diagnose                                      What is stuck? Why?
       sync-diag explain                                         What has happened?
@@ -83,6 +82,10 @@ final class HelpExamples {
       sync-diag step plan --job j1 --timeout 2m -- ./plan
       Summarize standard input, unless the same input has been summarized
       sync-diag step summary --job j1 --timeout 2m --stdin -- ./summarize
+      Summarize each file, four at a time, and print the summaries in order
+      sync-diag fanout summaries --job j1 --files *.txt -- ./summarize
+      Run one command for each line, eight at a time, and save one file for each
+      sync-diag fanout pages --job j1 -P 8 --results-dir pages -- ./work {} <urls.txt
       At the top of a script, prepare the job j1 for this run
       sync-diag resume --job j1
       Also show the state of each gather, as JSON

@@ -7,7 +7,17 @@ import picocli.CommandLine;
 public enum SubcommandGroup {
   RUNNING(
       "Running jobs",
-      List.of("resume", "step", "exec", "gather", "sync", "deliver", "arrive", "wait", "withdraw")),
+      List.of(
+          "fanout",
+          "resume",
+          "step",
+          "exec",
+          "gather",
+          "sync",
+          "deliver",
+          "arrive",
+          "wait",
+          "withdraw")),
   INVESTIGATING(
       "Investigating",
       List.of("jobs", "explain", "diagnose", "list", "stats", "monitor", "registry")),

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Writes output in the requested format to stdout, a file or a pager. */
 public final class AnswerWriter {
@@ -88,8 +89,13 @@ public final class AnswerWriter {
     write(out -> out.accept(text), StandardCharsets.UTF_8);
   }
 
+  /** Writes the results of commands as they are. A pager would hold up the script. */
+  public void writeResults(Stream<String> results) {
+    toReader(() -> send(results::forEachOrdered, StandardCharsets.UTF_8, false));
+  }
+
   private void write(Text text, Charset charset) {
-    toReader(() -> send(text, charset));
+    toReader(() -> send(text, charset, true));
   }
 
   /** By default a closed pipe is ignored, so that it cannot turn a failure into exit code 0. */
@@ -103,12 +109,12 @@ public final class AnswerWriter {
     }
   }
 
-  private void send(Text text, Charset charset) {
+  private void send(Text text, Charset charset, boolean mayPage) {
     if (options.outfile.isPresent()) {
       List<byte[]> content = new ArrayList<>();
       inChunks(text, chunk -> content.add(chunk.getBytes(charset)));
       OutputFile.replace(console.directory().resolve(options.outfile.get()), content);
-    } else if (!paged(text, charset)) {
+    } else if (!mayPage || !paged(text, charset)) {
       inChunks(text, chunk -> console.write(chunk, charset));
     }
   }

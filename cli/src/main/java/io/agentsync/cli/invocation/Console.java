@@ -109,13 +109,20 @@ public record Console(
   /** Prints a line that may suggest a command. */
   public void printToStderr(String line, StoreOption store) {
     String shown = unicode() ? TextEscaper.text(line) : store.inAscii(line);
-    progress.erase();
-    try {
-      err.write((shown + System.lineSeparator()).getBytes(charset));
-      err.flush();
-    } catch (IOException e) {
-      // There is no other stream to report this to.
-    }
+    passToStderr((shown + System.lineSeparator()).getBytes(charset));
+  }
+
+  /** Writes whole lines to stderr as they are. Any thread may call this. */
+  public void passToStderr(byte[] lines) {
+    progress.erasedFor(
+        () -> {
+          try {
+            err.write(lines);
+            err.flush();
+          } catch (IOException e) {
+            // There is no other stream to report this to.
+          }
+        });
   }
 
   boolean inIsTerminal() {

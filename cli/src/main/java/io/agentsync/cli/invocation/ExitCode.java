@@ -35,6 +35,16 @@ public enum ExitCode {
     };
   }
 
+  /** Returns the code with which a shell reports a signal, such as {@code INT}. */
+  public static int afterSignal(String name) {
+    return switch (name) {
+      case "HUP" -> 129;
+      case "INT" -> INTERRUPTED.code;
+      case "QUIT" -> 131;
+      default -> TERMINATED.code;
+    };
+  }
+
   public int code() {
     return code;
   }

@@ -26,7 +26,7 @@ public enum Format {
   public static Set<Format> offeredBy(CommandLine subcommand) {
     return switch (subcommand.getCommandName()) {
       case "list" -> EnumSet.of(TABLE, PLAIN, JSON, JSONL, PROMETHEUS);
-      case "gather", "monitor", "registry" -> EnumSet.of(TABLE, PLAIN, JSON, JSONL);
+      case "fanout", "gather", "monitor", "registry" -> EnumSet.of(TABLE, PLAIN, JSON, JSONL);
       case "stats" -> EnumSet.of(TABLE, PLAIN, JSON, PROMETHEUS, NAGIOS);
       case "explain" -> EnumSet.of(TABLE, PLAIN, JSON, JSONL, HTML);
       // These print another command's output, a protocol, or text that is meant only for people.

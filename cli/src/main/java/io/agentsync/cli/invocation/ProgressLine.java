@@ -1,9 +1,11 @@
 package io.agentsync.cli.invocation;
 
+import io.agentsync.cli.text.TextWidth;
 import io.agentsync.cli.text.TimeText;
 import io.agentsync.model.report.Progress;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Locale;
@@ -11,11 +13,12 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The line on a terminal that shows how far long work has come. It is drawn with carriage returns
- * and spaces alone, which every terminal understands. This class is thread-safe.
+ * and spaces, which every terminal understands. This class is thread-safe.
  */
 public final class ProgressLine implements Progress {
 
@@ -36,6 +39,10 @@ public final class ProgressLine implements Progress {
   /** Is set without the lock, so that a blocked terminal does not hold up the work. */
   private volatile @Nullable Step step;
 
+  /** A line that stays until it is hidden, for any width. */
+  private volatile @Nullable IntFunction<String> lasting;
+
+  private volatile Charset charset = StandardCharsets.US_ASCII;
   private volatile int columns = Integer.MAX_VALUE;
   private @Nullable Duration began;
   private int drawn;
@@ -63,10 +70,35 @@ public final class ProgressLine implements Progress {
       wipe();
     } else {
       step = new Step(activity, done, total);
-      if (!ticking.getAndSet(true)) {
-        startTicking.accept(this);
-      }
+      ensureTicking();
     }
+  }
+
+  /** Shows a line that is made again for each tick, given its room, until it is hidden. */
+  public void keepShowing(IntFunction<String> line, Charset as) {
+    charset = as;
+    lasting = line;
+    ensureTicking();
+  }
+
+  private void ensureTicking() {
+    if (!ticking.getAndSet(true)) {
+      startTicking.accept(this);
+    }
+  }
+
+  /** Returns whether the line stays for long enough that the terminal may be resized. */
+  boolean isLasting() {
+    return lasting != null;
+  }
+
+  /** Adapts to a new width. A terminal that has become narrower may have wrapped the line. */
+  synchronized void resize(int width) {
+    if (drawn >= width) {
+      drawn = 0;
+      send("\r\033[J");
+    }
+    columns = width;
   }
 
   /** Describes the work that is going on, even if the line is hidden. */
@@ -82,7 +114,12 @@ public final class ProgressLine implements Progress {
    */
   public synchronized void tick(Duration now, BooleanSupplier inForeground) {
     Step current = step;
-    if (current == null || hidden) {
+    IntFunction<String> line = lasting;
+    if (line != null) {
+      if (!hidden && inForeground.getAsBoolean()) {
+        draw(line.apply(columns - 1));
+      }
+    } else if (current == null || hidden) {
       began = null;
     } else if (began == null) {
       began = now;
@@ -101,6 +138,12 @@ public final class ProgressLine implements Progress {
     wipe();
   }
 
+  /** Erases the line, and does not draw it while something else is being written. */
+  synchronized void erasedFor(Runnable write) {
+    erase();
+    write.run();
+  }
+
   /** Erases the line for good. */
   public synchronized void hide() {
     hidden = true;
@@ -115,11 +158,16 @@ public final class ProgressLine implements Progress {
 
   /** Leaves the cursor at the start, so that the echo of Ctrl-C is erased with the line. */
   private void draw(String text) {
-    String line = text.substring(0, Math.min(text.length(), columns - 1));
-    String padded = line + " ".repeat(Math.max(0, drawn - line.length()));
-    drawn = line.length();
+    String line = TextWidth.head(text, columns - 1);
+    int width = TextWidth.of(line);
+    String padded = line + " ".repeat(Math.max(0, drawn - width));
+    drawn = width;
+    send("\r" + padded + "\r");
+  }
+
+  private void send(String text) {
     try {
-      terminal.write(("\r" + padded + "\r").getBytes(StandardCharsets.US_ASCII));
+      terminal.write(text.getBytes(charset));
       terminal.flush();
     } catch (IOException e) {
       hidden = true;

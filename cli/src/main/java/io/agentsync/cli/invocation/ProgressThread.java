@@ -1,17 +1,23 @@
 package io.agentsync.cli.invocation;
 
+import io.agentsync.cli.live.SignalHandlers;
 import io.agentsync.internal.machine.OwnProcess;
+import io.agentsync.internal.machine.Terminals;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.Charset;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Redraws the {@link ProgressLine} of this process, and erases it for the log and at the exit. */
 record ProgressThread(ProgressLine line, OutputStream err, Charset charset) {
 
   private static final long TICK_MILLIS = 200;
+
+  private static final int USUAL_COLUMNS = 80;
 
   void start() {
     Thread thread = new Thread(this::run, "sync-diag-progress");
@@ -25,7 +31,14 @@ record ProgressThread(ProgressLine line, OutputStream err, Charset charset) {
       Thread.sleep(TICK_MILLIS);
       Runtime.getRuntime().addShutdownHook(new Thread(line::hide, "sync-diag-progress-end"));
       System.setErr(new PrintStream(erasingFirst(), true, charset));
+      AtomicBoolean resized = new AtomicBoolean(line.isLasting());
+      if (line.isLasting()) {
+        var unused = new SignalHandlers(List.of("WINCH"), signal -> resized.set(true));
+      }
       while (true) {
+        if (resized.getAndSet(false)) {
+          line.resize(Terminals.columns().orElse(USUAL_COLUMNS));
+        }
         line.tick(Duration.ofNanos(System.nanoTime()), OwnProcess.ofPlatform()::isInForeground);
         Thread.sleep(TICK_MILLIS);
       }

@@ -50,6 +50,11 @@ public final class TypedArguments {
     if (command.stream().anyMatch(TypedArguments::isLost)) {
       return fromBytes(command);
     }
+    return startingText(command);
+  }
+
+  /** Like {@link #starting}, for words that need not be this process's own arguments. */
+  public static List<String> startingText(List<String> command) {
     if (envCanRun(command)) {
       // Unlike Java, env exits with 126 or 127 if it cannot run the program. Unlike a shell, it
       // passes on every variable.

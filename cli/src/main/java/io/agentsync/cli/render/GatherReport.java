@@ -15,6 +15,7 @@ import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.report.Outcomes;
 import io.agentsync.model.text.FreeText;
+import io.agentsync.model.text.Payloads;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
 import java.time.Instant;
@@ -191,6 +192,20 @@ public record GatherReport(
         .forEach(
             (worker, why) -> lines.put(worker, line(worker, why.kind().name(), Optional.of(why))));
     return List.copyOf(lines.values());
+  }
+
+  /** Returns the line of {@link #plain} for a worker of an ended gather. */
+  String plainLine(String worker) {
+    Optional<WorkerFailure> failure = Optional.ofNullable(status.failures().get(worker));
+    return line(worker, failure.map(it -> it.kind().name()).orElse("SUCCEEDED"), failure);
+  }
+
+  /**
+   * Returns what a worker has printed. A command that calls deliver itself may hand in any JSON.
+   */
+  public String textOf(String worker) {
+    Object stored = outcome.payloads().getOrDefault(worker, "");
+    return Payloads.parse(stored) instanceof String printed ? printed : JsonText.write(stored);
   }
 
   private String line(String worker, String state, Optional<WorkerFailure> failure) {

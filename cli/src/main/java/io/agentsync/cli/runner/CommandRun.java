@@ -57,8 +57,8 @@ public final class CommandRun {
       Duration killAfter,
       AfterSignal afterSignal) {}
 
-  private static final int CANNOT_RUN = 126;
-  private static final int NOT_FOUND = 127;
+  static final int CANNOT_RUN = 126;
+  static final int NOT_FOUND = 127;
   private static final long SIGNAL_DELAY_MILLIS = 250;
 
   private final Invocation call;

@@ -146,6 +146,13 @@ public final class ExecJob {
       return;
     }
     stopped = true;
+    stop(call, tree, process, grace, agent);
+  }
+
+  /** Stops a command and its descendants, and reports those that cannot be stopped. */
+  static void stop(
+      Invocation call, CommandProcesses tree, Process process, Duration grace, String agent)
+      throws InterruptedException {
     for (ProcessUsage left : tree.stop(process, grace)) {
       call.messages()
           .printError(

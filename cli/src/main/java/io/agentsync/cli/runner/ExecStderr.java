@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 /** Learns the error of the command of {@code exec} from what it has printed. */
 public final class ExecStderr implements AutoCloseable {
 
-  private static final Duration OTHER_WRITERS = Duration.ofMillis(500);
+  static final Duration OTHER_WRITERS = Duration.ofMillis(500);
   private static final Duration AFTER_A_STOP = Duration.ofSeconds(2);
   private static final Duration FOREVER = Duration.ofDays(3650);
 

@@ -26,7 +26,7 @@ import java.util.function.Function;
 /** Speaks for a command that {@code exec --deliver-to} runs as a worker of a gather (G-6). */
 final class ExecWorker {
 
-  private static final String NO_RESULT = "exited with code 0 but has no result: ";
+  static final String NO_RESULT = "exited with code 0 but has no result: ";
 
   private final Invocation call;
   private final AgentSynchronizer synchronizer;
@@ -227,7 +227,7 @@ final class ExecWorker {
     return ExitCode.of(delivery);
   }
 
-  private static String describe(int exitCode) {
+  static String describe(int exitCode) {
     return "exited with code "
         + exitCode
         + switch (exitCode) {

@@ -58,7 +58,7 @@ final class OutputRelay implements AutoCloseable {
    * The kernel may leave half of each page unused, so this is the capacity at which a full pipe
    * holds more than any result.
    */
-  private static final int STDOUT_CAPACITY = 2 * TextSource.LONGEST;
+  static final int STDOUT_CAPACITY = 2 * TextSource.LONGEST;
 
   /** No more than necessary, because Linux gives all pipes of a user 64 MiB together. */
   private static final int STDERR_CAPACITY = StderrTail.SIZE;

@@ -14,7 +14,7 @@ import java.util.function.Consumer;
  */
 public final class PrintedResult implements CommandResult {
 
-  private static final Duration OTHER_WRITERS = Duration.ofSeconds(2);
+  static final Duration OTHER_WRITERS = Duration.ofSeconds(2);
 
   private final Invocation call;
   private final String agent;
@@ -82,19 +82,23 @@ public final class PrintedResult implements CommandResult {
   @Override
   public void commandEnded() throws InterruptedException {
     if (!relay.orElseThrow().finish(OTHER_WRITERS)) {
-      call.messages()
-          .printError(
-              "warning: %s has exited, but a background process still has its standard output open. What that process prints from now on is not part of the result."
-                  .formatted(agent));
+      call.messages().printError(stillOpen(agent));
     }
     signalBeforeEnd = witness.orElseThrow().finish().or(() -> signal);
     doubt = signalBeforeEnd.map("exec received SIG"::concat);
     if (doubt.isEmpty() && relay.orElseThrow().endedAtCapacity()) {
-      doubt =
-          Optional.of(
-              "it exited just when the pipe was full (in Node, set process.exitCode instead of calling process.exit%s)"
-                  .formatted(ofStep ? "" : ", or use --text-file"));
+      doubt = Optional.of(fullPipe(ofStep ? "" : ", or use --text-file"));
     }
+  }
+
+  static String stillOpen(String command) {
+    return "warning: %s has exited, but a background process still has its standard output open. What that process prints from now on is not part of the result."
+        .formatted(command);
+  }
+
+  static String fullPipe(String otherWay) {
+    return "it exited just when the pipe was full (in Node, set process.exitCode instead of calling process.exit%s)"
+        .formatted(otherWay);
   }
 
   @Override

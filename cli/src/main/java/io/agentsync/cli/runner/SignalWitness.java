@@ -33,9 +33,18 @@ final class SignalWitness implements AutoCloseable {
   private final Process idle;
 
   SignalWitness() throws IOException {
+    this(Redirect.DISCARD);
+  }
+
+  /** Returns a witness that can be asked for the {@link #signalSoFar} any number of times. */
+  static SignalWitness answering() throws IOException {
+    return new SignalWitness(Redirect.PIPE);
+  }
+
+  private SignalWitness(Redirect answers) throws IOException {
     idle =
         HelperShell.of(IDLE, "sync-diag-witness")
-            .redirectOutput(Redirect.DISCARD)
+            .redirectOutput(answers)
             .redirectError(Redirect.DISCARD)
             .start();
   }
@@ -44,6 +53,20 @@ final class SignalWitness implements AutoCloseable {
   void onSignal(Consumer<String> action) {
     CompletableFuture<Void> unused =
         idle.onExit().thenAccept(ended -> signal(ended.exitValue()).ifPresent(action));
+  }
+
+  /** Returns the signal that has been sent by now, after which the witness echoes nothing more. */
+  synchronized Optional<String> signalSoFar() {
+    try {
+      idle.getOutputStream().write('\n');
+      idle.getOutputStream().flush();
+      if (idle.getInputStream().read() >= 0) {
+        return Optional.empty();
+      }
+    } catch (IOException e) {
+      // It has ended.
+    }
+    return signal(idle.onExit().join().exitValue());
   }
 
   /** Ends the watch, and returns the name of the signal, as in {@code INT}, if there was one. */

@@ -76,7 +76,7 @@ public final class SpooledText {
   }
 
   String readEvenIfBlank() {
-    return isBlank() ? head.toString(StandardCharsets.UTF_8) : read();
+    return TextSource.decodeEvenIfBlank(head.toByteArray(), name);
   }
 
   /** Returns the file, if it will stay with the whole text unless that is delivered. */

@@ -33,6 +33,10 @@ final class StderrTail {
     }
   }
 
+  synchronized void clear() {
+    total = 0;
+  }
+
   /** Returns the text without colors, and with only the last state of each progress bar. */
   String text() {
     StringBuilder text = new StringBuilder();

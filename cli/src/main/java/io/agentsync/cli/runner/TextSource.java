@@ -38,6 +38,15 @@ public final class TextSource {
    * @throws CommandException if the text is too large, not UTF-8, or blank
    */
   static String decode(byte[] bytes, String name) {
+    String text = decodeEvenIfBlank(bytes, name);
+    if (text.isBlank()) {
+      throw CommandException.usage(
+          name + (text.isEmpty() ? " is empty" : " is empty apart from white space"));
+    }
+    return text;
+  }
+
+  static String decodeEvenIfBlank(byte[] bytes, String name) {
     if (bytes.length > LONGEST) {
       throw CommandException.usage(
           name
@@ -51,10 +60,6 @@ public final class TextSource {
       throw CommandException.usage(
           "line %d of %s is not valid UTF-8; convert text with iconv, or binary data with base64"
               .formatted(text.chars().filter(c -> c == '\n').count() + 1, name));
-    }
-    if (text.isBlank()) {
-      throw CommandException.usage(
-          name + (text.isEmpty() ? " is empty" : " is empty apart from white space"));
     }
     return text;
   }

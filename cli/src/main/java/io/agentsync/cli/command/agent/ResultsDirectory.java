@@ -12,6 +12,8 @@ import io.agentsync.cli.runner.TextSource;
 import io.agentsync.cli.text.JsonText;
 import io.agentsync.model.text.Payloads;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
@@ -20,11 +22,15 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -54,8 +60,9 @@ final class ResultsDirectory {
   private static final int LONGEST_STEM = 180;
   private static final Pattern WINDOWS_DEVICE =
       Pattern.compile("(?i)(con|prn|aux|nul|com\\d|lpt\\d)(\\..*)?");
+  private static final Pattern UNSAFE = Pattern.compile("^[.-]|[/\\\\:%*?\"<>|\\p{Cc}]");
   private static final Pattern INDEX_LINE =
-      Pattern.compile("([\\w%][\\w%.@+~-]*)\t(.*)\t(.*)\t(.*)");
+      Pattern.compile("([^./\\\\:\\p{Cc}][^/\\\\:\\p{Cc}]*)\t(.*)\t(.*)\t(.*)");
 
   private record Saved(String file, String checksum, String job, String gather) {
     String line() {
@@ -111,24 +118,34 @@ final class ResultsDirectory {
    * @throws CommandException if a file cannot be written
    */
   Map<String, String> save(GatherReport report) {
+    Map<String, String> names = new TreeMap<>();
+    Stream.of(
+            report.status().succeeded(),
+            report.status().failures().keySet(),
+            report.status().point().missing())
+        .flatMap(Set::stream)
+        .forEach(worker -> names.put(worker, worker));
+    return save(report, names);
+  }
+
+  /** Like the other form, with the text after which each worker's file is named. */
+  Map<String, String> save(GatherReport report, Map<String, String> names) {
     try (FileChannel lock = FileChannel.open(directory.resolve(LOCK), CREATE, WRITE)) {
       FileLock unused = lock.lock();
-      return saveAll(report);
+      return saveAll(report, stems(names));
     } catch (IOException | OverlappingFileLockException e) {
       // Without the lock, the worst that another process can cause is a needless backup.
-      return saveAll(report);
+      return saveAll(report, stems(names));
     }
   }
 
-  private Map<String, String> saveAll(GatherReport report) {
-    Set<String> workers = new HashSet<>(report.status().succeeded());
-    workers.addAll(report.status().failures().keySet());
-    workers.addAll(report.status().point().missing());
+  private Map<String, String> saveAll(GatherReport report, Map<String, String> stems) {
     Set<String> ownNames = new HashSet<>();
     Map<String, String> files = new TreeMap<>();
     List<Result> results = new ArrayList<>();
-    for (String worker : workers) {
-      String stem = stem(worker, workers);
+    for (Map.Entry<String, String> each : stems.entrySet()) {
+      String worker = each.getKey();
+      String stem = each.getValue();
       ownNames.addAll(List.of(stem + ".txt", stem + ".json"));
       Object payload = report.outcome().payloads().get(worker);
       if (payload != null) {
@@ -155,12 +172,15 @@ final class ResultsDirectory {
   private void replace(List<Result> results, Set<String> ownNames, String job, String gather)
       throws IOException {
     List<Saved> earlier = readIndex();
-    Set<String> names = results.stream().map(Result::file).collect(Collectors.toSet());
+    Map<String, List<Saved>> earlierByName =
+        earlier.stream().collect(Collectors.groupingBy(it -> folded(it.file())));
+    Map<String, String> names = new HashMap<>();
+    results.forEach(it -> names.put(folded(it.file()), it.file()));
     Set<Saved> index = new LinkedHashSet<>();
     List<Result> toWrite = new ArrayList<>();
     Set<String> foreign = new HashSet<>();
     for (Result result : results) {
-      if (isForeign(result.file(), earlier)) {
+      if (isForeign(result.file(), earlierByName.getOrDefault(folded(result.file()), List.of()))) {
         // A user's file that already holds the result stays the user's, so it is never deleted.
         if (hasChecksum(result.file(), checksum(result.content()))) {
           continue;
@@ -189,7 +209,7 @@ final class ResultsDirectory {
       }
     }
     writeIndex(index);
-    outdated.removeAll(names);
+    names.values().forEach(outdated::remove);
     index.forEach(kept -> outdated.remove(kept.file()));
     outdated.stream()
         .filter(file -> Files.exists(directory.resolve(file)))
@@ -204,9 +224,7 @@ final class ResultsDirectory {
   /** Returns whether a name is taken by a file that is not an unedited result. */
   private boolean isForeign(String name, List<Saved> earlier) {
     return Files.isRegularFile(directory.resolve(name))
-        && earlier.stream()
-            .noneMatch(
-                old -> old.file().equalsIgnoreCase(name) && hasChecksum(name, old.checksum()));
+        && earlier.stream().noneMatch(old -> hasChecksum(name, old.checksum()));
   }
 
   /** Renames a file, or the target of a link, and returns the path that is now free. */
@@ -233,36 +251,50 @@ final class ResultsDirectory {
         entries.stream().map(it -> it.line().getBytes(StandardCharsets.UTF_8)).toList());
   }
 
-  /** Returns a name that is valid and distinct on every file system, even one that ignores case. */
-  static String stem(String worker, Set<String> team) {
-    String stem = worker.replace("/", "%2F").replace(":", "%3A");
+  /** Returns names that are valid and distinct on every file system, even one that ignores case. */
+  static Map<String, String> stems(Map<String, String> textByWorker) {
+    Map<String, Long> spellings =
+        textByWorker.values().stream()
+            .distinct()
+            .collect(Collectors.groupingBy(ResultsDirectory::folded, Collectors.counting()));
+    Map<String, Integer> uses = new HashMap<>();
+    Map<String, String> stems = new LinkedHashMap<>();
+    textByWorker.forEach(
+        (worker, text) -> {
+          String stem = stem(text, spellings.getOrDefault(folded(text), 1L) > 1);
+          int use = uses.merge(stem, 1, Integer::sum);
+          stems.put(worker, use == 1 ? stem : stem + "%-" + use);
+        });
+    return stems;
+  }
+
+  private static String stem(String text, boolean ambiguous) {
+    String stem =
+        UNSAFE.matcher(text).replaceAll(it -> "%%%02X".formatted((int) it.group().charAt(0)));
     if (WINDOWS_DEVICE.matcher(stem).matches()) {
       stem = "%%%02X".formatted((int) stem.charAt(0)) + stem.substring(1);
     }
-    if (stem.length() > LONGEST_STEM
-        || team.stream().filter(worker::equalsIgnoreCase).count() > 1) {
-      return stem.substring(0, Math.min(stem.length(), LONGEST_STEM))
-          + "~"
-          + checksum(worker.getBytes(StandardCharsets.UTF_8));
-    }
-    return stem;
+    CharBuffer rest = CharBuffer.wrap(stem);
+    StandardCharsets.UTF_8.newEncoder().encode(rest, ByteBuffer.allocate(LONGEST_STEM), true);
+    return rest.hasRemaining() || ambiguous
+        ? stem.substring(0, rest.position()) + "~" + checksum(text.getBytes(StandardCharsets.UTF_8))
+        : stem;
   }
 
-  private boolean isAmong(String name, Set<String> names) throws IOException {
+  private static String folded(String name) {
+    return Normalizer.normalize(name, Normalizer.Form.NFC).toLowerCase(Locale.ROOT);
+  }
+
+  private boolean isAmong(String name, Map<String, String> byFoldedName) throws IOException {
     Path file = directory.resolve(name);
-    for (String other : names) {
-      if (other.equalsIgnoreCase(name)
-          && Files.exists(file)
-          && Files.isSameFile(file, directory.resolve(other))) {
-        return true;
-      }
-    }
-    return false;
+    String other = byFoldedName.get(folded(name));
+    return other != null && Files.exists(file) && Files.isSameFile(file, directory.resolve(other));
   }
 
   private List<Saved> readIndex() throws IOException {
     try {
-      return Files.readAllLines(directory.resolve(INDEX), StandardCharsets.ISO_8859_1).stream()
+      return new String(Files.readAllBytes(directory.resolve(INDEX)), StandardCharsets.UTF_8)
+          .lines()
           .map(INDEX_LINE::matcher)
           .filter(Matcher::matches)
           .map(it -> new Saved(it.group(1), it.group(2), it.group(3), it.group(4)))

@@ -32,8 +32,6 @@ final class StepAttempt {
 
   private static final long FIRST_POLL_MILLIS = 20;
   private static final long POLL_MILLIS = 1_000;
-  private static final int HANGUP = 129;
-  private static final int QUIT = 131;
 
   private final Invocation call;
   private final AgentSynchronizer synchronizer;
@@ -170,13 +168,6 @@ final class StepAttempt {
         .printError(
             "the step %s was interrupted by SIG%s. To continue, run it again with the same job ID."
                 .formatted(id, signal));
-    gaveUp =
-        Optional.of(
-            switch (signal) {
-              case "INT" -> ExitCode.INTERRUPTED.code();
-              case "HUP" -> HANGUP;
-              case "QUIT" -> QUIT;
-              default -> ExitCode.TERMINATED.code();
-            });
+    gaveUp = Optional.of(ExitCode.afterSignal(signal));
   }
 }

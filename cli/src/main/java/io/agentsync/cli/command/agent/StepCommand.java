@@ -10,15 +10,13 @@ import io.agentsync.cli.invocation.Subcommand;
 import io.agentsync.cli.render.GatherReport;
 import io.agentsync.cli.render.JobText;
 import io.agentsync.cli.runner.UnreadInput;
-import io.agentsync.cli.text.JsonText;
 import io.agentsync.model.Gathered;
 import io.agentsync.model.Names;
 import io.agentsync.model.Timeouts;
-import io.agentsync.model.text.StoredPayload;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -148,16 +146,8 @@ public final class StepCommand extends Subcommand<Integer> {
               "sync-diag: replayed the stored result of %s; new work needs a new job ID"
                   .formatted(id));
     }
-    Object stored = report.outcome().payloads().getOrDefault(worker, "");
-    // A command that calls deliver itself may hand in any JSON.
-    Object result = stored instanceof StoredPayload payload ? payload.parse() : stored;
-    String text = result instanceof String printed ? printed : JsonText.write(stored);
-    if (call.hasOutfile()) {
-      call.answers().write(text);
-    } else {
-      // A pager would hold up the script.
-      call.console().write(text, StandardCharsets.UTF_8);
-    }
+    call.answers().requireReader();
+    call.answers().writeResults(Stream.of(report.textOf(worker)));
     return ExitCode.DONE;
   }
 }

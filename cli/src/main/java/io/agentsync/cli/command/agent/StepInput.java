@@ -45,7 +45,7 @@ final class StepInput implements AutoCloseable {
       Path file = TemporaryFiles.forInput(call);
       spool = Optional.of(file.toFile());
       file.toFile().deleteOnExit();
-      MessageDigest sha = MessageDigest.getInstance("SHA-256");
+      MessageDigest sha = sha256();
       try (OutputStream out = new DigestOutputStream(Files.newOutputStream(file), sha)) {
         call.input().transferTo(out);
       }
@@ -55,6 +55,12 @@ final class StepInput implements AutoCloseable {
           ExitCode.STORE,
           "cannot copy standard input to a temporary file: %s. The command was not run."
               .formatted(OutputFile.reason(e)));
+    }
+  }
+
+  static MessageDigest sha256() {
+    try {
+      return MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("Every JVM has SHA-256.", e);
     }
@@ -62,12 +68,17 @@ final class StepInput implements AutoCloseable {
 
   /** Returns texts that are equal only for equal inputs. */
   List<String> texts() {
+    return texts(digest, words);
+  }
+
+  /** Like the other form, for the digest of any standard input, and the words of any command. */
+  static List<String> texts(String digest, List<String> words) {
     return Stream.concat(Stream.of(digest), words.stream()).toList();
   }
 
   /** Returns the texts of earlier releases, which depended on the locale. */
   List<String> formerTexts() {
-    return Stream.concat(Stream.of(digest), TypedArguments.inThisLocale(command).stream()).toList();
+    return texts(digest, TypedArguments.inThisLocale(command));
   }
 
   /** Prepares the command, which can read nothing but this input from its standard input. */

@@ -1,0 +1,223 @@
+package io.agentsync.cli.command.agent;
+
+import io.agentsync.Agent;
+import io.agentsync.AgentSynchronizer;
+import io.agentsync.FanOut;
+import io.agentsync.SyncJob;
+import io.agentsync.admin.CommandBatch;
+import io.agentsync.admin.CommandFailure;
+import io.agentsync.cli.invocation.CommandException;
+import io.agentsync.cli.invocation.ExitCode;
+import io.agentsync.cli.invocation.Invocation;
+import io.agentsync.cli.render.BatchProgress;
+import io.agentsync.cli.render.FanoutReport;
+import io.agentsync.cli.render.GatherReport;
+import io.agentsync.cli.render.JobText;
+import io.agentsync.cli.runner.BatchRunner;
+import io.agentsync.model.Gathered;
+import io.agentsync.model.InvalidRequestException;
+import io.agentsync.model.report.Cancellation;
+import io.agentsync.model.text.Phrases;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** One run of {@code fanout}. It gives the inputs to the SDK's fan-out, and prints the outcome. */
+final class FanoutRun implements CommandBatch {
+
+  /**
+   * How to run the batch.
+   *
+   * @param sharesProgram whether the program is the same for all inputs
+   */
+  record Settings(
+      String id, int atATime, Duration timeout, Optional<Integer> atLeast, boolean sharesProgram) {}
+
+  private final Invocation call;
+  private final AgentSynchronizer synchronizer;
+  private final Settings settings;
+  private final String id;
+  private final List<FanoutInput> inputs;
+  private final BatchProgress progress;
+  private List<FanoutReport.Input> named = List.of();
+  private int stored;
+
+  FanoutRun(
+      Invocation call,
+      AgentSynchronizer synchronizer,
+      Settings settings,
+      List<FanoutInput> inputs) {
+    this.call = call;
+    this.synchronizer = synchronizer;
+    this.settings = settings;
+    this.id = settings.id();
+    this.inputs = inputs;
+    this.progress = new BatchProgress(inputs.size(), System::nanoTime);
+  }
+
+  /** Runs the batch, and returns the exit code. */
+  int run(Optional<ResultsDirectory> directory) throws InterruptedException {
+    Gathered<Object> gathered = null;
+    Optional<String> signal;
+    try (SyncJob job = synchronizer.job(call.jobFor("fanout"));
+        BatchRunner runner =
+            new BatchRunner(call, synchronizer.admin().job(), settings.timeout())) {
+      try {
+        gathered = await(job, runner);
+      } catch (InterruptedException e) {
+        // The signal is reported below.
+      } finally {
+        signal = runner.finish();
+        call.console().progress().hide();
+      }
+    }
+    if (gathered == null || signal.isPresent()) {
+      return interrupted(signal.orElse("INT"));
+    }
+    GatherReport report =
+        GatherReport.of(
+            synchronizer.location(),
+            call.scope(),
+            gathered.status().leads().stream().findFirst(),
+            gathered,
+            call.time().now().wall());
+    return print(new FanoutReport(report, named, settings.atATime()), directory).code();
+  }
+
+  private Gathered<Object> await(SyncJob job, BatchRunner runner) throws InterruptedException {
+    List<Integer> positions = IntStream.range(0, inputs.size()).boxed().toList();
+    FanOut<Integer, Object> fanOut =
+        job.<Integer, Object>fanOut(id, positions, Object.class, (me, at) -> work(runner, me, at))
+            .keyedBy(at -> inputs.get(at).identity())
+            .namedBy(at -> inputs.get(at).text())
+            .atATime(settings.atATime())
+            .eachWithin(settings.timeout());
+    settings.atLeast().ifPresent(fanOut::atLeast);
+    if (GatherOutput.streams(call)) {
+      call.answers().requireReader();
+      fanOut.onResultAt(
+          (at, result) -> call.answers().print(named.get(at).line(id, Optional.of(result))));
+    }
+    if (inputs.isEmpty()) {
+      call.messages().printNote("sync-diag: %s has no inputs, so nothing was run".formatted(id));
+      return fanOut.awaitOutcome();
+    }
+    try {
+      return fanOut.awaitCommands(this);
+    } catch (InvalidRequestException e) {
+      Cancellation canceled = synchronizer.admin().job().cancellation().orElseThrow(() -> e);
+      throw new CommandException(
+          ExitCode.FINDINGS, JobText.canceled(canceled) + " No command was run.");
+    }
+  }
+
+  @Override
+  public void waitsFor(String process) {
+    if (call.messages().showsProgress()) {
+      call.messages()
+          .printNote(
+              "sync-diag: waiting for %s, which is already running %s".formatted(process, id));
+    }
+  }
+
+  @Override
+  public void begins(List<String> workers, int withResult) {
+    named =
+        IntStream.range(0, workers.size())
+            .mapToObj(at -> new FanoutReport.Input(inputs.get(at).text(), workers.get(at)))
+            .toList();
+    stored = withResult;
+    progress.begin(withResult);
+    if (call.messages().showsProgress()) {
+      call.console().progress().keepShowing(progress::line, call.charset());
+    }
+  }
+
+  private String work(BatchRunner runner, Agent me, int at)
+      throws CommandFailure, InterruptedException {
+    FanoutInput input = inputs.get(at);
+    boolean success = false;
+    progress.started(at, input.text());
+    try {
+      Optional<FileTime> modified = input.requireUnchanged();
+      String result =
+          runner.run(
+              new BatchRunner.Command(
+                  me.name(), input.text(), input.words(), input.stdin(), settings.sharesProgram()));
+      // The time shows a change that was undone before the command ended.
+      if (!input.requireUnchanged().equals(modified)) {
+        throw FanoutInput.changed();
+      }
+      success = true;
+      return result;
+    } finally {
+      progress.ended(at, success);
+    }
+  }
+
+  private int interrupted(String signal) {
+    String done =
+        named.isEmpty() ? "" : " with %d of %d done".formatted(progress.done(), inputs.size());
+    call.messages()
+        .printTrouble(
+            List.of(
+                "%s was interrupted by SIG%s%s. To continue, run the same command again."
+                    .formatted(id, signal, done)));
+    return ExitCode.afterSignal(signal);
+  }
+
+  private ExitCode print(FanoutReport report, Optional<ResultsDirectory> directory) {
+    boolean success = report.gather().outcome().success();
+    Optional<List<String>> files = directory.map(it -> save(it, report));
+    call.answers().requireReader();
+    if (GatherOutput.streams(call)) {
+      call.answers().print(report.outcomeLine());
+    } else if (!call.forPeople()) {
+      call.answers().print(report.forPrograms());
+    } else if (success && files.isEmpty()) {
+      call.answers().writeResults(report.results());
+    } else if (success && !call.quiet()) {
+      call.answers().writeResults(files.get().stream().map(file -> file + "\n"));
+    }
+    report
+        .gather()
+        .warnings()
+        .forEach(it -> call.messages().printTrouble(List.of("warning: " + it)));
+    report.emptyResults().ifPresent(it -> call.messages().printTrouble(List.of(it)));
+    call.messages().printTrouble(report.trouble().stream().map(call::inCommands).toList());
+    if (success && stored > 0 && call.messages().showsProgress()) {
+      call.messages()
+          .printNote(
+              "sync-diag: %s reused %s".formatted(id, Phrases.count(stored, "stored result")));
+    }
+    return success ? ExitCode.DONE : ExitCode.FINDINGS;
+  }
+
+  /** Returns the files in the order of the inputs. */
+  private List<String> save(ResultsDirectory directory, FanoutReport report) {
+    int prefix = commonDirectory().length();
+    Map<String, String> names = new LinkedHashMap<>();
+    named.forEach(it -> names.put(it.worker(), it.text().substring(prefix)));
+    Map<String, String> files = directory.save(report.gather(), names);
+    return names.keySet().stream().filter(files::containsKey).map(files::get).toList();
+  }
+
+  /** Returns the directory that all input files are in, which their results' names leave out. */
+  private String commonDirectory() {
+    if (inputs.isEmpty() || !(inputs.get(0) instanceof FanoutInput.InFile)) {
+      return "";
+    }
+    String common = inputs.get(0).text();
+    common = common.substring(0, common.lastIndexOf('/') + 1);
+    for (FanoutInput input : inputs) {
+      while (!input.text().startsWith(common)) {
+        common = common.substring(0, common.lastIndexOf('/', common.length() - 2) + 1);
+      }
+    }
+    return common;
+  }
+}

@@ -1,0 +1,103 @@
+package io.agentsync.cli.command.agent;
+
+import io.agentsync.cli.invocation.CommandException;
+import io.agentsync.cli.invocation.Invocation;
+import io.agentsync.cli.invocation.OutputFile;
+import java.io.BufferedInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
+import java.nio.charset.CharsetEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Reads the inputs of {@code fanout} from standard input. */
+final class InputLines {
+
+  /** Linux limits one argument to this size, including its final NUL. */
+  private static final int LONGEST = 128 * 1024;
+
+  private static final String BYTE_ORDER_MARK = "\uFEFF";
+
+  private final boolean separatedByNul;
+  private final List<String> inputs = new ArrayList<>();
+  private final CharsetEncoder arguments =
+      Charset.forName(System.getProperty("sun.jnu.encoding", "UTF-8")).newEncoder();
+  private int number = 1;
+
+  private InputLines(boolean separatedByNul) {
+    this.separatedByNul = separatedByNul;
+  }
+
+  /**
+   * Returns the inputs, and stops after the first one beyond a limit.
+   *
+   * @throws CommandException if one cannot be passed to a command
+   */
+  static List<String> read(Invocation call, boolean separatedByNul, int most) {
+    if (call.inputIsTerminal()) {
+      throw CommandException.usage(
+          "fanout reads one input from each line of standard input, which is a terminal. Redirect or pipe the inputs into it, or name files with --files.");
+    }
+    try {
+      return new InputLines(separatedByNul).read(new BufferedInputStream(call.input()), most);
+    } catch (IOException e) {
+      throw CommandException.usage("cannot read standard input: " + OutputFile.reason(e));
+    }
+  }
+
+  private List<String> read(InputStream in, int most) throws IOException {
+    ByteArrayOutputStream item = new ByteArrayOutputStream();
+    for (int next = in.read(); next >= 0 && inputs.size() <= most; next = in.read()) {
+      if (next == (separatedByNul ? 0 : '\n')) {
+        add(item.toByteArray());
+        item.reset();
+      } else if (next == 0) {
+        throw refusal(
+            "contains a NUL byte; use -0 if that separates the inputs, or convert UTF-16 text with iconv");
+      } else if (item.size() + 1 >= LONGEST) {
+        throw refusal("is too long for an argument; put it into a file, and use --files");
+      } else {
+        item.write(next);
+      }
+    }
+    add(item.toByteArray());
+    return inputs;
+  }
+
+  private void add(byte[] bytes) {
+    String text = decode(bytes);
+    // Files that were joined with cat have a mark at the start of each.
+    if (text.startsWith(BYTE_ORDER_MARK) && (number == 1 || !separatedByNul)) {
+      text = text.substring(1);
+    }
+    if (!separatedByNul && text.endsWith("\r")) {
+      text = text.substring(0, text.length() - 1);
+    }
+    if (!arguments.canEncode(text)) {
+      throw refusal("has characters that the current locale lacks; set LANG to C.UTF-8");
+    }
+    if (separatedByNul ? !text.isEmpty() : !text.isBlank()) {
+      inputs.add(text);
+    }
+    number++;
+  }
+
+  private String decode(byte[] bytes) {
+    try {
+      return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+    } catch (CharacterCodingException e) {
+      throw refusal("is not valid UTF-8; convert the text with iconv");
+    }
+  }
+
+  private CommandException refusal(String problem) {
+    return CommandException.usage(
+        "%s %d of standard input %s. No command was run."
+            .formatted(separatedByNul ? "item" : "line", number, problem));
+  }
+}

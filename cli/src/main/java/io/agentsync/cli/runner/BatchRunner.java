@@ -1,0 +1,235 @@
+package io.agentsync.cli.runner;
+
+import io.agentsync.admin.CommandFailure;
+import io.agentsync.admin.JobAdmin;
+import io.agentsync.admin.SampledCommand;
+import io.agentsync.cli.invocation.CommandException;
+import io.agentsync.cli.invocation.ExitCode;
+import io.agentsync.cli.invocation.Invocation;
+import io.agentsync.cli.invocation.TypedArguments;
+import io.agentsync.internal.machine.CommandProcesses;
+import io.agentsync.internal.machine.ProcessProbe;
+import io.agentsync.model.Durations;
+import io.agentsync.model.ErrorDetail;
+import io.agentsync.model.WorkerFailure;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the commands of {@code fanout}, each on the thread of its worker. The fan-out registers the
+ * workers and delivers for them, so unlike {@link CommandRun}, this class only starts, captures and
+ * stops commands. After a signal, it interrupts the thread that has created it. This class is
+ * thread-safe.
+ */
+public final class BatchRunner implements AutoCloseable {
+
+  private static final int TIMED_OUT = 124;
+
+  /**
+   * One command.
+   *
+   * @param name what messages call it
+   * @param sharesProgram whether all commands of the batch run this program
+   */
+  public record Command(
+      String worker, String name, List<String> words, File stdin, boolean sharesProgram) {}
+
+  private final Invocation call;
+  private final JobAdmin job;
+  private final Duration timeout;
+  private final BatchSignals signals;
+  private final Path directory;
+  private final AtomicInteger pipes = new AtomicInteger();
+  private final Queue<CapturedOutput> idle = new ConcurrentLinkedQueue<>();
+  private final ExecutorService readers = Executors.newCachedThreadPool(BatchRunner::daemon);
+
+  /** Finds what the commands that have ended have left running. */
+  private final CommandProcesses all = new CommandProcesses(ProcessProbe.ofPlatform());
+
+  /** Each running command holds the read lock. */
+  private final ReadWriteLock running = new ReentrantReadWriteLock();
+
+  private volatile @Nullable Process latest;
+  private volatile boolean programFound;
+
+  /**
+   * Begins to handle signals.
+   *
+   * @throws CommandException if no command could be run
+   */
+  public BatchRunner(Invocation call, JobAdmin job, Duration timeout) {
+    this.call = call;
+    this.job = job;
+    this.timeout = timeout;
+    try {
+      this.directory = TemporaryFiles.directory(call);
+      this.signals = new BatchSignals();
+    } catch (IOException e) {
+      throw new CommandException(ExitCode.STORE, e.getMessage() + ". No command was run.");
+    }
+  }
+
+  private static Thread daemon(Runnable work) {
+    Thread thread = new Thread(work, "sync-diag-output");
+    thread.setDaemon(true);
+    return thread;
+  }
+
+  /**
+   * Runs a command, and returns what it has printed.
+   *
+   * @throws InterruptedException once the command and its descendants have been stopped
+   */
+  public String run(Command command) throws CommandFailure, InterruptedException {
+    running.readLock().lockInterruptibly();
+    try {
+      stopAfterSignal();
+      CapturedOutput output = output();
+      try {
+        return run(command, output);
+      } finally {
+        idle.add(output);
+      }
+    } catch (IOException e) {
+      stopAfterSignal();
+      throw new CommandFailure("its command could not be started: " + e.getMessage());
+    } finally {
+      running.readLock().unlock();
+    }
+  }
+
+  private CapturedOutput output() throws IOException, InterruptedException {
+    for (CapturedOutput next = idle.poll(); next != null; next = idle.poll()) {
+      if (next.isReusable()) {
+        return next;
+      }
+      next.close();
+    }
+    return new CapturedOutput(call, readers, directory.resolve("pipe" + pipes.incrementAndGet()));
+  }
+
+  private String run(Command command, CapturedOutput output)
+      throws IOException, CommandFailure, InterruptedException {
+    ProcessBuilder builder =
+        new ProcessBuilder(TypedArguments.startingText(command.words()))
+            .redirectInput(command.stdin());
+    call.prepareEnvironment(builder.environment(), command.worker());
+    CommandProcesses tree = new CommandProcesses(ProcessProbe.ofPlatform());
+    tree.mark(builder.environment());
+    all.mark(builder.environment());
+    stopAfterSignal();
+    Process process = output.start(builder);
+    latest = process;
+    try {
+      SampledCommand sampled = job.sample(command.worker(), process);
+      if (!process.waitFor(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
+        String where = sampled.whereBlocked().map(": "::concat).orElse("");
+        stop(tree, process, command.name());
+        output.finish();
+        throw failure(
+            WorkerFailure.reported("timed out after " + Durations.format(timeout) + where),
+            output.detail(TIMED_OUT));
+      }
+      boolean complete = output.finish();
+      // A command may answer the signal by exiting with 0, halfway through its output.
+      stopAfterSignal();
+      if (!complete) {
+        call.messages().printError(PrintedResult.stillOpen("the command for " + command.name()));
+      }
+      return result(command, process.exitValue(), output);
+    } catch (InterruptedException e) {
+      stop(tree, process, command.name());
+      output.finish();
+      throw e;
+    }
+  }
+
+  private String result(Command command, int code, CapturedOutput output) throws CommandFailure {
+    if (code == CommandRun.NOT_FOUND || code == CommandRun.CANNOT_RUN) {
+      if (command.sharesProgram() && !programFound) {
+        throw new CommandFailure(
+            WorkerFailure.exited(code, ExecWorker.describe(code)),
+            output.detail(code),
+            Optional.of("the command could not be run"));
+      }
+    } else {
+      programFound = true;
+    }
+    if (code != 0) {
+      throw failure(WorkerFailure.exited(code, ExecWorker.describe(code)), output.detail(code));
+    }
+    try {
+      return output.result();
+    } catch (CommandException e) {
+      throw failure(
+          WorkerFailure.exited(0, ExecWorker.NO_RESULT + e.getMessage()), ErrorDetail.NONE);
+    }
+  }
+
+  private static CommandFailure failure(WorkerFailure failure, ErrorDetail detail) {
+    return new CommandFailure(failure, detail, Optional.empty());
+  }
+
+  /** Waits for the fan-out's interrupt, because any other end would count as a failure. */
+  private void stopAfterSignal() throws InterruptedException {
+    if (signals.anySent()) {
+      new CountDownLatch(1).await();
+    }
+  }
+
+  /** Stops processes on another thread, so that an interrupt cannot leave any of them running. */
+  private void stop(CommandProcesses tree, Process process, String name) {
+    Runnable stop =
+        () -> {
+          try {
+            ExecJob.stop(call, tree, process, ExecJob.KILL_AFTER, name);
+          } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+          }
+        };
+    CompletableFuture.runAsync(stop, readers).join();
+  }
+
+  /**
+   * Waits until the workers have stopped their commands. The fan-out must have ended.
+   *
+   * @return the signal that has ended it, such as {@code INT}
+   */
+  public Optional<String> finish() {
+    signals.stopListening();
+    running.writeLock().lock();
+    Process any = latest;
+    if (any != null && signals.first().isPresent()) {
+      stop(all, any, "a command");
+    }
+    return signals.first();
+  }
+
+  @Override
+  public void close() {
+    signals.close();
+    idle.forEach(CapturedOutput::close);
+    readers.shutdown();
+    try {
+      Files.deleteIfExists(directory);
+    } catch (IOException e) {
+      // What is left holds no data.
+    }
+  }
+}

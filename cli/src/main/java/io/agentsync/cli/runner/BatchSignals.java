@@ -1,0 +1,53 @@
+package io.agentsync.cli.runner;
+
+import io.agentsync.cli.live.SignalHandlers;
+import java.io.IOException;
+import java.util.Optional;
+
+/** Turns the first signal that would end a batch into an interrupt of the batch's own thread. */
+final class BatchSignals implements AutoCloseable {
+
+  private final Thread lead = Thread.currentThread();
+  private final SignalWitness witness;
+  private final SignalHandlers handlers;
+  private Optional<String> first = Optional.empty();
+  private boolean listening = true;
+
+  BatchSignals() throws IOException {
+    witness = SignalWitness.answering();
+    witness.onSignal(this::received);
+    handlers = new SignalHandlers(SignalHandlers.FORWARDED, this::received);
+  }
+
+  private synchronized void received(String signal) {
+    if (listening && first.isEmpty()) {
+      first = Optional.of(signal);
+      lead.interrupt();
+    }
+  }
+
+  /** Returns the signal that has been handled, such as {@code INT}. */
+  synchronized Optional<String> first() {
+    return first;
+  }
+
+  /** Returns whether a signal has been sent, even if this process has not handled it yet. */
+  boolean anySent() {
+    witness.signalSoFar().ifPresent(this::received);
+    return first().isPresent();
+  }
+
+  /** Stops interrupting the batch's thread, which has to be the caller. */
+  synchronized void stopListening() {
+    listening = false;
+    if (first.isPresent()) {
+      Thread.interrupted();
+    }
+  }
+
+  @Override
+  public void close() {
+    handlers.close();
+    witness.close();
+  }
+}

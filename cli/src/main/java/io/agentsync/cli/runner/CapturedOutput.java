@@ -1,0 +1,134 @@
+package io.agentsync.cli.runner;
+
+import io.agentsync.cli.invocation.CommandException;
+import io.agentsync.cli.invocation.Invocation;
+import io.agentsync.model.ErrorDetail;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Captures what the commands of a batch print, one command at a time. Standard output becomes the
+ * result, and standard error is passed on.
+ */
+final class CapturedOutput implements AutoCloseable {
+
+  private final Invocation call;
+  private final Executor readers;
+  private final ReusablePipe stdout;
+  private final ReusablePipe stderr;
+  private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
+  private final StderrTail errors = new StderrTail();
+  private CompletableFuture<Boolean> wasCut = CompletableFuture.completedFuture(false);
+  private CompletableFuture<?> errorsRead = wasCut;
+
+  /** Creates the pipes, whose paths begin with {@code stem}. */
+  CapturedOutput(Invocation call, Executor readers, Path stem)
+      throws IOException, InterruptedException {
+    this.call = call;
+    this.readers = readers;
+    Path out = Path.of(stem + ".out");
+    Path err = Path.of(stem + ".err");
+    ReusablePipe.create(out, err);
+    this.stdout = new ReusablePipe(out, OutputRelay.STDOUT_CAPACITY);
+    this.stderr = new ReusablePipe(err, 0);
+  }
+
+  /** Returns whether the pipes are ready for the next command. */
+  boolean isReusable() {
+    return isOver(wasCut) && isOver(errorsRead) && stdout.exists() && stderr.exists();
+  }
+
+  private static boolean isOver(CompletableFuture<?> reading) {
+    return reading.isDone() && !reading.isCompletedExceptionally();
+  }
+
+  /** Starts a command, and begins to read. */
+  Process start(ProcessBuilder command) throws IOException {
+    printed.reset();
+    errors.clear();
+    Process process = command.redirectOutput(stdout.file()).redirectError(stderr.file()).start();
+    wasCut = CompletableFuture.supplyAsync(this::readOutput, readers);
+    errorsRead = CompletableFuture.runAsync(this::readErrors, readers);
+    return process;
+  }
+
+  private boolean readOutput() {
+    try {
+      // The rest of an endless output is dropped.
+      return stdout.drainTo(
+          it -> printed.write(it, 0, Math.min(it.length, TextSource.LONGEST + 1 - printed.size())));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private void readErrors() {
+    WholeLines lines = new WholeLines(call.console()::passToStderr);
+    try {
+      stderr.drainTo(
+          bytes -> {
+            errors.append(bytes);
+            lines.append(bytes);
+          });
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    } finally {
+      lines.finish();
+    }
+  }
+
+  /**
+   * Waits for the rest of the output of a command that has ended, even after an interrupt.
+   *
+   * @return false if a background process still has the standard output open
+   */
+  boolean finish() {
+    await(wasCut, PrintedResult.OTHER_WRITERS);
+    await(errorsRead, ExecStderr.OTHER_WRITERS);
+    return wasCut.isDone();
+  }
+
+  private static void await(CompletableFuture<?> reading, Duration limit) {
+    if (!reading.isDone()) {
+      reading
+          .handle((value, failure) -> true)
+          .completeOnTimeout(false, limit.toMillis(), TimeUnit.MILLISECONDS)
+          .join();
+    }
+  }
+
+  /**
+   * Returns the standard output as a result.
+   *
+   * @throws CommandException if it cannot be one
+   */
+  String result() {
+    if (wasCut.getNow(false)) {
+      throw CommandException.usage(
+          PrintedResult.fullPipe("") + ", so its standard output may be incomplete");
+    }
+    return TextSource.decodeEvenIfBlank(printed.toByteArray(), "its standard output");
+  }
+
+  /** Returns the error in what a failed command has printed. */
+  ErrorDetail detail(int exitCode) {
+    StderrTail output = new StderrTail();
+    output.append(printed.toByteArray());
+    return ErrorLine.detail(errors.text(), output.text(), exitCode);
+  }
+
+  /** Closes each pipe once its last writer has, so that a background process can keep writing. */
+  @Override
+  public void close() {
+    stdout.unlink();
+    stderr.unlink();
+    var unused = wasCut.whenComplete((value, failure) -> stdout.close());
+    var alsoUnused = errorsRead.whenComplete((value, failure) -> stderr.close());
+  }
+}

@@ -1,0 +1,93 @@
+package io.agentsync.cli.runner;
+
+import io.agentsync.internal.machine.Pipes;
+import java.io.File;
+import java.io.FileInputStream;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Arrays;
+import java.util.function.Consumer;
+
+/**
+ * A named pipe that captures the output of one command after the other. As in {@link OutputRelay},
+ * it can be enlarged, and it ends only when the last writer has closed it. Creating one takes as
+ * long as several small commands, so a batch reuses it.
+ */
+final class ReusablePipe implements AutoCloseable {
+
+  private static final int CHUNK = 64 * 1024;
+
+  private final Path path;
+  private final FileInputStream reader;
+  private final int capacity;
+  private final byte[] buffer = new byte[CHUNK];
+
+  /** Opens an existing pipe, and enlarges it if it is to hold more than usual. */
+  ReusablePipe(Path path, int wantedCapacity) throws IOException {
+    this.path = path;
+    // Without a writer, opening the pipe for reading would block.
+    try (RandomAccessFile unused = new RandomAccessFile(path.toFile(), "rw")) {
+      this.reader = new FileInputStream(path.toFile());
+    }
+    this.capacity = wantedCapacity > CHUNK ? Pipes.enlarge(path, wantedCapacity) : CHUNK;
+  }
+
+  /** Creates named pipes that only this user can open. */
+  static void create(Path first, Path second) throws IOException, InterruptedException {
+    Process mkfifo =
+        HelperShell.of(
+                "exec mkfifo -m 600 \"$@\"", "sync-diag", first.toString(), second.toString())
+            .start();
+    if (mkfifo.waitFor() != 0) {
+      throw new IOException(
+          "mkfifo could not create %s; set TMPDIR to a directory on a local disk".formatted(first));
+    }
+  }
+
+  File file() {
+    return path.toFile();
+  }
+
+  /** Returns false if the pipe has been deleted. A command would then write to a new file. */
+  boolean exists() {
+    try {
+      return Files.readAttributes(path, BasicFileAttributes.class).isOther();
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  /**
+   * Passes on everything until the last writer has closed the pipe.
+   *
+   * @return whether the output stopped just where the pipe was full, as it does if it was cut
+   */
+  boolean drainTo(Consumer<byte[]> observer) throws IOException {
+    boolean full = false;
+    for (int count = reader.read(buffer); count >= 0; count = reader.read(buffer)) {
+      full = count == capacity;
+      observer.accept(Arrays.copyOf(buffer, count));
+    }
+    return full;
+  }
+
+  void unlink() {
+    try {
+      Files.deleteIfExists(path);
+    } catch (IOException e) {
+      // What is left holds no data.
+    }
+  }
+
+  @Override
+  public void close() {
+    try {
+      reader.close();
+    } catch (IOException e) {
+      // Nothing was written through it.
+    }
+  }
+}
