@@ -3,10 +3,13 @@ package io.agentsync;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.agentsync.admin.HealthCheck;
 import io.agentsync.model.Finding;
+import io.agentsync.model.report.Diagnoses;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import org.junit.jupiter.api.Test;
 
@@ -37,6 +40,16 @@ class BatchAdviceTest extends SyncJobTestBase {
     var unused = fanOut(BatchAdviceTest::refused).awaitOutcome();
 
     assertThat(remedies()).isNotEmpty().allMatch(it -> it.contains("atATime"));
+  }
+
+  @Test
+  void theHealthCheckGivesTheSameAdvice() throws Exception {
+    var unused = fanOut(BatchAdviceTest::refused).awaitOutcome();
+    Diagnoses found = job.synchronizer().admin().reports().diagnoseAll();
+
+    assertThat(
+            new HealthCheck(Optional.empty(), Optional.empty(), time.now().wall()).incidents(found))
+        .anyMatch(it -> HealthCheck.afterRateLimit(it.problem(), found.waits()).isPresent());
   }
 
   @Test

@@ -1,5 +1,7 @@
 package io.agentsync.admin;
 
+import io.agentsync.internal.diagnosis.rules.JournalCauses;
+import io.agentsync.internal.diagnosis.text.EndedAgentText;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Cause;
@@ -25,6 +27,7 @@ import io.agentsync.model.text.CauseTraits.Trait;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -109,6 +112,21 @@ public record HealthCheck(Optional<Duration> warnAfter, Optional<Duration> failA
     return agents.stream()
         .filter(it -> it.concern() != Concern.NONE)
         .filter(it -> it.since().isAfter(named.getOrDefault(it.name(), Instant.MIN)));
+  }
+
+  /**
+   * Returns the advice for a problem of a gather in which several workers have hit a rate limit.
+   */
+  public static Optional<String> afterRateLimit(HealthProblem problem, List<WaitStatus> waits) {
+    boolean limited =
+        waits.stream()
+            .filter(it -> problem.cause().isPresent() && it.scope().equals(problem.scope()))
+            .flatMap(it -> it.gather().stream())
+            .filter(it -> problem.ids().contains(it.point().syncId()))
+            .anyMatch(it -> !Collections.disjoint(JournalCauses.rateLimited(it), problem.agents()));
+    return limited
+        ? Optional.of(EndedAgentText.FEWER_AT_A_TIME + ", and run the job again")
+        : Optional.empty();
   }
 
   /** Returns whether an agent has failed or stopped responding. */

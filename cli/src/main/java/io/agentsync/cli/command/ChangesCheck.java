@@ -112,6 +112,7 @@ final class ChangesCheck {
   private final boolean checkedBefore;
 
   private Optional<State> state;
+  private List<WaitStatus> waits = List.of();
 
   private ChangesCheck(Invocation call, HealthCheck health, ProblemMemory memory) {
     this.call = call;
@@ -179,6 +180,7 @@ final class ChangesCheck {
   private ExitCode compare(AgentSynchronizer synchronizer, Duration forgetAfter) {
     Reports pass = synchronizer.admin().reports().inOnePass();
     Diagnoses diagnosis = pass.diagnoseAll();
+    waits = diagnosis.waits();
     Roster agents = diagnosis.roster();
     Set<Problem> problems = new LinkedHashSet<>(diagnosis.problems());
     problems.addAll(agents.problems());
@@ -255,7 +257,8 @@ final class ChangesCheck {
             + (vanished ? " (since retried or cleaned up)" : "")
             + (news.times() > 1
                 ? " (the latest of %d with this reason)".formatted(news.times())
-                : ""));
+                : "")
+            + HealthCheck.afterRateLimit(problem, waits).map("; "::concat).orElse(""));
     if (vanished) {
       pastCommands.add(example(news.incident()).command());
       return;

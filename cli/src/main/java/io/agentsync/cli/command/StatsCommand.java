@@ -130,7 +130,7 @@ final class StatsCommand extends Subcommand<Object> {
       StatsReport report = report(synchronizer, reports, agents, causes, checked, points, call);
       List<HealthProblem> unhealthy = checked.orElse(List.of());
       if (checks && call.quiet() && call.forPeople()) {
-        printUnhealthy(synchronizer.location(), unhealthy);
+        printUnhealthy(synchronizer.location(), unhealthy, points);
       } else {
         call.answers().print(report);
       }
@@ -153,17 +153,24 @@ final class StatsCommand extends Subcommand<Object> {
     return new HealthCheck(warnAfter, failAfter, call.now());
   }
 
-  private void printUnhealthy(String store, List<HealthProblem> unhealthy) {
+  private void printUnhealthy(String store, List<HealthProblem> unhealthy, List<WaitStatus> points) {
     List<String> steps = new ArrayList<>(AgentAlarms.commands(unhealthy, call.scope()));
     if (unhealthy.stream().anyMatch(it -> it.kind() == HealthProblem.Kind.SYNC_POINT)
         && !AgentAlarms.areMany(unhealthy)) {
       steps.add(0, "diagnose" + ScopeOption.of(call.scope()));
     }
-    HealthSummary summary = HealthSummary.of(unhealthy, MOST_LINES - 2 - steps.size(), call.now());
+    List<String> advice =
+        unhealthy.stream()
+            .flatMap(it -> HealthCheck.afterRateLimit(it, points).stream())
+            .limit(1)
+            .toList();
+    int room = MOST_LINES - 2 - steps.size() - advice.size();
+    HealthSummary summary = HealthSummary.of(unhealthy, room, call.now());
     summary.rows().forEach(each -> call.messages().printError(each.sentence()));
     if (summary.hidden() > 0) {
       call.messages().printError("and %d more".formatted(summary.hidden()));
     }
+    advice.forEach(it -> call.messages().printError("what to do: " + it));
     for (String step : steps) {
       // Name the store, because the reader of the email will paste this into another shell.
       call.messages()
