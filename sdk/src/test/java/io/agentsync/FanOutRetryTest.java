@@ -66,6 +66,8 @@ class FanOutRetryTest extends SyncJobTestBase {
                 Map.of(),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
+                false,
                 new ResultCheck("g", ResultType.of(String.class), ResultWriter.BUILT_IN)),
             false);
     GatherOwner overtaken =

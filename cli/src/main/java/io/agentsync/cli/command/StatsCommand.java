@@ -153,7 +153,8 @@ final class StatsCommand extends Subcommand<Object> {
     return new HealthCheck(warnAfter, failAfter, call.now());
   }
 
-  private void printUnhealthy(String store, List<HealthProblem> unhealthy, List<WaitStatus> points) {
+  private void printUnhealthy(
+      String store, List<HealthProblem> unhealthy, List<WaitStatus> points) {
     List<String> steps = new ArrayList<>(AgentAlarms.commands(unhealthy, call.scope()));
     if (unhealthy.stream().anyMatch(it -> it.kind() == HealthProblem.Kind.SYNC_POINT)
         && !AgentAlarms.areMany(unhealthy)) {
