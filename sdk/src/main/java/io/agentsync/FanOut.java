@@ -2,6 +2,8 @@ package io.agentsync;
 
 import io.agentsync.admin.CommandBatch;
 import io.agentsync.admin.JobAdmin.StoredWorkers;
+import io.agentsync.internal.codec.ResultWriter;
+import io.agentsync.internal.follow.ResultValues;
 import io.agentsync.internal.naming.InputDigest;
 import io.agentsync.internal.naming.StoredNames;
 import io.agentsync.internal.naming.UnreadableInputException;
@@ -340,9 +342,16 @@ public final class FanOut<I extends @Nullable Object, T> {
 
   private FanOutLead<T> newLead() throws InterruptedException {
     boolean replaces = step || job.isResumed();
-    Map<String, FanOutWork.Task> tasks = tasks(replaces);
+    List<StoredNames.Input> named = identified(replaces);
+    StoredWorkers stored = job.view.admin().job().workers(gatherId);
+    Map<String, FanOutWork.Task> tasks = tasks(named, stored, replaces);
     SharedParts shared = job.view.gathers().shared;
-    ResultCheck results = new ResultCheck(job.view.scope().inLog(gatherId), type, shared.results);
+    ResultWriter writer =
+        shared.results.allowingLarge(new ResultValues(shared.store, job.view.scope()).areOffered());
+    ResultCheck results = new ResultCheck(job.view.scope().inLog(gatherId), type, writer);
+    if (stored.isFullWith(tasks.keySet())) {
+      results.noteFull();
+    }
     boolean queueIsFree = atATime.isPresent() && timeout.isEmpty();
     Optional<Duration> each =
         queueIsFree ? Optional.of(workerTimeout.orElse(shared.timeout)) : workerTimeout;
@@ -375,12 +384,7 @@ public final class FanOut<I extends @Nullable Object, T> {
     return lead;
   }
 
-  /**
-   * Returns the work by worker, under the names that the gather already has for these inputs.
-   *
-   * @param replaces whether changed inputs and unreadable results get a new attempt
-   */
-  private Map<String, FanOutWork.Task> tasks(boolean replaces) {
+  private List<StoredNames.Input> identified(boolean replaces) {
     List<StoredNames.Input> named = new ArrayList<>();
     for (Object key : keys) {
       InputDigest digest = replaces ? lastingDigest(key, named.size()) : job.names.digestAny(key);
@@ -390,7 +394,16 @@ public final class FanOut<I extends @Nullable Object, T> {
               .orElseGet(() -> WorkerNames.label(gatherId, key));
       named.add(new StoredNames.Input(digest, label));
     }
-    StoredWorkers stored = job.view.admin().job().workers(gatherId);
+    return named;
+  }
+
+  /**
+   * Returns the work by worker, under the names that the gather already has for these inputs.
+   *
+   * @param replaces whether changed inputs and unreadable results get a new attempt
+   */
+  private Map<String, FanOutWork.Task> tasks(
+      List<StoredNames.Input> named, StoredWorkers stored, boolean replaces) {
     ParsableResults results =
         new ParsableResults(job.view.scope().inLog(gatherId), type, stored.results());
     StoredNames names =

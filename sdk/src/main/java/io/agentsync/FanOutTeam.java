@@ -317,9 +317,11 @@ final class FanOutTeam implements Need {
       return Optional.empty();
     }
     try {
-      Optional<String> reason = results.reasonNotToStart();
+      Optional<String> noRoom = results.noRoom();
+      Optional<String> reason = noRoom.or(results::reasonNotToStart);
       if (reason.isPresent()) {
         worker.skip(reason.get());
+        noRoom.ifPresent(this::skipQueued);
         return Optional.empty();
       }
       Optional<StoredPayload> result =

@@ -180,7 +180,11 @@ final class FanOutWorker {
 
   private boolean deliver(WorkerBlock.Work<?> outcome) {
     try {
-      return block.runStarted(outcome).status() == Delivery.Status.RECORDED;
+      Delivery.Status receipt = block.runStarted(outcome).status();
+      if (receipt == Delivery.Status.TOO_LARGE) {
+        work.results().noteFull();
+      }
+      return receipt == Delivery.Status.RECORDED;
     } catch (Throwable e) {
       // The lead reports it. Rethrown, it would only end a thread of the executor.
       if (judge(e).isEmpty()) {

@@ -25,6 +25,7 @@ import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.report.Action;
 import io.agentsync.model.report.Audience;
 import io.agentsync.model.report.Cancellation;
+import io.agentsync.model.text.Payloads;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.StoredPayload;
 import java.time.Duration;
@@ -33,6 +34,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
@@ -397,13 +399,28 @@ public final class Gathering<T> {
         settings.lossGrace(),
         owner.steps(),
         owner::begun,
-        success -> stream.orElseThrow().pass(success));
+        success -> stream.orElseThrow().pass(readable(success)));
+  }
+
+  private Success readable(Success success) {
+    String worker = success.worker();
+    return new Success(
+        worker,
+        success
+            .result()
+            .map(
+                it ->
+                    gathers.handle.readable(
+                        gathers.synchronizer.scope(), Map.<String, Object>of(worker, it)))
+            .map(it -> (StoredPayload) it.get(worker)));
   }
 
   private Gathered<T> finish(Answer answer, Moment start) {
     GatherOutcomes outcomes = gathers.synchronizer.admin().explain(answer.gather());
     Moment now = gathers.shared.time.now();
-    SyncResult result = outcomes.forLead(lead, withAdvice(answer), start, now);
+    SyncResult result =
+        gathers.handle.readable(
+            gathers.synchronizer.scope(), outcomes.forLead(lead, withAdvice(answer), start, now));
     List<String> warnings =
         new ArrayList<>(
             new LeadWarnings(gathers.synchronizer.admin(), owner, lead, insideResume)
@@ -411,10 +428,17 @@ public final class Gathering<T> {
     Gathered<T> gathered = gathered(result, outcomes, warnings);
     if (gathered.failures().values().stream()
         .anyMatch(it -> it.kind() == WorkerFailure.Kind.UNREADABLE)) {
-      owner.afterUnreadableResults().ifPresent(warnings::add);
+      owner.afterUnreadableResults().or(() -> afterLostResults(result)).ifPresent(warnings::add);
       gathered = gathered(result, outcomes, warnings);
     }
     return handOver(gathered);
+  }
+
+  private static Optional<String> afterLostResults(SyncResult result) {
+    return Payloads.damaged(result.payloads()).isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "To repeat only the workers whose stored results are lost, resume the job, and run it again.");
   }
 
   private Gathered<T> gathered(SyncResult result, GatherOutcomes outcomes, List<String> warnings) {

@@ -218,7 +218,10 @@ public final class Gathers {
                 it.result()
                     .map(
                         result ->
-                            new Gathered<>(result, it.status(), Object.class)
+                            new Gathered<>(
+                                    handle.readable(synchronizer.scope(), result),
+                                    it.status(),
+                                    Object.class)
                                 .as(readable(ResultType.of(type)), List.of())
                                 .withErrorDetails(it.gather().errorDetails())));
   }

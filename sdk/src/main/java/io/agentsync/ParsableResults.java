@@ -2,6 +2,7 @@ package io.agentsync;
 
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.ResultType;
+import io.agentsync.model.StoreException;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.StoredPayload;
 import java.util.List;
@@ -53,6 +54,9 @@ record ParsableResults(
     try {
       type.read(result, "The result of " + worker);
       return null;
+    } catch (StoreException e) {
+      // A large result could not be fetched, which says nothing about its type.
+      throw e;
     } catch (AgentSyncException e) {
       return String.valueOf(e.getMessage());
     }

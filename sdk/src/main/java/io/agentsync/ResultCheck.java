@@ -30,6 +30,7 @@ final class ResultCheck {
   private final String gather;
   private final ResultType<?> type;
   private final ResultWriter writer;
+  private volatile boolean full;
   private boolean typeWorks;
   private int unusable;
   private Optional<String> reason = Optional.empty();
@@ -56,6 +57,8 @@ final class ResultCheck {
       stored = writer.write(worker, result).orElse(null);
     } catch (UnusableValueException e) {
       throw counted(e.ofResult(WHAT));
+    } catch (InvalidRequestException tooLarge) {
+      throw counted(tooLarge);
     }
     if (!type.allowsNoResult()) {
       readBack(stored);
@@ -98,6 +101,22 @@ final class ResultCheck {
           unusable);
     }
     return refusal;
+  }
+
+  /** Notes that the gather has refused a result for lack of room (G-10). */
+  void noteFull() {
+    full = true;
+  }
+
+  /** Returns why no further result can be stored, if that is so. */
+  Optional<String> noRoom() {
+    if (!full) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        writer.large()
+            ? "the results have reached their limit of 2 GiB in all. Split the inputs among several fan-outs"
+            : "the results have reached this store's limit of 16 MiB in all. Split the inputs among several fan-outs, or use a directory or PostgreSQL");
   }
 
   /** Returns why a queued worker is not to start, if that is so. */

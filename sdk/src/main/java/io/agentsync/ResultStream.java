@@ -42,7 +42,9 @@ final class ResultStream {
   }
 
   void pass(Success success) {
-    if (!passed.contains(success.worker())) {
+    // The outcome reports a result that is lost.
+    if (!passed.contains(success.worker())
+        && success.result().flatMap(StoredPayload::damage).isEmpty()) {
       callback.accept(success);
       passed.add(success.worker());
     }

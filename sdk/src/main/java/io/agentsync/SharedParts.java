@@ -144,7 +144,8 @@ final class SharedParts {
     if (seen.isEmpty() && Thread.interrupted()) {
       throw new InterruptedException("Interrupted while waiting at \"" + point.id() + "\".");
     }
-    return seen.map(result -> result.withWaited(start.elapsedUntil(time.now())));
+    return seen.map(it -> owner.readable(SyncSpaces.scopeOf(point.space()), it))
+        .map(result -> result.withWaited(start.elapsedUntil(time.now())));
   }
 
   /** Closes a view, or else the synchronizer with all of its views. */

@@ -13,7 +13,10 @@ import io.agentsync.internal.evidence.PassedOnFailures;
 import io.agentsync.internal.follow.ActivityReader;
 import io.agentsync.internal.follow.AgentReader;
 import io.agentsync.internal.follow.JobJournals;
+import io.agentsync.internal.follow.ResultValueWriter;
+import io.agentsync.internal.follow.ResultValues;
 import io.agentsync.internal.inspect.GatherReader;
+import io.agentsync.internal.naming.ShortIds;
 import io.agentsync.internal.registry.Assignment;
 import io.agentsync.internal.session.ArrivalLog;
 import io.agentsync.internal.session.StoreHandle;
@@ -23,6 +26,8 @@ import io.agentsync.internal.syncpoint.DeliverOperation.Content;
 import io.agentsync.internal.syncpoint.DeliverOperation.Receipt;
 import io.agentsync.internal.syncpoint.EvidenceOperation;
 import io.agentsync.internal.syncpoint.Gather;
+import io.agentsync.internal.syncpoint.ResultLimits;
+import io.agentsync.internal.syncpoint.ResultReference;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
@@ -30,6 +35,7 @@ import io.agentsync.journal.JournalStore;
 import io.agentsync.model.Delivery;
 import io.agentsync.model.Durations;
 import io.agentsync.model.ErrorDetail;
+import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Names;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.SyncStatus;
@@ -78,6 +84,7 @@ public final class Courier {
   private final String worker;
   private final Consumer<String> notes;
   private final DeliveryRetries retries;
+  private final ResultValues values;
   private boolean expectsReplay;
   private Optional<String> displayName = Optional.empty();
 
@@ -97,6 +104,7 @@ public final class Courier {
     this.scope = SyncSpaces.scopeOf(route.gather().space());
     this.worker = Names.require("agent ID", worker);
     this.notes = notes;
+    this.values = new ResultValues(route.store(), scope);
     this.retries = new DeliveryRetries(route.time(), limit.orElse(RETRY_TIME), new Retried(limit));
   }
 
@@ -205,7 +213,13 @@ public final class Courier {
   public Delivery deliver(@Nullable Object result, ResultWriter writer) {
     return route
         .arrivals()
-        .attempt(id, worker, () -> send(GatherRecordCodec.content(worker, result, writer)));
+        .attempt(
+            id,
+            worker,
+            () ->
+                send(
+                    GatherRecordCodec.content(
+                        worker, result, writer.allowingLarge(values.areOffered()))));
   }
 
   /** Delivers a failure. If a command's own wait has just failed, the message says why. */
@@ -313,12 +327,13 @@ public final class Courier {
 
   private Delivery send(Content content) {
     StoreSession session = retries.run(route.handle()::session);
-    DeliverOperation operation =
-        DeliverOperation.of(worker, scope, Optional.of(content)).withId(session.newOperationId());
     boolean followsStart = session.gatherDeadlines().isWorking(route.gather(), worker);
     Receipt receipt;
     try {
-      receipt = retries.run(() -> session.run(route.gather(), operation));
+      receipt =
+          values.areOffered() && content.result().isPresent()
+              ? appendOrRefer(session, content)
+              : append(session, content);
     } finally {
       session.gatherDeadlines().finished(route.gather(), worker);
     }
@@ -334,10 +349,48 @@ public final class Courier {
         .ifPresent(first -> notes.accept(GatherWarnings.ofDroppedResult(id, worker, first, now())));
     if (receipt.status() == Delivery.Status.RECORDED) {
       warnOfLoneSurrogate(content);
-    } else if (receipt.status() == Delivery.Status.TOO_LARGE && receipt.attempt() > Gather.NUMBER) {
+    } else if (receipt.status() == Delivery.Status.TOO_LARGE
+        && receipt.attempt() > Gather.NUMBER
+        && !values.areOffered()) {
       notes.accept(GatherWarnings.SUPERSEDED);
     }
     return new Delivery(id, worker, receipt.status());
+  }
+
+  private Receipt append(StoreSession session, Content content) {
+    DeliverOperation operation =
+        DeliverOperation.of(worker, scope, Optional.of(content)).withId(session.newOperationId());
+    return retries.run(() -> session.run(route.gather(), operation));
+  }
+
+  /** Delivers a result in its record if there is room, and otherwise by reference (G-17). */
+  private Receipt appendOrRefer(StoreSession session, Content content) {
+    if (content.bytes() <= ResultLimits.IN_RECORD) {
+      Receipt receipt = append(session, content.ifThereIsRoom());
+      if (receipt.status() != Delivery.Status.TOO_LARGE) {
+        return receipt;
+      }
+    }
+    if (!session.gatherDeadlines().isWorking(route.gather(), worker) && !holdGather()) {
+      return new Receipt(Delivery.Status.LATE, Optional.empty(), Optional.empty(), 0);
+    }
+    StoredPayload result = content.result().orElseThrow();
+    ResultReference reference =
+        retries.run(() -> ResultValueWriter.write(values, ShortIds.random(), result));
+    return append(session, new Content(Optional.of(reference), content.bytes(), Optional.empty()));
+  }
+
+  /**
+   * Records a start, because a cleanup deletes the large results of a job without journals. Returns
+   * false if the job has expired.
+   */
+  private boolean holdGather() {
+    try {
+      retries.run(() -> expectingReplay(true).record(startOperation()));
+      return true;
+    } catch (InvalidRequestException expired) {
+      return false;
+    }
   }
 
   /** Comes after the delivery, which must neither wait for the index nor fail with it (JOB-8). */
@@ -359,6 +412,8 @@ public final class Courier {
   private void warnOfLoneSurrogate(Content content) {
     content
         .result()
+        // A large text may be in a file, and too long for the heap.
+        .filter(it -> it.size() <= ResultLimits.IN_RECORD)
         .map(StoredPayload::parse)
         .flatMap(LoneSurrogates::firstIn)
         .or(() -> content.failure().map(WorkerFailure::message).flatMap(LoneSurrogates::firstIn))

@@ -3,6 +3,7 @@ package io.agentsync.admin;
 import io.agentsync.internal.diagnosis.GatherOutcomes;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.JobJournals;
+import io.agentsync.internal.follow.ResultValues;
 import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.inspect.GatherReader;
@@ -18,6 +19,7 @@ import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherPlan;
 import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.internal.syncpoint.ReopenOperation.Retry;
+import io.agentsync.internal.syncpoint.ResultLimits;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
@@ -28,6 +30,7 @@ import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Names;
 import io.agentsync.model.NearNames;
 import io.agentsync.model.TimeSource;
+import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.report.CancelReport;
 import io.agentsync.model.report.Cancellation;
 import io.agentsync.model.report.ReopenReport;
@@ -235,9 +238,31 @@ public final class JobAdmin {
    * The workers that a gather knows.
    *
    * @param planned the workers that the lead of the newest attempt has named
-   * @param results the results of all workers that have ever succeeded
+   * @param results the results of all workers that have ever succeeded. Large ones are read on each
+   *     use.
+   * @param refusal the failure of a result that this store has refused for lack of room
    */
-  public record StoredWorkers(Set<String> planned, Map<String, Optional<StoredPayload>> results) {}
+  public record StoredWorkers(
+      Set<String> planned,
+      Map<String, Optional<StoredPayload>> results,
+      Optional<WorkerFailure> refusal) {
+
+    /** Returns whether an attempt with these workers is likely to refuse further results too. */
+    public boolean isFullWith(Set<String> workers) {
+      long bytes =
+          workers.stream()
+              .flatMap(it -> results.getOrDefault(it, Optional.empty()).stream())
+              .mapToLong(StoredPayload::size)
+              .sum();
+      // The journal never gets smaller, but an attempt with other workers may be.
+      return refusal
+          .filter(
+              it ->
+                  it.equals(ResultLimits.JOURNAL_FULL)
+                      || bytes > ResultLimits.ONE_ATTEMPT - ResultLimits.ONE_RESULT)
+          .isPresent();
+    }
+  }
 
   /** Reads the workers of a gather, even if the job is in the history. */
   public StoredWorkers workers(String gatherId) {
@@ -245,10 +270,17 @@ public final class JobAdmin {
         new GatherReader(reopening.store(), time)
             .newestAttempt(gather(gatherId), SyncPointJournals.KIND)
             .orElse(null);
-    return newest == null
-        ? new StoredWorkers(Set.of(), Map.of())
-        : new StoredWorkers(
-            newest.plan().map(GatherPlan::workers).orElse(Set.of()), newest.allResults());
+    if (newest == null) {
+      return new StoredWorkers(Set.of(), Map.of(), Optional.empty());
+    }
+    ResultValues values = new ResultValues(reopening.store(), Scope.ofJob(id));
+    Map<String, Optional<StoredPayload>> results = newest.allResults();
+    results.replaceAll((worker, result) -> result.map(it -> values.onDemand(worker, it)));
+    WorkerFailure refusal = ResultLimits.refusalIn(values.areOffered());
+    return new StoredWorkers(
+        newest.plan().map(GatherPlan::workers).orElse(Set.of()),
+        results,
+        newest.hasRefused(refusal) ? Optional.of(refusal) : Optional.empty());
   }
 
   /** Returns the newest attempt of each gather that has been reopened. */
@@ -279,7 +311,14 @@ public final class JobAdmin {
         .flatMap(reading -> reading.state().attempt(attempt))
         .map(it -> explain.apply(GatherSnapshot.of(gatherId, Optional.of(id), it, time.now())))
         .flatMap(
-            it -> it.result().map(result -> new Gathered<>(result, it.status(), Object.class)));
+            it ->
+                it.result()
+                    .map(
+                        result ->
+                            new Gathered<>(
+                                handle.readable(Scope.ofJob(id), result),
+                                it.status(),
+                                Object.class)));
   }
 
   private JournalName gather(String gatherId) {

@@ -7,6 +7,7 @@ import io.agentsync.internal.evidence.WorkerEvidence;
 import io.agentsync.internal.follow.ActivityReader;
 import io.agentsync.internal.follow.AgentReader;
 import io.agentsync.internal.follow.JobJournals;
+import io.agentsync.internal.follow.ResultValues;
 import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.inspect.GatherReader;
 import io.agentsync.internal.inspect.JobCache;
@@ -22,6 +23,7 @@ import io.agentsync.internal.session.StoreHandle;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.syncpoint.ResultLimits;
 import io.agentsync.internal.view.BoundedRead;
 import io.agentsync.internal.view.CombinedStore;
 import io.agentsync.internal.view.StoreView;
@@ -563,5 +565,20 @@ public final class StoreAdmin {
    */
   public void drainWorkers() {
     handle.drain();
+  }
+
+  /**
+   * Makes this synchronizer's outcomes read large results from the store on each use, so that they
+   * need no memory. They then cannot be read once it is closed.
+   */
+  public void readResultsOnDemand() {
+    handle.readResultsOnDemand();
+  }
+
+  /** Returns the size of the largest result that a worker can deliver, as text or JSON. */
+  public int largestResult() {
+    return new ResultValues(store, scope()).areOffered()
+        ? ResultLimits.ONE_RESULT
+        : ResultLimits.IN_RECORD;
   }
 }

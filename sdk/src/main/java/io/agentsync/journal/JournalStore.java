@@ -80,6 +80,15 @@ public interface JournalStore extends AutoCloseable {
     return Optional.empty();
   }
 
+  /**
+   * Returns whether the store may hold gigabytes of results, each in a journal of its own. If the
+   * store is on a server, an append that has returned must then be durable without {@link
+   * Journal#sync}.
+   */
+  default boolean holdsLargeResults() {
+    return false;
+  }
+
   /** Returns the store's durability, which says what kind of failure its records survive. */
   Durability durability();
 

@@ -48,7 +48,7 @@ public record Delivery(String gatherId, String worker, Status status) {
           "The lead of \"%s\" did not ask for %s, so its delivery does not count. Check the name for a typo."
               .formatted(gatherId, worker);
       case TOO_LARGE ->
-          "The result of %s was recorded as a failure, because all results of \"%s\" together would exceed 16 MiB. Deliver a path or URL instead of the data."
+          "The result of %s was recorded as a failure, because all results of \"%s\" together would exceed their limit: 2 GiB in a job on a directory or PostgreSQL, and otherwise 16 MiB. Use several gathers, or deliver a path or URL instead of the data."
               .formatted(worker, gatherId);
     };
   }

@@ -68,7 +68,15 @@ public final class Gathered<T> {
           .filter(worker -> !result.payloads().containsKey(worker))
           .forEach(worker -> failed.put(worker, none));
     }
-    this.values = type.type().equals(Object.class) ? unconverted() : converted(type, failed);
+    Map<String, Object> stored = ordered(Payloads.exact(result.payloads()));
+    Payloads.damaged(stored)
+        .forEach(
+            (worker, why) -> {
+              stored.remove(worker);
+              failed.put(worker, WorkerFailure.of(Kind.UNREADABLE, why));
+            });
+    this.values =
+        type.type().equals(Object.class) ? unconverted(stored) : converted(stored, type, failed);
     this.failures = ordered(failed);
   }
 
@@ -86,13 +94,14 @@ public final class Gathered<T> {
 
   /** Returns the payloads themselves, which are parsed only if the caller reads them. */
   @SuppressWarnings("unchecked") // T is Object.
-  private Map<String, T> unconverted() {
-    return (Map<String, T>) Payloads.of(ordered(Payloads.exact(result.payloads())));
+  private Map<String, T> unconverted(Map<String, Object> stored) {
+    return (Map<String, T>) Payloads.of(stored);
   }
 
-  private Map<String, T> converted(ResultType<T> type, Map<String, WorkerFailure> failed) {
+  private Map<String, T> converted(
+      Map<String, Object> results, ResultType<T> type, Map<String, WorkerFailure> failed) {
     Map<String, T> converted = new LinkedHashMap<>();
-    for (Map.Entry<String, Object> stored : ordered(Payloads.exact(result.payloads())).entrySet()) {
+    for (Map.Entry<String, Object> stored : results.entrySet()) {
       String worker = stored.getKey();
       String what = "The payload of agent %s at %s".formatted(worker, result.syncId());
       try {

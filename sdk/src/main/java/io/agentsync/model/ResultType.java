@@ -105,8 +105,9 @@ public abstract class ResultType<T> {
 
   private @Nullable Object mapped(ResultMapper own, StoredPayload stored, String what) {
     Object value;
+    String json = stored.json();
     try {
-      value = own.read(stored.json(), type);
+      value = own.read(json, type);
     } catch (Exception | LinkageError e) {
       throw unreadable(what, "threw " + Throwables.inOneLine(e));
     }

@@ -98,6 +98,11 @@ final class PostgresStore implements JournalStore, StoreCheckup {
   }
 
   @Override
+  public boolean holdsLargeResults() {
+    return true;
+  }
+
+  @Override
   public Durability durability() {
     return Durability.POWER;
   }

@@ -15,6 +15,8 @@ import io.agentsync.internal.syncpoint.GatherRecord.Lead;
 import io.agentsync.internal.syncpoint.GatherRecord.Lose;
 import io.agentsync.internal.syncpoint.GatherRecord.Reopen;
 import io.agentsync.internal.syncpoint.GatherRecord.Start;
+import io.agentsync.internal.syncpoint.ResultLimits;
+import io.agentsync.internal.syncpoint.ResultReference;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.text.StoredPayload;
@@ -53,15 +55,7 @@ public final class GatherRecordCodec {
               in.optionalFlag("inJob"),
               in.optionalText("displayName"),
               in.moment());
-      case "deliver" ->
-          new Deliver(
-              in.id("op"),
-              in.agent("agent"),
-              in.payload(),
-              in.countOrZero("bytes"),
-              failure(in.findObject("failure")),
-              in.moment(),
-              ErrorDetailCodec.read(in));
+      case "deliver" -> delivery(in);
       case "gather" ->
           new Lead(
               in.id("op"),
@@ -86,9 +80,38 @@ public final class GatherRecordCodec {
       case "giveup" -> new GiveUp(in.id("op"), in.agent("agent"), in.id("delivery"), in.moment());
       case "reopen" ->
           new Reopen(
-              in.id("op"), attempt(in), in.optionalId("after"), in.text("actor"), in.moment());
+              in.id("op"),
+              attempt(in),
+              in.optionalId("after"),
+              in.text("actor"),
+              in.optionalAgents("drop"),
+              in.moment());
       default -> throw new DamagedRecordException("is of an unknown kind");
     };
+  }
+
+  private static Deliver delivery(FieldReader in) throws DamagedRecordException {
+    FieldReader value = in.findObject("value");
+    ResultReference reference = value == null ? null : reference(value);
+    return new Deliver(
+        in.id("op"),
+        in.agent("agent"),
+        reference == null ? in.payload() : Optional.of(reference),
+        reference == null ? in.countOrZero("bytes") : reference.size(),
+        failure(in.findObject("failure")),
+        in.moment(),
+        ErrorDetailCodec.read(in),
+        in.optionalFlag("optional"));
+  }
+
+  private static ResultReference reference(FieldReader in) throws DamagedRecordException {
+    return new ResultReference(
+        in.agent("id"),
+        (int) Math.min(in.countOrZero("size"), Integer.MAX_VALUE),
+        in.number("crc"),
+        (int) in.number("hash"),
+        in.optionalFlag("text"),
+        in.text("begins"));
   }
 
   private static long attempt(FieldReader in) throws DamagedRecordException {
@@ -138,10 +161,7 @@ public final class GatherRecordCodec {
       begin(out, "start", it).put("agent", it.agent()).put("session", it.supervisor());
       out.putIfTrue("inJob", it.inJob()).put("displayName", it.displayName());
     } else if (record instanceof Deliver it) {
-      begin(out, "deliver", it).put("agent", it.agent()).put("payload", it.payload());
-      if (it.bytes() > 0) {
-        out.put("bytes", it.bytes());
-      }
+      writeResult(begin(out, "deliver", it).put("agent", it.agent()), it);
       it.failure().ifPresent(failure -> write(out, failure));
     } else if (record instanceof Lead it) {
       GatherPlan plan = it.plan();
@@ -169,11 +189,27 @@ public final class GatherRecordCodec {
       begin(out, "giveup", it).put("agent", it.agent()).put("delivery", it.failure());
     } else if (record instanceof Reopen it) {
       begin(out, "reopen", it, it.attempt()).put("after", it.after()).put("actor", it.actor());
+      out.putIfAny("drop", it.dropped());
     }
     out.at(record.at());
     if (record instanceof Deliver it) {
       ErrorDetailCodec.write(out, it.detail());
     }
+  }
+
+  private static void writeResult(FieldWriter out, Deliver record) {
+    if (record.payload().orElse(null) instanceof ResultReference it) {
+      // A version that knows no references finds no room for this size, and so sees a failure.
+      out.put("bytes", ResultLimits.IN_JOURNAL + 1);
+      out.begin("value").put("id", it.id()).put("size", it.size()).put("crc", it.checksum());
+      out.put("hash", it.hash()).putIfTrue("text", it.isText()).put("begins", it.start()).end();
+      return;
+    }
+    out.put("payload", record.payload());
+    if (record.bytes() > 0) {
+      out.put("bytes", record.bytes());
+    }
+    out.putIfTrue("optional", record.optional());
   }
 
   private static void write(FieldWriter out, WorkerFailure failure) {

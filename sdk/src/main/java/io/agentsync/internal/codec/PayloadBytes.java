@@ -43,6 +43,11 @@ final class PayloadBytes implements StoredPayload {
   }
 
   @Override
+  public boolean isText() {
+    return json[0] == '"';
+  }
+
+  @Override
   public boolean equals(@Nullable Object other) {
     return other instanceof PayloadBytes bytes && Arrays.equals(json, bytes.json);
   }

@@ -1,8 +1,10 @@
 package io.agentsync.internal.codec;
 
+import io.agentsync.internal.syncpoint.ResultLimits;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.text.FreeText;
 import io.agentsync.model.text.Payloads;
+import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.StoredPayload;
 import java.math.BigInteger;
 import java.util.Collection;
@@ -44,9 +46,38 @@ final class PayloadWriter {
     if (record.length > Json.LONGEST) {
       throw PayloadErrors.tooLarge(agent, record.length - ENVELOPE, record.length);
     }
+    return readBack(payload, record);
+  }
+
+  /** Does the same for a result that may be stored by reference (G-17). */
+  static Optional<StoredPayload> ofAnySize(String worker, Object result) {
+    StoredPayload large = null;
+    if (result instanceof StoredPayload written && written.size() > ResultLimits.IN_RECORD) {
+      large = written;
+    } else if (result instanceof String text && text.length() > ResultLimits.IN_RECORD) {
+      large = new TextPayload(text);
+    }
+    if (large != null) {
+      requireAtMostLargest(worker, large.size());
+      return Optional.of(large);
+    }
+    byte[] record = write(result);
+    requireAtMostLargest(worker, record.length - ENVELOPE);
+    return readBack(result, record);
+  }
+
+  private static void requireAtMostLargest(String worker, int size) {
+    if (size > ResultLimits.ONE_RESULT) {
+      throw new InvalidRequestException(
+          "The result of worker %s is too large: it has %s, but one result is limited to %d MiB. Store the data elsewhere, and return a path or a URL."
+              .formatted(worker, Phrases.count(size, "byte"), ResultLimits.ONE_RESULT >> 20));
+    }
+  }
+
+  private static Optional<StoredPayload> readBack(Object payload, byte[] record) {
     Object read;
     try {
-      read = Json.read(record).get(Json.PAYLOAD);
+      read = Json.readAnyLength(record).get(Json.PAYLOAD);
     } catch (DamagedRecordException e) {
       throw new UnusableValueException("it " + e.reason());
     }

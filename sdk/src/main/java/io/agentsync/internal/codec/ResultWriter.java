@@ -11,8 +11,16 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Turns a worker's result into JSON, with the application's mapper if there is one. */
-public record ResultWriter(Optional<ResultMapper> mapper) {
+/**
+ * Turns a worker's result into JSON, with the application's mapper if there is one.
+ *
+ * @param large whether the result may be too large for a record (G-17)
+ */
+public record ResultWriter(Optional<ResultMapper> mapper, boolean large) {
+
+  public ResultWriter(Optional<ResultMapper> mapper) {
+    this(mapper, false);
+  }
 
   /** Writes results in the same way as payloads. */
   public static final ResultWriter BUILT_IN = new ResultWriter(Optional.empty());
@@ -23,6 +31,10 @@ public record ResultWriter(Optional<ResultMapper> mapper) {
 
   private static final String CONFIGURE =
       "Configure the mapper for that class, for example with a mix-in, or copy its data into a record";
+
+  public ResultWriter allowingLarge(boolean allowed) {
+    return new ResultWriter(mapper, allowed);
+  }
 
   /**
    * Returns a result as it will be read from the journal.
@@ -36,11 +48,15 @@ public record ResultWriter(Optional<ResultMapper> mapper) {
       return Optional.empty();
     }
     if (result instanceof StoredPayload written) {
-      return PayloadWriter.normalized(worker, written);
+      return normalized(worker, written);
     }
     // An untyped NaN would be refused, but a lead's typed read converts its name back.
     Object value = Payloads.isNonFinite(result) ? String.valueOf(result) : result;
-    return PayloadWriter.normalized(worker, mapper.isEmpty() ? value : mapped(mapper.get(), value));
+    return normalized(worker, mapper.isEmpty() ? value : mapped(mapper.get(), value));
+  }
+
+  private Optional<StoredPayload> normalized(String worker, Object value) {
+    return large ? PayloadWriter.ofAnySize(worker, value) : PayloadWriter.normalized(worker, value);
   }
 
   /** Returns the JDK values that the mapper's JSON stands for. */

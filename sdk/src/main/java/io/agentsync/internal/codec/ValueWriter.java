@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.agentsync.model.text.ExactNumber;
 import io.agentsync.model.text.Payloads;
+import io.agentsync.model.text.StoredPayload;
 import java.lang.reflect.Array;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.RecordComponent;
@@ -70,6 +71,8 @@ class ValueWriter {
       writeText(text);
     } else if (value == null || value instanceof Long || value instanceof Boolean) {
       append(String.valueOf(value).getBytes(ISO_8859_1));
+    } else if (value instanceof StoredPayload other && !(value instanceof PayloadBytes)) {
+      write(other.parse());
     } else if (value instanceof PayloadBytes payload) {
       append(payload.json);
     } else if (Payloads.isNonFinite(value)) {

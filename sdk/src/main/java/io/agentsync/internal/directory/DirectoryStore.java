@@ -162,6 +162,11 @@ final class DirectoryStore implements JournalStore, StoreCheckup, SharedDirector
   }
 
   @Override
+  public boolean holdsLargeResults() {
+    return true;
+  }
+
+  @Override
   public Durability durability() {
     return DirectorySettings.read(layout.settings()).orElse(wanted);
   }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import io.agentsync.internal.codec.ActivityRecordCodec;
 import io.agentsync.internal.codec.DamagedRecordException;
 import io.agentsync.internal.codec.JobRecordCodec;
+import io.agentsync.internal.codec.ResultPartCodec;
 import io.agentsync.internal.codec.StatementCodec;
 import io.agentsync.internal.codec.UnknownFormatException;
 import io.agentsync.internal.engine.RecordFormats;
@@ -23,6 +24,7 @@ public final class StoreFormats implements RecordFormats {
     WAIT,
     AGENT,
     ACTIVITY,
+    RESULT,
     JOB,
     QUESTION
   }
@@ -50,6 +52,8 @@ public final class StoreFormats implements RecordFormats {
         ? kind.equals(ActivityJournals.OF_JOBS)
         : space.equals(ActivityJournals.SPACE)) {
       return Optional.of(Format.ACTIVITY);
+    } else if (inRun && kind.equals(ResultValues.KIND)) {
+      return Optional.of(Format.RESULT);
     } else if (List.of(JobJournals.CURRENT, JobJournals.CANCELED, JobJournals.PAST)
         .contains(space)) {
       return Optional.of(Format.JOB);
@@ -91,6 +95,7 @@ public final class StoreFormats implements RecordFormats {
       return switch (format) {
         case WAIT -> SyncPointJournals.WITHOUT_PAYLOADS.decode(line) != null;
         case AGENT -> AgentJournals.KIND.decode(line) != null;
+        case RESULT -> ResultPartCodec.decode(line) != null;
         case JOB -> JobRecordCodec.decode(line) != null;
         case ACTIVITY ->
             !ActivityRecordCodec.decode(line).isEmpty()

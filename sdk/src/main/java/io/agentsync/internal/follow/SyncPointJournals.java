@@ -10,6 +10,7 @@ import io.agentsync.internal.syncpoint.SyncRecord;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.internal.syncpoint.SyncRecord.Head;
 import io.agentsync.model.ArrivalStatus;
+import io.agentsync.model.ErrorDetail;
 import java.util.Optional;
 
 /** The journals of sync points. */
@@ -50,8 +51,16 @@ public enum SyncPointJournals implements JournalKind<SyncRecord, SyncPoint> {
 
   private static SyncRecord withoutPayload(SyncRecord record) {
     // Where a writer has left out the size, only the result itself shows that there is one.
-    if (record instanceof Deliver it && it.bytes() > 0) {
-      return new Deliver(it.op(), it.agent(), Optional.empty(), it.bytes(), it.failure(), it.at());
+    if (record instanceof Deliver it && it.bytes() > 0 && !it.isByReference()) {
+      return new Deliver(
+          it.op(),
+          it.agent(),
+          Optional.empty(),
+          it.bytes(),
+          it.failure(),
+          it.at(),
+          ErrorDetail.NONE,
+          it.optional());
     }
     if (record instanceof Arrive it
         && it.payload().isPresent()

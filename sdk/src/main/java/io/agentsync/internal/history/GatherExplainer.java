@@ -167,6 +167,9 @@ record GatherExplainer(SyncPoint point) {
   }
 
   private static Explanation delivery(Deliver record, Status receipt, boolean counted) {
+    if (receipt == Status.TOO_LARGE && record.optional()) {
+      return ignored("the journal had no room for the result, which is stored separately");
+    }
     if (!counted) {
       return ignored("the worker had already delivered a result");
     }
@@ -174,7 +177,7 @@ record GatherExplainer(SyncPoint point) {
     return switch (receipt) {
       case UNEXPECTED ->
           new Explanation(false, "unexpected: the lead did not ask for it, but it " + delivered);
-      case TOO_LARGE -> effect("failed: its result did not fit into the 16 MiB for all results");
+      case TOO_LARGE -> effect("failed: " + record.refusal().message());
       default -> effect(delivered);
     };
   }

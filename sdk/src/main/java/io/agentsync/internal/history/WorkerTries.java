@@ -42,12 +42,13 @@ final class WorkerTries {
     if (!seen.add(record.op())
         || receipt == null
         || receipt == Delivery.Status.ALREADY_DELIVERED
+        || (receipt == Delivery.Status.TOO_LARGE && record.optional())
         || (receipt == Delivery.Status.LATE && gather.succeeded().contains(record.agent()))) {
       return false;
     }
     Instant at = record.at().wall();
     Optional<WorkerFailure> failure =
-        receipt == Delivery.Status.TOO_LARGE ? Optional.of(Gather.NO_ROOM) : record.failure();
+        receipt == Delivery.Status.TOO_LARGE ? Optional.of(record.refusal()) : record.failure();
     if (failure.isPresent()) {
       end(
           record.agent(),

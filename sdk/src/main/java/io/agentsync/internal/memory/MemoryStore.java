@@ -79,6 +79,11 @@ final class MemoryStore implements JournalStore {
   }
 
   @Override
+  public boolean holdsLargeResults() {
+    return true;
+  }
+
+  @Override
   public Durability durability() {
     return durability;
   }

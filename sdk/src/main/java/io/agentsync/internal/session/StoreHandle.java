@@ -1,6 +1,7 @@
 package io.agentsync.internal.session;
 
 import io.agentsync.internal.clock.StoreClock;
+import io.agentsync.internal.follow.ResultValues;
 import io.agentsync.internal.session.watch.ToldCauses;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
@@ -9,6 +10,7 @@ import io.agentsync.model.Cause;
 import io.agentsync.model.Moment;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.TimeSource;
+import io.agentsync.model.text.Payloads;
 import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.util.HashMap;
@@ -71,6 +73,7 @@ public final class StoreHandle implements OngoingWork.Owner {
   private volatile boolean closed;
   private volatile @Nullable Supplier<String> description;
   private volatile Scope scope = Scope.NONE;
+  private volatile boolean readsResultsOnDemand;
 
   /** Keeps the session from forgetting the run for as long as this handle is reachable. */
   @SuppressWarnings("UnusedVariable")
@@ -154,6 +157,38 @@ public final class StoreHandle implements OngoingWork.Owner {
    */
   public void describeStoreAs(Supplier<String> text) {
     description = text;
+  }
+
+  /** Makes the root and its views leave large results in the store until they are used. */
+  public void readResultsOnDemand() {
+    root.readsResultsOnDemand = true;
+  }
+
+  /** Returns the results of a gather in a form that its lead can read (G-17). */
+  public Map<String, Object> readable(Scope ofGather, Map<String, Object> results) {
+    ResultValues values = new ResultValues(store, ofGather);
+    return root.readsResultsOnDemand ? values.checked(results) : values.loaded(results);
+  }
+
+  /** Like the other form, for the outcome of a wait. */
+  public SyncResult readable(Scope ofGather, SyncResult it) {
+    if (!ofGather.isJob()) {
+      return it;
+    }
+    return new SyncResult(
+        it.syncId(),
+        it.generation(),
+        it.outcome(),
+        it.late(),
+        it.required(),
+        it.arrived(),
+        it.missing(),
+        it.excused(),
+        readable(ofGather, Payloads.exact(it.payloads())),
+        it.reason(),
+        it.actor(),
+        it.waited(),
+        it.cause());
   }
 
   /** Passes the result of an agent on to the listeners, if there are any. */

@@ -33,14 +33,32 @@ public record DeliverOperation(
     Optional<GatherRecord> written)
     implements GatherOperation<DeliverOperation.Receipt> {
 
-  /** A result with its size as JSON, or a failure. */
+  /**
+   * A result with its size, or a failure.
+   *
+   * @param optional see {@link Deliver#optional}
+   */
   public record Content(
       Optional<StoredPayload> result,
       long bytes,
       Optional<WorkerFailure> failure,
-      ErrorDetail detail) {
+      ErrorDetail detail,
+      boolean optional) {
     public Content(Optional<StoredPayload> result, long bytes, Optional<WorkerFailure> failure) {
       this(result, bytes, failure, ErrorDetail.NONE);
+    }
+
+    public Content(
+        Optional<StoredPayload> result,
+        long bytes,
+        Optional<WorkerFailure> failure,
+        ErrorDetail detail) {
+      this(result, bytes, failure, detail, false);
+    }
+
+    /** Returns the same result, to be delivered only if the journal has room for it. */
+    public Content ifThereIsRoom() {
+      return new Content(result, bytes, failure, detail, true);
     }
 
     /** Returns the content of a failure. */
@@ -111,6 +129,12 @@ public record DeliverOperation(
     }
     // A record that is not in the journal is appended again under the same ID (J-6).
     GatherRecord record = written.orElseGet(() -> record(gather, now, op.orElse(freshOp)));
+    if (written.isEmpty()
+        && record instanceof Deliver delivery
+        && delivery.optional()
+        && gather.filter(it -> !it.hasRoomFor(delivery)).isPresent()) {
+      return new Step.Done<>(receipt(Status.TOO_LARGE, gather));
+    }
     if (gather.filter(it -> it.hasCountedSuccess(worker)).isPresent() && content.isEmpty()) {
       // No work follows this start, so it does not count as written: the receipt must be durable.
       return new Step.Append<>(record, withId(record.op()));
@@ -167,11 +191,14 @@ public record DeliverOperation(
       // This record cannot count, and its result would escape the limit on the size (G-10).
       return new Deliver(op, worker, Optional.empty(), 0, content.get().failure(), now);
     }
-    boolean full = gather.filter(it -> !it.hasRoomFor(content.get().bytes())).isPresent();
-    Content kept = full ? Content.of(Gather.NO_ROOM) : content.get();
+    Content it = content.get();
     ErrorDetail detail =
-        gather.map(Gather::hasRoomForDetail).orElse(true) ? kept.detail() : kept.detail().brief();
-    return new Deliver(op, worker, kept.result(), kept.bytes(), kept.failure(), now, detail);
+        gather.map(Gather::hasRoomForDetail).orElse(true) ? it.detail() : it.detail().brief();
+    Deliver record =
+        new Deliver(op, worker, it.result(), it.bytes(), it.failure(), now, detail, it.optional());
+    return it.optional() || gather.map(known -> known.hasRoomFor(record)).orElse(true)
+        ? record
+        : new Deliver(op, worker, Optional.empty(), 0, Optional.of(record.refusal()), now);
   }
 
   /** Returns true unless a start was recorded: with any other receipt, the worker may exit. */

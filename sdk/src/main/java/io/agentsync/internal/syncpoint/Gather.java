@@ -60,16 +60,6 @@ public final class Gather extends Generation {
   /** The number of a gather's first attempt. */
   public static final long NUMBER = 1;
 
-  /** The limit on all results together, which bounds what a lead has to read (G-10). */
-  static final long MOST_BYTES = 16L * 1024 * 1024;
-
-  /**
-   * Stands for a result without room (G-10). Every version recognizes it by its message, which is
-   * therefore a constant of the store format and cannot be reworded.
-   */
-  public static final WorkerFailure NO_ROOM =
-      WorkerFailure.reported("its result did not fit: all results together are limited to 16 MiB");
-
   /**
    * After this many details in one attempt, writers shorten theirs, because a lead reads them all.
    */
@@ -102,6 +92,7 @@ public final class Gather extends Generation {
   final Leads leads = new Leads();
   private final Set<String> running = new HashSet<>();
   private final Set<String> late = new HashSet<>();
+  private final Set<WorkerFailure> refusals = new HashSet<>();
   private @Nullable LastDelivery last;
   private Optional<Duration> eachWithin = Optional.empty();
   private Optional<Moment> lastWork = Optional.empty();
@@ -349,6 +340,11 @@ public final class Gather extends Generation {
     return results;
   }
 
+  /** Returns false if the plan names other workers. */
+  public boolean mayUse(String worker) {
+    return workers.isWanted(worker);
+  }
+
   /** Returns whether every worker of the plan has succeeded. */
   boolean hasAllResults() {
     return plan().filter(it -> it.size() == workers.successes()).isPresent();
@@ -376,7 +372,7 @@ public final class Gather extends Generation {
     return finalDelivery().map(it -> new Straggler(it.worker(), 1, it.took().multipliedBy(waited)));
   }
 
-  /** Returns the size of all results together, as G-10 counts it. */
+  /** Returns the size of the results in the journal, as G-10 counts it. */
   public long resultBytes() {
     return bytes;
   }
@@ -515,8 +511,17 @@ public final class Gather extends Generation {
     return details < MOST_FULL_DETAILS;
   }
 
-  boolean hasRoomFor(long more) {
-    return more <= MOST_BYTES - bytes;
+  /** Returns whether a result fits into the journal or, if it is only a reference, the attempt. */
+  boolean hasRoomFor(Deliver record) {
+    // Before the plan, it is not known which of the results that were carried over will count.
+    return record.isByReference()
+        ? plan().isEmpty() || record.bytes() <= ResultLimits.ONE_ATTEMPT - workers.placedBytes()
+        : record.bytes() <= ResultLimits.IN_JOURNAL - bytes;
+  }
+
+  /** Returns whether this or an earlier attempt has refused a result with the given failure. */
+  public boolean hasRefused(WorkerFailure refusal) {
+    return earlierAndThis().anyMatch(it -> it.refusals.contains(refusal));
   }
 
   /** Returns the receipt that a worker's record would get now, whatever its size. */
@@ -555,17 +560,27 @@ public final class Gather extends Generation {
     if (receipts.containsKey(record.op())) {
       return;
     }
+    boolean fits = hasRoomFor(record);
+    if (!fits && record.optional()) {
+      // Its writer delivers the result again, by reference (G-17).
+      receipts.put(record.op(), Status.TOO_LARGE);
+      return;
+    }
     String worker = record.agent();
     see(worker, record.at());
     Status receipt = receiptFor(worker);
-    boolean fits = hasRoomFor(record.bytes());
-    Optional<WorkerFailure> failure = fits ? record.failure() : Optional.of(NO_ROOM);
-    boolean tooLarge = receipt == Status.RECORDED && failure.equals(Optional.of(NO_ROOM));
+    Optional<WorkerFailure> failure = fits ? record.failure() : Optional.of(record.refusal());
+    boolean tooLarge =
+        receipt == Status.RECORDED && failure.filter(ResultLimits::isRefusal).isPresent();
+    if (tooLarge) {
+      refusals.add(record.refusal());
+    }
     receipts.put(record.op(), tooLarge ? Status.TOO_LARGE : receipt);
     lastReceipts.put(worker, tooLarge ? Status.TOO_LARGE : receipt);
     Fate fate =
         new Fate(
             hasResults && failure.isEmpty() ? record.payload() : Optional.empty(),
+            failure.isEmpty() ? record.bytes() : 0,
             failure,
             record.detail());
     details += record.detail().isEmpty() ? 0 : 1;
@@ -593,7 +608,7 @@ public final class Gather extends Generation {
     if (open() && failure.isEmpty()) {
       firstResults.put(worker, FirstResult.of(record));
     }
-    bytes += fits ? record.bytes() : 0;
+    bytes += fits && !record.isByReference() ? record.bytes() : 0;
     counted(record.op(), record.at(), Optional.empty());
   }
 
@@ -649,18 +664,24 @@ public final class Gather extends Generation {
     if (open()) {
       Optional<String> reason =
           Optional.of(
-              hasFailedWorker()
-                  ? "workers had failed, and it was reopened without a lead"
-                  : "it had no lead, and was reopened for other workers");
+              !record.dropped().isEmpty()
+                  ? "it had no lead, and was reopened to repeat some results"
+                  : hasFailedWorker()
+                      ? "workers had failed, and it was reopened without a lead"
+                      : "it had no lead, and was reopened for other workers");
       end = new End(SyncOutcome.ABORTED, reason, Optional.empty(), record.op(), record.at());
     }
     Gather next = new Gather(record, attempts, receipts, displayNames);
-    workers.allSuccesses().forEach(next.workers::set);
-    lateSuccesses.forEach(next.workers::set);
+    Map<String, Fate> kept = workers.allSuccesses();
+    kept.putAll(lateSuccesses);
+    kept.keySet().removeAll(record.dropped());
+    kept.forEach(next.workers::set);
     next.firstResults.putAll(firstResults);
     next.firstResults.putAll(lateResults);
     next.firstResults.replaceAll((worker, first) -> first.inNextAttempt());
+    next.firstResults.keySet().removeAll(record.dropped());
     next.lastReceipts.putAll(lastReceipts);
+    next.lastReceipts.keySet().removeAll(record.dropped());
     for (String worker : next.succeeded()) {
       next.see(worker, workersSeen.getOrDefault(worker, record.at()));
       next.lastReceipts.put(worker, Status.RECORDED);

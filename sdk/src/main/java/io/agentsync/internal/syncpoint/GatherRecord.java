@@ -7,6 +7,7 @@ import io.agentsync.model.Moment;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.text.StoredPayload;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A record that only the journal of a gather has. A record that names no attempt belongs to the
@@ -51,7 +52,8 @@ public sealed interface GatherRecord extends SyncRecord {
    * Hands in a worker's result or failure (G-2).
    *
    * @param payload the result; empty for a failure, or a success without a result
-   * @param bytes the size of the result as JSON (G-10)
+   * @param bytes the size of the result (G-10)
+   * @param optional whether the record counts for nothing if the journal has no room for its result
    */
   record Deliver(
       String op,
@@ -60,8 +62,20 @@ public sealed interface GatherRecord extends SyncRecord {
       long bytes,
       Optional<WorkerFailure> failure,
       Moment at,
-      ErrorDetail detail)
+      ErrorDetail detail,
+      boolean optional)
       implements GatherRecord {
+    public Deliver(
+        String op,
+        String agent,
+        Optional<StoredPayload> payload,
+        long bytes,
+        Optional<WorkerFailure> failure,
+        Moment at,
+        ErrorDetail detail) {
+      this(op, agent, payload, bytes, failure, at, detail, false);
+    }
+
     public Deliver(
         String op,
         String agent,
@@ -70,6 +84,18 @@ public sealed interface GatherRecord extends SyncRecord {
         Optional<WorkerFailure> failure,
         Moment at) {
       this(op, agent, payload, bytes, failure, at, ErrorDetail.NONE);
+    }
+
+    /** Returns whether the result is stored in a journal of its own (G-17). */
+    public boolean isByReference() {
+      return payload.orElse(null) instanceof ResultReference;
+    }
+
+    /** Returns what the record counts as if there is no room for its result. */
+    public WorkerFailure refusal() {
+      return failure
+          .filter(ResultLimits::isRefusal)
+          .orElse(isByReference() ? ResultLimits.ATTEMPT_FULL : ResultLimits.JOURNAL_FULL);
     }
 
     @Override
@@ -187,9 +213,16 @@ public sealed interface GatherRecord extends SyncRecord {
    *
    * @param after the {@code op} of the last record that counted in the previous attempt, if this
    *     record is to end that attempt
+   * @param dropped the workers whose successes are not carried over
    */
-  record Reopen(String op, long attempt, Optional<String> after, String actor, Moment at)
+  record Reopen(
+      String op, long attempt, Optional<String> after, String actor, Set<String> dropped, Moment at)
       implements GatherRecord {
+
+    public Reopen(String op, long attempt, Optional<String> after, String actor, Moment at) {
+      this(op, attempt, after, actor, Set.of(), at);
+    }
+
     @Override
     public void applyTo(SyncPoint point) {
       point.gather().flatMap(gather -> gather.reopen(this)).ifPresent(point::add);

@@ -33,6 +33,14 @@ public record ReopenOperation(
   /** A new attempt for other workers, unless the newest attempt admits their plan (JOB-10). */
   public record Replace(GatherPlan plan) implements Purpose {}
 
+  /**
+   * A new attempt without the results of some workers, whatever the outcome.
+   *
+   * @param attempt the attempt that has these results. Once there is a later one, they may have
+   *     been replaced, and this purpose is like {@link Retry#RESUMED}.
+   */
+  public record Drop(long attempt, Set<String> workers) implements Purpose {}
+
   /** What the operation has found. Only {@code REOPENED} is a change. */
   public enum Effect {
     REOPENED,
@@ -71,7 +79,7 @@ public record ReopenOperation(
       return done(effect, newest);
     }
     Optional<String> after = newest.open() ? unattendedAt : Optional.empty();
-    Reopen record = new Reopen(freshOp, newest.number() + 1, after, actor, now);
+    Reopen record = new Reopen(freshOp, newest.number() + 1, after, actor, dropped(newest), now);
     return new Step.Append<>(
         record, new ReopenOperation(actor, purpose, unattendedAt, Optional.of(record)));
   }
@@ -85,10 +93,13 @@ public record ReopenOperation(
     if (purpose instanceof Replace replace) {
       return newest.accepts(replace.plan()) ? Effect.COMPLETE : Effect.REOPENED;
     }
+    if (newest.completed() && !dropped(newest).isEmpty()) {
+      return Effect.REOPENED;
+    }
     if (newest.hasAllResults()) {
       return Effect.COMPLETE;
     }
-    if (purpose == Retry.RESUMED
+    if (resumes()
         && Outcomes.endedOnPurpose(
             GatherSnapshot.status("", Optional.empty(), newest, newest.changedAt()))) {
       return newest.completed() ? Effect.PARTIAL : Effect.ABORTED;
@@ -101,7 +112,17 @@ public record ReopenOperation(
       return !open.accepts(replace.plan());
     }
     // With a minimum, a stale failure could end the attempt before its worker has started again.
-    return open.isFailing() || (purpose == Retry.RESUMED && open.hasFailedWorker());
+    return open.isFailing() || (resumes() && open.hasFailedWorker()) || !dropped(open).isEmpty();
+  }
+
+  private boolean resumes() {
+    return purpose == Retry.RESUMED || purpose instanceof Drop;
+  }
+
+  private Set<String> dropped(Gather newest) {
+    return purpose instanceof Drop drop && drop.attempt() == newest.number()
+        ? drop.workers()
+        : Set.of();
   }
 
   private static Step<Result> done(Effect effect, Gather attempt) {

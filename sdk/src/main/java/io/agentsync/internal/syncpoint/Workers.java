@@ -32,9 +32,13 @@ import org.jspecify.annotations.Nullable;
 final class Workers {
 
   /** What became of a worker: a success, perhaps with a result, or a failure of any kind. */
-  record Fate(Optional<StoredPayload> result, Optional<WorkerFailure> failure, ErrorDetail detail) {
+  record Fate(
+      Optional<StoredPayload> result,
+      long bytes,
+      Optional<WorkerFailure> failure,
+      ErrorDetail detail) {
     Fate(Optional<StoredPayload> result, Optional<WorkerFailure> failure) {
-      this(result, failure, ErrorDetail.NONE);
+      this(result, 0, failure, ErrorDetail.NONE);
     }
 
     boolean is(WorkerFailure.Kind kind) {
@@ -42,7 +46,7 @@ final class Workers {
     }
 
     Fate withoutResult() {
-      return new Fate(Optional.empty(), failure, detail);
+      return new Fate(Optional.empty(), bytes, failure, detail);
     }
   }
 
@@ -65,6 +69,9 @@ final class Workers {
 
   private @Nullable GatherPlan plan;
 
+  /** The size of the results that have a place. */
+  private long placedBytes;
+
   Optional<GatherPlan> plan() {
     return Optional.ofNullable(plan);
   }
@@ -74,6 +81,7 @@ final class Workers {
     plan = first;
     placed.clear();
     successes.clear();
+    placedBytes = 0;
     unsuccessful.clear();
     fates.forEach(this::place);
     retriable.keySet().removeIf(worker -> !awaitsRetryOf(worker));
@@ -160,6 +168,7 @@ final class Workers {
       placed.add(worker);
       if (fate.failure().isEmpty()) {
         successes.add(worker);
+        placedBytes += fate.bytes();
       }
       if (fate.is(FAILED) || fate.is(LOST)) {
         unsuccessful.add(worker);
@@ -218,6 +227,10 @@ final class Workers {
 
   boolean allAccountedFor() {
     return plan != null && placed.size() == plan.size();
+  }
+
+  long placedBytes() {
+    return placedBytes;
   }
 
   int successes() {

@@ -32,6 +32,11 @@ abstract class ReadOnlyStore implements JournalStore {
   }
 
   @Override
+  public boolean holdsLargeResults() {
+    return store.holdsLargeResults();
+  }
+
+  @Override
   public List<SessionInfo> sessions() {
     return store.sessions();
   }

@@ -37,6 +37,19 @@ public final class Payloads extends AbstractMap<String, Object> {
     return payloads instanceof Payloads both ? both.exact : payloads;
   }
 
+  /** Returns the {@linkplain StoredPayload#damage damage} of each large result that is lost. */
+  public static Map<String, String> damaged(Map<String, Object> payloads) {
+    Map<String, String> damaged = new LinkedHashMap<>();
+    exact(payloads)
+        .forEach(
+            (worker, payload) -> {
+              if (payload instanceof StoredPayload stored) {
+                stored.damage().ifPresent(why -> damaged.put(worker, why));
+              }
+            });
+    return damaged;
+  }
+
   /** Returns a value of {@link #exact} as JDK values with {@link ExactNumber}s. */
   public static Object parse(Object payload) {
     return payload instanceof StoredPayload stored ? stored.parse() : payload;

@@ -1,12 +1,18 @@
 package io.agentsync.model.text;
 
+import java.util.Optional;
+import java.util.function.Consumer;
+
 /**
  * A payload or result as JSON, which stays bytes until someone asks for its value. As maps and
  * lists, the same data takes about ten times as much memory.
+ *
+ * <p>A large result is stored outside its gather's journal (G-17). A lead can read it like any
+ * other. A report gets only its {@link #size} and its {@link #beginning}.
  */
 public interface StoredPayload {
 
-  /** Returns the length of the JSON in bytes. */
+  /** Returns the length of the JSON in bytes. For a large text, it is the length of the text. */
   int size();
 
   /** Returns the JSON as text. */
@@ -14,4 +20,25 @@ public interface StoredPayload {
 
   /** Parses the JSON into new JDK values, which may contain {@link ExactNumber}s. */
   Object parse();
+
+  /** Returns whether the value is a string. */
+  boolean isText();
+
+  /**
+   * Passes on the string, or else the JSON, in pieces that end between whole characters. Unlike the
+   * other methods, this needs little memory even for a large result.
+   */
+  default void passInPieces(Consumer<String> pieces) {
+    pieces.accept(isText() ? (String) parse() : json());
+  }
+
+  /** Returns the first characters of a large result that cannot be read through this object. */
+  default Optional<String> beginning() {
+    return Optional.empty();
+  }
+
+  /** Says why a large result is lost, in which case reading it throws an exception. */
+  default Optional<String> damage() {
+    return Optional.empty();
+  }
 }

@@ -311,7 +311,7 @@ class GatherRulesTest {
             op(),
             "a",
             SyncRecordCodec.payload("a", 1),
-            Gather.MOST_BYTES,
+            ResultLimits.IN_JOURNAL,
             Optional.empty(),
             at(1)));
 

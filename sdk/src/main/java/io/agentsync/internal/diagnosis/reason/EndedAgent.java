@@ -2,7 +2,7 @@ package io.agentsync.internal.diagnosis.reason;
 
 import io.agentsync.internal.diagnosis.reason.Traits.Repairs;
 import io.agentsync.internal.diagnosis.reason.Traits.Trait;
-import io.agentsync.internal.syncpoint.Gather;
+import io.agentsync.internal.syncpoint.ResultLimits;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.ErrorDetail;
 import java.time.Duration;
@@ -231,7 +231,7 @@ public sealed interface EndedAgent extends Reason {
   record ResultTooLarge() implements ReportedError {
     @Override
     public Optional<String> error() {
-      return Optional.of(Gather.NO_ROOM.message());
+      return Optional.of(ResultLimits.JOURNAL_FULL.message());
     }
 
     @Override

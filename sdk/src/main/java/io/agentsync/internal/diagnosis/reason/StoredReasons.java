@@ -50,7 +50,7 @@ import io.agentsync.internal.diagnosis.reason.WaitProblem.Outage;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Paused;
 import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.internal.syncpoint.CauseFacts.Fact;
-import io.agentsync.internal.syncpoint.Gather;
+import io.agentsync.internal.syncpoint.ResultLimits;
 import io.agentsync.internal.syncpoint.SyncRecord.Lost;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.text.Scope;
@@ -145,7 +145,7 @@ public final class StoredReasons {
 
   /** Like the other form, with what else is known about the error. */
   public static Reason ofDelivery(String failure, ErrorClue clue) {
-    return failure.equals(Gather.NO_ROOM.message())
+    return failure.equals(ResultLimits.JOURNAL_FULL.message())
         ? new ResultTooLarge()
         : new Failed(Optional.of(failure), LastSign.NONE, clue);
   }

@@ -5,6 +5,7 @@ import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.JobJournals;
 import io.agentsync.internal.follow.JournalFollower;
 import io.agentsync.internal.follow.JournalKind;
+import io.agentsync.internal.follow.ResultValues;
 import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.state.JournalState;
 import io.agentsync.internal.state.JournalState.JournalHead;
@@ -15,22 +16,26 @@ import io.agentsync.journal.Space;
 import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Deletes what is left of jobs whose journals have been removed: the history, the samples, the
- * tombstones that no running process needs (J-7), and the cancellation last (JOB-8).
+ * large results, the tombstones that no running process needs (J-7), and the cancellation last
+ * (JOB-8).
  */
 record JobRemnantCleanup(JournalStore store, TombstoneNeeds needs, CleanupLog log) {
 
   /** Returns the jobs of which the store holds anything, apart from the given ones. */
   static Set<String> otherJobs(StoreView view, Set<String> listed) {
     Set<String> jobs = new TreeSet<>();
-    JobJournals.KINDS.forEach(
-        kind -> view.spaces(kind, listed).forEach(it -> it.run().ifPresent(jobs::add)));
+    Stream.concat(JobJournals.KINDS.stream(), Stream.of(ResultValues.KIND))
+        .forEach(kind -> view.spaces(kind, listed).forEach(it -> it.run().ifPresent(jobs::add)));
     view.list(JobJournals.CANCELED).forEach(it -> jobs.add(it.id()));
     jobs.removeIf(listed::contains);
     return jobs;
@@ -68,6 +73,8 @@ record JobRemnantCleanup(JournalStore store, TombstoneNeeds needs, CleanupLog lo
   }
 
   private void deleteTombstones(List<String> jobs, TombstoneNeeds.Pass pass) {
+    // Listed first: a result is written only while its gather has a journal (G-17).
+    Map<String, List<JournalName>> results = largeResults(jobs);
     StoreView view = viewFor(jobs);
     List<JournalName> tombstones = new ArrayList<>();
     List<JournalName> journals = new ArrayList<>();
@@ -77,6 +84,7 @@ record JobRemnantCleanup(JournalStore store, TombstoneNeeds needs, CleanupLog lo
             if (!isUnused(view, job)) {
               return;
             }
+            journals.addAll(results.getOrDefault(job, List.of()));
             journals.addAll(view.list(ActivityJournals.in(Scope.ofJob(job))));
             List<JournalName> its =
                 JobJournals.spaces(job).stream()
@@ -92,6 +100,16 @@ record JobRemnantCleanup(JournalStore store, TombstoneNeeds needs, CleanupLog lo
     }
     store.deleteTombstones(tombstones);
     store.deleteJournals(journals);
+  }
+
+  private Map<String, List<JournalName>> largeResults(List<String> jobs) {
+    Map<String, List<JournalName>> found = new HashMap<>();
+    StoreView view = StoredJob.viewFor(store, jobs);
+    for (String job : store.holdsLargeResults() ? jobs : List.<String>of()) {
+      log.attempt(
+          () -> found.put(job, view.list(new ResultValues(store, Scope.ofJob(job)).space())));
+    }
+    return found;
   }
 
   private static boolean isNeeded(StoreView view, JournalName tombstone, TombstoneNeeds.Pass pass) {

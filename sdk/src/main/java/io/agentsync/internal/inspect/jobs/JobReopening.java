@@ -2,6 +2,7 @@ package io.agentsync.internal.inspect.jobs;
 
 import io.agentsync.internal.follow.AgentReader;
 import io.agentsync.internal.follow.JournalReader;
+import io.agentsync.internal.follow.ResultValues;
 import io.agentsync.internal.follow.SignsOfLifeReader;
 import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.follow.SyncPointReader;
@@ -13,6 +14,7 @@ import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherPlan;
 import io.agentsync.internal.syncpoint.Operation.Step;
 import io.agentsync.internal.syncpoint.ReopenOperation;
+import io.agentsync.internal.syncpoint.ReopenOperation.Drop;
 import io.agentsync.internal.syncpoint.ReopenOperation.Purpose;
 import io.agentsync.internal.syncpoint.ReopenOperation.Result;
 import io.agentsync.internal.syncpoint.ReopenOperation.Retry;
@@ -36,6 +38,7 @@ import io.agentsync.model.report.ReopenReport.Item;
 import io.agentsync.model.report.Reopened;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
+import io.agentsync.model.text.StoredPayload;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -45,6 +48,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.slf4j.LoggerFactory;
 
 /**
  * Gives the failed gathers of a job a new attempt in the name of an operator, or previews that
@@ -72,7 +76,7 @@ public record JobReopening(
    * Reopens one gather, or all that suit the purpose. Nothing is written unless all can be read.
    */
   public ReopenReport run(Purpose purpose, Optional<String> gatherId, boolean dryRun) {
-    List<Plan> plans = plans(purpose, gatherId);
+    List<Plan> plans = plans(purpose, gatherId, purpose == Retry.RESUMED);
     List<Item> expected = plans.stream().map(it -> item(it, it.expected())).toList();
     if (dryRun
         || expected.stream()
@@ -87,17 +91,52 @@ public record JobReopening(
     return new ReopenReport(job, false, done);
   }
 
-  private List<Plan> plans(Purpose purpose, Optional<String> gatherId) {
+  private List<Plan> plans(Purpose purpose, Optional<String> gatherId, boolean dropsLost) {
     List<JournalName> names = select(gatherId);
     StoreView batch = StoreView.of(store).prefetch(names);
-    return names.stream().flatMap(it -> plan(batch, it, purpose).stream()).toList();
+    List<Plan> plans = new ArrayList<>();
+    for (JournalName name : names) {
+      SyncPoint point = read(batch, name);
+      Purpose its = dropsLost ? dropOfLostResults(name, point).orElse(purpose) : purpose;
+      plan(point, name, its).ifPresent(plans::add);
+    }
+    return plans;
+  }
+
+  /** Checks the large results that the newest attempt depends on (G-17). */
+  private Optional<Purpose> dropOfLostResults(JournalName name, SyncPoint point) {
+    Gather newest = point.gather().orElse(null);
+    if (newest == null) {
+      return Optional.empty();
+    }
+    Map<String, StoredPayload> results = new HashMap<>();
+    newest
+        .allResults()
+        .forEach(
+            (worker, result) -> {
+              if (result.isPresent() && newest.mayUse(worker)) {
+                results.put(worker, result.get());
+              }
+            });
+    Scope scope = Scope.ofJob(job);
+    Map<String, String> lost = new ResultValues(store, scope).damaged(results);
+    if (lost.isEmpty()) {
+      return Optional.empty();
+    }
+    LoggerFactory.getLogger(JobReopening.class)
+        .warn(
+            "The gather {} has lost {}, whose work has to be repeated. {}",
+            scope.inLog(name.id()),
+            Phrases.count(lost.size(), "result"),
+            lost.values().iterator().next());
+    return Optional.of(new Drop(newest.number(), lost.keySet()));
   }
 
   /**
    * Returns whether a gather to resume has ended after a time, and its workers are still running.
    */
   boolean hasWorkersSince(Instant since, Optional<String> gatherId) {
-    return plans(Retry.RESUMED, gatherId).stream()
+    return plans(Retry.RESUMED, gatherId, false).stream()
         .filter(it -> it.endedAt().filter(since::isBefore).isPresent())
         .anyMatch(it -> !item(it, it.expected()).running().isEmpty());
   }
@@ -141,8 +180,7 @@ public record JobReopening(
   }
 
   /** Takes the steps on a copy of the state that no other process sees. */
-  private Optional<Plan> plan(StoreView view, JournalName name, Purpose purpose) {
-    SyncPoint point = read(view, name);
+  private Optional<Plan> plan(SyncPoint point, JournalName name, Purpose purpose) {
     Gather newest = point.gather().orElse(null);
     if (newest == null) {
       return Optional.empty();
@@ -203,7 +241,7 @@ public record JobReopening(
       return item(plan, result);
     }
     // If a record has counted since the gather was read, the decision has to be made again.
-    return plan(StoreView.of(store), plan.name(), plan.operation().purpose())
+    return plan(read(StoreView.of(store), plan.name()), plan.name(), plan.operation().purpose())
         .filter(
             next ->
                 result.effect() == ReopenOperation.Effect.ALREADY_OPEN

@@ -93,7 +93,10 @@ public final class JobResuming {
       return;
     }
     if (newest.accepts(plan)) {
-      renewDeadline(newest, gatherId, plan.timeout());
+      // A lead with a time for each worker renews the deadline itself (G-16).
+      if (plan.endRules().eachWithin().isEmpty()) {
+        renewDeadline(newest, gatherId, plan.timeout());
+      }
     } else if (JobJournals.cancellation(StoreView.of(store), reopening.job()).isEmpty()) {
       reopening.run(new Replace(plan), Optional.of(gatherId), false);
     }

@@ -1,0 +1,41 @@
+package io.agentsync.internal.syncpoint;
+
+import io.agentsync.model.WorkerFailure;
+
+/** How large the results of a gather can be (G-10, G-17). */
+public final class ResultLimits {
+
+  /** The largest result that a record can hold, whatever the name of its worker. */
+  public static final int IN_RECORD = 255 * 1024;
+
+  /** The limit on the results in a gather's own journal, which bounds what a reader has to fold. */
+  public static final long IN_JOURNAL = 16L * 1024 * 1024;
+
+  /** The limit on one result that is stored by reference. */
+  public static final int ONE_RESULT = 16 * 1024 * 1024;
+
+  /** The limit on the results that count in one attempt, if some are stored by reference. */
+  public static final long ONE_ATTEMPT = 2L * 1024 * 1024 * 1024;
+
+  // Every version recognizes these by their messages, which are therefore part of the store format.
+
+  /** Stands for a result beyond {@link #IN_JOURNAL}. */
+  public static final WorkerFailure JOURNAL_FULL =
+      WorkerFailure.reported("its result did not fit: all results together are limited to 16 MiB");
+
+  /** Stands for a result beyond {@link #ONE_ATTEMPT}. */
+  public static final WorkerFailure ATTEMPT_FULL =
+      WorkerFailure.reported("its result did not fit: all results together are limited to 2 GiB");
+
+  private ResultLimits() {}
+
+  /** Returns the failure of a result without room, where large results are or are not offered. */
+  public static WorkerFailure refusalIn(boolean large) {
+    return large ? ATTEMPT_FULL : JOURNAL_FULL;
+  }
+
+  /** Returns whether a failure stands for a result without room. */
+  public static boolean isRefusal(WorkerFailure failure) {
+    return failure.equals(JOURNAL_FULL) || failure.equals(ATTEMPT_FULL);
+  }
+}
