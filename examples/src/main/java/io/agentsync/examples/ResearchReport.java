@@ -56,10 +56,11 @@ public final class ResearchReport {
     Gathered<String> found =
         job.fanOut("findings", plan.topics(), String.class, (me, topic) -> research(topic))
             .atLeast(2)
-            .within(RESEARCH_TIMEOUT)
+            .atATime(4)
+            .eachWithin(RESEARCH_TIMEOUT)
             .await();
 
-    Notes notes = new Notes(question, List.copyOf(found.values().values()));
+    Notes notes = new Notes(question, found.list());
     return job.step("summary", notes, String.class, SUMMARY_TIMEOUT, (me, it) -> summarize(it));
   }
 

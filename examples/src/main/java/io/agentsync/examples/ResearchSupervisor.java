@@ -38,10 +38,7 @@ public final class ResearchSupervisor {
               .await();
 
       System.out.println("Results:");
-      found
-          .values()
-          .values()
-          .forEach(finding -> System.out.println("  " + finding.topic() + ": " + finding));
+      found.list().forEach(finding -> System.out.println("  " + finding.topic() + ": " + finding));
       System.out.println("Failures:");
       for (int i = 0; i < TOPICS.size(); i++) {
         String topic = TOPICS.get(i);

@@ -134,7 +134,8 @@ class StreamedAnswerTest {
             questions,
             String.class,
             (me, question) -> StreamedAnswer.read(me, assistant.answer(question)))
-        .within(Duration.ofMinutes(10))
+        .atATime(4)
+        .eachWithin(Duration.ofMinutes(10))
         .awaitAsync();
   }
 }

@@ -67,10 +67,11 @@ class ReportController {
     Plan plan = job.step("plan", question, Plan.class, CALL, (me, q) -> analyst.plan(q));
     Gathered<Finding> found =
         job.fanOut("findings", plan.topics(), Finding.class, (me, topic) -> analyst.research(topic))
+            .atATime(10)
             .eachWithin(CALL)
             .within(Duration.ofMinutes(5))
             .await();
-    List<Finding> findings = List.copyOf(found.values().values());
+    List<Finding> findings = found.list();
     return job.step("summary", findings, String.class, CALL, (me, all) -> analyst.summarize(all));
   }
 }
