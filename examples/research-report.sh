@@ -14,18 +14,12 @@ if [ $# -ne 2 ]; then
 fi
 export AGENT_SYNC_JOB="$1"
 question=$2
-found=$(mktemp -d)
-trap 'rm -r "$found"' EXIT
+work=$(mktemp -d)
+trap 'rm -r "$work"' EXIT
 
 sync-diag resume
-
-topics=$(sync-diag step plan --timeout "${PLAN_SECONDS:-120}s" -- plan "$question")
-
-for topic in $topics; do
-  sync-diag exec "$topic" --deliver-to findings --stdout --stop-when-ended -- research "$topic" &
-done
-sync-diag gather findings --agent lead --from "$(echo "$topics" | paste -s -d , -)" --at-least 2 \
-  --timeout "${RESEARCH_SECONDS:-600}s" --results-dir "$found" >&2
-
-cat "$found"/* |
-  sync-diag step summary --stdin --timeout "${SUMMARY_SECONDS:-120}s" -- summarize "$question"
+sync-diag step plan --timeout "${PLAN_SECONDS:-120}s" -- plan "$question" >"$work/topics"
+sync-diag fanout findings --at-least 2 --timeout "${RESEARCH_SECONDS:-600}s" \
+  -- research {} <"$work/topics" >"$work/findings"
+sync-diag step summary --stdin --timeout "${SUMMARY_SECONDS:-120}s" \
+  -- summarize "$question" <"$work/findings"

@@ -120,7 +120,7 @@ final class DisturbedJob implements AutoCloseable {
       assertThat(first.ended().code()).as("the exit code of the stopped run").isNotZero();
       // The background commands of a script ignore Ctrl-C.
       boolean workerSurvives =
-          signal.equals("INT") && language == Language.SHELL && stage == Stage.FINDINGS;
+          signal.equals("INT") && language == Language.GATHER && stage == Stage.FINDINGS;
       if (!workerSurvives) {
         processes.awaitNoneLeft();
       }
@@ -157,8 +157,8 @@ final class DisturbedJob implements AutoCloseable {
   void newQuestionWithAnotherTopic() throws Exception {
     assertFinishes(start());
     question = "Is it coal, solar or wind?";
-    if (language == Language.SHELL) {
-      // In the shell, the workers of a gather cannot change after its success.
+    if (language == Language.GATHER) {
+      // The workers of the subcommand gather cannot change after its success.
       Ran refused = start().ended();
       assertThat(refused.code()).as("the exit code with other workers").isNotZero();
       assertThat(refused.out()).isEmpty();
@@ -213,7 +213,7 @@ final class DisturbedJob implements AutoCloseable {
    * The timeout leaves a busy machine time for the stage, which in a script may start four JVMs.
    */
   private void shortenTimeout(Stage stage) {
-    boolean startsJvms = language == Language.SHELL && stage == Stage.FINDINGS;
+    boolean startsJvms = language == Language.GATHER && stage == Stage.FINDINGS;
     processes.setTimeout(stage.timeoutVariable, Duration.ofSeconds(startsJvms ? 30 : 12));
   }
 

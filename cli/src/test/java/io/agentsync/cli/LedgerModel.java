@@ -53,7 +53,7 @@ record LedgerModel(Path directory) {
   /** Returns what the commands make of a question without agent-sync. */
   static String summaryOf(String question) throws IOException, InterruptedException {
     return PastedCommand.shell(
-        "cd '%s' && ./plan '%2$s' | xargs -n 1 ./research | ./summarize '%2$s'"
+        "cd '%s' && ./plan '%2$s' | xargs -n 1 ./research 2>/dev/null | ./summarize '%2$s'"
             .formatted(COMMANDS, question));
   }
 

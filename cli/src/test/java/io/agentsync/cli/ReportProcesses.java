@@ -25,7 +25,9 @@ final class ReportProcesses implements AutoCloseable {
 
   enum Language {
     JAVA,
-    SHELL;
+    SHELL,
+    /** The shell, with {@code exec} and {@code gather} in place of {@code fanout}. */
+    GATHER;
 
     String command() {
       return "report-in-" + name().toLowerCase(Locale.ROOT);
@@ -51,7 +53,7 @@ final class ReportProcesses implements AutoCloseable {
     environment.put("TMPDIR", directory.toString());
   }
 
-  /** Puts both programs and the tool into a directory. The examples are built after this module. */
+  /** Puts the programs and the tool into a directory. The examples are built after this module. */
   static void install(Path bin) throws IOException {
     String source = EXAMPLES + "/src/main/java/" + MAIN.replace('.', '/') + ".java";
     String[] javac = {
@@ -60,6 +62,9 @@ final class ReportProcesses implements AutoCloseable {
     assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, javac)).isZero();
     script(bin.resolve(Language.JAVA.command()), Tool.java(MAIN, bin));
     script(bin.resolve(Language.SHELL.command()), List.of(EXAMPLES + "/research-report.sh"));
+    script(
+        bin.resolve(Language.GATHER.command()),
+        List.of(Page.ROOT + "/cli/src/test/resources/report-with-gather.sh"));
     script(bin.resolve("sync-diag"), Tool.java(Main.class.getName()));
   }
 

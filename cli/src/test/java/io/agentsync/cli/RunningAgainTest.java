@@ -62,7 +62,8 @@ class RunningAgainTest {
             "JAVA hang in PLAN",
             "JAVA INT in FINDINGS, before the deadline",
             "JAVA KILL in SUMMARY, before the deadline",
-            "SHELL TERM in FINDINGS, before the deadline"),
+            "SHELL INT in FINDINGS, before the deadline",
+            "GATHER TERM in FINDINGS, before the deadline"),
         RunningAgainTest::directoryStore);
   }
 
@@ -106,7 +107,10 @@ class RunningAgainTest {
 
   private static List<Row> rowsOf(Language language) {
     List<Row> rows = new ArrayList<>();
-    for (Stage stage : Stage.values()) {
+    // The other stages are the same in both scripts.
+    List<Stage> stages =
+        language == Language.GATHER ? List.of(Stage.FINDINGS) : List.of(Stage.values());
+    for (Stage stage : stages) {
       rows.add(row(language, "error in " + stage, job -> job.error(stage)));
       rows.add(row(language, "hang in " + stage, job -> job.hang(stage)));
       for (String signal : List.of("INT", "TERM", "KILL")) {
@@ -140,6 +144,7 @@ class RunningAgainTest {
   private static List<Row> rows(String... patterns) {
     List<Row> all = new ArrayList<>(rowsOf(Language.JAVA));
     all.addAll(rowsOf(Language.SHELL));
+    all.addAll(rowsOf(Language.GATHER));
     List<Row> rows = new ArrayList<>();
     for (String pattern : patterns) {
       List<Row> matching = all.stream().filter(it -> it.name().matches(pattern)).toList();

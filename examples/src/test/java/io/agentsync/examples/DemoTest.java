@@ -32,10 +32,12 @@ class DemoTest {
       assertThat(output)
           .content()
           .containsSubsequence(
+              "sync-diag fanout findings",
               "explain --job",
               "exited with code 1: Error: 429 Too Many Requests",
-              "solar has already delivered a result",
+              "researching wind",
               "- There are 4 sources about wind.");
+      assertThat(output).content().containsOnlyOnce("researching solar");
     } finally {
       demo.destroy();
     }
