@@ -95,7 +95,7 @@ class AsyncioRecipeTest {
   }
 
   @Test
-  void cancelingTheLeadCancelsTheJobAndLeavesNoWorker() throws IOException {
+  void cancelingTheLeadLeavesNoWorker_andDoesNotCancelTheJob() throws IOException {
     shell.save("main.py", CANCELING.formatted("research('j', ['solar'])"));
     shell.save(
         "worker.py",
@@ -110,7 +110,7 @@ class AsyncioRecipeTest {
     assertThat(shell.run("kill $(cat pid)")).contains("No such process");
     try (AgentSynchronizer sync = AgentSynchronizer.open(store());
         SyncJob job = sync.job("j")) {
-      assertThat(job.isCanceled()).isTrue();
+      assertThat(job.isCanceled()).isFalse();
     }
   }
 
