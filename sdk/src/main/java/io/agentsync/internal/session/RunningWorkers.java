@@ -20,7 +20,9 @@ public final class RunningWorkers {
   private static final int STOPS_AT_ONCE = 16;
   private static final Duration TO_STOP = Duration.ofSeconds(3);
 
+  @SuppressWarnings("ThreadLocalUsage") // A thread may work for several synchronizers at once.
   private final ThreadLocal<@Nullable Run> current = new ThreadLocal<>();
+
   private final Set<Run> running = new HashSet<>();
   private final Set<Runnable> afterDrain = new HashSet<>();
   private volatile boolean draining;
