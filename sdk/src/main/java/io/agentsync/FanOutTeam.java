@@ -66,7 +66,6 @@ final class FanOutTeam implements Need {
   /** How many workers may run at the same time. A lane runs one queued worker after the other. */
   private final int lanes;
 
-  private final Queue<Turn> queue = new ConcurrentLinkedQueue<>();
   private final ResultCheck results;
   private final List<UnaryOperator<Runnable>> decorators;
   private final BooleanSupplier storeIsFailing;
@@ -172,20 +171,16 @@ final class FanOutTeam implements Need {
     if (!isNeeded()) {
       return;
     }
-    for (FanOutWorker worker : workers) {
-      queue.add(turnOf(worker, inline));
-    }
+    List<Turn> turns = workers.stream().map(it -> turnOf(it, inline)).toList();
     if (executor.isEmpty()) {
       starts.startAll(workers.subList(0, lanes));
     }
     submitter = Thread.currentThread();
     try {
-      // Taken first, because a lane that is quick would otherwise run the others' first workers.
-      List<Turn> first = Stream.generate(queue::remove).limit(lanes).toList();
-      for (Turn turn : first) {
-        if (isNeeded()) {
-          startLane(turn);
-        }
+      // If there is room for all workers, each is a task of its own for the executor.
+      Queue<Turn> shared = new ConcurrentLinkedQueue<>(turns);
+      for (Turn turn : turns.subList(0, lanes)) {
+        startLane(lanes < turns.size() ? shared : new ConcurrentLinkedQueue<>(List.of(turn)));
       }
     } finally {
       submitter = null;
@@ -197,34 +192,35 @@ final class FanOutTeam implements Need {
     }
   }
 
-  /** Starts a lane. If the executor rejects it, its worker fails, and the next one is tried. */
-  private void startLane(@Nullable Turn first) {
+  /** Starts a lane. If the executor rejects it, the next worker fails, and it is tried again. */
+  private void startLane(Queue<Turn> queue) {
     Executor threads = executor.orElse(lane -> Threads.child("agent-sync-fan-out", lane).start());
-    for (Turn next = first; next != null && isNeeded(); next = queue.poll()) {
-      Turn turn = next;
+    while (!queue.isEmpty() && isNeeded()) {
       try {
-        threads.execute(() -> runLane(turn));
+        threads.execute(() -> runLane(queue));
         return;
       } catch (RuntimeException rejected) {
         if (Thread.currentThread().isInterrupted()) {
           interruptLead();
-        } else {
+          return;
+        }
+        Turn turn = queue.poll();
+        if (turn != null) {
           unlessTaken(turn.worker(), () -> turn.worker().fail(rejected));
         }
       }
     }
   }
 
-  private void runLane(Turn first) {
-    Turn turn = first;
-    while (turn.worker().occupy(turn.run(), () -> startLane(queue.poll()))) {
-      Turn next = isNeeded() ? queue.poll() : null;
-      if (next == null) {
-        return;
+  /** Takes a worker only once it has a thread, so that the order holds with any executor. */
+  private void runLane(Queue<Turn> queue) {
+    Turn turn = queue.poll();
+    while (turn != null && turn.worker().occupy(turn.run(), () -> startLane(queue))) {
+      turn = isNeeded() ? queue.poll() : null;
+      if (turn != null) {
+        // An interrupt was meant for the block that has just ended.
+        Thread.interrupted();
       }
-      // An interrupt was meant for the block that has just ended.
-      Thread.interrupted();
-      turn = next;
     }
   }
 

@@ -44,7 +44,7 @@ class FanOutTest extends SyncJobTestBase {
             .within(Duration.ofMinutes(10))
             .await();
 
-    assertThat(found.values().values())
+    assertThat(found.list())
         .map(Finding::topic)
         .containsExactly("wind power", "☀", "wind power", "");
     assertThat(found.value(2)).contains(new Finding("☀"));
