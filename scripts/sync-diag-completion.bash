@@ -15,6 +15,7 @@ _sync_diag_options() {
     exec) echo "--capability --color --deliver-to --help --job --json --keep-stderr --kill-after --no-input --no-keep-stderr --outfile --output --payload --quiet --role --run --stdout --stop-when-ended --store --text-file --verbose --version" ;;
     explain) echo "--agent --color --help --job --json --no-input --outfile --output --quiet --run --store --verbose --version" ;;
     extend) echo "--color --dry-run --help --job --json --no-input --outfile --output --quiet --reason --run --store --verbose --version" ;;
+    fanout) echo "--at-a-time --at-least --color --files --help --job --json --no-input --null --outfile --output --quiet --results-dir --run --store --timeout --verbose --version" ;;
     force) echo "--color --dry-run --help --job --json --no-input --outfile --output --quiet --reason --run --store --verbose --version" ;;
     gather) echo "--agent --at-least --color --expect --fail-fast --from --help --job --json --loss-grace --no-input --outfile --output --quiet --quorum --results-dir --retry-grace --run --store --timeout --verbose --version" ;;
     heartbeat) echo "--color --help --job --json --no-input --outfile --output --quiet --run --store --verbose --version" ;;
@@ -43,6 +44,7 @@ _sync_diag_values() {
     --action) echo "?" ;;
     --after) echo "?" ;;
     --agent) echo "?" ;;
+    --at-a-time) echo "?" ;;
     --at-least) echo "?" ;;
     --capability) echo "?" ;;
     --color) echo "always auto never" ;;
@@ -51,6 +53,7 @@ _sync_diag_values() {
     --expect) echo "?" ;;
     --fail) echo "?" ;;
     --fail-after) echo "?" ;;
+    --file) echo "?" ;;
     --forget-after) echo "?" ;;
     --from) echo "?" ;;
     --history-older-than) echo "?" ;;
@@ -87,6 +90,7 @@ _sync_diag_values() {
     --uncollected-older-than) echo "?" ;;
     --warn-after) echo "?" ;;
     --with) echo "?" ;;
+    -P) echo "?" ;;
     -o) echo "html json jsonl nagios plain prometheus table" ;;
   esac
 }
@@ -124,7 +128,7 @@ _sync_diag_offer() {
 }
 
 _sync_diag() {
-  local words cur prev subcommand= place=() i
+  local words cur prev subcommand= option= place=() i
   _sync_diag_split "${COMP_LINE:0:COMP_POINT}"
   cur=${words[${#words[@]}-1]}
   prev=
@@ -134,13 +138,14 @@ _sync_diag() {
       --store | --job | --run) place+=("${words[i]}" "${words[i+1]/#~\//$HOME/}") ;;
       --store=* | --job=* | --run=*) place+=("${words[i]}") ;;
     esac
-    [[ -z $subcommand && " abort arrive cancel cleanup deliver deregister diagnose doctor excuse exec explain extend force gather heartbeat help jobs list mcp monitor register registry reopen resume setup stats status step sync wait withdraw " == *" ${words[i]#--} "* ]] && subcommand=${words[i]#--}
+    [[ ${words[i]} != -* ]] || option=${words[i]}
+    [[ -z $subcommand && " abort arrive cancel cleanup deliver deregister diagnose doctor excuse exec explain extend fanout force gather heartbeat help jobs list mcp monitor register registry reopen resume setup stats status step sync wait withdraw " == *" ${words[i]#--} "* ]] && subcommand=${words[i]#--}
   done
   case $cur in
     --*=*)
       prev=${cur%%=*}
       cur=${cur#*=}
-      [[ -z $subcommand && " abort arrive cancel cleanup deliver deregister diagnose doctor excuse exec explain extend force gather heartbeat help jobs list mcp monitor register registry reopen resume setup stats status step sync wait withdraw " == *" ${prev#--} "* ]] && subcommand=${prev#--}
+      [[ -z $subcommand && " abort arrive cancel cleanup deliver deregister diagnose doctor excuse exec explain extend fanout force gather heartbeat help jobs list mcp monitor register registry reopen resume setup stats status step sync wait withdraw " == *" ${prev#--} "* ]] && subcommand=${prev#--}
       ;;
   esac
   local values
@@ -149,7 +154,7 @@ _sync_diag() {
     # Bash quotes the names of directories only if it completes them itself.
     COMPREPLY=()
     compopt -o dirnames 2>/dev/null
-  elif [[ $prev == --text-file ]]; then
+  elif [[ $prev == --text-file || ($option == --files && $cur != -*) ]]; then
     COMPREPLY=()
     compopt -o default 2>/dev/null
   elif [[ $values == "?" ]]; then
@@ -159,8 +164,8 @@ _sync_diag() {
   elif [[ $cur == -* ]]; then
     _sync_diag_offer "$(_sync_diag_options "$subcommand")" "$cur"
   elif [[ -z $subcommand ]]; then
-    _sync_diag_offer "abort arrive cancel cleanup deliver deregister diagnose doctor excuse exec explain extend force gather heartbeat help jobs list mcp monitor register registry reopen resume setup stats status step sync wait withdraw" "$cur"
-  elif [[ " abort arrive deliver diagnose excuse explain extend force gather reopen step sync wait " == *" $subcommand "* && ${prev#--} == "$subcommand" ]]; then
+    _sync_diag_offer "abort arrive cancel cleanup deliver deregister diagnose doctor excuse exec explain extend fanout force gather heartbeat help jobs list mcp monitor register registry reopen resume setup stats status step sync wait withdraw" "$cur"
+  elif [[ " abort arrive deliver diagnose excuse explain extend fanout force gather reopen step sync wait " == *" $subcommand "* && ${prev#--} == "$subcommand" ]]; then
     _sync_diag_offer "$("${words[0]}" "${place[@]}" __complete 2>/dev/null)" "$cur"
   fi
   # Readline treats the part before a colon as a word of its own.

@@ -86,6 +86,18 @@ class CompletionTest {
     assertThat(offers(fake, "sync-diag --store My\\ Sto")).isEqualTo("asked");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "sync-diag fanout f --files do, asked",
+    "sync-diag fanout f --files a.txt do, asked",
+    "sync-diag fanout f --files a.txt --time, --timeout",
+    "sync-diag fanout f --files a.txt -P 2 do, ''",
+  })
+  void bashItselfCompletesTheFilesOfABatch(String typed, String offered) throws Exception {
+    String fake = "compopt() { [[ $* == \"-o default\" ]] && COMPREPLY=(asked); }";
+    assertThat(offers(fake, typed)).isEqualTo(offered);
+  }
+
   /** Returns what bash offers after a tab. */
   private static String offers(String fake, String typed) throws Exception {
     String script =

@@ -65,7 +65,7 @@ public final class CompletionScript {
       }
 
       _sync_diag() {
-        local words cur prev subcommand= place=() i
+        local words cur prev subcommand= option= place=() i
         _sync_diag_split "${COMP_LINE:0:COMP_POINT}"
         cur=${words[${#words[@]}-1]}
         prev=
@@ -75,6 +75,7 @@ public final class CompletionScript {
             --store | --job | --run) place+=("${words[i]}" "${words[i+1]/#~\\//$HOME/}") ;;
             --store=* | --job=* | --run=*) place+=("${words[i]}") ;;
           esac
+          [[ ${words[i]} != -* ]] || option=${words[i]}
           [[ -z $subcommand && " @SUBCOMMANDS@ " == *" ${words[i]#--} "* ]] && subcommand=${words[i]#--}
         done
         case $cur in
@@ -90,7 +91,7 @@ public final class CompletionScript {
           # Bash quotes the names of directories only if it completes them itself.
           COMPREPLY=()
           compopt -o dirnames 2>/dev/null
-        elif [[ $prev == --text-file ]]; then
+        elif [[ $prev == --text-file || ($option == --files && $cur != -*) ]]; then
           COMPREPLY=()
           compopt -o default 2>/dev/null
         elif [[ $values == "?" ]]; then

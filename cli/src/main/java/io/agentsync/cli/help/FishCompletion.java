@@ -57,6 +57,9 @@ public final class FishCompletion {
           completion.add(inSubcommand, "-a '" + values + "'");
         }
       }
+      if (spec.optionsMap().containsKey("--files")) {
+        completion.add(inSubcommand + "; and contains -- --files (commandline -opc)", "-F");
+      }
       spec.options().stream()
           .filter(option -> !SubcommandHelp.isGlobal(option) && !option.hidden())
           .forEach(option -> completion.add(inSubcommand, option));

@@ -114,6 +114,9 @@ public final class ZshCompletion {
   private static String spec(String name, OptionSpec option) {
     String text =
         "[" + SubcommandHelp.summary(option).replace("]", "\\]").replace(":", "\\:") + "]";
+    if (name.equals("--files")) {
+      return quoted(name + text + ":*--:file:_files");
+    }
     if (option.arity().max() == 0) {
       return quoted(name + text);
     }
