@@ -63,7 +63,8 @@ public final class BatchProgress {
   public synchronized String line(int columns) {
     long now = nanos.getAsLong();
     List<String> parts = new ArrayList<>();
-    parts.add(done() + "/" + total + " done" + (stored == 0 ? "" : " (" + stored + " stored)"));
+    String done = done() + "/" + total + " done";
+    parts.add(stored == 0 ? done : done + " (" + stored + " stored)");
     parts.add(running.size() + " running");
     if (failed > 0) {
       parts.add(failed + " failed");
@@ -75,6 +76,12 @@ public final class BatchProgress {
       parts.add("about " + rough(Duration.ofNanos((now - began) / finished * left)) + " left");
     }
     String counts = String.join(", ", parts);
+    if (slowest(now, columns - counts.length()).isEmpty()) {
+      // A hang matters more than the number of stored results, which does not change.
+      parts.set(0, done);
+      String fewer = String.join(", ", parts);
+      counts = slowest(now, columns - fewer.length()).isEmpty() ? counts : fewer;
+    }
     return TextWidth.head(counts + slowest(now, columns - counts.length()), columns);
   }
 

@@ -119,7 +119,7 @@ public record FanoutReport(GatherReport gather, List<Input> inputs, int atATime)
   }
 
   /** Returns which inputs have failed, why, and what to do. Returns no lines if all is well. */
-  public List<String> trouble() {
+  public List<String> trouble(TextStyle style) {
     List<Input> failed = inputs.stream().filter(it -> failure(it).isPresent()).toList();
     if (gather.outcome().canceled() || failed.isEmpty()) {
       return gather.trouble();
@@ -136,7 +136,7 @@ public record FanoutReport(GatherReport gather, List<Input> inputs, int atATime)
     failed.forEach(it -> byReason.computeIfAbsent(reason(it), any -> new ArrayList<>()).add(it));
     byReason.entrySet().stream()
         .limit(MOST_REASONS)
-        .forEach(group -> lines.addAll(describe(group.getKey(), group.getValue())));
+        .forEach(group -> lines.addAll(describe(group.getKey(), group.getValue(), style)));
     if (byReason.size() > MOST_REASONS) {
       lines.add(
           "There are %s. To see them all, add -o plain."
@@ -161,10 +161,10 @@ public record FanoutReport(GatherReport gather, List<Input> inputs, int atATime)
             + input.matcher(message.substring(printed)).replaceAll("{}");
   }
 
-  private List<String> describe(String reason, List<Input> group) {
+  private List<String> describe(String reason, List<Input> group, TextStyle style) {
     boolean identical = group.stream().map(this::message).distinct().count() == 1;
     List<String> lines = new ArrayList<>();
-    lines.add(group.size() + " × " + (identical ? message(group.get(0)) : reason));
+    lines.add(group.size() + style.times() + (identical ? message(group.get(0)) : reason));
     group.stream().limit(MOST_INPUTS).forEach(it -> lines.add("  " + it.shown()));
     if (group.size() > MOST_INPUTS) {
       lines.add("  and %d more".formatted(group.size() - MOST_INPUTS));

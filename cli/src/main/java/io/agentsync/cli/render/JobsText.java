@@ -141,7 +141,7 @@ record JobsText(JobList list, ShortScopes ids, Instant now, TextStyle style) {
           Table.cell(
               TimeText.since(job.at().flatMap(SyncStatus::startedAt).orElse(job.started()), now)),
           Table.cell(job.at().map(it -> ListColumns.left(it, now)).orElse("-")),
-          whyCell(same.size() > 1 ? same.size() + times() : "", job).atLeast(LEAST_REASON));
+          whyCell(same.size() > 1 ? same.size() + style.times() : "", job).atLeast(LEAST_REASON));
     }
     // An error has a brief form. Any other reason ends with the agent's step, which a cut would
     // lose.
@@ -176,7 +176,7 @@ record JobsText(JobList list, ShortScopes ids, Instant now, TextStyle style) {
       String start =
           " ".repeat(2 + digits - number.length())
               + number
-              + times()
+              + style.times()
               + (latest.outcome() == JobOutcome.PARTIAL ? "partial: " : "");
       String end =
           " ("
@@ -228,10 +228,6 @@ record JobsText(JobList list, ShortScopes ids, Instant now, TextStyle style) {
 
   private List<String> hint(String text) {
     return style.wrap(style.paint(Tone.MUTED, "  " + text));
-  }
-
-  private String times() {
-    return style.unicode() ? " × " : " x ";
   }
 
   private static String tally(List<JobSummary> jobs) {

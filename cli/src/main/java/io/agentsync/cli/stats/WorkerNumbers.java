@@ -45,7 +45,7 @@ record WorkerNumbers(List<AgentFigures.Task> tasks) {
           Table.cell(worker.failures() + " of " + worker.gathers()),
           Table.cell(
               worker.withError()
-                  + (style.unicode() ? " × " : " x ")
+                  + style.times()
                   + TextWidth.withoutEnd(
                       BriefErrors.withoutPackages(worker.error()), LONGEST_ERROR)));
     }

@@ -28,6 +28,11 @@ public record TextStyle(boolean colour, boolean unicode, OptionalInt width, Stor
     return unicode ? TextEscaper.text(text) : store.inAscii(text);
   }
 
+  /** Returns what stands between a count and the thing that is counted. */
+  public String times() {
+    return unicode ? " × " : " x ";
+  }
+
   /** Returns the same style for another width. */
   public TextStyle within(int columns) {
     return new TextStyle(colour, unicode, OptionalInt.of(columns), store);

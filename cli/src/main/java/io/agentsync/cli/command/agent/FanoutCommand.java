@@ -128,6 +128,9 @@ public final class FanoutCommand extends Subcommand<Integer> {
   }
 
   private List<FanoutInput> inputs() {
+    if (!fromFiles && !files.isEmpty()) {
+      throw CommandException.usage("fanout has no option --file; use --files");
+    }
     if (fromFiles && separatedByNul) {
       throw CommandException.usage(
           "-0 conflicts with --files; either pipe the inputs in, or name the files");

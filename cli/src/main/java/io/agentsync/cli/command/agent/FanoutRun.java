@@ -9,6 +9,7 @@ import io.agentsync.admin.CommandFailure;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
+import io.agentsync.cli.invocation.OutputException;
 import io.agentsync.cli.render.BatchProgress;
 import io.agentsync.cli.render.FanoutReport;
 import io.agentsync.cli.render.GatherReport;
@@ -98,9 +99,7 @@ final class FanoutRun implements CommandBatch {
             .eachWithin(settings.timeout());
     settings.atLeast().ifPresent(fanOut::atLeast);
     if (GatherOutput.streams(call)) {
-      call.answers().requireReader();
-      fanOut.onResultAt(
-          (at, result) -> call.answers().print(named.get(at).line(id, Optional.of(result))));
+      fanOut.onResultAt(this::stream);
     }
     if (inputs.isEmpty()) {
       call.messages().printNote("sync-diag: %s has no inputs, so nothing was run".formatted(id));
@@ -112,6 +111,33 @@ final class FanoutRun implements CommandBatch {
       Cancellation canceled = synchronizer.admin().job().cancellation().orElseThrow(() -> e);
       throw new CommandException(
           ExitCode.FINDINGS, JobText.canceled(canceled) + " No command was run.");
+    }
+  }
+
+  /** Prints one result. Without a reader, the batch stops, and stays open as a gather would. */
+  private void stream(int at, Object result) {
+    if (!write(() -> call.answers().print(named.get(at).line(id, Optional.of(result))))) {
+      throw new CommandException(
+          ExitCode.OPEN,
+          "%s was stopped, because its output was closed. To continue, run the same command again."
+              .formatted(id));
+    }
+  }
+
+  /** Writes output, and returns false if the reader has closed the pipe. */
+  private boolean write(Runnable output) {
+    call.answers().requireReader();
+    try {
+      output.run();
+      return true;
+    } catch (OutputException e) {
+      if (e.readerGone()) {
+        return false;
+      }
+      throw new CommandException(
+          ExitCode.STORE,
+          "cannot write the output: %s. The results are stored; to get them, run the same command again."
+              .formatted(e.reason()));
     }
   }
 
@@ -173,7 +199,25 @@ final class FanoutRun implements CommandBatch {
   private ExitCode print(FanoutReport report, Optional<ResultsDirectory> directory) {
     boolean success = report.gather().outcome().success();
     Optional<List<String>> files = directory.map(it -> save(it, report));
-    call.answers().requireReader();
+    // A closed pipe does not change the exit code.
+    write(() -> printResults(report, files));
+    report
+        .gather()
+        .warnings()
+        .forEach(it -> call.messages().printTrouble(List.of("warning: " + it)));
+    report.emptyResults().ifPresent(it -> call.messages().printTrouble(List.of(it)));
+    List<String> trouble = report.trouble(call.answers().style());
+    call.messages().printTrouble(trouble.stream().map(call::inCommands).toList());
+    if (success && stored > 0 && call.messages().showsProgress()) {
+      call.messages()
+          .printNote(
+              "sync-diag: %s reused %s".formatted(id, Phrases.count(stored, "stored result")));
+    }
+    return success ? ExitCode.DONE : ExitCode.FINDINGS;
+  }
+
+  private void printResults(FanoutReport report, Optional<List<String>> files) {
+    boolean success = report.gather().outcome().success();
     if (GatherOutput.streams(call)) {
       call.answers().print(report.outcomeLine());
     } else if (!call.forPeople()) {
@@ -183,18 +227,6 @@ final class FanoutRun implements CommandBatch {
     } else if (success && !call.quiet()) {
       call.answers().writeResults(files.get().stream().map(file -> file + "\n"));
     }
-    report
-        .gather()
-        .warnings()
-        .forEach(it -> call.messages().printTrouble(List.of("warning: " + it)));
-    report.emptyResults().ifPresent(it -> call.messages().printTrouble(List.of(it)));
-    call.messages().printTrouble(report.trouble().stream().map(call::inCommands).toList());
-    if (success && stored > 0 && call.messages().showsProgress()) {
-      call.messages()
-          .printNote(
-              "sync-diag: %s reused %s".formatted(id, Phrases.count(stored, "stored result")));
-    }
-    return success ? ExitCode.DONE : ExitCode.FINDINGS;
   }
 
   /** Returns the files in the order of the inputs. */
