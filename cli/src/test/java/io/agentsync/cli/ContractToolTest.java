@@ -39,6 +39,7 @@ class ContractToolTest {
                         .filter(
                             option ->
                                 !option.inherited() && !option.usageHelp() && !option.versionHelp())
+                        .filter(option -> !option.hidden())
                         .map(OptionSpec::longestName)));
   }
 

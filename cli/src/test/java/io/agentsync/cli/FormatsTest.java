@@ -84,6 +84,7 @@ class FormatsTest {
       case "register" -> "register !".split(" ", -1);
       case "exec" -> "exec ! true".split(" ", -1);
       case "step" -> "step ! true".split(" ", -1);
+      case "fanout" -> "fanout ! true".split(" ", -1);
       case "setup" -> "setup codex --dry-run".split(" ", -1);
       case "force", "abort", "diagnose", "explain", "wait" -> new String[] {mode, "p"};
       case "excuse" -> "excuse p a".split(" ", -1);

@@ -23,7 +23,8 @@ class HelpExamplesTest {
       for program in plan work summarize make mail; do
         printf '#!/bin/sh\\necho 42 | tee w2.json\\n' >$program && chmod +x $program
       done
-      echo 42 >w1.json\
+      echo 42 >w1.json
+      echo https://example.com/a >urls.txt\
       """;
 
   @TempDir Path directory;
@@ -102,7 +103,7 @@ class HelpExamplesTest {
         inJob("deliver reviews --agent w1 --fail broken");
         tool("gather reviews --job j1 --agent lead --from w1");
       }
-      case "deliver", "exec", "step", "resume", "register" -> {}
+      case "deliver", "exec", "step", "fanout", "resume", "register" -> {}
       default -> {
         arrive("build", "a", "b", 0);
         arrive("build", "b", "a", 0);

@@ -105,6 +105,9 @@ class JsonAnswersTest {
     "cancel --job j --reason why, cancel",
     "reopen --job j, reopen",
     "resume --job j, reopen",
+    "fanout f --job j --files /etc/passwd -- true, fanout",
+    "fanout f --job j --files /etc/passwd -- false, fanout",
+    "fanout f --job j true, fanout",
     "deliver g --job j --agent b, deliver",
     "gather g --job j --agent a --from x, gather",
     "sync p --job j --agent a --with a, sync",
@@ -206,6 +209,6 @@ class JsonAnswersTest {
   }
 
   private static String[] words(String call) {
-    return call.isEmpty() ? new String[] {"--json"} : Tool.plus(call.split(" ", -1), "--json");
+    return ("--json " + call).strip().split(" ", -1);
   }
 }

@@ -51,6 +51,7 @@ class LocationTest {
           "register a",
           "exec a true",
           "step s --job j true",
+          "fanout f --job j --files /etc/passwd -- true",
           "deliver g --agent a",
           "gather g --agent a --from b --timeout 1ms");
 

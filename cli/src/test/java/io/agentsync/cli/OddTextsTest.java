@@ -168,7 +168,7 @@ class OddTextsTest {
             (mode, command) ->
                 command.getCommandSpec().options().stream()
                     .filter(option -> Arrays.asList(option.auxiliaryTypes()).contains(String.class))
-                    .filter(option -> !OTHERS.contains(option.longestName()))
+                    .filter(option -> !option.hidden() && !OTHERS.contains(option.longestName()))
                     .map(option -> mode + " " + option.longestName())
                     .filter(option -> !OTHERS.contains(option))
                     .filter(option -> CALLS.stream().noneMatch(call -> tries(call, option)))

@@ -252,6 +252,7 @@ final class RotatedStore implements AutoCloseable {
     run("reopen --job j --json");
     run("resume --job j --json");
     run("step s --job j echo a");
+    run("fanout f --job j --files /etc/passwd -- echo a");
     run("cancel --job j --json");
   }
 

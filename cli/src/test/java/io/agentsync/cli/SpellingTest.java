@@ -42,6 +42,8 @@ class SpellingTest {
     "cancel --job j, --job j --cancel",
     "resume --job j --json, --json --job j --resume",
     "step ! --job j true -x, --job j --step=! true -x",
+    "fanout ! --job j true -x, --job j --fanout=! true -x",
+    "fanout f --job j --files nothere -- true, --job j --fanout f --files nothere -- true",
     "reopen g --job list, --job list --reopen=g",
     "excuse stuck b --dry-run --json, --json --excuse stuck b --dry-run",
     "excuse stuck b --dry-run, --dry-run --excuse=stuck b",

@@ -195,7 +195,7 @@ class UsageTest {
     assertThat(ran.code()).isZero();
     assertThat(ran.err()).isEmpty();
     assertThat(ran.lines().get(0)).contains("barrier");
-    assertThat(ran.out()).contains("\nExamples:\n", "sync-diag resume", "--deliver-to");
+    assertThat(ran.out()).contains("\nExamples:\n", "sync-diag resume", "sync-diag fanout");
     assertThat(ran.out()).contains("sync-diag help SUBCOMMAND", "sync-diag help --all");
     assertThat(ran.lines()).hasSizeLessThan(24).allMatch(line -> line.length() <= 80);
   }

@@ -110,6 +110,8 @@ class WindowsToolTest {
   void execAndSetupAreRefused() throws Exception {
     assertThat(run("exec a -- hostname").err())
         .startsWith("sync-diag: exec is not available on Windows");
+    assertThat(run("fanout f --job j -- hostname").err())
+        .startsWith("sync-diag: fanout is not available on Windows");
     Result setup = run("setup claude");
     assertThat(setup.err()).contains("setup is not available on Windows");
     assertThat(setup.code()).isEqualTo(2);

@@ -65,6 +65,7 @@ class ZooKeeperToolTest {
           Map.entry("reopen --job j", 0),
           Map.entry("resume --job j", 0),
           Map.entry("step s --job j true", 0),
+          Map.entry("fanout f --job j --files /etc/passwd -- true", 0),
           Map.entry("cancel --job j", 0),
           Map.entry("deregister a", 0));
 

@@ -1,0 +1,89 @@
+package io.agentsync.cli.render;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.agentsync.cli.text.TextWidth;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+
+class BatchProgressTest {
+
+  private final AtomicLong nanos = new AtomicLong();
+  private final BatchProgress progress = new BatchProgress(45, nanos::get);
+
+  private void pass(int seconds) {
+    nanos.addAndGet(Duration.ofSeconds(seconds).toNanos());
+  }
+
+  /** Ends eight commands within a minute, one with a failure, and leaves four running. */
+  private void runAMinute(String slowest) {
+    progress.begin(24);
+    pass(12);
+    for (int i = 0; i < 12; i++) {
+      progress.started(i, i == 8 ? slowest : "other");
+    }
+    for (int i = 0; i < 8; i++) {
+      progress.ended(i, i > 0);
+    }
+    pass(48);
+  }
+
+  @Test
+  void theLineHasTheCounts_anEstimate_andTheSlowestInput() {
+    runAMinute("notes.txt");
+
+    assertThat(progress.line(100))
+        .isEqualTo(
+            "31/45 done (24 stored), 4 running, 1 failed, about 2m left; slowest: notes.txt 48s");
+  }
+
+  @Test
+  void storedResultsGiveNoEstimate() {
+    progress.begin(24);
+    progress.started(0, "a");
+
+    assertThat(progress.line(79)).isEqualTo("24/45 done (24 stored), 1 running");
+  }
+
+  @Test
+  void thereIsNoEstimateOnceTheQueueIsEmpty() {
+    progress.begin(43);
+    progress.started(0, "a");
+    progress.started(1, "b");
+    pass(5);
+    progress.ended(0, true);
+
+    assertThat(progress.line(79)).isEqualTo("44/45 done (43 stored), 1 running; slowest: b 5s");
+  }
+
+  @Test
+  void aLongNameKeepsItsEnd() {
+    runAMinute("docs/2024/reports/notes.txt");
+
+    assertThat(progress.line(86)).endsWith("slowest: ..s/notes.txt 48s");
+  }
+
+  @Test
+  void aTerminalOf80ColumnsStillNamesTheSlowestInput() {
+    runAMinute("notes.txt");
+
+    assertThat(progress.line(79)).endsWith("slowest: notes.txt 48s");
+  }
+
+  @Test
+  void theLineFitsEveryWidth() {
+    runAMinute("第一章".repeat(20));
+
+    for (int columns = 0; columns < 200; columns++) {
+      assertThat(TextWidth.of(progress.line(columns))).isLessThanOrEqualTo(columns);
+    }
+  }
+
+  @Test
+  void aNameShowsNoSecretAndNoControlCharacter() {
+    runAMinute("https://me:hunter2secret@example.com/\n\033[2J");
+
+    assertThat(progress.line(200)).contains("example.com").doesNotContain("hunter2", "\n", "\033");
+  }
+}
