@@ -129,6 +129,6 @@ final class CapturedOutput implements AutoCloseable {
     stdout.unlink();
     stderr.unlink();
     var unused = wasCut.whenComplete((value, failure) -> stdout.close());
-    var alsoUnused = errorsRead.whenComplete((value, failure) -> stderr.close());
+    var unusedToo = errorsRead.whenComplete((value, failure) -> stderr.close());
   }
 }

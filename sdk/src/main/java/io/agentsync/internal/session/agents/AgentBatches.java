@@ -205,14 +205,19 @@ final class AgentBatches {
       // A helper that begins after this finds nothing to do, so the caller never waits for the
       // pool.
       left.clear();
-      helping.writeLock().lock();
-      helping.writeLock().unlock();
+      awaitHelpers(helping.writeLock());
     }
     if (failure.get() instanceof Error error) {
       throw error;
     } else if (failure.get() instanceof RuntimeException exception) {
       throw exception;
     }
+  }
+
+  @SuppressWarnings("LockNotBeforeTry") // The lock is only waited for.
+  private static void awaitHelpers(Lock exclusive) {
+    exclusive.lock();
+    exclusive.unlock();
   }
 
   private static void help(
