@@ -43,7 +43,8 @@ final class ReusablePipe implements AutoCloseable {
             .start();
     if (mkfifo.waitFor() != 0) {
       throw new IOException(
-          "mkfifo could not create %s; set TMPDIR to a directory on a local disk".formatted(first));
+          "mkfifo failed in %s; set TMPDIR to a directory on a local disk that is not full"
+              .formatted(first.getParent()));
     }
   }
 
