@@ -126,15 +126,12 @@ public final class BatchRunner implements AutoCloseable {
 
   private String run(Command command, CapturedOutput output)
       throws IOException, CommandFailure, InterruptedException {
-    ProcessBuilder builder =
-        new ProcessBuilder(TypedArguments.startingText(command.words()))
-            .redirectInput(command.stdin());
+    ProcessBuilder builder = new ProcessBuilder(command.words()).redirectInput(command.stdin());
     call.prepareEnvironment(builder.environment(), command.worker());
     CommandProcesses tree = new CommandProcesses(ProcessProbe.ofPlatform());
     tree.mark(builder.environment());
     all.mark(builder.environment());
-    stopAfterSignal();
-    Process process = output.start(builder);
+    Process process = start(builder, output);
     latest = process;
     try {
       SampledCommand sampled = job.sample(command.worker(), process);
@@ -158,6 +155,23 @@ public final class BatchRunner implements AutoCloseable {
       output.finish();
       throw e;
     }
+  }
+
+  /** Tries without {@code env} first, which takes as long to start as a small command. */
+  private Process start(ProcessBuilder builder, CapturedOutput output)
+      throws IOException, InterruptedException {
+    List<String> words = builder.command();
+    // Java knows no assignments, and without a PATH, it would search the current directory.
+    if (!words.get(0).contains("=") && builder.environment().containsKey("PATH")) {
+      stopAfterSignal();
+      try {
+        return output.start(builder);
+      } catch (IOException notStarted) {
+        // The second attempt gives the usual message and exit code.
+      }
+    }
+    stopAfterSignal();
+    return output.start(builder.command(TypedArguments.startingText(words)));
   }
 
   private String result(Command command, int code, CapturedOutput output) throws CommandFailure {

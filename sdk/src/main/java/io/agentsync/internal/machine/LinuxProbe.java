@@ -17,6 +17,9 @@ import java.util.concurrent.locks.LockSupport;
 /** The probe that reads {@code /proc}, as described in proc(5). */
 final class LinuxProbe implements ProcessProbe {
 
+  /** Checked only once, because a batch creates probes for each of its commands. */
+  static final boolean HAS_PROC = ProcessTable.identity().isPresent();
+
   /** The kernel reports CPU time at 100 ticks a second on every common architecture. */
   private static final long MILLIS_PER_TICK = 10;
 

@@ -13,7 +13,7 @@ public interface ProcessProbe {
 
   /** Returns a probe that reads {@code /proc} on Linux, or else asks {@code ps} and the JDK. */
   static ProcessProbe ofPlatform() {
-    return OperatingSystem.CURRENT == OperatingSystem.LINUX && ProcessTable.identity().isPresent()
+    return OperatingSystem.CURRENT == OperatingSystem.LINUX && LinuxProbe.HAS_PROC
         ? new LinuxProbe(ProcFiles.SYSTEM, System.getProperty("os.arch", ""))
         : new PortableProbe();
   }
