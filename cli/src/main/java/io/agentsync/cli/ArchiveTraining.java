@@ -9,6 +9,10 @@ import java.util.List;
  */
 final class ArchiveTraining {
 
+  /** Any two files will do. The second has to wait in the queue, and a second run replays both. */
+  private static final String BATCH =
+      "fanout each --job j -P 1 --files /bin/sh /usr/bin/env -- echo {}";
+
   private static final List<String> CALLS =
       List.of(
           "sync warm --agent up --with up",
@@ -18,6 +22,8 @@ final class ArchiveTraining {
           "heartbeat other",
           "deliver found --job j --agent up --payload 1",
           "gather found --job j --agent lead --from up",
+          BATCH,
+          BATCH,
           "arrive new --agent a --with b",
           "list",
           "list --json",
