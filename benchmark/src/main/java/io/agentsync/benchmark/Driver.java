@@ -55,6 +55,9 @@ final class Driver {
 
   private static final int DBOS_TURNS = 5;
 
+  /** A turn of all batches takes more than half a minute. */
+  private static final int MOST_FANOUT_TURNS = 7;
+
   /**
    * Two revisions differ by a few percent, and the speed of a shared machine changes far more from
    * one second to the next. So their turns are cut into so many parts.
@@ -121,6 +124,9 @@ final class Driver {
       case "zookeeper" ->
           measure(8, 4, List.of(AGENT_SYNC_ON_ZOOKEEPER, CURATOR), "rounds", "wakeups");
       case "jobs" -> jobs();
+      case "fanout" ->
+          new FanoutWorkload(setup.disk(), Math.min(MOST_FANOUT_TURNS, effort.turns()))
+              .measure(1_000, earlier);
       case "postgresql" -> postgres();
       case "dbos" -> DbosWorkload.measure(setup.disk(), Math.max(DBOS_TURNS, effort.turns()));
       case "list" -> list(10_000);
