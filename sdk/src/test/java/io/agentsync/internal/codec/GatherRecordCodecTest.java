@@ -17,9 +17,11 @@ import io.agentsync.internal.syncpoint.GatherRecord.Lead;
 import io.agentsync.internal.syncpoint.GatherRecord.Lose;
 import io.agentsync.internal.syncpoint.GatherRecord.Reopen;
 import io.agentsync.internal.syncpoint.GatherRecord.Start;
+import io.agentsync.internal.syncpoint.ResultReference;
 import io.agentsync.internal.syncpoint.SyncRecord;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Domain;
+import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.Moment;
 import io.agentsync.model.WorkerFailure;
 import java.io.IOException;
@@ -45,6 +47,9 @@ class GatherRecordCodecTest {
           Instant.parse("2026-01-31T12:00:00.123Z"),
           Optional.of(new Domain("boot", Optional.of("402"))),
           987_654_321L);
+
+  private static final ResultReference REFERENCE =
+      new ResultReference("k3v9", 300_000, 0xFFFF_FFFFL, -7, true, "a \"b\"");
 
   static Stream<GatherRecord> records() {
     Object payload = Map.of("topics", List.of("a \"b\"\n", true));
@@ -91,6 +96,17 @@ class GatherRecordCodecTest {
             AT),
         new GiveUp("o", "w", "d", AT),
         new Reopen("o", 2, Optional.of("d"), "operator", AT),
+        new Reopen("o", 2, Optional.empty(), "operator", Set.of("a", "b"), AT),
+        new Deliver(
+            "o",
+            "w",
+            SyncRecordCodec.payload("w", 1),
+            1,
+            Optional.empty(),
+            AT,
+            ErrorDetail.NONE,
+            true),
+        new Deliver("o", "w", Optional.of(REFERENCE), REFERENCE.size(), Optional.empty(), AT),
         new Discard("o", "last", AT));
   }
 
@@ -142,6 +158,9 @@ class GatherRecordCodecTest {
         "'kind':'gather','agent':'l','timeoutMillis':0,'expect':1",
         "'kind':'gather','agent':'l','expect':1",
         "'kind':'lose','agent':'w'",
+        "'kind':'deliver','agent':'w','value':{}",
+        "'kind':'deliver','agent':'w','value':{'id':'../a','crc':1,'hash':1,'begins':''}",
+        "'kind':'reopen','attempt':2,'actor':'a','drop':['../w']",
         "'kind':'evidence'",
         "'kind':'collect'",
         "'kind':'discard'"
@@ -160,6 +179,15 @@ class GatherRecordCodecTest {
   void g11_anUnknownCauseDoesNotDamageItsRecord() throws Exception {
     assertThat(decode(line("'kind':'evidence','agent':'w','cause':{'kind':'NEW'}")))
         .isInstanceOfSatisfying(Evidence.class, it -> assertThat(it.cause()).isEmpty());
+  }
+
+  @Test
+  void g17_aReferenceKeepsEveryField() throws Exception {
+    Deliver record = new Deliver("o", "w", Optional.of(REFERENCE), 1, Optional.empty(), AT);
+
+    assertThat(((Deliver) decode(encode(record))).payload())
+        .get()
+        .hasToString(REFERENCE.toString());
   }
 
   private static String line(String fields) {

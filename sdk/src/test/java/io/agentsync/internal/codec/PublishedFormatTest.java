@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class PublishedFormatTest {
 
   private static final PublishedSchema POINTS = PublishedSchema.of("syncpoint-record");
+  private static final PublishedSchema GATHERS = PublishedSchema.of("gather-record");
   private static final PublishedSchema AGENTS = PublishedSchema.of("agent-record");
   private static final PublishedSchema CELLS = PublishedSchema.of("session-cell");
 
@@ -50,7 +51,8 @@ class PublishedFormatTest {
     List<String> journal = published.journal();
     for (int line = 0; line < journal.size(); line++) {
       if (!published.damaged().contains((long) line)) {
-        POINTS.assertAccepts(journal.get(line));
+        boolean ofGather = line > 0 && published.name().startsWith("gather-");
+        (ofGather ? GATHERS : POINTS).assertAccepts(journal.get(line));
       }
     }
   }
@@ -71,6 +73,14 @@ class PublishedFormatTest {
         POINTS.assertRefuses(renamed);
       }
     }
+  }
+
+  @Test
+  void theResultSchemaAcceptsTheLongestPart_whichFitsIntoARecord() {
+    byte[] part = ResultPartCodec.encode("\0".repeat(ResultPartCodec.MOST_CHARACTERS));
+
+    PublishedSchema.of("result-record").assertAccepts(new String(part, UTF_8));
+    assertThat(part.length).isLessThan(Json.LONGEST);
   }
 
   static Stream<AgentRecord> agentRecords() {

@@ -24,6 +24,7 @@ class PublishedTextTest {
   @CsvSource({
     "syncpoint-record, Record kinds",
     "gather-record, Gather journals",
+    "result-record, Large results",
     "job-record, Job journals",
     "agent-record, Agent journals",
     "activity-record, Activity journals"
