@@ -36,6 +36,7 @@ import io.agentsync.model.Delivery;
 import io.agentsync.model.Durations;
 import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.InvalidRequestException;
+import io.agentsync.model.JournalAlteredException;
 import io.agentsync.model.Names;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.SyncStatus;
@@ -63,6 +64,9 @@ import org.jspecify.annotations.Nullable;
 public final class Courier {
 
   private static final Duration RETRY_TIME = Duration.ofMinutes(10);
+
+  private static final Receipt EXPIRED =
+      new Receipt(Delivery.Status.LATE, Optional.empty(), Optional.empty(), 0);
 
   /** The gather, and the means to reach it. */
   @SuppressWarnings("exports")
@@ -372,12 +376,25 @@ public final class Courier {
       }
     }
     if (!session.gatherDeadlines().isWorking(route.gather(), worker) && !holdGather()) {
-      return new Receipt(Delivery.Status.LATE, Optional.empty(), Optional.empty(), 0);
+      return EXPIRED;
     }
     StoredPayload result = content.result().orElseThrow();
-    ResultReference reference =
-        retries.run(() -> ResultValueWriter.write(values, ShortIds.random(), result));
-    return append(session, new Content(Optional.of(reference), content.bytes(), Optional.empty()));
+    ResultReference reference;
+    try {
+      reference = retries.run(() -> ResultValueWriter.write(values, ShortIds.random(), result));
+    } catch (JournalAlteredException deleted) {
+      if (route.store().list(route.gather().space()).contains(route.gather())) {
+        throw deleted;
+      }
+      return EXPIRED;
+    }
+    Receipt receipt =
+        append(session, new Content(Optional.of(reference), content.bytes(), Optional.empty()));
+    if (receipt.status() == Delivery.Status.ALREADY_DELIVERED
+        || receipt.status() == Delivery.Status.TOO_LARGE) {
+      ResultValueWriter.discard(values, reference.id());
+    }
+    return receipt;
   }
 
   /**
@@ -388,7 +405,10 @@ public final class Courier {
     try {
       retries.run(() -> expectingReplay(true).record(startOperation()));
       return true;
-    } catch (InvalidRequestException expired) {
+    } catch (InvalidRequestException refused) {
+      if (route.store().tombstone(route.gather()).isEmpty()) {
+        throw refused;
+      }
       return false;
     }
   }

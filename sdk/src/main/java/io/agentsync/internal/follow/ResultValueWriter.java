@@ -8,6 +8,7 @@ import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.JournalStore.StoreLock;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Durability;
+import io.agentsync.model.JournalAlteredException;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.StoreUnreachableException;
 import io.agentsync.model.text.FreeText;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /** Writes one large result to a journal of its own, and makes it durable (G-17). */
 public final class ResultValueWriter {
@@ -28,6 +30,7 @@ public final class ResultValueWriter {
 
   private final JournalStore store;
   private final JournalName name;
+  private final boolean needsSync;
   private final CRC32 checksum = new CRC32();
   private final List<byte[]> unwritten = new ArrayList<>();
   private int unwrittenBytes;
@@ -37,12 +40,14 @@ public final class ResultValueWriter {
   private ResultValueWriter(JournalStore store, JournalName name) {
     this.store = store;
     this.name = name;
+    this.needsSync = store.onOneMachine() && store.durability() == Durability.POWER;
   }
 
   /**
    * Writes a result.
    *
    * @param id a name that has never been used, not even by a failed attempt
+   * @throws JournalAlteredException if the result was deleted while it was being written
    * @throws StoreException if the result may be incomplete
    */
   public static ResultReference write(ResultValues values, String id, StoredPayload result) {
@@ -52,7 +57,8 @@ public final class ResultValueWriter {
     } catch (StoreUnreachableException e) {
       throw e;
     } catch (RuntimeException e) {
-      writer.delete(e);
+      // Retries on a full disk would otherwise never get this room back.
+      discard(values, id);
       throw e;
     }
   }
@@ -60,7 +66,10 @@ public final class ResultValueWriter {
   private ResultReference write(StoredPayload result) {
     try {
       result.passInPieces(this::add);
-      flush().sync();
+      Journal whole = flush();
+      if (needsSync) {
+        whole.sync();
+      }
     } finally {
       if (journal != null) {
         journal.close();
@@ -105,9 +114,9 @@ public final class ResultValueWriter {
       }
     }
     if (!open.append(records)) {
-      throw new StoreException(open.place(), "was deleted while it was being written", null);
+      throw new JournalAlteredException(open.place());
     }
-    if (store.onOneMachine() && store.durability() == Durability.POWER) {
+    if (needsSync) {
       while (!open.read().isEmpty()) {
         // Only the records that have been read are made durable.
       }
@@ -115,13 +124,14 @@ public final class ResultValueWriter {
     return open;
   }
 
-  /** Frees the room of a part, which retries on a full disk would otherwise never get back. */
-  private void delete(RuntimeException reason) {
+  /** Deletes a result, or a part of one, that no record depends on. Never fails. */
+  public static void discard(ResultValues values, String id) {
+    JournalStore store = values.store();
     try (StoreLock lock = store.lock(JournalFollower.REMOVAL, JournalFollower.LOCK_TIMEOUT)) {
-      store.deleteJournals(List.of(name));
+      store.deleteJournals(List.of(values.space().journal(id)));
     } catch (AgentSyncException e) {
-      // It expires with its job.
-      reason.addSuppressed(e);
+      LoggerFactory.getLogger(ResultValueWriter.class)
+          .debug("The unused result {} stays until its job expires.", id, e);
     }
   }
 }

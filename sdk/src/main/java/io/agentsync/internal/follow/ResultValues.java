@@ -2,6 +2,7 @@ package io.agentsync.internal.follow;
 
 import io.agentsync.internal.codec.DamagedRecordException;
 import io.agentsync.internal.codec.ResultPartCodec;
+import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.ResultReference;
 import io.agentsync.journal.Entry;
 import io.agentsync.journal.Journal;
@@ -9,6 +10,7 @@ import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Space;
 import io.agentsync.model.AgentSyncException;
+import io.agentsync.model.JournalAlteredException;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.StoredPayload;
 import java.util.Iterator;
@@ -38,6 +40,20 @@ public record ResultValues(JournalStore store, Scope scope) {
 
   public Space space() {
     return new Space(KIND, scope.run());
+  }
+
+  /** Returns the large results that an attempt depends on, by worker. */
+  public static Map<String, ResultReference> neededBy(Gather attempt) {
+    Map<String, ResultReference> needed = new TreeMap<>();
+    attempt
+        .allResults()
+        .forEach(
+            (worker, result) -> {
+              if (result.orElse(null) instanceof ResultReference it && attempt.mayUse(worker)) {
+                needed.put(worker, it);
+              }
+            });
+    return needed;
   }
 
   /** Reads the large results among those of some workers, and says why any of them is lost. */
@@ -109,6 +125,8 @@ public record ResultValues(JournalStore store, Scope scope) {
   /** The journal of a result, while it is open. */
   private record Value(ResultValues values, ResultReference reference, Optional<Journal> journal) {
 
+    private static final String CHANGED = "has been truncated or changed";
+
     /** Passes on the records, and then returns what is wrong with them. */
     Optional<String> read(Consumer<byte[]> records) {
       if (journal.isEmpty()) {
@@ -117,15 +135,17 @@ public record ResultValues(JournalStore store, Scope scope) {
       CRC32 checksum = new CRC32();
       List<Entry> entries;
       do {
-        entries = journal.get().read();
+        try {
+          entries = journal.get().read();
+        } catch (JournalAlteredException e) {
+          return Optional.of(CHANGED);
+        }
         for (Entry entry : entries) {
           checksum.update(entry.bytes());
           records.accept(entry.bytes());
         }
       } while (!entries.isEmpty() && !journal.get().reachedEnd());
-      return checksum.getValue() == reference.checksum()
-          ? Optional.empty()
-          : Optional.of("has been truncated or changed");
+      return checksum.getValue() == reference.checksum() ? Optional.empty() : Optional.of(CHANGED);
     }
 
     Optional<String> readText(Consumer<String> pieces) {

@@ -4,10 +4,13 @@ import io.agentsync.internal.clock.StoreClock;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.JobJournals;
 import io.agentsync.internal.follow.JournalReader;
+import io.agentsync.internal.follow.ResultValues;
 import io.agentsync.internal.follow.SyncPointJournals;
+import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.machine.PlatformLimits;
 import io.agentsync.internal.machine.SystemTime;
 import io.agentsync.internal.syncpoint.JobRecord;
+import io.agentsync.internal.syncpoint.ResultReference;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
@@ -30,6 +33,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -58,6 +62,7 @@ public record StoreCheck(JournalStore store, String kind, TimeSource time) {
     checks.add(tombstones(view));
     sharedIds(view).ifPresent(checks::add);
     jobs(view).ifPresent(checks::add);
+    largeResults(view).ifPresent(checks::add);
     checks.add(sessions());
     checks.add(
         readable(
@@ -260,6 +265,72 @@ public record StoreCheck(JournalStore store, String kind, TimeSource time) {
                 found,
                 problems,
                 "find out which other program is writing to the store; if a cancellation is damaged, cancel the job again"));
+  }
+
+  /**
+   * Checks the large results that the current jobs depend on; empty if there are none. The history
+   * may hold many gigabytes, and {@code resume} checks a job that comes back from there.
+   */
+  private Optional<Check> largeResults(StoreView view) {
+    List<JournalName> gathers = new ArrayList<>();
+    try {
+      for (String job : store.holdsLargeResults() ? JobJournals.current(view) : Set.<String>of()) {
+        gathers.addAll(view.list(SyncSpaces.gathers(Scope.ofJob(job))));
+      }
+    } catch (StoreException e) {
+      // The checks of the journals and jobs report what cannot be listed.
+    }
+    SyncPointReader reader =
+        new SyncPointReader(SyncPointJournals.WITHOUT_PAYLOADS, view.prefetch(gathers));
+    List<String> lost = new ArrayList<>();
+    Set<String> jobs = new TreeSet<>();
+    int checked = 0;
+    for (JournalName name : gathers) {
+      Map<String, ResultReference> needed = largeResultsOf(reader, name);
+      checked += needed.size();
+      Scope scope = SyncSpaces.scopeOf(name.space());
+      try {
+        for (String why : new ResultValues(store, scope).damaged(needed).values()) {
+          lost.add(why);
+          scope.job().ifPresent(jobs::add);
+        }
+      } catch (StoreException e) {
+        return Optional.of(
+            readable(
+                "results", "", List.of(new Problem(e.place(), e.reason())), "make it readable"));
+      }
+    }
+    if (lost.isEmpty()) {
+      return checked == 0
+          ? Optional.empty()
+          : Optional.of(
+              Check.ok(
+                  "results",
+                  "all large results of current jobs are intact (%d checked)".formatted(checked)));
+    }
+    return Optional.of(
+        Check.problem(
+            "results",
+            "%s lost. %s"
+                .formatted(
+                    lost.size() == 1 ? "1 result is" : lost.size() + " results are", lost.get(0)),
+            "resume %s %s, which repeats the workers whose results are lost"
+                .formatted(
+                    jobs.size() == 1 ? "job" : "the jobs", Phrases.some(List.copyOf(jobs)))));
+  }
+
+  private static Map<String, ResultReference> largeResultsOf(
+      SyncPointReader reader, JournalName gather) {
+    try {
+      return reader
+          .read(gather)
+          .flatMap(it -> it.state().gather())
+          .map(ResultValues::neededBy)
+          .orElse(Map.of());
+    } catch (StoreException e) {
+      // The check of the journals reports it.
+      return Map.of();
+    }
   }
 
   private Check sessions() {

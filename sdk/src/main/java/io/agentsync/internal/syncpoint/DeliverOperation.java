@@ -61,6 +61,10 @@ public record DeliverOperation(
       return new Content(result, bytes, failure, detail, true);
     }
 
+    private boolean isByReference() {
+      return result.orElse(null) instanceof ResultReference;
+    }
+
     /** Returns the content of a failure. */
     public static Content of(WorkerFailure failure) {
       return new Content(Optional.empty(), 0, Optional.of(failure));
@@ -119,6 +123,10 @@ public record DeliverOperation(
       throw new InvalidRequestException(
           "%s was not started, because its gather in job %s has been used and cleaned up. The results are deleted, but the ID cannot be used again yet. Use a new job ID."
               .formatted(worker, scope.job().orElseThrow()));
+    }
+    if (gather.isEmpty() && content.filter(Content::isByReference).isPresent()) {
+      // The job has expired since the result was written, so a cleanup may delete that (G-17).
+      return new Step.Done<>(receipt(Status.LATE, gather));
     }
     Optional<Status> status =
         gather
@@ -187,11 +195,14 @@ public record DeliverOperation(
     if (content.isEmpty()) {
       return new Start(op, worker, supervisor, scope.isJob(), displayName, now);
     }
-    if (gather.filter(it -> it.open() && it.hasCountedSuccess(worker)).isPresent()) {
-      // This record cannot count, and its result would escape the limit on the size (G-10).
-      return new Deliver(op, worker, Optional.empty(), 0, content.get().failure(), now);
-    }
     Content it = content.get();
+    // Where results can be large, the earlier one may be dropped before this record lands (JOB-4).
+    boolean mayCount = it.optional() || it.isByReference();
+    if (!mayCount
+        && gather.filter(known -> known.open() && known.hasCountedSuccess(worker)).isPresent()) {
+      // This record cannot count, and its result would escape the limit on the size (G-10).
+      return new Deliver(op, worker, Optional.empty(), 0, it.failure(), now);
+    }
     ErrorDetail detail =
         gather.map(Gather::hasRoomForDetail).orElse(true) ? it.detail() : it.detail().brief();
     Deliver record =

@@ -592,6 +592,7 @@ public final class Gather extends Generation {
       }
     } else if (workers.hasSucceeded(worker)) {
       noteReturn(worker);
+      bytes += record.optional() ? record.bytes() : 0;
       return;
     } else if (failure.isEmpty() || !workers.isExcused(worker)) {
       running.remove(worker);

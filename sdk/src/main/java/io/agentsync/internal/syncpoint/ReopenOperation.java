@@ -2,6 +2,7 @@ package io.agentsync.internal.syncpoint;
 
 import io.agentsync.internal.syncpoint.GatherRecord.Reopen;
 import io.agentsync.model.Moment;
+import io.agentsync.model.Names;
 import io.agentsync.model.report.Outcomes;
 import java.util.Optional;
 import java.util.Set;
@@ -39,7 +40,20 @@ public record ReopenOperation(
    * @param attempt the attempt that has these results. Once there is a later one, they may have
    *     been replaced, and this purpose is like {@link Retry#RESUMED}.
    */
-  public record Drop(long attempt, Set<String> workers) implements Purpose {}
+  public record Drop(long attempt, Set<String> workers) implements Purpose {
+
+    /** This many names of the greatest length fit into a record. */
+    private static final int AT_ONCE = 1_900;
+
+    private Set<String> first() {
+      return Names.sorted(workers.stream().sorted().limit(AT_ONCE).toList());
+    }
+
+    /** Returns the workers that one record has no room for, as a purpose for the next attempt. */
+    public Drop rest() {
+      return new Drop(attempt + 1, Names.sorted(workers.stream().sorted().skip(AT_ONCE).toList()));
+    }
+  }
 
   /** What the operation has found. Only {@code REOPENED} is a change. */
   public enum Effect {
@@ -121,7 +135,7 @@ public record ReopenOperation(
 
   private Set<String> dropped(Gather newest) {
     return purpose instanceof Drop drop && drop.attempt() == newest.number()
-        ? drop.workers()
+        ? drop.first()
         : Set.of();
   }
 

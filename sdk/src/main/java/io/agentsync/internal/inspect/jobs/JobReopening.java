@@ -38,7 +38,6 @@ import io.agentsync.model.report.ReopenReport.Item;
 import io.agentsync.model.report.Reopened;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
-import io.agentsync.model.text.StoredPayload;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -109,17 +108,9 @@ public record JobReopening(
     if (newest == null) {
       return Optional.empty();
     }
-    Map<String, StoredPayload> results = new HashMap<>();
-    newest
-        .allResults()
-        .forEach(
-            (worker, result) -> {
-              if (result.isPresent() && newest.mayUse(worker)) {
-                results.put(worker, result.get());
-              }
-            });
     Scope scope = Scope.ofJob(job);
-    Map<String, String> lost = new ResultValues(store, scope).damaged(results);
+    Map<String, String> lost =
+        new ResultValues(store, scope).damaged(ResultValues.neededBy(newest));
     if (lost.isEmpty()) {
       return Optional.empty();
     }
@@ -232,13 +223,29 @@ public record JobReopening(
             .anyMatch(session -> store.probe(session) == Life.ALIVE);
   }
 
+  /** Begins further attempts if one record could not name all the results to drop. */
+  private Result dropRest(Plan plan, Result result) {
+    if (result.effect() != ReopenOperation.Effect.REOPENED
+        || !(plan.operation().purpose() instanceof Drop drop)
+        || result.attempt() != drop.attempt() + 1
+        || drop.rest().workers().isEmpty()) {
+      return result;
+    }
+    Plan next = plan(read(StoreView.of(store), plan.name()), plan.name(), drop.rest()).orElse(null);
+    if (next == null) {
+      return result;
+    }
+    Result later = handle.session().run(next.name(), next.operation());
+    return later.effect() == ReopenOperation.Effect.REOPENED ? dropRest(next, later) : result;
+  }
+
   private Item apply(Plan plan) {
     if (plan.expected().effect() != ReopenOperation.Effect.REOPENED) {
       return item(plan, plan.expected());
     }
     Result result = handle.session().run(plan.name(), plan.operation());
     if (result.attempt() == plan.expected().attempt()) {
-      return item(plan, result);
+      return item(plan, dropRest(plan, result));
     }
     // If a record has counted since the gather was read, the decision has to be made again.
     return plan(read(StoreView.of(store), plan.name()), plan.name(), plan.operation().purpose())
