@@ -33,7 +33,8 @@ import java.util.stream.Stream;
  */
 final class JobProcesses implements AutoCloseable {
 
-  private static final Set<String> LOCAL = Set.of("close", "name", "place", "onOneMachine");
+  private static final Set<String> LOCAL =
+      Set.of("close", "name", "place", "onOneMachine", "holdsLargeResults");
 
   final ManualTime time = new ManualTime();
   final JournalStore store;

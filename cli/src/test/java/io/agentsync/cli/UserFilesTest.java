@@ -48,6 +48,8 @@ class UserFilesTest {
           "history/syncpoints/mine",
           "runs/experiment/checkpoints",
           "runs/done/jobactivity",
+          "runs/done/jobresults",
+          "runs/mine/jobresults",
           "runs/done/tombstones/jobgathers",
           "runs/done/history/jobagents/mine");
   private static final List<String> NAMES =
@@ -173,6 +175,19 @@ class UserFilesTest {
   }
 
   @Test
+  void w04_aFileAmongLargeResultsIsNamedByTheDoctor_andOutlastsTheJob() throws Exception {
+    use();
+    write("runs/done/jobresults/k3v9x0m2q7ab.jsonl", "{\"kind\":\"part\",\"number\":7}\n");
+
+    assertThat(run("doctor -o plain").out())
+        .contains("left alone: runs/done/jobresults/k3v9x0m2q7ab.jsonl\t", "intact (1 checked)");
+    run(EVERYTHING);
+
+    assertThat(files()).filteredOn(it -> it.getParent().endsWith("jobresults")).hasSize(1);
+    assertUnchanged("the cleanup");
+  }
+
+  @Test
   void w04_aFileWhoseNameCouldBeTheIdOfASessionSurvives() throws Exception {
     use();
     write("sessions/20250101notes.properties", "ended=2025-01-01T00:00:00Z\n");
@@ -215,6 +230,7 @@ class UserFilesTest {
     try (AgentSynchronizer sync = open()) {
       try (var job = sync.job("done")) {
         job.fanOut("g", List.of("a"), String.class, (me, in) -> in).await();
+        job.fanOut("large", List.of("a"), String.class, (me, in) -> in.repeat(300_000)).await();
       }
       sync.agent("a").call(me -> sync.meet("old", "a", Set.of("a")));
       sync.cleanupSyncPoint("old");

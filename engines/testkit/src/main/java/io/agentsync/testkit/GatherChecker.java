@@ -116,6 +116,9 @@ final class GatherChecker {
   }
 
   private void check(Outcome outcome) {
+    if (outcome.failures().containsValue(Kind.UNREADABLE.name())) {
+      violations.add("lost: a stored result is missing or damaged in " + outcome);
+    }
     Outcome previous = outcomes.put(outcome.gather(), outcome);
     if (previous == null || previous.generation() < outcome.generation()) {
       outcome.results().forEach((worker, result) -> checkOrigin(outcome, worker, result));

@@ -13,5 +13,6 @@ public interface SynchronizerContract
         RunContract,
         GatherContract,
         JobContract,
+        LargeResultContract,
         RegistryContract,
         ActivityContract {}

@@ -19,7 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
  * A randomized stress test. Agents in five processes use many sync points and gathers while
  * processes are killed, suspended and shut down, agents give up, and operators repair, reopen,
  * cancel and clean up. All agents must still get the same outcomes, on time. No worker's result may
- * be lost, changed, counted twice or counted for another gather.
+ * be lost, changed, counted twice or counted for another gather. That includes large results, if
+ * the engine holds them.
  *
  * <p>If the engine has a {@linkplain JournalStore#serverClock server clock}, each process is on a
  * {@link SimulatedMachine} of its own, and reaches a server on the loopback address through a

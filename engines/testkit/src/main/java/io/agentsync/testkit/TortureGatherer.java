@@ -129,7 +129,13 @@ final class TortureGatherer {
 
   /** Returns a result that differs from every other. */
   private String result(TortureJob job, String worker) {
-    String padding = "x".repeat(random.nextInt(oneIn(10) ? 100_000 : 100));
+    // A large one takes up to three appends (G-17).
+    int large = 270_000 + random.nextInt(1_000_000);
+    int length =
+        oneIn(3) && job.view(process.synchronizer(Optional.empty())).admin().largestResult() > large
+            ? large
+            : random.nextInt(oneIn(10) ? 100_000 : 100);
+    String padding = "x".repeat(length);
     return "%s/%s/%d %s".formatted(job, worker, System.nanoTime(), padding);
   }
 

@@ -86,7 +86,7 @@ public final class FlakyDisk implements AutoCloseable {
         Path target = copy.resolve(root.relativize(path));
         if (Files.isDirectory(path)) {
           Files.createDirectories(target);
-        } else {
+        } else if (Files.isRegularFile(path)) {
           Inode inode = inodes.get(StateFiles.key(path).orElseThrow());
           byte[] content = Files.readAllBytes(path);
           Files.write(target, inode == null ? content : inode.durable(content));

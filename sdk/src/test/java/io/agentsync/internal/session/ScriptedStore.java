@@ -38,7 +38,8 @@ public final class ScriptedStore {
       Set.of("appendAndRead", "appendUnconfirmed", "readAfterNotification", "wasCurrentWhenRead");
 
   /** Calls that do not reach the store. */
-  private static final Set<String> HELD_HERE = Set.of("location", "place", "name", "close");
+  private static final Set<String> HELD_HERE =
+      Set.of("location", "place", "name", "close", "holdsLargeResults");
 
   private record Cue(String call, int number, boolean before) {}
 

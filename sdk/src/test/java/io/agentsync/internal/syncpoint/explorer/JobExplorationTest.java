@@ -17,6 +17,7 @@ import io.agentsync.internal.syncpoint.GatherPlan;
 import io.agentsync.internal.syncpoint.LeadOperation;
 import io.agentsync.internal.syncpoint.Operation;
 import io.agentsync.internal.syncpoint.ReopenOperation;
+import io.agentsync.internal.syncpoint.ResultLimits;
 import io.agentsync.internal.syncpoint.explorer.JobWorld.Hazard;
 import io.agentsync.internal.syncpoint.explorer.JobWorld.Script;
 import io.agentsync.model.WorkerFailure;
@@ -48,7 +49,13 @@ class JobExplorationTest {
   private static final Operation<?> RESUME =
       ReopenOperation.of(JobInvariants.RESUMING, ReopenOperation.Retry.RESUMED, Optional.empty());
   private static final Operation<?> LEAD = lead(EndRules.USUAL, 1, "a");
+  private static final Operation<?> LEAD_OF_BOTH = lead(EndRules.USUAL, 2, "a", "b");
+  private static final Operation<?> DROP =
+      ReopenOperation.of(
+          JobInvariants.RESUMING, new ReopenOperation.Drop(1, Set.of("a")), Optional.empty());
 
+  private static final Script REPEATING =
+      Script.of("program", optional("a", 1), DROP, optional("a", 1));
   private static final Script RETRYING = Script.of("a", failure("a"), start("a"), result("a"));
   private static final Script FAILING = Script.of("a", failure("a"));
   private static final Script OPERATOR = Script.of("operator", REOPEN);
@@ -141,6 +148,51 @@ class JobExplorationTest {
   }
 
   @Test
+  void g17_twoWorkersRaceForTheLastRoom_andMayBeKilled() {
+    assertThat(explore(1, Set.of(), filling("a"), filling("b"), leading(LEAD_OF_BOTH))).isEmpty();
+  }
+
+  @Test
+  void g17_theRaceForTheLastRoomSpansAReopening() {
+    assertThat(
+            explore(0, Set.of(DEADLINE), filling("a"), filling("b"), leading(LEAD_OF_BOTH, RESUME)))
+        .isEmpty();
+  }
+
+  @Test
+  void job04_aDropRacesWithAnotherDeliveryOfItsWorker_andALead() {
+    assertThat(explore(0, Set.of(), REPEATING, Script.of("a", optional("a", 1)), leading(LEAD)))
+        .isEmpty();
+  }
+
+  @Test
+  void job04_aDropRacesWithADeliveryByReference() {
+    assertThat(explore(0, Set.of(), REPEATING, filling("a"))).isEmpty();
+  }
+
+  @Test
+  void job04_twoResumesDropTheSameResult() {
+    assertThat(explore(0, Set.of(), REPEATING, Script.of("other", DROP), leading(LEAD))).isEmpty();
+  }
+
+  @Test
+  void g17_aResultThatMayFindNoRoomHasToBeOptional() {
+    assertThat(explore(0, Set.of(Hazard.NO_RESULT_IS_OPTIONAL), filling("a"), filling("b")))
+        .get()
+        .asString()
+        .startsWith("a worker failed for lack of room");
+  }
+
+  @Test
+  void job04_aDropHasToNameItsAttempt() {
+    assertThat(
+            explore(0, Set.of(Hazard.DROP_NAMES_NO_ATTEMPT), REPEATING, Script.of("other", DROP)))
+        .get()
+        .asString()
+        .startsWith("a good result was dropped");
+  }
+
+  @Test
   void job02_givingUpHasToNameTheFailure() {
     Script failingTwice = Script.of("a", failure("a"), start("a"), failure("a"));
 
@@ -226,6 +278,16 @@ class JobExplorationTest {
   private static Operation<?> result(String worker) {
     return DeliverOperation.of(
         worker, JOB, Optional.of(new Content(Optional.empty(), 0, Optional.empty())));
+  }
+
+  /** Returns a worker whose result takes all the room in the journal. */
+  private static Script filling(String name) {
+    return Script.of(name, optional(name, ResultLimits.IN_JOURNAL));
+  }
+
+  private static Operation<?> optional(String worker, long bytes) {
+    Content content = new Content(Optional.empty(), bytes, Optional.empty());
+    return DeliverOperation.of(worker, JOB, Optional.of(content.ifThereIsRoom()));
   }
 
   private static Operation<?> failure(String worker) {

@@ -7,14 +7,17 @@ import io.agentsync.internal.syncpoint.GatherRecord.Deliver;
 import io.agentsync.internal.syncpoint.GatherRecord.GiveUp;
 import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.syncpoint.ResultLimits;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.WorkerFailure.Kind;
+import io.agentsync.model.text.Payloads;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -68,8 +71,8 @@ final class JobInvariants {
           "a success was reopened");
     }
     if (before.attempt(newest.number()).map(Gather::open).orElse(true)) {
-      checkResults();
       status(newest).failures().forEach(this::checkFailure);
+      checkResults();
       newest.plan().ifPresent(this::checkEnd);
     }
     world.told().forEach(this::checkLead);
@@ -85,14 +88,29 @@ final class JobInvariants {
                     && reopen.actor().equals(RESUMING));
   }
 
-  /** Each worker's first result in the whole journal counts, however late it came. */
+  /**
+   * Each worker's first result counts, however late it came, unless it had no room or was dropped.
+   * Only one result of a worker is ever lost here, so a second drop hits its replacement.
+   */
   private void checkResults() {
     Map<String, Object> first = new HashMap<>();
+    Set<String> dropped = new HashSet<>();
+    long room = ResultLimits.IN_JOURNAL;
     for (SyncRecord record : world.journal()) {
       if (record instanceof Deliver it && it.payload().isPresent()) {
-        first.putIfAbsent(it.agent(), it.payload().get());
+        if (!it.optional() || it.bytes() <= room) {
+          room -= it.optional() ? it.bytes() : 0;
+          first.putIfAbsent(it.agent(), it.payload().get());
+        }
+      } else if (record instanceof GatherRecord.Reopen it
+          && after.attempt(it.attempt()).filter(own -> own.nonce().equals(it.op())).isPresent()) {
+        first.keySet().removeAll(it.dropped());
+        it.dropped().forEach(worker -> require(dropped.add(worker), "a good result was dropped"));
       }
     }
+    require(
+        newest.allResults().values().stream().allMatch(Optional::isPresent),
+        "a success has no result");
     GatherStatus status = status(newest);
     require(newest.allResults().keySet().equals(first.keySet()), "a result was not carried over");
     first.keySet().removeAll(status.unexpected());
@@ -109,6 +127,7 @@ final class JobInvariants {
   }
 
   private void checkFailure(String worker, WorkerFailure failure) {
+    require(!ResultLimits.isRefusal(failure), "a worker failed for lack of room");
     if (failure.kind() == Kind.LOST) {
       require(failure.message().equals(newest.nonce()), "a loss counted in another attempt");
     } else if (failure.kind() == Kind.FAILED) {
@@ -159,7 +178,8 @@ final class JobInvariants {
     SyncResult stored =
         snapshot(after.attempt(told.attempt()).orElseThrow()).result().orElseThrow();
     require(
-        told.outcome() == stored.outcome() && told.results().equals(Map.copyOf(stored.payloads())),
+        told.outcome() == stored.outcome()
+            && told.results().equals(Map.copyOf(Payloads.exact(stored.payloads()))),
         "a lead disagrees with the store");
     told.joined()
         .map(world.journal()::indexOf)

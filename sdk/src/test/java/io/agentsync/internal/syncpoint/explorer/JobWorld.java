@@ -16,6 +16,8 @@ import io.agentsync.internal.syncpoint.LeadOperation.Answer;
 import io.agentsync.internal.syncpoint.Operation;
 import io.agentsync.internal.syncpoint.Operation.Step;
 import io.agentsync.internal.syncpoint.ReopenOperation;
+import io.agentsync.internal.syncpoint.ReopenOperation.Drop;
+import io.agentsync.internal.syncpoint.ResultReference;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord;
 import io.agentsync.internal.syncpoint.SyncRecord.Abort;
@@ -24,6 +26,7 @@ import io.agentsync.model.Delivery.Status;
 import io.agentsync.model.Moment;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncResult;
+import io.agentsync.model.text.Payloads;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -48,7 +51,7 @@ record JobWorld(
     int crashes) {
   private static final Moment NOW = new Moment(Instant.EPOCH, Optional.empty(), 0);
 
-  /** What can happen besides the calls. The last four break a rule on purpose. */
+  /** What can happen besides the calls. The last six break a rule on purpose. */
   enum Hazard {
     DEADLINE,
     LOSS,
@@ -57,7 +60,9 @@ record JobWorld(
     LOSS_NAMES_NO_ATTEMPT,
     COLLECT_NAMES_NO_ATTEMPT,
     GIVE_UP_NAMES_NO_FAILURE,
-    LEADS_IGNORE_THE_CANCELLATION
+    LEADS_IGNORE_THE_CANCELLATION,
+    NO_RESULT_IS_OPTIONAL,
+    DROP_NAMES_NO_ATTEMPT
   }
 
   /**
@@ -121,7 +126,7 @@ record JobWorld(
       } else if (it.current() != null) {
         next.add(step(it, it.current(), point));
       } else if (it.running()) {
-        next.add(with(begin(it, point)));
+        next.add(with(begin(it, point, hazards)));
       }
     }
     if (pending != null) {
@@ -158,13 +163,26 @@ record JobWorld(
   }
 
   /** Checks the job (JOB-5). Each result names its call, so that all results differ. */
-  private Script begin(Script script, SyncPoint point) {
+  private Script begin(Script script, SyncPoint point, Set<Hazard> hazards) {
     Operation<?> call = script.calls().get(script.call());
     if (call instanceof DeliverOperation it && it.content().isPresent()) {
-      Content own = new Content(SyncRecordCodec.payload("w", script.callId()), 1, Optional.empty());
+      Content given = it.content().get();
+      Content own =
+          new Content(
+              SyncRecordCodec.payload("w", script.callId()),
+              Math.max(1, given.bytes()),
+              Optional.empty(),
+              given.detail(),
+              given.optional());
       boolean fails = it.content().get().failure().isPresent();
       return script.with(
           fails ? call : DeliverOperation.of(it.worker(), it.scope(), Optional.of(own)), null);
+    }
+    if (call instanceof ReopenOperation it
+        && it.purpose() instanceof Drop drop
+        && hazards.contains(Hazard.DROP_NAMES_NO_ATTEMPT)) {
+      long newest = point.gather().map(Gather::number).orElse(Gather.NUMBER);
+      call = ReopenOperation.of(it.actor(), new Drop(newest, drop.workers()), Optional.empty());
     }
     if (call instanceof ReopenOperation it && !hasWaitingLead()) {
       call = ReopenOperation.of(it.actor(), it.purpose(), point.gather().map(Gather::lastOp));
@@ -187,6 +205,11 @@ record JobWorld(
       return with(script.with(wait.then(), null));
     }
     Object result = ((Step.Done<T>) step).result();
+    if (operation instanceof DeliverOperation it
+        && it.content().filter(Content::optional).isPresent()
+        && ((Receipt) result).status() == Status.TOO_LARGE) {
+      return with(script.with(byReference(it, script.callId()), null));
+    }
     Set<Told> more = new HashSet<>(told);
     // A lead with another plan is refused, and gets no outcome.
     if (operation instanceof LeadOperation lead
@@ -194,7 +217,11 @@ record JobWorld(
         && answer.mismatch().isEmpty()) {
       SyncResult got = answer.gather().result().orElseThrow();
       more.add(
-          new Told(lead.written(), got.generation(), got.outcome(), Map.copyOf(got.payloads())));
+          new Told(
+              lead.written(),
+              got.generation(),
+              got.outcome(),
+              Map.copyOf(Payloads.exact(got.payloads()))));
     }
     // The delivery is the call after the start (JOB-6).
     boolean skipsWork =
@@ -203,6 +230,14 @@ record JobWorld(
             && ((Receipt) result).status() != Status.RECORDED;
     return new JobWorld(journal, canceled, scripts, pending, more, crashes)
         .with(script.at(script.call() + (skipsWork ? 2 : 1)));
+  }
+
+  /** Repeats a delivery that has found no room, as {@code Courier} does (G-17). */
+  private static Operation<?> byReference(DeliverOperation first, String id) {
+    ResultReference reference = new ResultReference(id, 1, 0, id.hashCode(), true, "");
+    Content content = new Content(Optional.of(reference), 1, Optional.empty());
+    return DeliverOperation.of(first.worker(), first.scope(), Optional.of(content))
+        .withId(id + ".reference");
   }
 
   /** Returns what a lead's monitors or the cleanup would write now. */
@@ -270,6 +305,9 @@ record JobWorld(
     }
     if (record instanceof Collect it && hazards.contains(Hazard.COLLECT_NAMES_NO_ATTEMPT)) {
       return new Collect(it.op(), newest.number(), it.agent(), NOW);
+    }
+    if (record instanceof Deliver it && hazards.contains(Hazard.NO_RESULT_IS_OPTIONAL)) {
+      return new Deliver(it.op(), it.agent(), it.payload(), it.bytes(), it.failure(), NOW);
     }
     if (record instanceof GiveUp it && hazards.contains(Hazard.GIVE_UP_NAMES_NO_FAILURE)) {
       String failure = newest.awaitedRetries().stream().map(Deliver::op).findFirst().orElse("");
