@@ -371,7 +371,7 @@ public final class FanOut<I extends @Nullable Object, T> {
       job.view.admin().job().makeWayFor(gatherId, lead.gathering.plan());
     }
     if (callback.isPresent()) {
-      lead.onResult(
+      BiConsumer<String, T> once =
           (name, result) -> {
             if (!passed.contains(name)) {
               callback
@@ -379,7 +379,12 @@ public final class FanOut<I extends @Nullable Object, T> {
                   .accept(Objects.requireNonNull(tasks.get(name)).index(), result);
               passed.add(name);
             }
-          });
+          };
+      if (batch.isPresent()) {
+        lead.onStoredResult(once);
+      } else {
+        lead.onResult(once);
+      }
     }
     return lead;
   }

@@ -68,6 +68,13 @@ final class FanOutLead<T> implements GatherOwner {
     gathering.onResult((name, result) -> toCaller(() -> callback.accept(name, result)));
   }
 
+  /** Like {@link #onResult} for the type {@code Object}, but does not load the results. */
+  @SuppressWarnings("unchecked")
+  void onStoredResult(BiConsumer<String, T> callback) {
+    gathering.onStoredResult(
+        (name, result) -> result.ifPresent(it -> toCaller(() -> callback.accept(name, (T) it))));
+  }
+
   /** Runs the callbacks until the wait is over, or returns nothing after {@code maxWait}. */
   Optional<Gathered<T>> await(Optional<Duration> maxWait) throws InterruptedException {
     try {

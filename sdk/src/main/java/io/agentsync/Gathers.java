@@ -93,7 +93,18 @@ public final class Gathers {
       ProcessBuilder command,
       Consumer<Delivery> started)
       throws IOException {
-    Courier courier = courier(gatherId, worker);
+    return supervise(courier(gatherId, worker), role, capabilities, command, started);
+  }
+
+  /** Like the other forms, with the courier for the start. This is only for {@code sync-diag}. */
+  @SuppressWarnings("exports")
+  public Process supervise(
+      Courier courier,
+      String role,
+      Collection<String> capabilities,
+      ProcessBuilder command,
+      Consumer<Delivery> started)
+      throws IOException {
     Arguments.require("started", started);
     Runnable start = () -> started.accept(courier.startSupervised());
     if (courier.isInPastJob()) {
@@ -105,9 +116,11 @@ public final class Gathers {
         .registry()
         .commands
         .supervise(
-            worker,
+            courier.worker(),
             SynchronizedAgentRegistry.profile(role, capabilities, Map.of())
-                .assigned(Optional.of(new Assignment(synchronizer.run(), Optional.of(gatherId)))),
+                .assigned(
+                    Optional.of(
+                        new Assignment(synchronizer.run(), Optional.of(courier.gatherId())))),
             Arguments.require("command", command),
             start);
   }

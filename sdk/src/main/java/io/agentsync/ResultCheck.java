@@ -2,6 +2,7 @@ package io.agentsync;
 
 import io.agentsync.internal.codec.ResultWriter;
 import io.agentsync.internal.codec.UnusableValueException;
+import io.agentsync.internal.syncpoint.ResultLimits.Limit;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.ResultType;
@@ -114,9 +115,9 @@ final class ResultCheck {
       return Optional.empty();
     }
     return Optional.of(
-        writer.large()
-            ? "the results have reached their limit of 2 GiB in all. Split the inputs among several fan-outs"
-            : "the results have reached this store's limit of 16 MiB in all. Split the inputs among several fan-outs, or use a directory or PostgreSQL");
+        Limit.ofAll(writer.large()).words()
+            + ". Split the inputs among several fan-outs"
+            + (writer.large() ? "" : ", or use a directory or PostgreSQL"));
   }
 
   /** Returns why a queued worker is not to start, if that is so. */

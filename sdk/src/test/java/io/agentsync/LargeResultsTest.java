@@ -176,4 +176,16 @@ class LargeResultsTest {
     assertThat(calls).containsExactly(1);
     assertThat(results.equals(List.of(book(0), book(1), book(2)))).isTrue();
   }
+
+  @Test
+  void g17_theOutcomeCanBeLogged_evenIfAResultIsLost() throws Exception {
+    damageSecondBook(Damage.DELETED);
+
+    try (SyncJob job = sync.job("j")) {
+      Gathered<String> found = fanOut(job, 3, LargeResultsTest::book).awaitOutcome();
+
+      assertThat(found.result().toString()).contains(" KiB)").hasSizeLessThan(2_000);
+      assertThat(found.result().payloads().values().size()).isEqualTo(2);
+    }
+  }
 }

@@ -114,6 +114,13 @@ class ExecWholeOutputTest {
   }
 
   @Test
+  void aLargeOutputThatStopsAtAFullPipeIsAFailure() throws Exception {
+    exec("kill -STOP $PPID; %s; kill -CONT $PPID".formatted(writeOnce(2_000_000, "")), Map.of());
+
+    assertThat(gathered().at("/failures/w/message").asString()).contains("pipe was full");
+  }
+
+  @Test
   void outputThatStopsAtAFullPipeIsAFailure() throws Exception {
     exec(
         "kill -STOP $PPID; %s; kill -CONT $PPID".formatted(writeOnce(250_000, "")),

@@ -27,6 +27,7 @@ import io.agentsync.internal.syncpoint.DeliverOperation.Receipt;
 import io.agentsync.internal.syncpoint.EvidenceOperation;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.ResultLimits;
+import io.agentsync.internal.syncpoint.ResultLimits.Limit;
 import io.agentsync.internal.syncpoint.ResultReference;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
@@ -65,8 +66,7 @@ public final class Courier {
 
   private static final Duration RETRY_TIME = Duration.ofMinutes(10);
 
-  private static final Receipt EXPIRED =
-      new Receipt(Delivery.Status.LATE, Optional.empty(), Optional.empty(), 0);
+  private static final Receipt EXPIRED = Receipt.late();
 
   /** The gather, and the means to reach it. */
   @SuppressWarnings("exports")
@@ -90,6 +90,7 @@ public final class Courier {
   private final DeliveryRetries retries;
   private final ResultValues values;
   private boolean expectsReplay;
+  private boolean full;
   private Optional<String> displayName = Optional.empty();
 
   /**
@@ -146,6 +147,14 @@ public final class Courier {
     return record(DeliverOperation.supervisedStart(worker, scope, session).shownAs(displayName));
   }
 
+  public String gatherId() {
+    return id;
+  }
+
+  public String worker() {
+    return worker;
+  }
+
   /** Returns whether the gather is over, and a cleanup has taken its job off the current ones. */
   public boolean isInPastJob() {
     return scope.isJob()
@@ -186,7 +195,15 @@ public final class Courier {
         .toList();
   }
 
+  /** Returns why the worker's result would be refused, if its start has shown that. */
+  public Optional<String> noRoom() {
+    return full ? Optional.of(Limit.ofAll(values.areOffered()).words()) : Optional.empty();
+  }
+
   private Delivery started(StoreSession session, Receipt receipt) {
+    full =
+        receipt.status() == Delivery.Status.RECORDED
+            && receipt.limits().contains(Limit.ofAll(values.areOffered()));
     if (receipt.status() == Delivery.Status.RECORDED) {
       session.gatherDeadlines().started(route.gather(), worker, receipt.deadline(), route::status);
     }

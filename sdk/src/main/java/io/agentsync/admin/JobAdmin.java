@@ -256,10 +256,7 @@ public final class JobAdmin {
               .sum();
       // The journal never gets smaller, but an attempt with other workers may be.
       return refusal
-          .filter(
-              it ->
-                  it.equals(ResultLimits.JOURNAL_FULL)
-                      || bytes > ResultLimits.ONE_ATTEMPT - ResultLimits.ONE_RESULT)
+          .filter(it -> it.equals(ResultLimits.JOURNAL_FULL) || ResultLimits.isNearlyFull(bytes))
           .isPresent();
     }
   }

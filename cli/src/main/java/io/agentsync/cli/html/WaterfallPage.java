@@ -1,7 +1,7 @@
 package io.agentsync.cli.html;
 
 import io.agentsync.cli.render.StoryWords;
-import io.agentsync.cli.text.JsonText;
+import io.agentsync.cli.text.ResultText;
 import io.agentsync.cli.text.TextWidth;
 import io.agentsync.model.report.JobStory;
 import io.agentsync.model.report.JobStory.Fault;
@@ -117,7 +117,7 @@ public final class WaterfallPage {
                   "<p class='result'><b>%s at %s</b><code>%s</code></p>",
                   words.name(work.agent()),
                   words.name(wait),
-                  TextWidth.withoutEnd(JsonText.write(work.result().get()), LONGEST_TEXT)));
+                  TextWidth.withoutEnd(ResultText.inReport(work.result().get()), LONGEST_TEXT)));
         }
       }
     }

@@ -3,15 +3,14 @@ package io.agentsync.cli.invocation;
 import io.agentsync.cli.render.Report;
 import io.agentsync.cli.text.JsonFields;
 import io.agentsync.cli.text.JsonText;
+import io.agentsync.cli.text.Pieces;
 import io.agentsync.cli.text.TextStyle;
 import io.agentsync.internal.machine.UserShell;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /** Writes output in the requested format to stdout, a file or a pager. */
 public final class AnswerWriter {
@@ -24,11 +23,6 @@ public final class AnswerWriter {
 
   private boolean readerRequired;
 
-  /** Text that is produced in pieces, so that all of it need not be in memory at once. */
-  private interface Text {
-    void writeTo(Consumer<String> out);
-  }
-
   AnswerWriter(Console console, GlobalOptions options) {
     this.console = console;
     this.options = options;
@@ -36,8 +30,8 @@ public final class AnswerWriter {
 
   public void print(Report report) {
     switch (options.format()) {
-      case TABLE -> write(report.table(style()));
-      case PLAIN -> write(report.plain());
+      case TABLE -> write(report.tableText(style()));
+      case PLAIN -> write(report.plainText());
       case JSON -> writeJson(List.of(report.json()));
       case JSONL -> writeJson(report.jsonLines());
       case PROMETHEUS -> write(report.metrics(options.scope(console)).lines());
@@ -79,9 +73,11 @@ public final class AnswerWriter {
 
   /** Writes lines as they are. */
   private void write(List<String> lines) {
-    write(
-        out -> lines.forEach(line -> out.accept(line + "\n")),
-        options.forPeople() ? console.charset() : StandardCharsets.UTF_8);
+    write(Pieces.ofLines(lines));
+  }
+
+  private void write(Pieces text) {
+    write(text, options.forPeople() ? console.charset() : StandardCharsets.UTF_8);
   }
 
   /** Writes text as it is, for other programs. */
@@ -90,11 +86,11 @@ public final class AnswerWriter {
   }
 
   /** Writes the results of commands as they are. A pager would hold up the script. */
-  public void writeResults(Stream<String> results) {
-    toReader(() -> send(results::forEachOrdered, StandardCharsets.UTF_8, false));
+  public void writeResults(Pieces results) {
+    toReader(() -> send(results, StandardCharsets.UTF_8, false));
   }
 
-  private void write(Text text, Charset charset) {
+  private void write(Pieces text, Charset charset) {
     toReader(() -> send(text, charset, true));
   }
 
@@ -109,17 +105,15 @@ public final class AnswerWriter {
     }
   }
 
-  private void send(Text text, Charset charset, boolean mayPage) {
+  private void send(Pieces text, Charset charset, boolean mayPage) {
     if (options.outfile.isPresent()) {
-      List<byte[]> content = new ArrayList<>();
-      inChunks(text, chunk -> content.add(chunk.getBytes(charset)));
-      OutputFile.replace(console.directory().resolve(options.outfile.get()), content);
+      OutputFile.replace(console.directory().resolve(options.outfile.get()), text, charset);
     } else if (!mayPage || !paged(text, charset)) {
       inChunks(text, chunk -> console.write(chunk, charset));
     }
   }
 
-  private static void inChunks(Text text, Consumer<String> out) {
+  private static void inChunks(Pieces text, Consumer<String> out) {
     StringBuilder chunk = new StringBuilder();
     text.writeTo(
         piece -> {
@@ -133,13 +127,11 @@ public final class AnswerWriter {
     }
   }
 
-  private boolean paged(Text text, Charset charset) {
+  private boolean paged(Pieces text, Charset charset) {
     if (!options.forPeople() || !console.outIsTerminal() || options.noInput) {
       return false;
     }
-    StringBuilder pieces = new StringBuilder();
-    text.writeTo(pieces::append);
-    String all = pieces.toString();
+    String all = text.joined();
     console.progress().erase();
     return !all.isEmpty()
         && !Pager.fits(all, console.environment())

@@ -1,7 +1,11 @@
 package io.agentsync.cli.invocation;
 
+import io.agentsync.cli.text.Pieces;
+import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.Charset;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
@@ -12,9 +16,15 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
 
 /** Replaces a file atomically, so that readers see either the old content or the new content. */
 public final class OutputFile {
+
+  private interface Content {
+    void writeTo(Consumer<byte[]> out);
+  }
 
   private OutputFile() {}
 
@@ -24,6 +34,15 @@ public final class OutputFile {
    * @throws CommandException if it cannot be written; the old file stays
    */
   public static void replace(Path file, List<byte[]> content) {
+    replace(file, content::forEach);
+  }
+
+  /** Like the other form. The old file also stays if producing the text fails. */
+  public static void replace(Path file, Pieces text, Charset charset) {
+    replace(file, out -> text.writeTo(piece -> out.accept(piece.getBytes(charset))));
+  }
+
+  private static void replace(Path file, Content content) {
     try {
       if (Files.exists(file) && !Files.isRegularFile(file)) {
         // A device or a pipe cannot be replaced.
@@ -51,7 +70,7 @@ public final class OutputFile {
     return said == null ? "the file system gave no reason" : said;
   }
 
-  private static void replaceResolved(Path file, List<byte[]> content) throws IOException {
+  private static void replaceResolved(Path file, Content content) throws IOException {
     Path next = file.resolveSibling("." + file.getFileName() + "." + ProcessHandle.current().pid());
     try {
       write(next, content);
@@ -61,12 +80,18 @@ public final class OutputFile {
     }
   }
 
-  private static void write(Path file, List<byte[]> content, OpenOption... options)
-      throws IOException {
-    try (OutputStream out = Files.newOutputStream(file, options)) {
-      for (byte[] piece : content) {
-        out.write(piece);
-      }
+  private static void write(Path file, Content content, OpenOption... options) throws IOException {
+    try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file, options))) {
+      content.writeTo(
+          piece -> {
+            try {
+              out.write(piece);
+            } catch (IOException e) {
+              throw new UncheckedIOException(e);
+            }
+          });
+    } catch (UncheckedIOException e) {
+      throw Objects.requireNonNull(e.getCause());
     }
   }
 

@@ -169,12 +169,24 @@ public final class StoreAccess {
     SynchronizerBuilder builder = builder();
     scope.run().ifPresent(scope.isJob() ? builder::job : builder::run);
     AgentSynchronizer synchronizer = builder.build();
+    synchronizer.admin().readResultsOnDemand();
     // In a pipe, the next program may be using the terminal, as less does.
     if (console.errIsTerminal() && console.outIsTerminal() && !options.quiet) {
       call.answers().columns().ifPresent(console.progress()::fitInto);
       synchronizer.admin().onProgress(console.progress());
     }
     return synchronizer;
+  }
+
+  /** Returns the size of the largest result that a worker can deliver in the user's job or run. */
+  public int largestResult() {
+    AgentSynchronizer known = opened;
+    if (known != null) {
+      return known.admin().largestResult();
+    }
+    try (AgentSynchronizer synchronizer = openIn(call.scope())) {
+      return synchronizer.admin().largestResult();
+    }
   }
 
   private SynchronizerBuilder builder() {

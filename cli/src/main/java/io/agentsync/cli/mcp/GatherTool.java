@@ -17,6 +17,7 @@ import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.report.CheckIns;
 import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.text.Payloads;
+import io.agentsync.model.text.Scope;
 import java.lang.ref.SoftReference;
 import java.time.Duration;
 import java.time.Instant;
@@ -266,10 +267,10 @@ final class GatherTool {
             (worker, detail) ->
                 failures.computeIfPresent(worker, (any, failure) -> withPlace(failure, detail)));
     return new Pages(
-        gathered, ResultPage.of(Payloads.exact(gathered.result().payloads()), failures));
+        gathered, ResultPage.of(Payloads.intact(gathered.result().payloads()), failures));
   }
 
-  private ToolAnswer page(Pages found, GatherCursor cursor, String notes) {
+  private ToolAnswer page(Pages found, GatherCursor cursor, String earlierNotes) {
     Gathered<Object> gathered = found.outcome();
     List<ResultPage> pages = found.all();
     paging = new SoftReference<>(cursor.page() < pages.size() ? found : null);
@@ -277,6 +278,14 @@ final class GatherTool {
       throw new InvalidRequestException(
           "There is no page %d: the outcome of %s ends with page %d."
               .formatted(cursor.page(), cursor.gatherId(), pages.size()));
+    }
+    String notes = earlierNotes;
+    if (pages.get(cursor.page() - 1).isAbridged()) {
+      notes +=
+          commands.apply(
+              "Some results are too large to show. To get them whole, run `%s`, and read the files. "
+                  .formatted(
+                      JobText.saveResults(Scope.ofJob(job.orElseThrow()), cursor.gatherId())));
     }
     long attempt = gathered.result().generation();
     Optional<String> reopen =

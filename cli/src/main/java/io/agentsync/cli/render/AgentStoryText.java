@@ -1,6 +1,6 @@
 package io.agentsync.cli.render;
 
-import io.agentsync.cli.text.JsonText;
+import io.agentsync.cli.text.ResultText;
 import io.agentsync.cli.text.TextStyle;
 import io.agentsync.cli.text.Tone;
 import io.agentsync.model.report.JobStory;
@@ -36,7 +36,7 @@ record AgentStoryText(JobStory story, Member agent, TextStyle style) {
                       .formatted(words.name(wait), StoryWords.lower(work.state().name()), after)));
           work.result()
               .filter(any -> work.state() != Work.State.KEPT)
-              .ifPresent(it -> lines.add(whole(it)));
+              .ifPresent(it -> lines.addAll(result(it)));
           work.fault().ifPresent(it -> lines.addAll(error(it)));
         }
       }
@@ -66,7 +66,15 @@ record AgentStoryText(JobStory story, Member agent, TextStyle style) {
 
   /** A result is not wrapped, so that it stays valid JSON when it is copied. */
   private String whole(StoredPayload result) {
-    return style.plain(JsonText.write(result));
+    return style.plain(ResultText.inReport(result));
+  }
+
+  private List<String> result(StoredPayload result) {
+    List<String> lines = new ArrayList<>(List.of(whole(result)));
+    if (result.beginning().isPresent()) {
+      lines.addAll(style.wrap("This is only its beginning. To get the whole result, use `wait`."));
+    }
+    return lines;
   }
 
   private List<String> error(Fault fault) {

@@ -1,6 +1,7 @@
 package io.agentsync.cli.render;
 
 import io.agentsync.cli.text.JsonFields;
+import io.agentsync.cli.text.Pieces;
 import io.agentsync.cli.text.PlainLine;
 import io.agentsync.cli.text.TextStyle;
 import io.agentsync.model.WorkerFailure;
@@ -55,10 +56,8 @@ public record FanoutReport(GatherReport gather, List<Input> inputs, int atATime)
   }
 
   /** Returns the results in the order of the inputs, each ending in a line break unless empty. */
-  public Stream<String> results() {
-    return succeeded()
-        .map(it -> gather.textOf(it.worker()))
-        .map(text -> text.isEmpty() || text.endsWith("\n") ? text : text + "\n");
+  public Pieces results() {
+    return out -> succeeded().forEach(it -> gather.textOf(it.worker()).terminated().writeTo(out));
   }
 
   /** Returns the formats for programs. The format for people is {@link #results}. */
@@ -71,9 +70,18 @@ public record FanoutReport(GatherReport gather, List<Input> inputs, int atATime)
 
       @Override
       public List<String> plain() {
-        return inputs.stream()
-            .map(it -> gather.plainLine(it.worker()) + "\t" + PlainLine.of(it.text()))
-            .toList();
+        return plainText().joined().lines().toList();
+      }
+
+      @Override
+      public Pieces plainText() {
+        return out ->
+            inputs.forEach(
+                it ->
+                    gather
+                        .plainLine(it.worker())
+                        .then("\t" + PlainLine.of(it.text()) + "\n")
+                        .writeTo(out));
       }
 
       @Override
@@ -108,7 +116,7 @@ public record FanoutReport(GatherReport gather, List<Input> inputs, int atATime)
   /** Names the inputs whose results are empty, unless all are, as with commands that print none. */
   public Optional<String> emptyResults() {
     List<String> empty =
-        succeeded().filter(it -> gather.textOf(it.worker()).isBlank()).map(Input::shown).toList();
+        succeeded().filter(it -> gather.isBlank(it.worker())).map(Input::shown).toList();
     if (empty.isEmpty() || empty.size() == succeeded().count()) {
       return Optional.empty();
     }
@@ -128,7 +136,7 @@ public record FanoutReport(GatherReport gather, List<Input> inputs, int atATime)
     lines.add(
         "%s%s has no result for %d of %s."
             .formatted(
-                gather.outcome().success() ? "warning: " : "",
+                gather.success() ? "warning: " : "",
                 id(),
                 failed.size(),
                 Phrases.count(inputs.size(), "input")));

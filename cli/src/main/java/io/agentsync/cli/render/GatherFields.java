@@ -19,7 +19,7 @@ public final class GatherFields {
   /** Returns the results, with their numbers as written, and what became of each worker. */
   public static JsonFields json(Gathered<?> gathered) {
     return outcome(
-        Payloads.exact(gathered.result().payloads()), gathered.failures(), gathered.status());
+        Payloads.intact(gathered.result().payloads()), gathered.failures(), gathered.status());
   }
 
   /** Returns the state of a gather, apart from the fields of {@link GatherStatus#point}. */

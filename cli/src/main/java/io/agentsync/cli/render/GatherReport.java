@@ -1,8 +1,9 @@
 package io.agentsync.cli.render;
 
 import io.agentsync.cli.text.JsonFields;
-import io.agentsync.cli.text.JsonText;
+import io.agentsync.cli.text.Pieces;
 import io.agentsync.cli.text.PlainLine;
+import io.agentsync.cli.text.ResultText;
 import io.agentsync.cli.text.TextStyle;
 import io.agentsync.cli.text.TimeText;
 import io.agentsync.cli.text.Tone;
@@ -15,12 +16,12 @@ import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.report.Outcomes;
 import io.agentsync.model.text.FreeText;
-import io.agentsync.model.text.Payloads;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,7 @@ import java.util.TreeMap;
  *
  * @param outcome the part that a gather has in common with a sync point; its payloads are the
  *     results
+ * @param success false too if the gather has succeeded, but too many stored results are lost
  */
 public record GatherReport(
     SyncReport outcome,
@@ -40,7 +42,8 @@ public record GatherReport(
     List<String> warnings,
     Instant now,
     Map<String, ErrorDetail> details,
-    ResultView view)
+    ResultView view,
+    boolean success)
     implements Report {
 
   // These keep the table readable with hundreds of workers. The other formats are complete.
@@ -48,14 +51,17 @@ public record GatherReport(
   private static final int MOST_REASONS = 10;
   private static final int LONGEST_REASON = 1_000;
 
+  /** Longer results are not fetched from the store only to see whether they are blank. */
+  private static final int LONGEST_BLANK = 1_000;
+
   /** Creates a report without error details, which shows the results whole. */
   public GatherReport(SyncReport outcome, GatherStatus status, List<String> warnings, Instant now) {
-    this(outcome, status, warnings, now, Map.of(), new ResultView.Whole());
+    this(outcome, status, warnings, now, Map.of(), new ResultView.Whole(), outcome.success());
   }
 
   /** Returns the same report with another view of the results. */
   public GatherReport showing(ResultView other) {
-    return new GatherReport(outcome, status, warnings, now, details, other);
+    return new GatherReport(outcome, status, warnings, now, details, other, success);
   }
 
   /** Reports the outcome that a lead has received or, without one, that a user waited for. */
@@ -63,24 +69,59 @@ public record GatherReport(
       String store, Scope scope, Optional<String> lead, Gathered<?> gathered, Instant now) {
     return new GatherReport(
         SyncReport.of(store, scope, lead, gathered.result()),
-        gathered.status(),
+        withLostResults(gathered),
         gathered.warnings(),
         now,
         gathered.errorDetails(),
-        new ResultView.Whole());
+        new ResultView.Whole(),
+        gathered.success());
+  }
+
+  /** Returns the status, with the workers whose stored results are lost among the failures. */
+  private static GatherStatus withLostResults(Gathered<?> gathered) {
+    GatherStatus stored = gathered.status();
+    Set<String> succeeded = new HashSet<>(stored.succeeded());
+    Map<String, WorkerFailure> failures = new TreeMap<>(stored.failures());
+    gathered
+        .failures()
+        .forEach(
+            (worker, failure) -> {
+              if (isLost(failure) && succeeded.remove(worker)) {
+                failures.put(worker, failure);
+              }
+            });
+    return new GatherStatus(
+        stored.point(),
+        stored.expected(),
+        stored.atLeast(),
+        stored.leads(),
+        succeeded,
+        failures,
+        stored.unexpected(),
+        stored.late(),
+        stored.collected(),
+        stored.changedAt());
+  }
+
+  /** The tool converts no result to a type, so it can read every result that is intact. */
+  private static boolean isLost(WorkerFailure failure) {
+    return failure.kind() == WorkerFailure.Kind.UNREADABLE;
   }
 
   @Override
   public List<String> table(TextStyle style) {
+    return tableText(style).joined().lines().toList();
+  }
+
+  @Override
+  public Pieces tableText(TextStyle style) {
     List<String> lines = new ArrayList<>();
     lines.add(
         style.paint(Tone.STRONG, outcome.syncId())
             + style.plain(outcome.place())
             + (outcome.generation() > 1 ? "  attempt " + outcome.generation() : "")
             + "  "
-            + (outcome.success() && Outcomes.isPartial(status)
-                ? SyncPointMark.PARTIAL.painted(status.point(), style)
-                : outcome.outcome(style))
+            + mark(style)
             + (outcome.late() || (outcome.agent().isEmpty() && !outcome.open())
                 ? status
                     .point()
@@ -93,8 +134,16 @@ public record GatherReport(
     }
     List<String> page = new ArrayList<>(List.of(style.plain("Store: " + outcome.store())));
     lines.forEach(line -> page.addAll(style.wrap(line, 2)));
-    page.addAll(view.lines(outcome.payloads(), style));
-    return page;
+    return Pieces.ofLines(page).then(view.lines(outcome.payloads(), style));
+  }
+
+  private String mark(TextStyle style) {
+    if (outcome.success() && !success) {
+      return style.paint(Tone.BAD, outcome.outcome().orElseThrow() + ", but results are lost");
+    }
+    return success && Outcomes.isPartial(status)
+        ? SyncPointMark.PARTIAL.painted(status.point(), style)
+        : outcome.outcome(style);
   }
 
   /** Returns whether the caller asked for other workers, so that the state is not about its own. */
@@ -178,10 +227,15 @@ public record GatherReport(
   /** Returns a line for each worker: the ID, the name, its state, exit code, result and reason. */
   @Override
   public List<String> plain() {
+    return plainText().joined().lines().toList();
+  }
+
+  @Override
+  public Pieces plainText() {
     if (refused()) {
-      return List.of();
+      return Pieces.of("");
     }
-    Map<String, String> lines = new TreeMap<>();
+    Map<String, Pieces> lines = new TreeMap<>();
     Optional<WorkerFailure> none = Optional.empty();
     status.late().forEach(worker -> lines.put(worker, line(worker, "LATE", none)));
     status.unexpected().forEach(worker -> lines.put(worker, line(worker, "UNEXPECTED", none)));
@@ -191,11 +245,11 @@ public record GatherReport(
         .failures()
         .forEach(
             (worker, why) -> lines.put(worker, line(worker, why.kind().name(), Optional.of(why))));
-    return List.copyOf(lines.values());
+    return out -> lines.values().forEach(line -> line.then("\n").writeTo(out));
   }
 
   /** Returns the line of {@link #plain} for a worker of an ended gather. */
-  String plainLine(String worker) {
+  Pieces plainLine(String worker) {
     Optional<WorkerFailure> failure = Optional.ofNullable(status.failures().get(worker));
     return line(worker, failure.map(it -> it.kind().name()).orElse("SUCCEEDED"), failure);
   }
@@ -203,25 +257,30 @@ public record GatherReport(
   /**
    * Returns what a worker has printed. A command that calls deliver itself may hand in any JSON.
    */
-  public String textOf(String worker) {
-    Object stored = outcome.payloads().getOrDefault(worker, "");
-    return Payloads.parse(stored) instanceof String printed ? printed : JsonText.write(stored);
+  public Pieces textOf(String worker) {
+    return ResultText.of(outcome.payloads().getOrDefault(worker, ""));
   }
 
-  private String line(String worker, String state, Optional<WorkerFailure> failure) {
-    return PlainLine.of(
-        outcome.syncId(),
-        worker,
-        state,
-        Optional.ofNullable(outcome.payloads().get(worker)).map(JsonText::write),
-        failure.flatMap(WorkerFailure::exitCode),
-        failure.map(WorkerFailure::message));
+  /** Returns whether a worker has printed nothing, apart from a little white space. */
+  boolean isBlank(String worker) {
+    return ResultText.size(outcome.payloads().getOrDefault(worker, "")) <= LONGEST_BLANK
+        && textOf(worker).joined().isBlank();
+  }
+
+  private Pieces line(String worker, String state, Optional<WorkerFailure> failure) {
+    Object result = outcome.payloads().get(worker);
+    return Pieces.of(PlainLine.of(outcome.syncId(), worker, state) + "\t")
+        .then(result == null ? Pieces.of(PlainLine.of("")) : ResultText.json(result))
+        .then(
+            "\t"
+                + PlainLine.of(
+                    failure.flatMap(WorkerFailure::exitCode), failure.map(WorkerFailure::message)));
   }
 
   @Override
   public JsonFields json() {
     return outcome
-        .outcomeFields()
+        .outcomeFields(success)
         .all(GatherFields.outcome(outcome.payloads(), status.failures(), status))
         .all(ErrorDetails.json(details))
         .put("warnings", warnings)
@@ -244,7 +303,7 @@ public record GatherReport(
   public JsonFields outcomeLine() {
     return JsonFields.ofLine("outcome")
         .put("syncId", outcome.syncId())
-        .put("success", outcome.success())
+        .put("success", success)
         .put("outcome", outcome.outcome().map(Enum::name))
         .put("reason", outcome.reason())
         .put("cause", outcome.cause().map(CauseLines::json))
@@ -278,11 +337,26 @@ public record GatherReport(
     } else if (!why.isEmpty()) {
       lines.addAll(List.of("warning: " + why.get(0), why.get(1)));
     }
+    lines.addAll(lostResults());
     // If every worker has succeeded, another delivery is no sign of a typo.
     if (!status.unexpected().isEmpty() && !status.failures().isEmpty()) {
       lines.add(
           "%s%s delivered, but the lead did not ask for that. Check the names for a typo."
               .formatted(lines.isEmpty() ? "warning: " : "", names(status.unexpected())));
+    }
+    return lines;
+  }
+
+  private List<String> lostResults() {
+    List<String> lines = new ArrayList<>();
+    status.failures().values().stream()
+        .filter(GatherReport::isLost)
+        .limit(MOST_REASONS)
+        .forEach(it -> lines.add((success ? "warning: " : "") + it.message()));
+    // A lead has this advice among its warnings.
+    if (!lines.isEmpty() && outcome.agent().isEmpty()) {
+      lines.add(
+          "To repeat only the workers whose stored results are lost, resume the job, and run it again.");
     }
     return lines;
   }

@@ -1,8 +1,8 @@
 package io.agentsync.cli.render;
 
 import io.agentsync.cli.text.JsonFields;
-import io.agentsync.cli.text.JsonText;
 import io.agentsync.cli.text.PlainLine;
+import io.agentsync.cli.text.ResultText;
 import io.agentsync.cli.text.TextStyle;
 import io.agentsync.model.report.JobStory;
 import io.agentsync.model.report.JobStory.Fault;
@@ -11,6 +11,7 @@ import io.agentsync.model.report.JobStory.Span;
 import io.agentsync.model.report.JobStory.Stay;
 import io.agentsync.model.report.JobStory.Wait;
 import io.agentsync.model.report.JobStory.Work;
+import io.agentsync.model.text.StoredPayload;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -64,7 +65,7 @@ public record JobStoryReport(String store, JobStory story, Optional<Member> only
                           took(it).map(JsonFields::decimal),
                           wait.id(),
                           it.result()
-                              .map(JsonText::write)
+                              .map(ResultText::inReport)
                               .or(() -> it.fault().map(Fault::message)))));
     }
     return lines;
@@ -121,14 +122,21 @@ public record JobStoryReport(String store, JobStory story, Optional<Member> only
   }
 
   private static JsonFields ofWork(Work work) {
-    return new JsonFields()
-        .put("agent", work.agent())
-        .put("state", work.state().name())
-        .time("startedAt", took(work).map(any -> work.from()))
-        .seconds("seconds", took(work))
-        .put("retried", work.retried())
-        .put("result", work.result())
-        .put("error", work.fault().map(it -> ofFault(work.agent(), it)));
+    StoredPayload large = work.result().filter(it -> it.beginning().isPresent()).orElse(null);
+    JsonFields fields =
+        new JsonFields()
+            .put("agent", work.agent())
+            .put("state", work.state().name())
+            .time("startedAt", took(work).map(any -> work.from()))
+            .seconds("seconds", took(work))
+            .put("retried", work.retried())
+            .put("result", large == null ? work.result() : Optional.empty())
+            .put("error", work.fault().map(it -> ofFault(work.agent(), it)));
+    return large == null
+        ? fields
+        : fields.put(
+            "largeResult",
+            new JsonFields().put("bytes", large.size()).put("beginning", large.beginning()));
   }
 
   private static JsonFields ofAgent(Member agent) {

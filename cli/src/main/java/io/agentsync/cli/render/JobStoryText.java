@@ -1,6 +1,6 @@
 package io.agentsync.cli.render;
 
-import io.agentsync.cli.text.JsonText;
+import io.agentsync.cli.text.ResultText;
 import io.agentsync.cli.text.TextStyle;
 import io.agentsync.cli.text.TextWidth;
 import io.agentsync.cli.text.Tone;
@@ -299,7 +299,7 @@ final class JobStoryText {
       parts.add(StoryWords.lower(work.state().name()));
     }
     work.result()
-        .map(JsonText::write)
+        .map(ResultText::inReport)
         .or(() -> lastStep(work).map(words::span))
         .ifPresent(parts::add);
     String line = start + String.join(": ", parts);

@@ -26,4 +26,10 @@ public final class JobText {
   public static String reopen(String job, String gatherId) {
     return "sync-diag reopen " + ShellWord.of(gatherId) + ScopeOption.of(Scope.ofJob(job));
   }
+
+  /** Returns the command that saves the results of a gather in files. */
+  public static String saveResults(Scope scope, String gatherId) {
+    return "sync-diag wait %s%s --results-dir results"
+        .formatted(ShellWord.of(gatherId), ScopeOption.of(scope));
+  }
 }

@@ -1,6 +1,7 @@
 package io.agentsync.cli.render;
 
 import io.agentsync.cli.text.JsonFields;
+import io.agentsync.cli.text.Pieces;
 import io.agentsync.cli.text.TextStyle;
 import io.agentsync.model.text.Scope;
 import java.util.List;
@@ -13,6 +14,16 @@ public interface Report {
 
   /** Returns one line per record, with tabs between the fields and no header. */
   List<String> plain();
+
+  /** Returns the text of {@link #table}. A report that may be too large to hold overrides this. */
+  default Pieces tableText(TextStyle style) {
+    return Pieces.ofLines(table(style));
+  }
+
+  /** Does the same for {@link #plain}. */
+  default Pieces plainText() {
+    return Pieces.ofLines(plain());
+  }
 
   /** Returns one object for programs. */
   JsonFields json();

@@ -2,9 +2,12 @@ package io.agentsync.cli.render;
 
 import io.agentsync.cli.text.AdviceLines;
 import io.agentsync.cli.text.JsonText;
+import io.agentsync.cli.text.Pieces;
+import io.agentsync.cli.text.ResultText;
 import io.agentsync.cli.text.TextStyle;
 import io.agentsync.cli.text.TextWidth;
 import io.agentsync.model.text.Payloads;
+import io.agentsync.model.text.Phrases;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +16,7 @@ import java.util.Map;
 public sealed interface ResultView {
 
   /** Returns the lines for the results, which are keyed by worker. */
-  List<String> lines(Map<String, Object> results, TextStyle style);
+  Pieces lines(Map<String, Object> results, TextStyle style);
 
   private static String line(String worker, String shown, TextStyle style) {
     return style.plain("Result from " + worker + ": " + shown);
@@ -22,10 +25,14 @@ public sealed interface ResultView {
   /** Results are not wrapped, so that they stay valid JSON when they are copied. */
   record Whole() implements ResultView {
     @Override
-    public List<String> lines(Map<String, Object> results, TextStyle style) {
-      return results.entrySet().stream()
-          .map(it -> line(it.getKey(), JsonText.write(it.getValue()), style))
-          .toList();
+    public Pieces lines(Map<String, Object> results, TextStyle style) {
+      return out ->
+          results.forEach(
+              (worker, result) ->
+                  Pieces.of(line(worker, "", style))
+                      .then(ResultText.json(result).map(style::plain))
+                      .then("\n")
+                      .writeTo(out));
     }
   }
 
@@ -39,33 +46,46 @@ public sealed interface ResultView {
     private static final int SHOWN = 200;
 
     @Override
-    public List<String> lines(Map<String, Object> results, TextStyle style) {
+    public Pieces lines(Map<String, Object> results, TextStyle style) {
       List<String> lines = new ArrayList<>();
       boolean shortened = false;
       for (Map.Entry<String, Object> result : results.entrySet()) {
-        String shown = JsonText.write(result.getValue());
-        String whole = Payloads.parse(result.getValue()) instanceof String text ? text : shown;
-        int length = whole.codePointCount(0, whole.length());
-        if (length > LONGEST) {
-          shown = TextWidth.head(shown, SHOWN) + "... (" + length + " characters)";
+        int size = ResultText.size(result.getValue());
+        String shown;
+        if (size > ResultText.SMALL) {
+          shown = shorten(ResultText.json(result.getValue()).head(LONGEST), Phrases.size(size));
           shortened = true;
+        } else {
+          Object value = Payloads.parse(result.getValue());
+          shown = JsonText.write(value);
+          String whole = value instanceof String text ? text : shown;
+          int length = whole.codePointCount(0, whole.length());
+          if (length > LONGEST) {
+            shown = shorten(shown, length + " characters");
+            shortened = true;
+          }
         }
         lines.add(line(result.getKey(), shown, style));
       }
       if (shortened) {
         lines.addAll(AdviceLines.of("", hint, style));
       }
-      return lines;
+      return Pieces.ofLines(lines);
+    }
+
+    private static String shorten(String json, String size) {
+      return TextWidth.head(json, SHOWN) + "... (" + size + ")";
     }
   }
 
   /** Names each worker's file instead of repeating its content. */
   record InFiles(Map<String, String> files) implements ResultView {
     @Override
-    public List<String> lines(Map<String, Object> results, TextStyle style) {
-      return files.entrySet().stream()
-          .map(it -> line(it.getKey(), "saved in " + it.getValue(), style))
-          .toList();
+    public Pieces lines(Map<String, Object> results, TextStyle style) {
+      return Pieces.ofLines(
+          files.entrySet().stream()
+              .map(it -> line(it.getKey(), "saved in " + it.getValue(), style))
+              .toList());
     }
   }
 }

@@ -69,7 +69,7 @@ public record SyncReport(
         result.arrived(),
         result.missing(),
         result.excused(),
-        Payloads.exact(result.payloads()),
+        Payloads.intact(result.payloads()),
         result.reason(),
         result.actor(),
         Optional.empty(),
@@ -236,7 +236,7 @@ public record SyncReport(
 
   @Override
   public JsonFields json() {
-    return outcomeFields().all(jobFields());
+    return outcomeFields(success()).all(jobFields());
   }
 
   /** Returns the fields that exist only in a job. */
@@ -246,11 +246,11 @@ public record SyncReport(
         : new JsonFields();
   }
 
-  JsonFields outcomeFields() {
+  JsonFields outcomeFields(boolean success) {
     return JsonFields.ofStore(store)
         .put("syncId", syncId)
         .put("agent", agent)
-        .put("success", success())
+        .put("success", success)
         .put("outcome", outcome.map(Enum::name))
         .put("generation", generation)
         .put("late", late)

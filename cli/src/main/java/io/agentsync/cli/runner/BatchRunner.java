@@ -41,6 +41,9 @@ public final class BatchRunner implements AutoCloseable {
 
   private static final int TIMED_OUT = 124;
 
+  /** One or two oversized outputs may be due to their inputs. */
+  private static final int ENOUGH_TO_GIVE_UP = 3;
+
   /**
    * One command.
    *
@@ -67,6 +70,12 @@ public final class BatchRunner implements AutoCloseable {
 
   private volatile @Nullable Process latest;
   private volatile boolean programFound;
+  private volatile boolean anyResult;
+  private final AtomicInteger oversized = new AtomicInteger();
+
+  /** A thread has delivered its last result by the time it runs the next command. */
+  @SuppressWarnings("ThreadLocalUsage") // It ends with the batch's own threads.
+  private final ThreadLocal<HeldOutput> held = new ThreadLocal<>();
 
   /**
    * Begins to handle signals.
@@ -96,7 +105,7 @@ public final class BatchRunner implements AutoCloseable {
    *
    * @throws InterruptedException once the command and its descendants have been stopped
    */
-  public String run(Command command) throws CommandFailure, InterruptedException {
+  public Object run(Command command) throws CommandFailure, InterruptedException {
     running.readLock().lockInterruptibly();
     try {
       stopAfterSignal();
@@ -124,13 +133,15 @@ public final class BatchRunner implements AutoCloseable {
     return new CapturedOutput(call, readers, directory.resolve("pipe" + pipes.incrementAndGet()));
   }
 
-  private String run(Command command, CapturedOutput output)
+  private Object run(Command command, CapturedOutput output)
       throws IOException, CommandFailure, InterruptedException {
     ProcessBuilder builder = new ProcessBuilder(command.words()).redirectInput(command.stdin());
     call.prepareEnvironment(builder.environment(), command.worker());
     CommandProcesses tree = new CommandProcesses(ProcessProbe.ofPlatform());
     tree.mark(builder.environment());
     all.mark(builder.environment());
+    Optional.ofNullable(held.get()).ifPresent(HeldOutput::close);
+    held.set(new HeldOutput(call));
     Process process = start(builder, output);
     latest = process;
     try {
@@ -165,16 +176,17 @@ public final class BatchRunner implements AutoCloseable {
     if (!words.get(0).contains("=") && builder.environment().containsKey("PATH")) {
       stopAfterSignal();
       try {
-        return output.start(builder);
+        return output.start(builder, held.get());
       } catch (IOException notStarted) {
         // The second attempt gives the usual message and exit code.
       }
     }
     stopAfterSignal();
-    return output.start(builder.command(TypedArguments.startingText(words)));
+    return output.start(builder.command(TypedArguments.startingText(words)), held.get());
   }
 
-  private String result(Command command, int code, CapturedOutput output) throws CommandFailure {
+  private Object result(Command command, int code, CapturedOutput output)
+      throws CommandFailure, InterruptedException {
     if (code == CommandRun.NOT_FOUND || code == CommandRun.CANNOT_RUN) {
       if (command.sharesProgram() && !programFound) {
         throw new CommandFailure(
@@ -189,10 +201,24 @@ public final class BatchRunner implements AutoCloseable {
       throw failure(WorkerFailure.exited(code, ExecWorker.describe(code)), output.detail(code));
     }
     try {
-      return output.result();
+      Object result = output.result();
+      anyResult = true;
+      return result;
     } catch (CommandException e) {
-      throw failure(
-          WorkerFailure.exited(0, ExecWorker.NO_RESULT + e.getMessage()), ErrorDetail.NONE);
+      if (Thread.interrupted()) {
+        // That has closed the output's file.
+        throw new InterruptedException();
+      }
+      boolean givesUp =
+          output.isTooLarge() && oversized.incrementAndGet() >= ENOUGH_TO_GIVE_UP && !anyResult;
+      throw new CommandFailure(
+          WorkerFailure.exited(0, ExecWorker.NO_RESULT + e.getMessage()),
+          ErrorDetail.NONE,
+          givesUp
+              ? Optional.of(
+                  "the first %d results were unusable: %s"
+                      .formatted(ENOUGH_TO_GIVE_UP, e.getMessage()))
+              : Optional.empty());
     }
   }
 

@@ -3,7 +3,6 @@ package io.agentsync.cli.runner;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.model.ErrorDetail;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -22,7 +21,7 @@ final class CapturedOutput implements AutoCloseable {
   private final Executor readers;
   private final ReusablePipe stdout;
   private final ReusablePipe stderr;
-  private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
+  private HeldOutput printed;
   private final StderrTail errors = new StderrTail();
   private CompletableFuture<Boolean> wasCut = CompletableFuture.completedFuture(false);
   private CompletableFuture<?> errorsRead = wasCut;
@@ -32,6 +31,7 @@ final class CapturedOutput implements AutoCloseable {
       throws IOException, InterruptedException {
     this.call = call;
     this.readers = readers;
+    this.printed = new HeldOutput(call);
     Path out = Path.of(stem + ".out");
     Path err = Path.of(stem + ".err");
     ReusablePipe.create(out, err);
@@ -49,20 +49,18 @@ final class CapturedOutput implements AutoCloseable {
   }
 
   /** Starts a command, and begins to read. */
-  Process start(ProcessBuilder command) throws IOException {
-    printed.reset();
+  Process start(ProcessBuilder command, HeldOutput output) throws IOException {
+    printed = output;
     errors.clear();
     Process process = command.redirectOutput(stdout.file()).redirectError(stderr.file()).start();
-    wasCut = CompletableFuture.supplyAsync(this::readOutput, readers);
+    wasCut = CompletableFuture.supplyAsync(() -> readOutput(output), readers);
     errorsRead = CompletableFuture.runAsync(this::readErrors, readers);
     return process;
   }
 
-  private boolean readOutput() {
+  private boolean readOutput(HeldOutput output) {
     try {
-      // The rest of an endless output is dropped.
-      return stdout.drainTo(
-          it -> printed.write(it, 0, Math.min(it.length, TextSource.LONGEST + 1 - printed.size())));
+      return stdout.drainTo(output::append);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -108,18 +106,22 @@ final class CapturedOutput implements AutoCloseable {
    *
    * @throws CommandException if it cannot be one
    */
-  String result() {
+  Object result() {
     if (wasCut.getNow(false)) {
       throw CommandException.usage(
           PrintedResult.fullPipe("") + ", so its standard output may be incomplete");
     }
-    return TextSource.decodeEvenIfBlank(printed.toByteArray(), "its standard output");
+    return printed.result();
+  }
+
+  boolean isTooLarge() {
+    return printed.isTooLarge();
   }
 
   /** Returns the error in what a failed command has printed. */
   ErrorDetail detail(int exitCode) {
     StderrTail output = new StderrTail();
-    output.append(printed.toByteArray());
+    output.append(printed.beginning());
     return ErrorLine.detail(errors.text(), output.text(), exitCode);
   }
 

@@ -36,6 +36,10 @@ final class ExecWorker {
   private final CommandResult result;
   private final ExecStderr stderr;
   private final Courier courier;
+
+  /** Keeps its notes to itself, because {@link #started} words them for a command. */
+  private final Courier starter;
+
   private Optional<SignalHandlers> signals = Optional.empty();
   private boolean startedLate;
   private boolean undelivered;
@@ -55,6 +59,7 @@ final class ExecWorker {
     this.result = result;
     this.stderr = stderr;
     this.courier = synchronizer.admin().courier(id, agent, call.messages()::printError);
+    this.starter = synchronizer.admin().courier(id, agent, note -> {});
   }
 
   /**
@@ -62,14 +67,14 @@ final class ExecWorker {
    *
    * @param signaled receives the name of each signal before the command does
    * @throws CommandException if the command was not started because its result already counts, or
-   *     its job does not need it
+   *     its job does not need it, or its gather has no room for a result
    */
   Process start(
       String role, Set<String> capabilities, ProcessBuilder command, Consumer<String> signaled)
       throws IOException, InterruptedException {
     try {
       result.beforeCommand(command);
-      Process process = gathers.supervise(id, agent, role, capabilities, command, this::started);
+      Process process = gathers.supervise(starter, role, capabilities, command, this::started);
       result.commandStarted();
       signals =
           Optional.of(
@@ -83,6 +88,7 @@ final class ExecWorker {
     } catch (AgentConflictException e) {
       throw call.scope().isJob() && courier.isAssigned() ? stillWorking(e) : e;
     } catch (CommandException | InvalidRequestException e) {
+      noRoom().ifPresent(reason -> fail(WorkerFailure.reported(reason)));
       deregister();
       throw e;
     } catch (IOException e) {
@@ -105,7 +111,24 @@ final class ExecWorker {
                 ended ? " in a new attempt" : ""));
   }
 
+  /** A success without a result needs no room. */
+  private Optional<String> noRoom() {
+    if (result.equals(CommandResult.NONE)) {
+      return Optional.empty();
+    }
+    return starter
+        .noRoom()
+        .map(
+            limit ->
+                "was not started, because %s. Split the work among several gathers"
+                    .formatted(limit));
+  }
+
   private void started(Delivery start) {
+    Optional<String> noRoom = noRoom();
+    if (noRoom.isPresent()) {
+      throw new CommandException(ExitCode.FINDINGS, "%s %s.".formatted(agent, noRoom.get()));
+    }
     if (start.status() == Delivery.Status.ALREADY_DELIVERED) {
       throw new CommandException(
           ExitCode.DONE,

@@ -56,7 +56,7 @@ final class OutputRelay implements AutoCloseable {
 
   /**
    * The kernel may leave half of each page unused, so this is the capacity at which a full pipe
-   * holds more than any result.
+   * holds more than a small result. For a larger one, see {@link PipeLevel}.
    */
   static final int STDOUT_CAPACITY = 2 * TextSource.LONGEST;
 
@@ -68,7 +68,7 @@ final class OutputRelay implements AutoCloseable {
   private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
   private final Path pipe;
-  private final int capacity;
+  private final PipeLevel level;
   private final Process standby;
 
   /** A writer until the command starts, without which opening the pipe for reading would block. */
@@ -85,7 +85,6 @@ final class OutputRelay implements AutoCloseable {
   private final Object reading = new Object();
   private final CompletableFuture<byte[]> remainder = new CompletableFuture<>();
   private volatile boolean ended;
-  private volatile boolean wasFull;
 
   private OutputRelay(
       Path pipe,
@@ -95,7 +94,7 @@ final class OutputRelay implements AutoCloseable {
       OutputStream destination)
       throws IOException {
     this.pipe = pipe;
-    this.capacity = Pipes.enlarge(pipe, wantedCapacity);
+    this.level = new PipeLevel(Pipes.enlarge(pipe, wantedCapacity));
     this.standby = standby;
     this.observer = observer;
     this.destination = Channels.newChannel(destination);
@@ -190,14 +189,14 @@ final class OutputRelay implements AutoCloseable {
       ended = reader.read(buffer.clear()) < 0;
       byte[] bytes = new byte[buffer.position()];
       buffer.flip().get(bytes);
-      observe(bytes);
+      observe(bytes, bytes.length == CHUNK ? lastReader.available() : 0);
       return bytes;
     }
   }
 
-  private void observe(byte[] bytes) {
+  private void observe(byte[] bytes, int left) {
     if (bytes.length > 0) {
-      wasFull = bytes.length == capacity;
+      level.note(bytes.length, left);
       observer.accept(bytes);
     }
   }
@@ -230,7 +229,7 @@ final class OutputRelay implements AutoCloseable {
       try {
         byte[] bytes = new byte[lastReader.available()];
         bytes = Arrays.copyOf(bytes, lastReader.readNBytes(bytes, 0, bytes.length));
-        observe(bytes);
+        observe(bytes, 0);
         remainder.complete(bytes);
       } catch (IOException e) {
         // The standby copies what could not be read here.
@@ -243,7 +242,7 @@ final class OutputRelay implements AutoCloseable {
 
   /** Returns whether the output stopped just where the pipe was full, as it does if it was cut. */
   boolean endedAtCapacity() {
-    return wasFull;
+    return level.endedAtCapacity();
   }
 
   /** Waits until the destination has taken what was read. */

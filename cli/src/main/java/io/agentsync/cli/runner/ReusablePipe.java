@@ -67,12 +67,12 @@ final class ReusablePipe implements AutoCloseable {
    * @return whether the output stopped just where the pipe was full, as it does if it was cut
    */
   boolean drainTo(Consumer<byte[]> observer) throws IOException {
-    boolean full = false;
+    PipeLevel level = new PipeLevel(capacity);
     for (int count = reader.read(buffer); count >= 0; count = reader.read(buffer)) {
-      full = count == capacity;
+      level.note(count, count == CHUNK ? reader.available() : 0);
       observer.accept(Arrays.copyOf(buffer, count));
     }
-    return full;
+    return level.endedAtCapacity();
   }
 
   void unlink() {

@@ -3,6 +3,7 @@ package io.agentsync.cli.runner;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.OutputFile;
 import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.StoredPayload;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,11 +18,11 @@ import java.util.Optional;
 
 /**
  * Text from a stream that cannot be read twice. It goes to a private file, which stays unless the
- * text is delivered. As much as can be delivered is also held in memory, in case the disk is full.
+ * text is delivered. A small text is also held in memory, in case the disk is full.
  */
 public final class SpooledText {
 
-  /** Far more than any result, but endless output must not fill the disk. */
+  /** As much as any result can have, because endless output must not fill the disk. */
   static final int LARGEST_FILE = 16 * 1024 * 1024;
 
   private final Invocation call;
@@ -29,6 +30,7 @@ public final class SpooledText {
   private final Path file;
   private final ByteArrayOutputStream head = new ByteArrayOutputStream();
   private int written;
+  private long size;
   private Optional<String> writeError = Optional.empty();
 
   /**
@@ -47,6 +49,7 @@ public final class SpooledText {
   }
 
   void append(byte[] bytes) {
+    size += bytes.length;
     head.write(bytes, 0, Math.min(bytes.length, TextSource.LONGEST + 1 - head.size()));
     if (writeError.isEmpty()) {
       try {
@@ -70,13 +73,31 @@ public final class SpooledText {
     }
   }
 
-  /** See {@link TextSource#decode}. */
-  public String read() {
-    return TextSource.decode(head.toByteArray(), name);
+  /** Returns the text as a result. See {@link TextSource#read}. */
+  public Object read() {
+    return isAllInMemory() ? TextSource.decode(head.toByteArray(), name) : streamed(false);
   }
 
-  String readEvenIfBlank() {
-    return TextSource.decodeEvenIfBlank(head.toByteArray(), name);
+  Object readEvenIfBlank() {
+    return isAllInMemory()
+        ? TextSource.decodeEvenIfBlank(head.toByteArray(), name)
+        : streamed(true);
+  }
+
+  private Object streamed(boolean mayBeBlank) {
+    int largest = call.store().largestResult();
+    if (size > largest) {
+      throw TextSource.tooLarge(name, largest);
+    }
+    if (writeError.isPresent()) {
+      throw TextSource.notSpooled(name, writeError.get());
+    }
+    StoredPayload result =
+        TextSource.streamed(EncodedText.Source.of(file), name, largest, mayBeBlank);
+    if (result.size() != size) {
+      throw TextSource.notSpooled(name, "another program has changed it");
+    }
+    return result;
   }
 
   /** Returns the file, if it will stay with the whole text unless that is delivered. */

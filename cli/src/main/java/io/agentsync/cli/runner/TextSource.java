@@ -1,6 +1,10 @@
 package io.agentsync.cli.runner;
 
 import io.agentsync.cli.invocation.CommandException;
+import io.agentsync.cli.invocation.Invocation;
+import io.agentsync.cli.text.ResultText;
+import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.StoredPayload;
 import java.io.BufferedInputStream;
 import java.io.FileInputStream;
 import java.io.IOException;
@@ -13,19 +17,22 @@ import java.nio.file.Path;
 /** Reads a result that is text. The text is UTF-8 in every locale, and is never altered. */
 public final class TextSource {
 
-  /** No longer text fits into a delivery. The exact limit is checked when it is encoded. */
-  public static final int LONGEST = 256 * 1024;
+  /** A longer text fits into no record, and is not held in memory. */
+  public static final int LONGEST = ResultText.SMALL;
 
   private TextSource() {}
 
   /**
-   * Returns the text of a file.
+   * Returns the text of a regular file as a result. A large one is read again for its delivery.
    *
    * @throws CommandException if it cannot be read, or is no valid result
    */
-  public static String read(Path file, String name) {
+  public static Object read(Invocation call, Path file, String name) {
     try (InputStream in = new BufferedInputStream(new FileInputStream(file.toFile()))) {
-      return decode(in.readNBytes(LONGEST + 1), name);
+      byte[] head = in.readNBytes(LONGEST + 1);
+      return head.length <= LONGEST
+          ? decode(head, name)
+          : streamed(EncodedText.Source.of(file), name, call.store().largestResult(), false);
     } catch (IOException e) {
       throw CommandException.usage("cannot read " + e.getMessage());
     }
@@ -35,32 +42,67 @@ public final class TextSource {
    * Decodes a text.
    *
    * @param name names the source in errors
-   * @throws CommandException if the text is too large, not UTF-8, or blank
+   * @throws CommandException if the text is not UTF-8, or blank
    */
   static String decode(byte[] bytes, String name) {
     String text = decodeEvenIfBlank(bytes, name);
     if (text.isBlank()) {
-      throw CommandException.usage(
-          name + (text.isEmpty() ? " is empty" : " is empty apart from white space"));
+      throw text.isEmpty() ? CommandException.usage(name + " is empty") : blank(name);
     }
     return text;
   }
 
   static String decodeEvenIfBlank(byte[] bytes, String name) {
-    if (bytes.length > LONGEST) {
-      throw CommandException.usage(
-          name
-              + " is too large: a result must be smaller than 256 KiB; deliver a path or a URL instead of the data");
-    }
     CharBuffer decoded = CharBuffer.allocate(bytes.length);
     boolean invalid =
         StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes), decoded, true).isError();
     String text = decoded.flip().toString();
     if (invalid) {
-      throw CommandException.usage(
-          "line %d of %s is not valid UTF-8; convert text with iconv, or binary data with base64"
-              .formatted(text.chars().filter(c -> c == '\n').count() + 1, name));
+      throw notUtf8(name, text.chars().filter(c -> c == '\n').count() + 1);
     }
     return text;
+  }
+
+  /** Checks a large text, and returns it as a result that stays in its file. */
+  static StoredPayload streamed(
+      EncodedText.Source source, String name, int largest, boolean mayBeBlank) {
+    EncodedText text =
+        new EncodedText(source, StandardCharsets.UTF_8, name, line -> notUtf8(name, line));
+    StoredPayload result = new StreamedResult(text, true, name, largest);
+    if (!mayBeBlank) {
+      boolean[] blank = {true};
+      result.passInPieces(piece -> blank[0] &= piece.isBlank());
+      if (blank[0]) {
+        throw blank(name);
+      }
+    }
+    return result;
+  }
+
+  private static CommandException blank(String name) {
+    return CommandException.usage(name + " is empty apart from white space");
+  }
+
+  private static CommandException notUtf8(String name, long line) {
+    return CommandException.usage(
+        "line %d of %s is not valid UTF-8; convert text with iconv, or binary data with base64"
+            .formatted(line, name));
+  }
+
+  /** Returns the error for a result beyond the given limit. */
+  public static CommandException tooLarge(String name, int largest) {
+    return CommandException.usage(
+        largest > LONGEST
+            ? "%s is too large: %s; deliver a path or a URL instead of the data"
+                .formatted(name, Phrases.resultLimit(largest))
+            : name
+                + " is too large: a result must be smaller than 256 KiB, except in a job on a directory or PostgreSQL; deliver a path or a URL instead of the data");
+  }
+
+  /** Returns the error for a large result that a temporary file could not take. */
+  public static CommandException notSpooled(String name, String reason) {
+    return CommandException.usage(
+        "%s could not be written to a temporary file: %s; set TMPDIR to a directory with enough room"
+            .formatted(name, reason));
   }
 }

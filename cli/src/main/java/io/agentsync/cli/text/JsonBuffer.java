@@ -39,7 +39,7 @@ public final class JsonBuffer {
     int written = 0;
     for (Insertion each : payloads) {
       out.accept(text.substring(written, each.at()));
-      out.accept(JsonText.write(each.payload().parse()));
+      ResultText.json(each.payload()).writeTo(out);
       written = each.at();
     }
     out.accept(text.substring(written));

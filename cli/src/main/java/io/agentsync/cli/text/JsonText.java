@@ -2,16 +2,22 @@ package io.agentsync.cli.text;
 
 import io.agentsync.model.text.ExactNumber;
 import io.agentsync.model.text.StoredPayload;
+import java.io.Reader;
 import java.math.BigDecimal;
 import java.util.Iterator;
 import java.util.Map;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.core.TokenStreamLocation;
+import tools.jackson.core.exc.StreamReadException;
+import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.ValueDeserializer;
@@ -24,6 +30,9 @@ public final class JsonText {
   /** The end of some messages, which is about the settings of the library. */
   private static final String FOR_PROGRAMMERS =
       "(?s) \\((?:for|start marker|not recognized as one) .*|[ :,(]+[^:(]*`[A-Z].*";
+
+  /** The most objects and arrays that a store accepts around a value. */
+  private static final int DEEPEST = 31;
 
   /** Created on first use, because the library is slow to start. */
   private static final class Exact {
@@ -74,13 +83,56 @@ public final class JsonText {
           .with(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
           .readValue(text);
     } catch (JacksonException e) {
-      String reason = e.getOriginalMessage().replaceFirst(FOR_PROGRAMMERS, "");
-      TokenStreamLocation at = e.getLocation();
-      String position =
-          at == null || at.getColumnNr() < 1
-              ? ""
-              : " (line %d, column %d)".formatted(at.getLineNr(), at.getColumnNr());
-      throw new InvalidJson(reason, position, e);
+      throw invalid(e);
+    }
+  }
+
+  private static InvalidJson invalid(JacksonException e) {
+    String reason = e.getOriginalMessage().replaceFirst(FOR_PROGRAMMERS, "");
+    TokenStreamLocation at = e.getLocation();
+    String position =
+        at == null || at.getColumnNr() < 1
+            ? ""
+            : " (line %d, column %d)".formatted(at.getLineNr(), at.getColumnNr());
+    return new InvalidJson(reason, position, e);
+  }
+
+  /**
+   * Checks that a text is JSON that a store accepts, without holding any of its values.
+   *
+   * @param isNew is asked about each name, with a number that identifies the name's object
+   * @throws InvalidJson if it is not
+   */
+  public static void check(Reader text, BiPredicate<Integer, String> isNew) {
+    JsonFactory factory =
+        JsonFactory.builder()
+            .disable(JsonFactory.Feature.CANONICALIZE_PROPERTY_NAMES)
+            .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(DEEPEST).build())
+            .build();
+    try (JsonParser parser = factory.createParser(ObjectReadContext.empty(), text)) {
+      int[] objects = new int[DEEPEST + 1];
+      int count = 0;
+      do {
+        JsonToken token = parser.nextToken();
+        int depth = parser.streamReadContext().getNestingDepth();
+        if (token == null) {
+          throw new StreamReadException(parser, "No content");
+        } else if (token == JsonToken.START_OBJECT) {
+          objects[depth] = ++count;
+        } else if (token == JsonToken.PROPERTY_NAME
+            && !isNew.test(objects[depth], parser.currentName())) {
+          throw new StreamReadException(
+              parser, "Duplicate Object property \"%s\"".formatted(parser.currentName()));
+        } else if (token == JsonToken.VALUE_NUMBER_FLOAT
+            && !Double.isFinite(parser.getDoubleValue())) {
+          throw new StreamReadException(parser, "Invalid numeric value");
+        }
+      } while (!parser.streamReadContext().inRoot());
+      if (parser.nextToken() != null) {
+        throw new StreamReadException(parser, "Trailing token");
+      }
+    } catch (JacksonException e) {
+      throw invalid(e);
     }
   }
 

@@ -69,8 +69,11 @@ final class PayloadWriter {
   private static void requireAtMostLargest(String worker, int size) {
     if (size > ResultLimits.ONE_RESULT) {
       throw new InvalidRequestException(
-          "The result of worker %s is too large: it has %s, but one result is limited to %d MiB. Store the data elsewhere, and return a path or a URL."
-              .formatted(worker, Phrases.count(size, "byte"), ResultLimits.ONE_RESULT >> 20));
+          "The result of worker %s is too large: it has %s, but %s. Store the data elsewhere, and return a path or a URL."
+              .formatted(
+                  worker,
+                  Phrases.count(size, "byte"),
+                  Phrases.resultLimit(ResultLimits.ONE_RESULT)));
     }
   }
 

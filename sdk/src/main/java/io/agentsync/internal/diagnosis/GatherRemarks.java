@@ -112,9 +112,10 @@ record GatherRemarks(Facts facts, GatherSnapshot snapshot, GatherStatus gather, 
         gather.point().open()
             ? "restart the worker; its result replaces the failure as long as the gather is open"
             : howToRepeat();
-    if (failures.stream()
-        .anyMatch(it -> StoredReasons.ofDelivery(it.message()) instanceof ResultTooLarge)) {
-      return EndedAgentText.DELIVER_A_PATH + ", and " + again;
+    for (WorkerFailure failure : failures) {
+      if (StoredReasons.ofDelivery(failure.message()) instanceof ResultTooLarge large) {
+        return EndedAgentText.wayOut(large.limit()) + ", and " + again;
+      }
     }
     int limited = JournalCauses.rateLimited(gather).size();
     if (limited > 0) {

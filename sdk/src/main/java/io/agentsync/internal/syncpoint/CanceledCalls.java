@@ -3,7 +3,6 @@ package io.agentsync.internal.syncpoint;
 import io.agentsync.internal.syncpoint.GatherRecord.Lead;
 import io.agentsync.internal.syncpoint.JoinOperation.FindGeneration;
 import io.agentsync.internal.syncpoint.LeadOperation.Answer;
-import io.agentsync.model.Delivery;
 import io.agentsync.model.Moment;
 import io.agentsync.model.SyncResult;
 import java.time.Duration;
@@ -65,8 +64,7 @@ public record CanceledCalls(CancelOperation cancel, SyncPoint point, Moment now)
     if (call instanceof LeadOperation lead) {
       return lead.resumesEndedWait(point) ? null : Optional.of(gather(lead.request()));
     }
-    return new DeliverOperation.Receipt(
-        Delivery.Status.LATE, Optional.empty(), Optional.empty(), 0);
+    return DeliverOperation.Receipt.late();
   }
 
   private Answer gather(LeadOperation.Request lead) {

@@ -2,6 +2,7 @@ package io.agentsync.internal.syncpoint;
 
 import io.agentsync.internal.syncpoint.GatherRecord.Deliver;
 import io.agentsync.internal.syncpoint.GatherRecord.Start;
+import io.agentsync.internal.syncpoint.ResultLimits.Limit;
 import io.agentsync.model.Delivery.Status;
 import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.InvalidRequestException;
@@ -12,6 +13,7 @@ import io.agentsync.model.text.StoredPayload;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Records that a worker has started, or hands in its result or failure, and returns the receipt
@@ -77,9 +79,20 @@ public record DeliverOperation(
    * @param earlier the result that counts instead, if the status is {@code ALREADY_DELIVERED}
    * @param deadline the gather's deadline, if it is running
    * @param attempt the gather's newest attempt; 0 if there is no gather, or it was not read
+   * @param limits for a start, the limits at which the worker's result would probably be refused
    */
   public record Receipt(
-      Status status, Optional<FirstResult> earlier, Optional<Instant> deadline, long attempt) {}
+      Status status,
+      Optional<FirstResult> earlier,
+      Optional<Instant> deadline,
+      long attempt,
+      Set<Limit> limits) {
+
+    /** Returns the receipt of a call that has not read the gather. */
+    public static Receipt late() {
+      return new Receipt(Status.LATE, Optional.empty(), Optional.empty(), 0, Set.of());
+    }
+  }
 
   /** Returns the operation before its first step. */
   public static DeliverOperation of(String worker, Scope scope, Optional<Content> content) {
@@ -168,7 +181,10 @@ public record DeliverOperation(
             .filter(Gather::open)
             .flatMap(it -> it.deadlines().stream().findFirst())
             .map(it -> it.from().wallAfter(it.after())),
-        gather.map(Gather::number).orElse(0L));
+        gather.map(Gather::number).orElse(0L),
+        content.isEmpty() && gather.isPresent()
+            ? gather.get().limitsReachedFor(worker, scope.isJob())
+            : Set.of());
   }
 
   /** Returns the receipt if a record would add nothing. */

@@ -13,6 +13,7 @@ import io.agentsync.internal.syncpoint.GatherRecord.Lead;
 import io.agentsync.internal.syncpoint.GatherRecord.Lose;
 import io.agentsync.internal.syncpoint.GatherRecord.Reopen;
 import io.agentsync.internal.syncpoint.GatherRecord.Start;
+import io.agentsync.internal.syncpoint.ResultLimits.Limit;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.internal.syncpoint.SyncRecord.Excuse;
 import io.agentsync.internal.syncpoint.SyncRecord.Extend;
@@ -34,6 +35,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -93,6 +95,7 @@ public final class Gather extends Generation {
   private final Set<String> running = new HashSet<>();
   private final Set<String> late = new HashSet<>();
   private final Set<WorkerFailure> refusals = new HashSet<>();
+  private final Set<String> failedWhenFull = new HashSet<>();
   private @Nullable LastDelivery last;
   private Optional<Duration> eachWithin = Optional.empty();
   private Optional<Moment> lastWork = Optional.empty();
@@ -524,6 +527,23 @@ public final class Gather extends Generation {
     return earlierAndThis().anyMatch(it -> it.refusals.contains(refusal));
   }
 
+  /**
+   * Returns the limits that have refused a result, and would probably refuse a worker's too.
+   * Outside a job, a worker that has failed since may be back with a smaller result.
+   */
+  Set<Limit> limitsReachedFor(String worker, boolean inJob) {
+    Set<Limit> reached = EnumSet.noneOf(Limit.class);
+    if (hasRefused(ResultLimits.JOURNAL_FULL) && (inJob || !failedWhenFull.contains(worker))) {
+      reached.add(Limit.JOURNAL);
+    }
+    if (hasRefused(ResultLimits.ATTEMPT_FULL)
+        && plan().isPresent()
+        && ResultLimits.isNearlyFull(workers.placedBytes())) {
+      reached.add(Limit.ATTEMPT);
+    }
+    return reached;
+  }
+
   /** Returns the receipt that a worker's record would get now, whatever its size. */
   Status receiptFor(String worker) {
     if (!open()) {
@@ -574,6 +594,9 @@ public final class Gather extends Generation {
         receipt == Status.RECORDED && failure.filter(ResultLimits::isRefusal).isPresent();
     if (tooLarge) {
       refusals.add(record.refusal());
+    }
+    if (failure.isPresent() && !refusals.isEmpty()) {
+      failedWhenFull.add(worker);
     }
     receipts.put(record.op(), tooLarge ? Status.TOO_LARGE : receipt);
     lastReceipts.put(worker, tooLarge ? Status.TOO_LARGE : receipt);

@@ -1,6 +1,9 @@
 package io.agentsync.internal.syncpoint;
 
 import io.agentsync.model.WorkerFailure;
+import io.agentsync.model.text.Phrases;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** How large the results of a gather can be (G-10, G-17). */
 public final class ResultLimits {
@@ -27,7 +30,45 @@ public final class ResultLimits {
   public static final WorkerFailure ATTEMPT_FULL =
       WorkerFailure.reported("its result did not fit: all results together are limited to 2 GiB");
 
+  /** The limits, as a failure that is due to one of them states it. */
+  public enum Limit {
+    JOURNAL("the results have reached this store's limit of 16 MiB in all"),
+    ATTEMPT("the results have reached their limit of 2 GiB in all"),
+    RESULT(Phrases.resultLimit(ONE_RESULT));
+
+    private final String words;
+
+    Limit(String words) {
+      this.words = words;
+    }
+
+    /** Returns the limit on all results, where large results are or are not offered. */
+    public static Limit ofAll(boolean large) {
+      return large ? ATTEMPT : JOURNAL;
+    }
+
+    /** Returns the limit because of which a result was refused, or a worker was not started. */
+    public static Optional<Limit> statedIn(String failure) {
+      if (failure.equals(JOURNAL_FULL.message())) {
+        return Optional.of(JOURNAL);
+      }
+      if (failure.equals(ATTEMPT_FULL.message())) {
+        return Optional.of(ATTEMPT);
+      }
+      return Stream.of(values()).filter(it -> failure.contains(it.words)).findFirst();
+    }
+
+    public String words() {
+      return words;
+    }
+  }
+
   private ResultLimits() {}
+
+  /** Returns whether an attempt whose results take so many bytes may have to refuse another. */
+  public static boolean isNearlyFull(long bytes) {
+    return bytes > ONE_ATTEMPT - ONE_RESULT;
+  }
 
   /** Returns the failure of a result without room, where large results are or are not offered. */
   public static WorkerFailure refusalIn(boolean large) {

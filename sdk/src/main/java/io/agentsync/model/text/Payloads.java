@@ -13,15 +13,20 @@ import org.jspecify.annotations.Nullable;
 /**
  * The payloads of a result, by agent. Each payload is parsed when it is first asked for. The map
  * exposes only JDK types, so {@code 19.90} is a {@link Double}. {@link #exact} returns the same
- * payloads as they were written.
+ * payloads as they were written. A large result that is lost is only among those.
  */
 public final class Payloads extends AbstractMap<String, Object> {
 
+  /** A string representation ends up in logs. */
+  private static final int LARGEST_SHOWN = 256 * 1024;
+
   private final Map<String, Object> exact;
+  private final Map<String, Object> intact;
   private final Map<String, Object> parsed = Collections.synchronizedMap(new HashMap<>());
 
   private Payloads(Map<String, ?> payloads) {
     this.exact = Collections.unmodifiableMap(new LinkedHashMap<>(payloads));
+    this.intact = intact(exact);
   }
 
   /** Returns an unmodifiable copy of a map of {@link StoredPayload}s or JDK values. */
@@ -48,6 +53,17 @@ public final class Payloads extends AbstractMap<String, Object> {
               }
             });
     return damaged;
+  }
+
+  /** Like {@link #exact}, without the large results that are lost. */
+  public static Map<String, Object> intact(Map<String, Object> payloads) {
+    Set<String> lost = damaged(payloads).keySet();
+    if (lost.isEmpty()) {
+      return exact(payloads);
+    }
+    Map<String, Object> others = new LinkedHashMap<>(exact(payloads));
+    others.keySet().removeAll(lost);
+    return Collections.unmodifiableMap(others);
   }
 
   /** Returns a value of {@link #exact} as JDK values with {@link ExactNumber}s. */
@@ -85,7 +101,7 @@ public final class Payloads extends AbstractMap<String, Object> {
 
   @Override
   public @Nullable Object get(@Nullable Object agent) {
-    Object payload = exact.get(agent);
+    Object payload = intact.get(agent);
     return payload != null && agent instanceof String name
         ? parsed.computeIfAbsent(name, any -> plain(parse(payload)))
         : null;
@@ -93,24 +109,37 @@ public final class Payloads extends AbstractMap<String, Object> {
 
   @Override
   public boolean containsKey(@Nullable Object agent) {
-    return exact.containsKey(agent);
+    return intact.containsKey(agent);
   }
 
   @Override
   public Set<String> keySet() {
-    return exact.keySet();
+    return intact.keySet();
   }
 
   @Override
   public int size() {
-    return exact.size();
+    return intact.size();
   }
 
   @Override
   public Set<Map.Entry<String, Object>> entrySet() {
     Map<String, Object> all = new LinkedHashMap<>();
-    exact.keySet().forEach(agent -> all.put(agent, get(agent)));
+    intact.keySet().forEach(agent -> all.put(agent, get(agent)));
     return Collections.unmodifiableMap(all).entrySet();
+  }
+
+  @Override
+  public String toString() {
+    Map<String, @Nullable Object> shown = new LinkedHashMap<>();
+    intact.forEach(
+        (agent, payload) ->
+            shown.put(
+                agent,
+                payload instanceof StoredPayload stored && stored.size() > LARGEST_SHOWN
+                    ? "(" + Phrases.size(stored.size()) + ")"
+                    : get(agent)));
+    return shown.toString();
   }
 
   /**

@@ -133,6 +133,11 @@ public final class Phrases {
     return kib < 1024 ? kib + " KiB" : "%d.%d MiB".formatted(kib / 1024, kib % 1024 * 10 / 1024);
   }
 
+  /** States the limit on a large result. Diagnoses recognize a stored failure by these words. */
+  public static String resultLimit(int bytes) {
+    return "one result is limited to %d MiB".formatted(bytes >> 20);
+  }
+
   /** Returns an amount of input or output in decimal units, such as {@code 48 MB}. */
   public static String traffic(long bytes) {
     if (bytes < 1_000) {

@@ -106,7 +106,7 @@ public final class DeliverCommand extends Subcommand<ExitCode> {
     boolean stdin = name.equals("-");
     if (!stdin && (canBeReadAgain(file) || !Files.exists(file))) {
       return handIn(
-          worker, readText(() -> TextSource.read(file, name)), () -> again.ofTextFile(file));
+          worker, readText(() -> TextSource.read(call, file, name)), () -> again.ofTextFile(file));
     }
     if (stdin && call.inputIsTerminal()) {
       throw CommandException.usage(
@@ -134,7 +134,7 @@ public final class DeliverCommand extends Subcommand<ExitCode> {
   }
 
   /** Reads the text. If it is invalid, a lead that waits for this worker learns why. */
-  private Optional<Object> readText(Supplier<String> source) {
+  private Optional<Object> readText(Supplier<Object> source) {
     try {
       return Optional.of(source.get());
     } catch (CommandException e) {
@@ -144,7 +144,7 @@ public final class DeliverCommand extends Subcommand<ExitCode> {
   }
 
   /** A name such as /dev/stdin means something else in the next process. */
-  private static boolean canBeReadAgain(Path file) {
+  static boolean canBeReadAgain(Path file) {
     return Files.isRegularFile(file) && !file.startsWith("/dev");
   }
 
@@ -204,7 +204,7 @@ public final class DeliverCommand extends Subcommand<ExitCode> {
 
   /** Reads the payload. If it is invalid, a lead that waits for this worker learns why. */
   private Object read(String given) {
-    PayloadSource source = new PayloadSource(call, given);
+    PayloadSource source = PayloadSource.ofResult(call, given);
     try {
       return source.readWithHint(spec);
     } catch (CommandException e) {

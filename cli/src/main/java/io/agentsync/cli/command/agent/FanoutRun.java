@@ -15,6 +15,7 @@ import io.agentsync.cli.render.FanoutReport;
 import io.agentsync.cli.render.GatherReport;
 import io.agentsync.cli.render.JobText;
 import io.agentsync.cli.runner.BatchRunner;
+import io.agentsync.cli.text.Pieces;
 import io.agentsync.model.Gathered;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.report.Cancellation;
@@ -163,14 +164,14 @@ final class FanoutRun implements CommandBatch {
     }
   }
 
-  private String work(BatchRunner runner, Agent me, int at)
+  private Object work(BatchRunner runner, Agent me, int at)
       throws CommandFailure, InterruptedException {
     FanoutInput input = inputs.get(at);
     boolean success = false;
     progress.started(at, input.text());
     try {
       Optional<FileTime> modified = input.requireUnchanged();
-      String result =
+      Object result =
           runner.run(
               new BatchRunner.Command(
                   me.name(), input.text(), input.words(), input.stdin(), settings.sharesProgram()));
@@ -197,7 +198,7 @@ final class FanoutRun implements CommandBatch {
   }
 
   private ExitCode print(FanoutReport report, Optional<ResultsDirectory> directory) {
-    boolean success = report.gather().outcome().success();
+    boolean success = report.gather().success();
     Optional<List<String>> files = directory.map(it -> save(it, report));
     // A closed pipe does not change the exit code.
     write(() -> printResults(report, files));
@@ -225,7 +226,7 @@ final class FanoutRun implements CommandBatch {
     } else if (success && files.isEmpty()) {
       call.answers().writeResults(report.results());
     } else if (success && !call.quiet()) {
-      call.answers().writeResults(files.get().stream().map(file -> file + "\n"));
+      call.answers().writeResults(Pieces.ofLines(files.get()));
     }
   }
 

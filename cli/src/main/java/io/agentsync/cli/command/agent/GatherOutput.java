@@ -7,6 +7,7 @@ import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.OutputException;
 import io.agentsync.cli.render.GatherFields;
 import io.agentsync.cli.render.GatherReport;
+import io.agentsync.cli.render.JobText;
 import io.agentsync.cli.render.ResultView;
 import io.agentsync.cli.text.ScopeOption;
 import io.agentsync.model.text.ShellWord;
@@ -53,8 +54,8 @@ final class GatherOutput {
     }
     return new ResultView.Shortened(
         call.inCommands(
-            "To get the whole results, run `sync-diag wait %s%s --results-dir results`."
-                .formatted(ShellWord.of(report.outcome().syncId()), ScopeOption.of(call.scope()))));
+            "To get the whole results, run `%s`."
+                .formatted(JobText.saveResults(call.scope(), report.outcome().syncId()))));
   }
 
   private static ExitCode print(Invocation call, GatherReport report) {
@@ -68,7 +69,7 @@ final class GatherOutput {
                 : () -> call.answers().print(report, false))
         .ifPresent(call.messages()::printError);
     explain(call, report);
-    if (report.outcome().success()) {
+    if (report.success()) {
       return ExitCode.DONE;
     }
     return report.outcome().open() ? ExitCode.OPEN : ExitCode.FINDINGS;

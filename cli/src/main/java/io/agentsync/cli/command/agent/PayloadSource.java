@@ -2,7 +2,12 @@ package io.agentsync.cli.command.agent;
 
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.Invocation;
+import io.agentsync.cli.invocation.OutputFile;
 import io.agentsync.cli.invocation.SuggestedCommand;
+import io.agentsync.cli.runner.EncodedText;
+import io.agentsync.cli.runner.LargeJson;
+import io.agentsync.cli.runner.Spool;
+import io.agentsync.cli.runner.TextSource;
 import io.agentsync.cli.text.JsonText;
 import java.io.BufferedInputStream;
 import java.io.File;
@@ -15,6 +20,8 @@ import java.nio.charset.Charset;
 import java.nio.charset.CoderResult;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** Reads the value of {@code --payload}: JSON, {@code @FILE}, or {@code -} for standard input. */
@@ -25,9 +32,13 @@ final class PayloadSource {
   /** Well above the payload limit, because a file may be indented or encoded in UTF-16. */
   private static final int LONGEST = 1024 * 1024;
 
+  /** How many times larger than a result its file may be, for the same reasons. */
+  private static final int MOST_OVERHEAD = 4;
+
   private static final char BYTE_ORDER_MARK = '\ufeff';
 
   private final Invocation call;
+  private final boolean isResult;
 
   /** The value as it was given, which names the source in errors. */
   private final String given;
@@ -39,12 +50,22 @@ final class PayloadSource {
   private String rejection = "its payload is not valid JSON";
 
   PayloadSource(Invocation call, String given) {
+    this(call, given, false);
+  }
+
+  private PayloadSource(Invocation call, String given, boolean isResult) {
     this.call = call;
     this.given = given;
+    this.isResult = isResult;
+  }
+
+  /** Returns the source of a worker's result, which in a job may be larger than a payload. */
+  static PayloadSource ofResult(Invocation call, String given) {
+    return new PayloadSource(call, given, true);
   }
 
   /**
-   * Returns the payload as a value of the JDK.
+   * Returns the payload as a value of the JDK, or a large result as a {@code StoredPayload}.
    *
    * @throws CommandException if it cannot be read, is not JSON, or is null
    */
@@ -108,7 +129,7 @@ final class PayloadSource {
       if (call.inputIsTerminal()) {
         throw unreadable("stdin is a terminal; pipe the payload in, or use --payload @FILE");
       }
-      return read(call.input());
+      return read(call.input(), null);
     }
     if (given.startsWith("@")) {
       return readFile(given.substring(1));
@@ -129,19 +150,27 @@ final class PayloadSource {
     }
     try (InputStream file =
         new FileInputStream(call.directory().resolve(name).toAbsolutePath().toFile())) {
-      return read(file);
+      Path path = call.directory().resolve(name);
+      return read(file, DeliverCommand.canBeReadAgain(path) ? path : null);
     } catch (IOException | InvalidPathException e) {
       throw unreadable("cannot read " + e.getMessage());
     }
   }
 
-  private Object read(InputStream source) {
+  /** Reads a stream, which comes from {@code file} if that can be read again. */
+  private Object read(InputStream source, @Nullable Path file) {
+    // Unbuffered, a file stream fails in a pipe, since that has no position.
+    InputStream in = new BufferedInputStream(source);
     byte[] bytes;
     try {
-      // Unbuffered, a file stream fails in a pipe, since that has no position.
-      bytes = new BufferedInputStream(source).readNBytes(LONGEST + 1);
+      bytes = in.readNBytes(LONGEST + 1);
     } catch (IOException e) {
       throw unreadable("cannot read the input: " + e.getMessage());
+    }
+    if (isResult
+        && bytes.length > LONGEST_PAYLOAD
+        && call.store().largestResult() > LONGEST_PAYLOAD) {
+      return readLarge(bytes, in, file);
     }
     raw = new String(bytes, charset(bytes));
     if (bytes.length > LONGEST) {
@@ -163,8 +192,51 @@ final class PayloadSource {
     try {
       return JsonText.read(text);
     } catch (JsonText.InvalidJson e) {
-      throw refusal("the input is not valid JSON: " + JsonSyntaxErrors.describe(e));
+      throw invalid(e);
     }
+  }
+
+  private Object readLarge(byte[] head, InputStream rest, @Nullable Path file) {
+    int largest = call.store().largestResult();
+    rejection = "its result is too large, or not valid JSON";
+    String name = "--payload %s: the input".formatted(given);
+    EncodedText.Source source;
+    boolean fits;
+    if (file != null) {
+      source = EncodedText.Source.of(file);
+      fits = file.toFile().length() <= (long) MOST_OVERHEAD * largest;
+    } else {
+      try {
+        // It is needed until the process ends, in case the delivery fails.
+        Spool spool = new Spool(call);
+        spool.append(head);
+        fits = spool.appendAll(rest, (long) MOST_OVERHEAD * largest);
+        source = spool;
+      } catch (IOException e) {
+        rejection = "its payload could not be read";
+        throw TextSource.notSpooled(name, OutputFile.reason(e));
+      }
+    }
+    if (!fits) {
+      throw TextSource.tooLarge(name, largest);
+    }
+    Charset charset = charset(head);
+    try {
+      return LargeJson.read(
+          new EncodedText(source, charset, name, line -> undecodable(line, charset)), largest);
+    } catch (JsonText.InvalidJson e) {
+      throw invalid(e);
+    }
+  }
+
+  private CommandException invalid(JsonText.InvalidJson failure) {
+    return refusal("the input is not valid JSON: " + JsonSyntaxErrors.describe(failure));
+  }
+
+  private CommandException undecodable(long line, Charset charset) {
+    return refusal(
+        "line %d is not valid %s; if the input uses another encoding, such as windows-1252, convert it to UTF-8"
+            .formatted(line, charset));
   }
 
   /** Decodes a text as editors and shells save it, with or without a byte-order mark. */
@@ -175,10 +247,7 @@ final class PayloadSource {
     CoderResult result = charset.newDecoder().decode(rest, text, true);
     text.flip();
     if (result.isError()) {
-      long line = text.chars().filter(c -> c == '\n').count() + 1;
-      throw refusal(
-          "line %d is not valid %s; if the input uses another encoding, such as windows-1252, convert it to UTF-8"
-              .formatted(line, charset));
+      throw undecodable(text.chars().filter(c -> c == '\n').count() + 1, charset);
     }
     boolean marked = !text.isEmpty() && text.charAt(0) == BYTE_ORDER_MARK;
     return text.subSequence(marked ? 1 : 0, text.length()).toString();

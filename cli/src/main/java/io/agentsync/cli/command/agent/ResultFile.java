@@ -97,8 +97,8 @@ final class ResultFile implements CommandResult {
     }
     return Optional.of(
         syntax == Syntax.TEXT
-            ? TextSource.read(path, name)
-            : new PayloadSource(call, "@" + name).read());
+            ? TextSource.read(call, path, name)
+            : PayloadSource.ofResult(call, "@" + name).read());
   }
 
   /** Only ctime reveals a copy that preserves times, but chmod, chown and ln change it too. */

@@ -8,10 +8,10 @@ import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.OutputFile;
 import io.agentsync.cli.render.GatherReport;
-import io.agentsync.cli.runner.TextSource;
-import io.agentsync.cli.text.JsonText;
-import io.agentsync.model.text.Payloads;
+import io.agentsync.cli.text.Pieces;
+import io.agentsync.cli.text.ResultText;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.channels.FileChannel;
@@ -32,6 +32,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -40,6 +41,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
+import java.util.zip.CheckedInputStream;
+import java.util.zip.Checksum;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes each result of a gather to a file of its own. A hidden index lists the files with their
@@ -55,7 +59,7 @@ final class ResultsDirectory {
   private static final String LOCK = INDEX + ".lock";
 
   /** More than any result takes, even if every character is escaped. A larger file is not read. */
-  private static final int LARGEST_RESULT = 16 * TextSource.LONGEST;
+  private static final int LARGEST_RESULT = 128 * 1024 * 1024;
 
   private static final int LONGEST_STEM = 180;
   private static final Pattern WINDOWS_DEVICE =
@@ -70,16 +74,27 @@ final class ResultsDirectory {
     }
   }
 
-  @SuppressWarnings("ArrayRecordComponent") // Results are never compared.
-  private record Result(String file, byte[] content) {
+  /** A file to be written. Its content is read from the store on each use. */
+  private record Result(String file, Pieces content, String checksum) {
+
     static Result of(String stem, Object value) {
+      Result text =
+          ResultText.isText(value) ? ifEncodable(stem + ".txt", ResultText.of(value)) : null;
       // Only JSON can hold half of a surrogate pair.
-      boolean text =
-          value instanceof String it && StandardCharsets.UTF_8.newEncoder().canEncode(it);
-      return new Result(
-          stem + (text ? ".txt" : ".json"),
-          (text ? value.toString() : JsonText.write(value) + "\n")
-              .getBytes(StandardCharsets.UTF_8));
+      return text != null
+          ? text
+          : Objects.requireNonNull(ifEncodable(stem + ".json", ResultText.json(value).then("\n")));
+    }
+
+    private static @Nullable Result ifEncodable(String file, Pieces content) {
+      CRC32 sum = new CRC32();
+      boolean[] encodable = {true};
+      content.writeTo(
+          piece -> {
+            encodable[0] &= StandardCharsets.UTF_8.newEncoder().canEncode(piece);
+            sum.update(piece.getBytes(StandardCharsets.UTF_8));
+          });
+      return encodable[0] ? new Result(file, content, hex(sum)) : null;
     }
   }
 
@@ -149,7 +164,7 @@ final class ResultsDirectory {
       ownNames.addAll(List.of(stem + ".txt", stem + ".json"));
       Object payload = report.outcome().payloads().get(worker);
       if (payload != null) {
-        Result result = Result.of(stem, Payloads.parse(payload));
+        Result result = Result.of(stem, payload);
         results.add(result);
         files.put(worker, given.resolve(result.file()).toString());
       }
@@ -182,20 +197,22 @@ final class ResultsDirectory {
     for (Result result : results) {
       if (isForeign(result.file(), earlierByName.getOrDefault(folded(result.file()), List.of()))) {
         // A user's file that already holds the result stays the user's, so it is never deleted.
-        if (hasChecksum(result.file(), checksum(result.content()))) {
+        if (hasChecksum(result.file(), result.checksum())) {
           continue;
         }
         foreign.add(result.file());
       }
       toWrite.add(result);
-      index.add(new Saved(result.file(), checksum(result.content()), job, gather));
+      index.add(new Saved(result.file(), result.checksum(), job, gather));
     }
     // With this index, a retry recognizes every file even if this call stops halfway.
     writeIndex(Stream.concat(earlier.stream(), index.stream()).distinct().toList());
     for (Result result : toWrite) {
       Path file = directory.resolve(result.file());
       OutputFile.replace(
-          foreign.contains(result.file()) ? moveAside(file) : file, List.of(result.content()));
+          foreign.contains(result.file()) ? moveAside(file) : file,
+          result.content(),
+          StandardCharsets.UTF_8);
     }
     Set<String> outdated = new TreeSet<>(ownNames);
     for (Saved old : earlier) {
@@ -309,7 +326,7 @@ final class ResultsDirectory {
     try {
       return Files.isRegularFile(file)
           && Files.size(file) <= LARGEST_RESULT
-          && checksum(Files.readAllBytes(file)).equals(checksum);
+          && checksum(file).equals(checksum);
     } catch (IOException e) {
       // A file that cannot be read cannot be shown to be a result.
       return false;
@@ -319,6 +336,17 @@ final class ResultsDirectory {
   private static String checksum(byte[] bytes) {
     CRC32 sum = new CRC32();
     sum.update(bytes);
+    return hex(sum);
+  }
+
+  private static String checksum(Path file) throws IOException {
+    try (CheckedInputStream in = new CheckedInputStream(Files.newInputStream(file), new CRC32())) {
+      in.transferTo(OutputStream.nullOutputStream());
+      return hex(in.getChecksum());
+    }
+  }
+
+  private static String hex(Checksum sum) {
     return "%08x".formatted(sum.getValue());
   }
 }

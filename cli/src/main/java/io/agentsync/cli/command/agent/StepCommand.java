@@ -16,7 +16,6 @@ import io.agentsync.model.Timeouts;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -36,8 +35,9 @@ import picocli.CommandLine.Spec;
         environment variables, the working directory, or files that the command reads by itself. To
         make one of those count, put it into an argument, or pipe it in with --stdin.
 
-        The result is what the command prints, which must be UTF-8 text of less than 256 KiB, and may
-        be empty. Nothing else goes to standard output. Standard error is passed on.
+        The result is what the command prints, which must be UTF-8 text of at most 16 MiB (in
+        ZooKeeper, less than 256 KiB), and may be empty. Nothing else goes to standard output.
+        Standard error is passed on.
 
         If the command fails or the timeout expires, `step` prints no result, explains the failure and
         exits with 1. The step stays failed for that input until `resume` gives it a new attempt, so
@@ -147,7 +147,7 @@ public final class StepCommand extends Subcommand<Integer> {
                   .formatted(id));
     }
     call.answers().requireReader();
-    call.answers().writeResults(Stream.of(report.textOf(worker)));
+    call.answers().writeResults(report.textOf(worker));
     return ExitCode.DONE;
   }
 }

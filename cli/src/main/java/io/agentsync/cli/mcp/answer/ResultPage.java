@@ -4,8 +4,10 @@ import static java.util.stream.Collectors.joining;
 
 import io.agentsync.cli.text.JsonFields;
 import io.agentsync.cli.text.JsonText;
+import io.agentsync.cli.text.ResultText;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.text.Payloads;
+import io.agentsync.model.text.Phrases;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -24,6 +26,11 @@ public final class ResultPage {
   /** An upper bound for the words and field names around a value, apart from the worker's name. */
   private static final int LABEL_BYTES = 100;
 
+  /** A model cannot read more, and the pages are held in memory. Only a job has more. */
+  private static final int MOST_IN_ALL = 16 * 1024 * 1024;
+
+  private static final int BEGINNING = 200;
+
   private final List<Entry> entries = new ArrayList<>();
   private final LastText texts;
   private int bytes;
@@ -34,7 +41,7 @@ public final class ResultPage {
    * @param from where the part starts in the value's text
    * @param label says which part it is
    */
-  private record Part(int from, int to, String label) {}
+  private record Part(int from, int to, String label, boolean omitsRest) {}
 
   /** Keeps the text of the value that was shown last, since the next page usually continues it. */
   private static final class LastText {
@@ -78,12 +85,28 @@ public final class ResultPage {
             "part %d of %d%s"
                 .formatted(
                     parts.size() + 1, pieces.size(), value instanceof String ? "" : " of its JSON");
-        Part part = new Part(from, from + piece.length(), label);
+        Part part = new Part(from, from + piece.length(), label, false);
         parts.add(
             new Entry(worker, failure, whole, Optional.of(part), labelBytes + bytesOf(piece)));
         from = part.to();
       }
       return parts;
+    }
+
+    /** Returns the only entry of a result that is too large to show. */
+    static Entry beginningOf(String worker, Object result) {
+      String text = ResultText.of(result).head(BEGINNING);
+      String label =
+          "only the beginning of %s%s"
+              .formatted(
+                  Phrases.size(ResultText.size(result)),
+                  ResultText.isText(result) ? "" : " of JSON");
+      return new Entry(
+          worker,
+          Optional.empty(),
+          text,
+          Optional.of(new Part(0, text.length(), label, true)),
+          LABEL_BYTES + 2 * worker.length() + bytesOf(text));
     }
 
     /** A value that is not a string is split as JSON text. */
@@ -114,7 +137,16 @@ public final class ResultPage {
   public static List<ResultPage> of(
       Map<String, Object> results, Map<String, WorkerFailure> failures) {
     List<Entry> all = new ArrayList<>();
-    results.forEach((worker, result) -> all.addAll(Entry.of(worker, Optional.empty(), result)));
+    int room = MOST_IN_ALL;
+    for (Map.Entry<String, Object> result : results.entrySet()) {
+      int size = ResultText.size(result.getValue());
+      if (size > Math.min(room, ResultText.SMALL)) {
+        all.add(Entry.beginningOf(result.getKey(), result.getValue()));
+      } else {
+        room -= size;
+        all.addAll(Entry.of(result.getKey(), Optional.empty(), result.getValue()));
+      }
+    }
     failures.forEach(
         (worker, why) -> all.addAll(Entry.of(worker, Optional.of(why), why.message())));
     LastText texts = new LastText();
@@ -158,6 +190,11 @@ public final class ResultPage {
       bytes += c < 0x80 ? 1 : c < 0x800 || Character.isSurrogate(c) ? 2 : 3;
     }
     return bytes;
+  }
+
+  /** Returns whether this page has the beginning of a result whose rest is on no page. */
+  public boolean isAbridged() {
+    return entries.stream().anyMatch(it -> it.part().filter(Part::omitsRest).isPresent());
   }
 
   /** Returns a line for each entry, each preceded by a line break. */

@@ -2,7 +2,7 @@ package io.agentsync.internal.diagnosis.reason;
 
 import io.agentsync.internal.diagnosis.reason.Traits.Repairs;
 import io.agentsync.internal.diagnosis.reason.Traits.Trait;
-import io.agentsync.internal.syncpoint.ResultLimits;
+import io.agentsync.internal.syncpoint.ResultLimits.Limit;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.ErrorDetail;
 import java.time.Duration;
@@ -227,11 +227,11 @@ public sealed interface EndedAgent extends Reason {
     }
   }
 
-  /** Its result did not fit into the gather (G-10). */
-  record ResultTooLarge() implements ReportedError {
+  /** Its result did not fit, or it was not started because none would (G-10, G-17). */
+  record ResultTooLarge(Limit limit, String failure) implements ReportedError {
     @Override
     public Optional<String> error() {
-      return Optional.of(ResultLimits.JOURNAL_FULL.message());
+      return Optional.of(failure);
     }
 
     @Override
@@ -246,7 +246,7 @@ public sealed interface EndedAgent extends Reason {
 
     @Override
     public List<?> key() {
-      return List.of();
+      return List.of(failure);
     }
 
     @Override

@@ -50,7 +50,7 @@ import io.agentsync.internal.diagnosis.reason.WaitProblem.Outage;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Paused;
 import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.internal.syncpoint.CauseFacts.Fact;
-import io.agentsync.internal.syncpoint.ResultLimits;
+import io.agentsync.internal.syncpoint.ResultLimits.Limit;
 import io.agentsync.internal.syncpoint.SyncRecord.Lost;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.text.Scope;
@@ -145,8 +145,9 @@ public final class StoredReasons {
 
   /** Like the other form, with what else is known about the error. */
   public static Reason ofDelivery(String failure, ErrorClue clue) {
-    return failure.equals(ResultLimits.JOURNAL_FULL.message())
-        ? new ResultTooLarge()
+    Limit limit = Limit.statedIn(failure).orElse(null);
+    return limit != null
+        ? new ResultTooLarge(limit, failure)
         : new Failed(Optional.of(failure), LastSign.NONE, clue);
   }
 
@@ -236,7 +237,7 @@ public final class StoredReasons {
 
     @Override
     public CauseFacts visit(ResultTooLarge it) {
-      return bare.with(Fact.TEXT, it.error());
+      return bare.withError(it.error());
     }
 
     @Override

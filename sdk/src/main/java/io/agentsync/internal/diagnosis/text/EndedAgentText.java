@@ -17,6 +17,7 @@ import io.agentsync.internal.diagnosis.reason.EndedAgent.ResultTooLarge;
 import io.agentsync.internal.diagnosis.reason.ErrorClue;
 import io.agentsync.internal.diagnosis.reason.LastSign;
 import io.agentsync.internal.syncpoint.CauseFacts;
+import io.agentsync.internal.syncpoint.ResultLimits.Limit;
 import io.agentsync.model.text.ExitCodes;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.RateLimits;
@@ -29,7 +30,7 @@ public record EndedAgentText(CauseText text) implements EndedAgent.Visitor<Wordi
   /** Introduces an error line that need not be the reason for the end of the command. */
   public static final String PRINTED = "; standard error: ";
 
-  public static final String DELIVER_A_PATH =
+  private static final String DELIVER_A_PATH =
       "have the workers deliver a path or URL instead of the data";
 
   public static final String FEWER_AT_A_TIME =
@@ -92,7 +93,14 @@ public record EndedAgentText(CauseText text) implements EndedAgent.Visitor<Wordi
 
   @Override
   public Wording visit(ResultTooLarge reason) {
-    return failed(reason, "failed", "To stay within the limit, " + DELIVER_A_PATH);
+    return failed(reason, "failed", "To stay within the limit, " + wayOut(reason.limit()));
+  }
+
+  /** Says how to stay within a limit on results. */
+  public static String wayOut(Limit limit) {
+    return limit == Limit.ATTEMPT
+        ? "split the work among several gathers, or " + DELIVER_A_PATH
+        : DELIVER_A_PATH;
   }
 
   @Override

@@ -1,6 +1,5 @@
 package io.agentsync.internal.diagnosis.text;
 
-import io.agentsync.internal.diagnosis.reason.EndedAgent.ResultTooLarge;
 import io.agentsync.internal.diagnosis.reason.ErrorClue;
 import io.agentsync.internal.diagnosis.reason.RunningAgent;
 import io.agentsync.internal.diagnosis.reason.StoredReasons;
@@ -8,6 +7,7 @@ import io.agentsync.internal.syncpoint.FirstResult;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.internal.syncpoint.LeadOperation.Answer;
+import io.agentsync.internal.syncpoint.ResultLimits.Limit;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Names;
 import io.agentsync.model.SyncState;
@@ -225,10 +225,13 @@ public final class GatherWarnings {
   }
 
   private Optional<String> noRoom() {
+    return noRoom(Limit.JOURNAL).or(() -> noRoom(Limit.ATTEMPT));
+  }
+
+  private Optional<String> noRoom(Limit limit) {
     List<String> workers =
         gather.status().failures().entrySet().stream()
-            .filter(
-                it -> StoredReasons.ofDelivery(it.getValue().message()) instanceof ResultTooLarge)
+            .filter(it -> Limit.statedIn(it.getValue().message()).equals(Optional.of(limit)))
             .map(Map.Entry::getKey)
             .toList();
     return workers.isEmpty()
@@ -238,8 +241,10 @@ public final class GatherWarnings {
                 .formatted(
                     point.syncId(),
                     Phrases.some(workers),
-                    EndedAgentText.DELIVER_A_PATH,
-                    point.generation() > Gather.NUMBER ? " " + SUPERSEDED : ""));
+                    EndedAgentText.wayOut(limit),
+                    limit == Limit.JOURNAL && point.generation() > Gather.NUMBER
+                        ? " " + SUPERSEDED
+                        : ""));
   }
 
   /** Returns when the matching results that count were delivered, by worker. */

@@ -50,6 +50,8 @@ import io.agentsync.internal.diagnosis.reason.WaitProblem.Paused;
 import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.internal.syncpoint.CauseFacts.Fact;
 import io.agentsync.internal.syncpoint.CauseFacts.Wait;
+import io.agentsync.internal.syncpoint.ResultLimits;
+import io.agentsync.internal.syncpoint.ResultLimits.Limit;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.text.Scope;
@@ -106,7 +108,8 @@ class StoredReasonsTest {
             TEXT, SIGN, new ErrorClue(Optional.of("A.parse(A.java:7)"), ErrorClue.Stderr.NONE)),
         new PassedOn(TEXT, AT_P),
         new ArrivedFailed(2, TEXT, AT_P),
-        new ResultTooLarge(),
+        new ResultTooLarge(Limit.JOURNAL, ResultLimits.JOURNAL_FULL.message()),
+        new ResultTooLarge(Limit.ATTEMPT, ResultLimits.ATTEMPT_FULL.message()),
         new Left(SIGN),
         new ExitLoop(3, SIGN, LATER),
         new DiedWaiting(TEAM),
