@@ -1,5 +1,7 @@
 package io.agentsync.cli;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
+import java.io.Reader;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
@@ -91,9 +93,7 @@ class ArchitectureTest {
                           "java.util.regex",
                           "java.util.stream",
                           "org.jline.utils",
-                          "org.jspecify.annotations",
-                          "tools.jackson..")
-                      .or(RENDERING)));
+                          "org.jspecify.annotations", "tools.jackson..").or(equivalentTo(Reader.class)).or(RENDERING)));
 
   @ArchTest
   static final ArchRule THE_LIVE_VIEW_IS_MADE_OF_VALUES =

@@ -64,7 +64,7 @@ final class OutputRelay implements AutoCloseable {
   private static final int STDERR_CAPACITY = StderrTail.SIZE;
 
   private static final int ULIMIT_BLOCK = 512;
-  private static final int CHUNK = 64 * 1024;
+  private static final int CHUNK = PipeLevel.CHUNK;
   private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
   private final Path pipe;
@@ -94,13 +94,14 @@ final class OutputRelay implements AutoCloseable {
       OutputStream destination)
       throws IOException {
     this.pipe = pipe;
-    this.level = new PipeLevel(Pipes.enlarge(pipe, wantedCapacity));
+    int capacity = Pipes.enlarge(pipe, wantedCapacity);
     this.standby = standby;
     this.observer = observer;
     this.destination = Channels.newChannel(destination);
     this.placeholder = new RandomAccessFile(pipe.toFile(), "rw");
     this.reader = FileChannel.open(pipe);
     this.lastReader = new FileInputStream(pipe.toFile());
+    this.level = new PipeLevel(capacity, lastReader);
   }
 
   /** Shows a command's standard error to an observer, and passes it on. */
@@ -189,15 +190,15 @@ final class OutputRelay implements AutoCloseable {
       ended = reader.read(buffer.clear()) < 0;
       byte[] bytes = new byte[buffer.position()];
       buffer.flip().get(bytes);
-      observe(bytes, bytes.length == CHUNK ? lastReader.available() : 0);
+      observe(bytes);
       return bytes;
     }
   }
 
-  private void observe(byte[] bytes, int left) {
+  private void observe(byte[] bytes) throws IOException {
     if (bytes.length > 0) {
-      level.note(bytes.length, left);
       observer.accept(bytes);
+      level.note(bytes.length);
     }
   }
 
@@ -229,7 +230,7 @@ final class OutputRelay implements AutoCloseable {
       try {
         byte[] bytes = new byte[lastReader.available()];
         bytes = Arrays.copyOf(bytes, lastReader.readNBytes(bytes, 0, bytes.length));
-        observe(bytes, 0);
+        observe(bytes);
         remainder.complete(bytes);
       } catch (IOException e) {
         // The standby copies what could not be read here.

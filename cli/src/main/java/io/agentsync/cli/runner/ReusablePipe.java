@@ -18,7 +18,7 @@ import java.util.function.Consumer;
  */
 final class ReusablePipe implements AutoCloseable {
 
-  private static final int CHUNK = 64 * 1024;
+  private static final int CHUNK = PipeLevel.CHUNK;
 
   private final Path path;
   private final FileInputStream reader;
@@ -67,9 +67,9 @@ final class ReusablePipe implements AutoCloseable {
    * @return whether the output stopped just where the pipe was full, as it does if it was cut
    */
   boolean drainTo(Consumer<byte[]> observer) throws IOException {
-    PipeLevel level = new PipeLevel(capacity);
+    PipeLevel level = new PipeLevel(capacity, reader);
     for (int count = reader.read(buffer); count >= 0; count = reader.read(buffer)) {
-      level.note(count, count == CHUNK ? reader.available() : 0);
+      level.note(count);
       observer.accept(Arrays.copyOf(buffer, count));
     }
     return level.endedAtCapacity();

@@ -38,7 +38,8 @@ import picocli.CommandLine.Spec;
     footer =
         """
         A worker may deliver before or after the lead has started `gather`. Its first result is
-        final, and replaces any failure that it has delivered before.
+        final, and replaces any failure that it has delivered before. In a job on a directory or
+        PostgreSQL, a result can have 16 MiB. Elsewhere, it must be smaller than 256 KiB.
 
         Exits with 0 if the delivery counts, even if it is a failure. Exits with 1 if the gather has
         already ended or has no room left, and with 3 if the lead did not ask for this worker.

@@ -60,6 +60,7 @@ import picocli.CommandLine.Spec;
         The command is not run if the gather already has a result from this agent. On Linux, piped
         input that no other command can read is then discarded, so that its writer does not get
         SIGPIPE. That stops after 10 seconds or 1 GiB, so save slower or larger input in a file.
+        If the gather has run out of room for results, the command is not run either, and fails.
 
         If its job is canceled, the command is stopped or not started, and exec exits with 1. The
         command and its descendants get SIGTERM and then SIGKILL, except for well-known daemons such
