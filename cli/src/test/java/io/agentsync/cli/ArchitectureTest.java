@@ -1,7 +1,6 @@
 package io.agentsync.cli;
 
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
-import java.io.Reader;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
@@ -21,6 +20,7 @@ import com.tngtech.archunit.lang.ArchRule;
 import io.agentsync.cli.text.JsonText;
 import io.agentsync.journal.DatabaseUrl;
 import io.agentsync.journal.Location;
+import java.io.Reader;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Arrays;
@@ -93,7 +93,10 @@ class ArchitectureTest {
                           "java.util.regex",
                           "java.util.stream",
                           "org.jline.utils",
-                          "org.jspecify.annotations", "tools.jackson..").or(equivalentTo(Reader.class)).or(RENDERING)));
+                          "org.jspecify.annotations",
+                          "tools.jackson..")
+                      .or(equivalentTo(Reader.class))
+                      .or(RENDERING)));
 
   @ArchTest
   static final ArchRule THE_LIVE_VIEW_IS_MADE_OF_VALUES =

@@ -292,7 +292,8 @@ class LargeResultCommandsTest {
     Installed.assumeInstalled("node");
     String script = "console.log('x'.repeat(3e6)); process.exit(0)";
 
-    Ran ran = pipe("1\n2\n3\n4\n5\n".getBytes(UTF_8), "fanout f --job j -P 1 --json -- node -e", script);
+    Ran ran =
+        pipe("1\n2\n3\n4\n5\n".getBytes(UTF_8), "fanout f --job j -P 1 --json -- node -e", script);
 
     assertThat(ran.json().get("results").valueStream().map(it -> it.asString().length()).toList())
         .allMatch(length -> length == 3_000_001);

@@ -123,15 +123,19 @@ public record JobStoryReport(String store, JobStory story, Optional<Member> only
 
   private static JsonFields ofWork(Work work) {
     Optional<StoredPayload> large = work.result().filter(it -> it.beginning().isPresent());
-return new JsonFields().put("agent", work.agent())
-            .put("state", work.state().name())
-            .time("startedAt", took(work).map(any -> work.from()))
-            .seconds("seconds", took(work))
-            .put("retried", work.retried())
-            .put("result", large.isEmpty() ? work.result() : Optional.empty())
-    .put("largeResult", large.map(it -> new JsonFields().put("bytes", it.size()).put("beginning", it.beginning())))
-    .put("error", work.fault().map(it -> ofFault(work.agent(), it)));
-}
+    return new JsonFields()
+        .put("agent", work.agent())
+        .put("state", work.state().name())
+        .time("startedAt", took(work).map(any -> work.from()))
+        .seconds("seconds", took(work))
+        .put("retried", work.retried())
+        .put("result", large.isEmpty() ? work.result() : Optional.empty())
+        .put(
+            "largeResult",
+            large.map(
+                it -> new JsonFields().put("bytes", it.size()).put("beginning", it.beginning())))
+        .put("error", work.fault().map(it -> ofFault(work.agent(), it)));
+  }
 
   private static JsonFields ofAgent(Member agent) {
     return new JsonFields()
