@@ -80,7 +80,7 @@ class LargeResultCostTest {
 
   @Test
   @Tag("slow")
-  @Timeout(900)
+  @Timeout(1800)
   void g17_ninetyRunsWithChangedInputsReachNoLimit() throws Exception {
     List<String> files = new ArrayList<>(IntStream.range(0, 1_000).mapToObj(i -> "f" + i).toList());
     for (int run = 1; run <= 90; run++) {

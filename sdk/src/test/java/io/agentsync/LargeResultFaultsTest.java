@@ -271,6 +271,17 @@ class LargeResultFaultsTest {
     }
   }
 
+  @Test
+  void job08_aCleanupReportsTheLargeResultsThatAnOlderVersionHasLeft() {
+    try (JobProcesses jobs = new JobProcesses(directory.resolve("s"))) {
+      jobs.write(RESULTS.journal("left"), "{\"kind\":\"part\",\"text\":\"x\"}");
+
+      CleanupReport preview = expire(jobs.outside(), true);
+
+      assertThat(ofJob(expire(jobs.outside(), false))).hasSize(1).isEqualTo(ofJob(preview));
+    }
+  }
+
   private static List<CleanupReport.Item> ofJob(CleanupReport report) {
     return report.removed().stream().filter(it -> it.id().endsWith("j")).toList();
   }

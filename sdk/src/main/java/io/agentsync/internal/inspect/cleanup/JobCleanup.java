@@ -43,6 +43,7 @@ import java.util.stream.Collectors;
 final class JobCleanup {
 
   private static final String CHECKING = "Checking jobs";
+  private static final String ONLY_REMAINS = "only its remains are left";
 
   private final JournalStore store;
   private final CleanupOptions options;
@@ -114,11 +115,13 @@ final class JobCleanup {
     }
     current.forEach(past::drop);
     if (options.dryRun()) {
-      removed.forEach(job -> log.removedJob(Kind.LEFTOVER, job, "only its remains are left"));
+      removed.forEach(job -> log.removedJob(Kind.LEFTOVER, job, ONLY_REMAINS));
     }
     // First, because it frees space on a full disk, which the next step needs.
     expire(past, historyAge, selected);
-    StoredJob.groups(removed).forEach(this::deleteRemains);
+    for (List<String> group : StoredJob.groups(removed)) {
+      deleteRemains(group).forEach(job -> log.removedJob(Kind.LEFTOVER, job, ONLY_REMAINS));
+    }
     progress.begin(CHECKING, current.size());
     StoredJob.groups(current).forEach(group -> log.attempt(() -> archive(group, past, historyAge)));
     log.warnings.addAll(past.checkDates(historyAge, selected));
@@ -171,10 +174,9 @@ final class JobCleanup {
     }
   }
 
-  private void deleteRemains(List<String> jobs) {
-    if (!options.dryRun() && !jobs.isEmpty()) {
-      remains.delete(jobs);
-    }
+  /** Returns the jobs whose large results were among the remains. */
+  private Set<String> deleteRemains(List<String> jobs) {
+    return options.dryRun() || jobs.isEmpty() ? Set.of() : remains.delete(jobs);
   }
 
   private void archive(List<String> group, HistoryList past, Duration historyAge) {

@@ -41,8 +41,8 @@ record JobRemnantCleanup(JournalStore store, TombstoneNeeds needs, CleanupLog lo
     return jobs;
   }
 
-  /** Leaves any job that has been used again. */
-  void delete(List<String> candidates) {
+  /** Leaves any job that has been used again. Returns the jobs whose large results it deleted. */
+  Set<String> delete(List<String> candidates) {
     StoreView view = viewFor(candidates);
     Set<Space> withHistory = new HashSet<>();
     List<String> jobs = new ArrayList<>();
@@ -60,7 +60,9 @@ record JobRemnantCleanup(JournalStore store, TombstoneNeeds needs, CleanupLog lo
     if (!withHistory.isEmpty()) {
       store.prune(Duration.ZERO, withHistory::contains, false);
     }
-    needs.delete(JournalFollower.LOCK_TIMEOUT, pass -> deleteTombstones(jobs, pass));
+    Set<String> hadResults = new TreeSet<>();
+    needs.delete(JournalFollower.LOCK_TIMEOUT, pass -> deleteTombstones(jobs, pass, hadResults));
+    return hadResults;
   }
 
   private StoreView viewFor(List<String> jobs) {
@@ -72,7 +74,8 @@ record JobRemnantCleanup(JournalStore store, TombstoneNeeds needs, CleanupLog lo
     return StoredJob.journals(view, job).isEmpty() && !JobJournals.isCurrent(view, job);
   }
 
-  private void deleteTombstones(List<String> jobs, TombstoneNeeds.Pass pass) {
+  private void deleteTombstones(
+      List<String> jobs, TombstoneNeeds.Pass pass, Set<String> hadResults) {
     // Listed first: a result is written only while its gather has a journal (G-17).
     Map<String, List<JournalName>> results = largeResults(jobs);
     StoreView view = viewFor(jobs);
@@ -100,6 +103,9 @@ record JobRemnantCleanup(JournalStore store, TombstoneNeeds needs, CleanupLog lo
     }
     store.deleteTombstones(tombstones);
     store.deleteJournals(journals);
+    journals.stream()
+        .filter(it -> it.space().kind().equals(ResultValues.KIND))
+        .forEach(it -> it.space().run().ifPresent(hadResults::add));
   }
 
   private Map<String, List<JournalName>> largeResults(List<String> jobs) {
