@@ -127,6 +127,7 @@ final class Driver {
       case "fanout" ->
           new FanoutWorkload(setup.disk(), Math.min(MOST_FANOUT_TURNS, effort.turns()))
               .measure(1_000, earlier);
+      case "results" -> new ResultsWorkload(setup.disk()).measure(Effort.QUICK.turns());
       case "postgresql" -> postgres();
       case "dbos" -> DbosWorkload.measure(setup.disk(), Math.max(DBOS_TURNS, effort.turns()));
       case "list" -> list(10_000);
