@@ -346,6 +346,11 @@ class FanoutCommandTest {
   }
 
   @Test
+  void aCommandThatIsNotFoundIsAnsweredWithThePath() {
+    assertThat(reading("a", "fanout", "f", "no-such-program").err()).contains("PATH");
+  }
+
+  @Test
   void anExitWith127DoesNotStopABatchWhoseCommandHasRun() throws IOException {
     lines("a\nb\nc\n", "[ $1 != b ] || exit 127", "-P1");
     assertThat(calls()).containsExactly("a", "b", "c");

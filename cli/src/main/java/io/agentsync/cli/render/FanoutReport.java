@@ -6,6 +6,7 @@ import io.agentsync.cli.text.PlainLine;
 import io.agentsync.cli.text.TextStyle;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.report.Outcomes;
+import io.agentsync.model.text.ExitCodes;
 import io.agentsync.model.text.FreeText;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.RateLimits;
@@ -185,15 +186,23 @@ public record FanoutReport(GatherReport gather, List<Input> inputs, int atATime)
       return "An operator has ended it. To continue, run `%s`, and then the same command again."
           .formatted(JobText.reopen(gather.outcome().scope().job().orElseThrow(), id()));
     }
-    long limited = failed.stream().map(this::message).filter(RateLimits::isReportedIn).count();
-    String again =
-        limited > 1 && atATime > 1
-            ? "The service is limiting requests. Run the same command again with fewer at a time, such as -P %d."
-                .formatted(atATime / 2)
-            : "To retry, run the same command again.";
+    String again = howToRetry(failed);
     int stored = inputs.size() - failed.size();
     return stored == 0
         ? again
         : "%s It reuses %s.".formatted(again, Phrases.count(stored, "stored result"));
+  }
+
+  private String howToRetry(List<Input> failed) {
+    if (failed.stream()
+        .flatMap(it -> failure(it).flatMap(WorkerFailure::exitCode).stream())
+        .anyMatch(ExitCodes::isFailureToStart)) {
+      return "Check that the program is spelled correctly, is executable and is on the PATH. Then run the batch again.";
+    }
+    long limited = failed.stream().map(this::message).filter(RateLimits::isReportedIn).count();
+    return limited > 1 && atATime > 1
+        ? "The service is limiting requests. Run the same command again with fewer at a time, such as -P %d."
+            .formatted(atATime / 2)
+        : "To retry, run the same command again.";
   }
 }

@@ -12,6 +12,7 @@ import io.agentsync.internal.machine.ProcessProbe;
 import io.agentsync.model.Durations;
 import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.WorkerFailure;
+import io.agentsync.model.text.ExitCodes;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -187,7 +188,7 @@ public final class BatchRunner implements AutoCloseable {
 
   private Object result(Command command, int code, CapturedOutput output)
       throws CommandFailure, InterruptedException {
-    if (code == CommandRun.NOT_FOUND || code == CommandRun.CANNOT_RUN) {
+    if (ExitCodes.isFailureToStart(code)) {
       if (command.sharesProgram() && !programFound) {
         throw new CommandFailure(
             WorkerFailure.exited(code, ExecWorker.describe(code)),

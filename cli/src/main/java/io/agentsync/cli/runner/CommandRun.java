@@ -57,8 +57,6 @@ public final class CommandRun {
       Duration killAfter,
       AfterSignal afterSignal) {}
 
-  static final int CANNOT_RUN = 126;
-  static final int NOT_FOUND = 127;
   private static final long SIGNAL_DELAY_MILLIS = 250;
 
   private final Invocation call;
@@ -147,7 +145,7 @@ public final class CommandRun {
       return code;
     } catch (IOException e) {
       call.messages().printError("cannot start the command: " + e.getMessage());
-      return CANNOT_RUN;
+      return ExitCodes.CANNOT_RUN;
     }
   }
 
@@ -175,7 +173,7 @@ public final class CommandRun {
   public void explainShellSyntax(CommandSpec spec, List<String> command) {
     String program = command.get(0);
     if (started.isDone()
-        && started.join().exitValue() == NOT_FOUND
+        && started.join().exitValue() == ExitCodes.NOT_FOUND
         && command.size() == 1
         && program.contains(" ")
         && !new File(program).exists()) {

@@ -255,8 +255,8 @@ final class ExecWorker {
         + exitCode
         + switch (exitCode) {
           case 124 -> " (usually from timeout)";
-          case 126 -> " (the command could not be run)";
-          case 127 -> " (command not found)";
+          case ExitCodes.CANNOT_RUN -> " (the command could not be run)";
+          case ExitCodes.NOT_FOUND -> " (command not found)";
           default -> ExitCodes.signal(exitCode).map(" (%s)"::formatted).orElse("");
         };
   }

@@ -3,8 +3,13 @@ package io.agentsync.model.text;
 import java.util.Map;
 import java.util.Optional;
 
-/** Explains the exit codes by which a shell or the JDK reports that a signal ended a process. */
+/** Explains the exit codes by which a shell or the JDK reports what has become of a process. */
 public final class ExitCodes {
+
+  /** A command was found, but could not be run. */
+  public static final int CANNOT_RUN = 126;
+
+  public static final int NOT_FOUND = 127;
 
   private static final int SIGNAL_BASE = 128;
   private static final int LAST_SIGNAL = 31;
@@ -31,6 +36,10 @@ public final class ExitCodes {
           Map.entry(25L, "SIGXFSZ"));
 
   private ExitCodes() {}
+
+  public static boolean isFailureToStart(long code) {
+    return code == CANNOT_RUN || code == NOT_FOUND;
+  }
 
   public static boolean isSignal(long code) {
     return code > SIGNAL_BASE && code <= SIGNAL_BASE + LAST_SIGNAL;
