@@ -15,6 +15,7 @@ final class PipeLevel {
   static final int CHUNK = 64 * 1024;
 
   private static final int REFILL_MILLIS = 250;
+  private static final int IDLE_MILLIS = 50;
 
   private final int capacity;
   private final InputStream pipe;
@@ -32,13 +33,34 @@ final class PipeLevel {
   synchronized void note(int count) throws IOException {
     total += count;
     lastWasFull = count == capacity;
-    if (firstFullAt >= 0 || count < CHUNK) {
+    boolean becameLarge = total > TextSource.LONGEST && total - count <= TextSource.LONGEST;
+    if (firstFullAt >= 0 || (count < CHUNK && !becameLarge)) {
       return;
     }
     int left = pipe.available();
-    if (left == capacity || count + left == capacity) {
+    if (left == capacity || (count == CHUNK && count + left == capacity)) {
       awaitRefill(left);
+    } else if (becameLarge && fillsUp(left)) {
+      firstFullAt = total + capacity;
     }
+  }
+
+  /**
+   * Lets a fast writer fill the pipe now. Otherwise, the pipe might first be full at the very end
+   * of a complete output with a round size, such as 1 MiB.
+   */
+  private boolean fillsUp(int before) throws IOException {
+    int left = before;
+    int idle = 0;
+    for (int waited = 0;
+        left < capacity && idle < IDLE_MILLIS && waited < REFILL_MILLIS;
+        waited++) {
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
+      int now = pipe.available();
+      idle = now == left ? idle + 1 : 0;
+      left = now;
+    }
+    return left == capacity;
   }
 
   /** Node tries a second time before it gives up, which must not pass for waiting. */
