@@ -7,7 +7,6 @@ import io.agentsync.model.WorkerFailure;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a lead is told when its job fails or runs again. */
@@ -173,24 +172,6 @@ class JobAdviceTest extends SyncJobTestBase {
     lead().await();
 
     assertThatThrownBy(lead().from("b")::await).hasMessageContaining("use a new job ID");
-  }
-
-  @Test
-  @Tag("ci")
-  void theLimitOfALaterAttemptIncludesEarlierResults() throws Exception {
-    gathers.fail("g", "a", WorkerFailure.reported("broken"));
-    lead().awaitOutcome();
-    String large = "x".repeat(250_000);
-    for (int i = 0; i < 67; i++) {
-      gathers.deliver("g", "old" + i, large);
-    }
-    job.reopen();
-    List<String> notes = new ArrayList<>();
-
-    job.synchronizer().admin().courier("g", "a", notes::add).deliver(large);
-
-    assertThat(notes).singleElement().asString().contains("superseded");
-    assertThat(lead().awaitOutcome().warnings()).singleElement().asString().contains("superseded");
   }
 
   @Test

@@ -56,9 +56,10 @@ class SourcesTest {
   @Test
   void onlyTheMachinePackageKnowsTheOperatingSystem() throws IOException {
     Pattern knowledge = Pattern.compile("(?<![\\w.])/(proc|sys)\\b|\\bos\\.name\\b");
-    // The benchmark prints the system's name, and the test kit simulates other Linux machines.
+    // The benchmark runs only on Linux, and the test kit simulates other Linux machines.
     // ShellWord is part of the model, on which the machine package depends.
-    Set<String> exempt = Set.of("Driver", "ShellWord", "TortureNetwork");
+    Set<String> exempt =
+        Set.of("Driver", "FanoutWorkload", "ResultsWorkload", "ShellWord", "TortureNetwork");
     List<Path> knowing = new ArrayList<>();
     for (Path file : sources(TestSources.modules())) {
       if (!exempt.contains(className(file)) && knowledge.matcher(Files.readString(file)).find()) {

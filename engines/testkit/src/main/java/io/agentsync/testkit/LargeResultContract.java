@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.FanOut;
+import io.agentsync.Gathers;
 import io.agentsync.SyncJob;
 import io.agentsync.journal.Engines;
 import io.agentsync.journal.Journal;
@@ -201,6 +202,33 @@ public interface LargeResultContract extends StoreOfTest {
       }
       // 67 results fit, and the next one shows that the gather is full.
       assertThat(calls).hasSize(68);
+    }
+  }
+
+  /** Without large results, the worker and the lead are told what has filled the gather. */
+  @Test
+  @Tag("ci")
+  default void g10_otherwiseTheLimitOfALaterAttemptIncludesEarlierResults() throws Exception {
+    assumeLargeResults(false);
+    try (AgentSynchronizer sync = synchronizer();
+        SyncJob job = sync.job("nightly")) {
+      Gathers gathers = job.synchronizer().gathers();
+      gathers.fail("g", "a", WorkerFailure.reported("broken"));
+      gathers.gather("g", "lead", String.class).from("a").awaitOutcome();
+      String large = "x".repeat(250_000);
+      for (int i = 0; i < 67; i++) {
+        gathers.deliver("g", "old" + i, large);
+      }
+      job.reopen();
+      List<String> notes = new CopyOnWriteArrayList<>();
+
+      job.synchronizer().admin().courier("g", "a", notes::add).deliver(large);
+
+      assertThat(notes).singleElement().asString().contains("superseded");
+      assertThat(gathers.gather("g", "lead", String.class).from("a").awaitOutcome().warnings())
+          .singleElement()
+          .asString()
+          .contains("superseded");
     }
   }
 

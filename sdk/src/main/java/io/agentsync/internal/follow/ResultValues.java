@@ -56,7 +56,7 @@ public record ResultValues(JournalStore store, Scope scope) {
     return needed;
   }
 
-  /** Reads the large results among those of some workers, and says why any of them is lost. */
+  /** Reads the large results of some workers, and says why any of them is lost. */
   public Map<String, String> damaged(Map<String, ?> results) {
     Map<String, String> damaged = new TreeMap<>();
     readAll(
