@@ -101,8 +101,8 @@ class PagesTest {
     known.add("--no-daemon");
     // Options of scripts/situations and scripts/check.
     known.addAll(List.of("--record", "--ci"));
-    // An option of GNU parallel.
-    known.add("--retries");
+    // Options of GNU parallel.
+    known.addAll(List.of("--retries", "--joblog", "--resume-failed", "--results"));
     CommandSpec root = tree(new GlobalOptions()).getCommandSpec();
     known.addAll(names(root));
     for (CommandLine subcommand : root.subcommands().values()) {
