@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -30,23 +31,23 @@ class LargeResultCostTest {
 
   /** A success without a result takes the path that knows nothing of large results. */
   @Test
-  void g17_aSmallResultNeedsNoMoreCallsThanNoResult() {
+  void g17_aSmallResultNeedsNoMoreWritesThanNoResult() {
     try (JobProcesses jobs = new JobProcesses(directory)) {
       jobs.in("first").gathers().deliver("g", "w", "creates the store");
 
-      assertThat(callsToDeliver(jobs, "small", "x".repeat(12_000)))
-          .isEqualTo(callsToDeliver(jobs, "none", Optional.empty()));
+      assertThat(writesToDeliver(jobs, "small", "x".repeat(12_000)))
+          .isEqualTo(writesToDeliver(jobs, "none", Optional.empty()));
     }
   }
 
-  private static List<String> callsToDeliver(JobProcesses jobs, String job, Object result) {
-    List<String> calls = new ArrayList<>();
-    Thread caller = Thread.currentThread();
+  /** Reads depend on when notifications arrive, and any thread may do the writing. */
+  private static List<String> writesToDeliver(JobProcesses jobs, String job, Object result) {
+    List<String> calls = new CopyOnWriteArrayList<>();
     AgentSynchronizer worker =
         jobs.in(
             job,
             call -> {
-              if (caller.equals(Thread.currentThread())) {
+              if (call.startsWith("create") || call.startsWith("append")) {
                 calls.add(call);
               }
             });
