@@ -300,7 +300,7 @@ final class SampleResumedJobs {
     }
   }
 
-  /** Returns those of the recorded paths that this system and this locale can spell. */
+  /** Returns the recorded paths that this system and this locale can spell. */
   private static Map<String, Object> localPaths() {
     Map<String, Object> paths = new LinkedHashMap<>();
     if (File.separatorChar == '/') {

@@ -102,7 +102,8 @@ public final class BatchRunner implements AutoCloseable {
   }
 
   /**
-   * Runs a command, and returns what it has printed.
+   * Runs a command, and returns what it has printed: a string, or a {@code StoredPayload} if it is
+   * large. That can be read until this thread runs its next command.
    *
    * @throws InterruptedException once the command and its descendants have been stopped
    */

@@ -214,7 +214,7 @@ public final class RootCauses {
         : starts(at, agents).map(start -> start.plus(each.dividedBy(2)));
   }
 
-  /** Returns when those of some agents have started that are missing from a gather. */
+  /** Returns the start times of the given agents that a gather is still missing. */
   private static Stream<Instant> starts(Facts at, Set<String> agents) {
     return agents.stream()
         .filter(at.status().missing()::contains)
