@@ -8,16 +8,17 @@
 
 set -eu
 
-if [ $# -ne 2 ]; then
+# The script starts itself under resume, so that any error in it fails the job.
+if [ $# -eq 2 ]; then
+  exec sync-diag resume --job "$1" -- sh "$0" "$2"
+elif [ $# -ne 1 ] || [ -z "${AGENT_SYNC_JOB:-}" ]; then
   echo "Usage: research-report.sh JOB QUESTION" >&2
   exit 2
 fi
-export AGENT_SYNC_JOB="$1"
-question=$2
+question=$1
 work=$(mktemp -d)
 trap 'rm -r "$work"' EXIT
 
-sync-diag resume
 sync-diag step plan --timeout "${PLAN_SECONDS:-120}s" -- plan "$question" >"$work/topics"
 sync-diag fanout findings --at-least 2 --timeout "${RESEARCH_SECONDS:-600}s" \
   -- research {} <"$work/topics" >"$work/findings"

@@ -130,7 +130,7 @@ public final class AgentSynchronizer implements AutoCloseable {
     this.space = SyncSpaces.syncPoints(scope);
     this.arrivals = shared.arrivals.in(scope);
     this.specs = new ExpectedSpecs(run);
-    this.waits = new ObservedWaits(shared.observers(scope), run);
+    this.waits = new ObservedWaits(shared, scope);
   }
 
   /** Opens the default store, which is chosen as described in {@link StoreLocation}. */

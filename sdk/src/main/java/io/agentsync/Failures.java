@@ -1,5 +1,7 @@
 package io.agentsync;
 
+import io.agentsync.admin.CommandFailure;
+import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.internal.registry.AgentFailure;
 import io.agentsync.internal.sampling.UserFrames;
 import io.agentsync.model.ErrorDetail;
@@ -68,6 +70,10 @@ final class Failures {
 
   /** Describes the exception of a block. */
   static AgentFailure ofBlock(Throwable thrown, Optional<String> run) {
+    if (thrown instanceof CommandFailure command && command.failure().exitCode().isPresent()) {
+      String exit = StoredReasons.exitAction(command.failure().exitCode().get());
+      return new AgentFailure(exit, run, Optional.empty(), command.detail(), true);
+    }
     Optional<SyncResult> wait =
         find(SyncFailedException.class, thrown).map(SyncFailedException::result);
     // The message of a failed wait includes advice, which would pile up along a chain of agents.

@@ -321,7 +321,7 @@ public final class FanOut<I extends @Nullable Object, T> {
   @SuppressWarnings("exports")
   public Gathered<T> awaitCommands(CommandBatch commands) throws InterruptedException {
     batch = Optional.of(commands);
-    return ResumedRun.ofGather(job, gatherId, commands::waitsFor, me -> awaitOutcome()).call();
+    return ResumedRun.ofBatch(job, gatherId, commands, me -> awaitOutcome()).call();
   }
 
   /**
@@ -341,7 +341,7 @@ public final class FanOut<I extends @Nullable Object, T> {
   }
 
   private FanOutLead<T> newLead() throws InterruptedException {
-    boolean replaces = step || job.isResumed();
+    boolean replaces = step || job.isInResume();
     List<StoredNames.Input> named = identified(replaces);
     StoredWorkers stored = job.view.admin().job().workers(gatherId);
     Map<String, FanOutWork.Task> tasks = tasks(named, stored, replaces);

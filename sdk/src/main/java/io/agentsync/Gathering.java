@@ -108,7 +108,7 @@ public final class Gathering<T> {
     this.lead = lead;
     this.type = type;
     this.owner = owner;
-    this.insideResume = ResumedJobs.include(gathers.synchronizer);
+    this.insideResume = ResumedJobs.expectsReplays(gathers.synchronizer);
   }
 
   /** Names the workers. This replaces an earlier call of {@code from} or {@link #expect}. */
@@ -462,6 +462,7 @@ public final class Gathering<T> {
     owner.ended();
     log(gathered);
     gathers.handle.tell(lead, gathered.result());
+    gathers.program().ifPresent(it -> it.received(name, gathered.result()));
     stream.ifPresent(it -> it.finish(gathered));
     owner.collected(gathered.result());
     return gathered;

@@ -239,6 +239,11 @@ public final class Gathers {
                                 .withErrorDetails(it.gather().errorDetails())));
   }
 
+  /** Returns the run of the job's program, if that is inside {@code resume} in this process. */
+  Optional<ProgramRun> program() {
+    return shared.program(synchronizer.scope());
+  }
+
   JournalName name(String gatherId) {
     return SyncSpaces.gathers(synchronizer.scope()).journal(Names.require("gather ID", gatherId));
   }
@@ -247,6 +252,6 @@ public final class Gathers {
     Courier.Route route =
         new Courier.Route(shared.store, shared.time, handle, synchronizer.arrivals, name(gatherId));
     return new Courier(route, worker, note -> LOG.warn("{}", note))
-        .expectingReplay(ResumedJobs.include(synchronizer));
+        .expectingReplay(ResumedJobs.expectsReplays(synchronizer));
   }
 }

@@ -1,12 +1,16 @@
 package io.agentsync;
 
+import io.agentsync.admin.CommandFailure;
 import io.agentsync.admin.Courier;
 import io.agentsync.internal.naming.WorkerNames;
 import io.agentsync.internal.session.context.Ticker;
 import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.internal.syncpoint.LeadOperation.Request;
 import io.agentsync.model.AgentSyncException;
+import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.GatherStatus;
+import io.agentsync.model.WorkerFailure;
+import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -39,18 +43,22 @@ final class JobFanOuts {
   }
 
   /** Lets the fan-outs that begin from now on replace attempts that had other inputs (JOB-10). */
-  ResumedJobs.Entered resumed() {
+  ResumedJobs.Entered resumed(ProgramRun run) {
+    Map<Scope, ProgramRun> programs = view.gathers().shared.programs;
     ResumedJobs.Entered entered = ResumedJobs.enter(view);
     // The block replays what an earlier call has collected.
     attempts.forgetAll();
     resumed = true;
+    programs.put(view.scope(), run);
     return () -> {
+      programs.remove(view.scope(), run);
       resumed = false;
       entered.close();
     };
   }
 
-  boolean isResumed() {
+  /** Returns whether any thread is inside {@code resume} on this object. */
+  boolean isInResume() {
     return resumed;
   }
 
@@ -66,6 +74,9 @@ final class JobFanOuts {
       left.clear();
     }
     known.ifPresent(it -> it.status().succeeded().forEach(left::remove));
+    known
+        .filter(any -> view.gathers().program().filter(it -> it.keepsPartial).isPresent())
+        .ifPresent(it -> it.accepted().forEach((worker, failure) -> keep(left, worker, failure)));
     if (left.size() < work.tasks().size()) {
       // Otherwise, a retry would give up on the few inputs whose results are really unusable.
       work.results().noteUsable();
@@ -83,6 +94,20 @@ final class JobFanOuts {
       Failures.inSpiteOf(e, team::end);
       throw e;
     }
+  }
+
+  /** Lets a worker deliver the failure that the program has accepted, instead of doing its work. */
+  private static void keep(
+      Map<String, FanOutWork.Task> left, String worker, WorkerFailure failure) {
+    left.computeIfPresent(
+        worker,
+        (name, task) ->
+            new FanOutWork.Task(
+                task.index(),
+                task.displayName(),
+                me -> {
+                  throw new CommandFailure(failure, ErrorDetail.NONE, Optional.empty());
+                }));
   }
 
   /** Otherwise, a failure from before a restart could end the gather while its retry is queued. */

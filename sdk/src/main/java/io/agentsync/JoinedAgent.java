@@ -93,6 +93,16 @@ final class JoinedAgent {
     return result;
   }
 
+  /** Stops sampling the agent's thread, which only waits for a command. */
+  void endSampling() {
+    lease.endSampling();
+  }
+
+  /** Returns false once the agent has been closed, or its process has withdrawn it. */
+  boolean isRegistered() {
+    return !closed.get() && lease.isRegistered();
+  }
+
   boolean isNeeded() {
     return !closed.get() && need.isNeeded();
   }

@@ -2,8 +2,10 @@ package io.agentsync;
 
 import io.agentsync.WaitObserver.Ending;
 import io.agentsync.internal.session.ArrivalLog.Call;
+import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.model.Gathered;
 import io.agentsync.model.SyncResult;
+import io.agentsync.model.text.Scope;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -14,23 +16,38 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
-/** Reports the waits of one synchronizer or view to the {@link WaitObserver}s. */
+/**
+ * Reports the waits of one synchronizer or view to the {@link WaitObserver}s and the job's program.
+ */
 final class ObservedWaits {
 
   private final List<WaitObserver> observers;
-  private final Optional<String> run;
+  private final SharedParts shared;
+  private final Scope scope;
 
-  ObservedWaits(List<WaitObserver> observers, Optional<String> run) {
-    this.observers = observers;
-    this.run = run;
+  ObservedWaits(SharedParts shared, Scope scope) {
+    this.observers = shared.observers(scope);
+    this.shared = shared;
+    this.scope = scope;
   }
 
   /** Runs an agent's blocking wait. */
   SyncResult blocking(String syncId, String agent, Call<SyncResult, InterruptedException> wait)
       throws InterruptedException {
-    return observers.isEmpty()
-        ? wait.run()
-        : observe(begin(syncId, Optional.ofNullable(agent)), wait, Optional::of);
+    SyncResult result =
+        observers.isEmpty()
+            ? wait.run()
+            : observe(begin(syncId, Optional.ofNullable(agent)), wait, Optional::of);
+    tellProgram(result);
+    return result;
+  }
+
+  /** A lead tells the program itself, because the name of a gather is in another space. */
+  private void tellProgram(SyncResult barrier) {
+    shared
+        .program(scope)
+        .ifPresent(
+            it -> it.received(SyncSpaces.syncPoints(scope).journal(barrier.syncId()), barrier));
   }
 
   /** Runs a blocking wait that no agent participates in, and that may end without a result. */
@@ -50,7 +67,12 @@ final class ObservedWaits {
   /** Begins an agent's asynchronous wait, and returns the same future as {@code wait}. */
   CompletableFuture<SyncResult> async(
       String syncId, String agent, Supplier<CompletableFuture<SyncResult>> wait) {
-    return observers.isEmpty() ? wait.get() : async(syncId, agent, wait, Function.identity());
+    CompletableFuture<SyncResult> future =
+        observers.isEmpty() ? wait.get() : async(syncId, agent, wait, Function.identity());
+    if (shared.program(scope).isPresent()) {
+      future.minimalCompletionStage().thenAccept(this::tellProgram);
+    }
+    return future;
   }
 
   /** Does the same for a future whose value contains the result. */
@@ -97,7 +119,8 @@ final class ObservedWaits {
   private Ending begin(@Nullable String syncId, Optional<String> agent) {
     List<Ending> endings = new ArrayList<>();
     if (syncId != null) {
-      observers.forEach(observer -> guard(() -> endings.add(observer.begin(syncId, agent, run))));
+      observers.forEach(
+          observer -> guard(() -> endings.add(observer.begin(syncId, agent, scope.run()))));
     }
     return (result, failure) -> endings.forEach(one -> guard(() -> one.end(result, failure)));
   }

@@ -26,8 +26,13 @@ final class ResumedJobs {
   private ResumedJobs() {}
 
   /** Returns whether this thread is working for the job of a synchronizer; false if it has none. */
-  static boolean include(AgentSynchronizer view) {
+  static boolean isOnThisThread(AgentSynchronizer view) {
     return view.scope().isJob() && CURRENT.get().contains(Job.of(view));
+  }
+
+  /** Returns whether this thread or its whole process runs under {@code resume}. */
+  static boolean expectsReplays(AgentSynchronizer view) {
+    return isOnThisThread(view) || !view.gathers().shared.enclosingResumes(view.scope()).isEmpty();
   }
 
   static Entered enter(AgentSynchronizer view) {

@@ -15,8 +15,10 @@ import io.agentsync.model.ReadOnlyStoreException;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.report.Audience;
+import io.agentsync.model.text.Programs;
 import io.agentsync.model.text.Scope;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +50,10 @@ final class SharedParts {
   /** The handle of the synchronizer itself. Each view has its own. */
   final StoreHandle handle;
 
+  /** The jobs whose programs are inside {@code resume} in this process. */
+  final Map<Scope, ProgramRun> programs = new ConcurrentHashMap<>();
+
+  private final String resumeVariable;
   private final Supplier<Audience> findAudience;
   private final String operator;
   private final List<WaitObserver> observers;
@@ -71,6 +77,7 @@ final class SharedParts {
     this.localTime = settings.time;
     this.timeout = settings.timeout;
     this.jobVariable = settings.jobVariable();
+    this.resumeVariable = settings.resumeVariable();
     this.results = new ResultWriter(settings.resultMapper);
     this.decorators = List.copyOf(settings.decorators);
     this.listener = ListenerThread.of(settings.listeners);
@@ -87,6 +94,15 @@ final class SharedParts {
     if (polled != null) {
       listener.get().watchCauses(polled::causes, time);
     }
+  }
+
+  Optional<ProgramRun> program(Scope scope) {
+    return Optional.ofNullable(programs.get(scope));
+  }
+
+  /** Returns when the calls of {@code sync-diag resume} began under which this process runs. */
+  List<Instant> enclosingResumes(Scope scope) {
+    return scope.job().map(job -> Programs.enclosing(resumeVariable, job)).orElse(List.of());
   }
 
   /** Returns the observers of the waits in a scope. */

@@ -1,8 +1,11 @@
 package io.agentsync;
 
+import io.agentsync.admin.CommandFailure;
 import io.agentsync.admin.JobAdmin;
+import io.agentsync.admin.ProgramCommand;
 import io.agentsync.model.Arguments;
 import io.agentsync.model.InvalidRequestException;
+import io.agentsync.model.JobStatus;
 import io.agentsync.model.Names;
 import io.agentsync.model.ResultType;
 import io.agentsync.model.text.Scope;
@@ -47,6 +50,8 @@ public final class SyncJob implements AutoCloseable {
   /** Whether the ID cannot be a typo, even if the store does not know the job yet. */
   private volatile boolean begun;
 
+  private volatile boolean keepsPartial;
+
   SyncJob(AgentSynchronizer parent, String id, boolean begun) {
     this.id = Names.require("job ID", id);
     this.view = parent.in(Scope.ofJob(id));
@@ -90,11 +95,15 @@ public final class SyncJob implements AutoCloseable {
    * that it captures or a file that it reads, the stored results are still replayed, so use a new
    * job ID.
    *
-   * <p><b>Duplicates.</b> The block runs as the agent {@code resume:lead}, and an exception in it
-   * fails the job. A second caller, in any process, waits for the first and then replays the block,
-   * so both get the same outcome. If the first dies or is stopped, the second takes over. Each
-   * input gets one stored result, but its work may run twice if a process has lost its connection
-   * to the store.
+   * <p><b>The outcome.</b> The job has failed if the block throws, its process is killed, or it
+   * returns right after a failed wait. It is partial if the block catches a failed wait, gets a
+   * result from a later one, and returns. After an interrupt or a shutdown, it is abandoned until
+   * it is run again. See {@link #status}.
+   *
+   * <p><b>Duplicates.</b> The block runs as the agent {@code resume:lead}. A second caller, in any
+   * process, waits for the first and then replays the block, so both get the same outcome. If the
+   * first dies or is stopped, the second takes over. Each input gets one stored result, but its
+   * work may run twice if a process has lost its connection to the store.
    *
    * @throws InvalidRequestException if the job is canceled, or this call is nested in another one
    *     for the same job
@@ -104,7 +113,50 @@ public final class SyncJob implements AutoCloseable {
       throws E, InterruptedException {
     Arguments.require("block", block);
     begun = true;
-    return ResumedRun.ofJob(fanOuts, block).call();
+    return ResumedRun.ofBlock(fanOuts, keepsPartial, block).call();
+  }
+
+  /** Like {@link #resume}, for a command. This is only for {@code sync-diag}. */
+  @SuppressWarnings("exports")
+  public void resumeCommand(ProgramCommand command) throws CommandFailure, InterruptedException {
+    begun = true;
+    ResumedRun.ofCommand(fanOuts, command).call();
+  }
+
+  /**
+   * Makes {@link #resume} keep what an earlier run has returned with, instead of filling its gaps.
+   * Use it where a repeated request has to get the same answer:
+   *
+   * <pre>{@code
+   * try (SyncJob job = sync.job("request-42")) {
+   *   Gathered<Integer> found = job.keepPartial().resume(lead ->
+   *       job.fanOut("lengths", List.of("solar", "tides", "wind"), Integer.class, (me, topic) -> topic.length())
+   *           .atLeast(2)
+   *           .await());
+   * }
+   * }</pre>
+   *
+   * <p>A block that returns has accepted all failures that it has received, so they are replayed
+   * like results. New steps, changed inputs and the workers that {@link #redo} names still run, and
+   * so does whatever has failed in a run that did not return. To fill the gaps after all, call
+   * {@link #reopen(String)}, or {@code resume} on another object for the same job.
+   *
+   * @return this object, whose later calls of {@code resume} all keep partial results
+   */
+  public SyncJob keepPartial() {
+    keepsPartial = true;
+    return this;
+  }
+
+  /**
+   * Reads how the job stands, in any process, even after {@link #close}. This reads only this job,
+   * and writes nothing.
+   *
+   * @return empty if nothing has happened in the job, or it has expired
+   * @throws io.agentsync.model.StoreException if part of the job cannot be read
+   */
+  public Optional<JobStatus> status() {
+    return lasting.admin().jobs().status();
   }
 
   /**

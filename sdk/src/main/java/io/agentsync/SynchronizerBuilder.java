@@ -11,6 +11,7 @@ import io.agentsync.model.StoreException;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.Timeouts;
 import io.agentsync.model.report.Audience;
+import io.agentsync.model.text.Programs;
 import io.agentsync.model.text.Scope;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -258,6 +259,10 @@ public final class SynchronizerBuilder {
 
   String jobVariable() {
     return environment.getOrDefault(RunName.JOB_VARIABLE, "");
+  }
+
+  String resumeVariable() {
+    return environment.getOrDefault(Programs.VARIABLE, "");
   }
 
   boolean sampling() {

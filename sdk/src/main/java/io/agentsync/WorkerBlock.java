@@ -44,9 +44,19 @@ record WorkerBlock(
   /** The agent is still registered when it delivers, so that no lead finds it gone before that. */
   <E extends Exception> Delivery run(Work<E> block) throws E, InterruptedException {
     Delivery start = gathers.start(gatherId, worker);
-    return isUnneeded(start) || start.status() == Delivery.Status.ALREADY_DELIVERED
-        ? logged(start)
-        : logged(runStarted(block));
+    if (isUnneeded(start) || start.status() == Delivery.Status.ALREADY_DELIVERED) {
+      return ResumedJobs.expectsReplays(gathers.synchronizer) ? start : logged(start);
+    }
+    WorkerFailure accepted = acceptedFailure().orElse(null);
+    return logged(
+        accepted == null ? runStarted(block) : gathers.courier(gatherId, worker).fail(accepted));
+  }
+
+  private Optional<WorkerFailure> acceptedFailure() {
+    if (gathers.program().filter(it -> it.keepsPartial).isEmpty()) {
+      return Optional.empty();
+    }
+    return gathers.synchronizer.admin().gather(gatherId).map(it -> it.accepted().get(worker));
   }
 
   /** Does the same for a worker whose start has been recorded. */

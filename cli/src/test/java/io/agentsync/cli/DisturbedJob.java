@@ -157,7 +157,7 @@ final class DisturbedJob implements AutoCloseable {
   void newQuestionWithAnotherTopic() throws Exception {
     assertFinishes(start());
     question = "Is it coal, solar or wind?";
-    if (language == Language.GATHER) {
+    if (language.usesGather()) {
       // The workers of the subcommand gather cannot change after its success.
       Ran refused = start().ended();
       assertThat(refused.code()).as("the exit code with other workers").isNotZero();
@@ -170,7 +170,7 @@ final class DisturbedJob implements AutoCloseable {
     assertFinishes(start());
   }
 
-  /** In Java, duplicates share the outcome. A script's duplicate may be refused, and is rerun. */
+  /** Under {@code resume}, duplicates share the outcome. Others may be refused, and are rerun. */
   void tenStarts() throws Exception {
     List<Run> runs = new ArrayList<>();
     for (int i = 0; i < 10; i++) {
@@ -178,7 +178,7 @@ final class DisturbedJob implements AutoCloseable {
     }
     List<Ran> refused = new ArrayList<>();
     for (Run run : runs) {
-      if (language == Language.JAVA || run.ended().code() == 0) {
+      if (language != Language.GATHER || run.ended().code() == 0) {
         assertFinishes(run);
       } else {
         refused.add(run.ended());
@@ -213,7 +213,7 @@ final class DisturbedJob implements AutoCloseable {
    * The timeout leaves a busy machine time for the stage, which in a script may start four JVMs.
    */
   private void shortenTimeout(Stage stage) {
-    boolean startsJvms = language == Language.GATHER && stage == Stage.FINDINGS;
+    boolean startsJvms = language.usesGather() && stage == Stage.FINDINGS;
     processes.setTimeout(stage.timeoutVariable, Duration.ofSeconds(startsJvms ? 30 : 12));
   }
 

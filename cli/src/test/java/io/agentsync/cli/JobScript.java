@@ -98,6 +98,11 @@ final class JobScript implements AutoCloseable {
     return agent != null && agent.isRunning();
   }
 
+  /** Returns the name under which a running agent is known in the store. */
+  String nameOf(Scope scope, String name) {
+    return agent(scope, name).name();
+  }
+
   boolean isWaiting(Scope scope, String name) {
     return isRunning(scope, name) && agent(scope, name).call().isPresent();
   }
@@ -106,7 +111,7 @@ final class JobScript implements AutoCloseable {
     SituationStep step = SituationStep.parse(line).get(0);
     clock.pass(Duration.ofMillis(10));
     switch (step.word(0)) {
-      case "block", "subclass", "exec", "unregistered" ->
+      case "block", "subclass", "exec", "unregistered", "java", "shell" ->
           agents.put(new Member(scope, step.word(1)), start(scope, step));
       case "later" -> {
         clock.pass(duration(step.word(1)));
@@ -115,6 +120,7 @@ final class JobScript implements AutoCloseable {
         SituationMaker.until("the heartbeats are written", this::haveAllBeenHeard);
       }
       case "kill" -> kill();
+      case "mail" -> tool().run("stats", "--check", "--changes");
       case "shutdown" -> {
         close();
         service = open(Scope.NONE);
@@ -129,6 +135,7 @@ final class JobScript implements AutoCloseable {
           "force",
           "reopen",
           "resume",
+          "redo",
           "cancel" ->
           run(Tool.plus(step.arguments(), scope.arguments().toArray(String[]::new)));
       default -> order(scope, step);
@@ -145,21 +152,29 @@ final class JobScript implements AutoCloseable {
 
   private ScriptedAgent start(Scope scope, SituationStep step) {
     String name = step.word(1);
+    boolean waits = step.words().contains("waits");
     return switch (step.word(0)) {
       case "block" -> ScriptedAgent.block(service.in(scope), name, step.option("for"));
       case "subclass" -> ScriptedAgent.subclass(service.in(scope), name, step.option("for"));
       case "exec" -> ScriptedAgent.exec(() -> open(scope), name, step.option("for"));
+      case "java" -> ScriptedAgent.resume(service, scope.job().orElseThrow(), waits);
+      case "shell" -> ScriptedAgent.script(() -> open(scope), scope.job().orElseThrow(), waits);
       default -> ScriptedAgent.unregistered(() -> open(scope), name);
     };
   }
 
   private void order(Scope scope, SituationStep step) throws Exception {
     ScriptedAgent agent = agent(scope, step.word(0));
+    if (step.word(1).equals("begins")) {
+      agent.awaitBeginning();
+      return;
+    }
     if (!agent.isRunning()) {
       throw new IllegalStateException("the agent is not running: " + step);
     }
     switch (step.word(1)) {
       case "returns" -> agent.finish();
+      case "catches" -> agent.catchFailures();
       case "throws" -> agent.fail();
       case "stops" -> agent.stop();
       case "meets" ->

@@ -2,14 +2,18 @@ package io.agentsync.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.SyncJob;
 import io.agentsync.model.report.JobOutcome;
 import io.agentsync.model.text.Scope;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -74,6 +78,7 @@ class JobVerdictPropertyTest {
 
   private void play(JobScript script, Random random, List<String> steps) throws Exception {
     RandomJobSteps generator = new RandomJobSteps(script, random);
+    CutShortPrograms programs = new CutShortPrograms(script);
     for (int i = 1; i <= STEPS; i++) {
       Scope scope = generator.nextScope();
       String step = i == STEPS ? RandomJobSteps.PLAIN_CLEANUP : generator.next(scope);
@@ -82,11 +87,14 @@ class JobVerdictPropertyTest {
 
       steps.add("%s %s: %s".formatted(scope.noun(), scope.run().orElseThrow(), step));
       script.take(scope, step);
+      programs.note(scope, step);
 
       if (plainCleanup || random.nextInt(3) == 0) {
         Map<Scope, ListedJob> jobs = jobs(script.tool());
         assertThatFailedJobsHaveStayed(before, jobs);
         assertThatTheStoriesAgree(script.tool(), jobs);
+        assertThatTheStatusAgrees(script, jobs);
+        assertThatNoneIsCompleted(programs.jobs(), jobs);
         assertThatTheCheckAgrees(script.tool(), jobs);
         assertThatTheAdviceHelps(script);
       }
@@ -127,6 +135,53 @@ class JobVerdictPropertyTest {
               .as("outcome of %s in explain", name(scope))
               .isEqualTo(job.outcome());
         });
+  }
+
+  private static void assertThatTheStatusAgrees(JobScript script, Map<Scope, ListedJob> jobs) {
+    for (Scope scope : RandomJobSteps.JOBS) {
+      try (SyncJob job = script.service().job(scope.job().orElseThrow())) {
+        assertThat(job.status().map(it -> it.outcome().name().toLowerCase(Locale.ROOT)))
+            .as("status of %s", name(scope))
+            .isEqualTo(Optional.ofNullable(jobs.get(scope)).map(it -> it.outcome().toString()));
+      }
+    }
+  }
+
+  private static void assertThatNoneIsCompleted(Set<Scope> cutShort, Map<Scope, ListedJob> jobs) {
+    jobs.forEach(
+        (scope, job) -> {
+          if (cutShort.contains(scope)) {
+            assertThat(job.outcome())
+                .as("outcome of %s, whose program was cut short", name(scope))
+                .isNotIn(JobOutcome.GOOD, JobOutcome.PARTIAL);
+          }
+        });
+  }
+
+  /** Follows, from the steps alone, which jobs have only had programs that did not return. */
+  private static final class CutShortPrograms {
+    private final JobScript script;
+    private final Set<Scope> begun = new HashSet<>();
+    private final Set<Scope> others = new HashSet<>();
+
+    CutShortPrograms(JobScript script) {
+      this.script = script;
+    }
+
+    void note(Scope scope, String step) {
+      if (step.matches("(java|shell) boss")) {
+        begun.add(scope);
+      } else if (step.matches(
+          "(block|subclass|exec|unregistered) boss|boss returns|(poll|arrive) .*")) {
+        others.add(scope);
+      }
+    }
+
+    Set<Scope> jobs() {
+      Set<Scope> jobs = new HashSet<>(begun);
+      jobs.removeIf(it -> others.contains(it) || script.isRunning(it, "boss"));
+      return jobs;
+    }
   }
 
   /** Runs are left out, because their agents can be alarms of their own. */

@@ -148,6 +148,9 @@ class NinetyDaysTest {
   /** Handles the requests of a day, and returns its distinct failures. */
   private static List<String> work(ResearchService service, int day) throws Exception {
     List<String> failures = List.of();
+    // Each day has a rolling deployment, and not every client sends its request again.
+    service.isStoppedBetweenSteps(true);
+    service.isStoppedBetweenSteps(false);
     for (Unit unit : Unit.values()) {
       switch (day % CYCLE) {
         case 1 -> {

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 record PrintedAlarms(String text) {
 
   private static final Pattern ALARM =
-      Pattern.compile("(?m)^(?:New|sync-diag): (?:agent|sync point) ([\\w-]+)");
+      Pattern.compile("(?m)^(?:New|sync-diag): (?:agent|sync point) ([\\w-]+(?::lead)?)");
 
   static PrintedAlarms of(Tool.Ran ran) {
     return new PrintedAlarms(ran.out() + ran.err());

@@ -74,12 +74,13 @@ final class RandomJobSteps {
   private void addStepsOfLead(Scope scope, List<String> steps) {
     if (!script.isRunning(scope, "boss")) {
       add(steps, 10, any("block", "subclass", "exec", "unregistered") + " boss");
+      add(steps, scope.isJob() ? 10 : 0, any("java", "shell") + " boss");
       return;
     }
-    add(steps, 6, "boss " + any("returns", "throws", "stops"));
+    add(steps, 6, "boss " + any("returns", "throws", "stops", "catches"));
     if (!script.isWaiting(scope, "boss")) {
       add(steps, 12, "boss gathers " + plan + any("", " within 10m"));
-      add(steps, 2, "boss meets draft boss,critic");
+      add(steps, 2, "boss meets draft %s,critic".formatted(script.nameOf(scope, "boss")));
     }
   }
 

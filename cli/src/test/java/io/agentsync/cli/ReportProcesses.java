@@ -27,7 +27,13 @@ final class ReportProcesses implements AutoCloseable {
     JAVA,
     SHELL,
     /** The shell, with {@code exec} and {@code gather} in place of {@code fanout}. */
-    GATHER;
+    GATHER,
+    /** The same, started with {@code resume -- COMMAND}. */
+    WRAPPED;
+
+    boolean usesGather() {
+      return this == GATHER || this == WRAPPED;
+    }
 
     String command() {
       return "report-in-" + name().toLowerCase(Locale.ROOT);
@@ -65,6 +71,13 @@ final class ReportProcesses implements AutoCloseable {
     script(
         bin.resolve(Language.GATHER.command()),
         List.of(Page.ROOT + "/cli/src/test/resources/report-with-gather.sh"));
+    script(
+        bin.resolve(Language.WRAPPED.command()),
+        List.of(
+            "sh",
+            "-c",
+            "exec sync-diag resume --job \"$1\" -- \"$0\" \"$@\"",
+            Language.GATHER.command()));
     script(bin.resolve("sync-diag"), Tool.java(Main.class.getName()));
   }
 

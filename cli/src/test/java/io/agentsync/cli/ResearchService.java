@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.Agent;
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.SyncJob;
 import io.agentsync.model.Durability;
 import io.agentsync.model.GatherFailedException;
 import io.agentsync.model.ManualTime;
@@ -53,6 +54,30 @@ final class ResearchService implements AutoCloseable {
   /** Starts a request. They are named task1, task2 and so on. */
   Request next(Unit unit) {
     return request(unit, "task" + ++requests);
+  }
+
+  /** Runs a request under {@code resume}. A deployment stops it between its two steps. */
+  void isStoppedBetweenSteps(boolean comesAgain) throws Exception {
+    String id = "task" + ++requests;
+    assertThatThrownBy(() -> program(id, true)).isInstanceOf(InterruptedException.class);
+    if (comesAgain) {
+      program(id, false);
+    }
+  }
+
+  private void program(String id, boolean stopped) throws InterruptedException {
+    time.advance(Duration.ofSeconds(1));
+    Duration limit = Duration.ofMinutes(1);
+    try (SyncJob job = sync.job(id)) {
+      job.resume(
+          lead -> {
+            String plan = job.step("plan", "energy", String.class, limit, (me, it) -> it);
+            if (stopped) {
+              throw new InterruptedException();
+            }
+            return job.step("summary", plan, String.class, limit, (me, it) -> it);
+          });
+    }
   }
 
   Request request(Unit unit, String id) {

@@ -69,6 +69,14 @@ class ResumeCommandTest {
   }
 
   @Test
+  void aCommandNeedsTheSeparator() {
+    Ran ran = run("resume true");
+
+    assertThat(ran.err()).contains("sync-diag resume -- true");
+    assertThat(ran.code()).isEqualTo(2);
+  }
+
+  @Test
   void job05_aCanceledJobExitsWith1() {
     oneOfTwoFails();
     run("cancel");

@@ -108,8 +108,7 @@ class RunningAgainTest {
   private static List<Row> rowsOf(Language language) {
     List<Row> rows = new ArrayList<>();
     // The other stages are the same in both scripts.
-    List<Stage> stages =
-        language == Language.GATHER ? List.of(Stage.FINDINGS) : List.of(Stage.values());
+    List<Stage> stages = language.usesGather() ? List.of(Stage.FINDINGS) : List.of(Stage.values());
     for (Stage stage : stages) {
       rows.add(row(language, "error in " + stage, job -> job.error(stage)));
       rows.add(row(language, "hang in " + stage, job -> job.hang(stage)));
@@ -145,6 +144,7 @@ class RunningAgainTest {
     List<Row> all = new ArrayList<>(rowsOf(Language.JAVA));
     all.addAll(rowsOf(Language.SHELL));
     all.addAll(rowsOf(Language.GATHER));
+    all.addAll(rowsOf(Language.WRAPPED));
     List<Row> rows = new ArrayList<>();
     for (String pattern : patterns) {
       List<Row> matching = all.stream().filter(it -> it.name().matches(pattern)).toList();

@@ -3,7 +3,10 @@ package io.agentsync.cli;
 import io.agentsync.Agent;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.Gathering;
+import io.agentsync.SyncJob;
 import io.agentsync.SynchronizedAgent;
+import io.agentsync.admin.CommandFailure;
+import io.agentsync.admin.ProgramCommand;
 import io.agentsync.model.Delivery;
 import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.GatherFailedException;
@@ -11,8 +14,10 @@ import io.agentsync.model.Gathered;
 import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.WorkerFailure;
+import io.agentsync.model.report.ReopenReport;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -24,6 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +47,7 @@ final class ScriptedAgent {
   private final CompletableFuture<Thread> begun = new CompletableFuture<>();
   private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
   private volatile @Nullable Means means;
+  private volatile boolean catches;
   private volatile Optional<CompletableFuture<?>> call = Optional.empty();
 
   private interface Order {
@@ -98,6 +105,67 @@ final class ScriptedAgent {
           }
         };
     return agent.launch(subclass::execute);
+  }
+
+  /**
+   * A Java program under {@code resume}.
+   *
+   * @param duplicate whether it has to wait for another copy, so that it does not begin yet
+   */
+  static ScriptedAgent resume(AgentSynchronizer sync, String job, boolean duplicate) {
+    ScriptedAgent agent = new ScriptedAgent();
+    return agent.launch(
+        duplicate,
+        () -> {
+          try (SyncJob own = sync.job(job)) {
+            return own.resume(me -> agent.obeyAs(me, own.synchronizer()));
+          }
+        });
+  }
+
+  /** A script under {@code sync-diag resume}, whose waits are made by other processes. */
+  static ScriptedAgent script(Supplier<AgentSynchronizer> sessions, String job, boolean duplicate) {
+    ScriptedAgent agent = new ScriptedAgent();
+    return agent.launch(
+        duplicate,
+        () -> {
+          try (AgentSynchronizer tool = sessions.get();
+              SyncJob own = tool.job(job)) {
+            own.resumeCommand(agent.new Script(tool, sessions));
+            return 0;
+          }
+        });
+  }
+
+  private final class Script implements ProgramCommand {
+    private final AgentSynchronizer tool;
+    private final Supplier<AgentSynchronizer> sessions;
+
+    Script(AgentSynchronizer tool, Supplier<AgentSynchronizer> sessions) {
+      this.tool = tool;
+      this.sessions = sessions;
+    }
+
+    @Override
+    public void waitsFor(String process) {}
+
+    @Override
+    public void prepared(ReopenReport report) {}
+
+    @Override
+    public void run(String agent) throws CommandFailure, InterruptedException {
+      try (AgentSynchronizer waits = sessions.get()) {
+        obeyInSession(waits, agent, tool);
+      } catch (InterruptedException e) {
+        throw e;
+      } catch (Exception e) {
+        int code = e instanceof IOException ? 3 : 1;
+        throw new CommandFailure(
+            WorkerFailure.exited(code, "exited with code " + code),
+            ErrorDetail.STDERR_NOT_KEPT,
+            Optional.empty());
+      }
+    }
   }
 
   /** Code that takes part in waits without registering. */
@@ -182,6 +250,10 @@ final class ScriptedAgent {
   }
 
   private ScriptedAgent launch(Callable<?> life) {
+    return launch(false, life);
+  }
+
+  private ScriptedAgent launch(boolean waitsForAnother, Callable<?> life) {
     Thread thread =
         new Thread(
             () -> {
@@ -195,8 +267,24 @@ final class ScriptedAgent {
             });
     thread.setDaemon(true);
     thread.start();
-    await(CompletableFuture.anyOf(begun, ended));
+    if (waitsForAnother) {
+      awaitDuplicate(thread);
+    } else {
+      awaitBeginning();
+    }
     return this;
+  }
+
+  private static void awaitDuplicate(Thread thread) {
+    while (thread.isAlive()
+        && Arrays.stream(thread.getStackTrace())
+            .noneMatch(it -> it.getMethodName().equals("pauseInterruptibly"))) {
+      LockSupport.parkNanos(1_000_000);
+    }
+  }
+
+  void awaitBeginning() {
+    await(CompletableFuture.anyOf(begun, ended));
   }
 
   /** Works as a worker of a fan-out, on the fan-out's thread. */
@@ -270,13 +358,20 @@ final class ScriptedAgent {
     tell(() -> call = Optional.of(wait.get()));
   }
 
+  /** Makes the agent continue after a failed wait. */
+  void catchFailures() {
+    catches = true;
+  }
+
   /** Continues after a wait, or ends with its exception. */
   void takeOutcome() {
     tell(
         () -> {
           try {
             Object outcome = call.orElseThrow().get();
-            if (outcome instanceof SyncResult result) {
+            if (catches) {
+              call = Optional.empty();
+            } else if (outcome instanceof SyncResult result) {
               result.orThrow();
             } else if (outcome instanceof Gathered<?> gathered && !gathered.success()) {
               throw new GatherFailedException(gathered, "");

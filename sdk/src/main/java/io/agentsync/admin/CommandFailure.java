@@ -4,7 +4,10 @@ import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.WorkerFailure;
 import java.util.Optional;
 
-/** The failure of a command in a {@link CommandBatch}. It is delivered as it is, and not logged. */
+/**
+ * A failure that is already in words, such as that of a command in a {@link CommandBatch}. It is
+ * recorded as it is, and not logged.
+ */
 public final class CommandFailure extends Exception {
   private static final long serialVersionUID = 1;
 

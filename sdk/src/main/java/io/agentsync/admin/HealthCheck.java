@@ -17,6 +17,7 @@ import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.HealthProblem.Kind;
 import io.agentsync.model.report.Incident;
+import io.agentsync.model.report.LeftBehind;
 import io.agentsync.model.report.SameReason;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.Survey;
@@ -70,15 +71,17 @@ public record HealthCheck(Optional<Duration> warnAfter, Optional<Duration> failA
       List<Explanation> causes,
       List<HealthProblem> findings,
       List<AgentTrouble> agents) {
+    LeftBehind leftBehind = new LeftBehind(agents);
     List<Explanation> alarms =
-        Explanation.stillRelevant(causes, waits).stream()
+        leftBehind.others(Explanation.stillRelevant(causes, waits)).stream()
             .filter(it -> severity(it.cause()) != Severity.INFO)
             .toList();
     Map<ScopedName, WaitStatus> byName = new HashMap<>();
     waits.forEach(it -> byName.put(it.name(), it));
     Stream<Incident> ofWaits =
         Stream.concat(
-                alarms.stream().map(it -> ofCause(it, severity(it.cause()))), findings.stream())
+                alarms.stream().map(it -> ofCause(it, severity(it.cause()))),
+                findings.stream().filter(it -> !leftBehind.contains(it.scope(), it.ids())))
             .map(it -> Incidents.ofWaits(it, byName));
     return Stream.concat(ofWaits, unexplained(agents, alarms).map(Incidents::ofAgent)).toList();
   }
@@ -87,7 +90,8 @@ public record HealthCheck(Optional<Duration> warnAfter, Optional<Duration> failA
   public static List<AgentTrouble> failedAgents(Diagnoses found) {
     return unexplained(
             found.agents(),
-            found.explanations().stream().filter(it -> it.cause().urgent()).toList())
+            new LeftBehind(found.agents())
+                .others(found.explanations()).stream().filter(it -> it.cause().urgent()).toList())
         .filter(it -> it.concern() == Concern.FAILS_ITS_JOB)
         .toList();
   }

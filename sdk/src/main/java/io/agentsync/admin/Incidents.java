@@ -42,10 +42,15 @@ final class Incidents {
     }
     Set<String> marks =
         waits.stream()
-            .map(it -> it.name().label() + " #" + it.decisiveGeneration())
+            .map(it -> mark(it.name(), it.decisiveGeneration()))
             .collect(Collectors.toSet());
     return new Incident(
         problem, problem.scope(), marks, signs(problem, waits), problem.failedAt(), errors);
+  }
+
+  /** Returns the key of a generation, which is part of the state file's format. */
+  static String mark(ScopedName wait, long generation) {
+    return wait.label() + " #" + generation;
   }
 
   /** These keys are part of the state file's format. */

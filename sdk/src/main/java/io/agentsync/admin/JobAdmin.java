@@ -11,6 +11,7 @@ import io.agentsync.internal.inspect.jobs.JobCanceling;
 import io.agentsync.internal.inspect.jobs.JobReopening;
 import io.agentsync.internal.inspect.jobs.JobResuming;
 import io.agentsync.internal.inspect.jobs.JobStages;
+import io.agentsync.internal.inspect.jobs.LeftoverGathers;
 import io.agentsync.internal.naming.InputDigest;
 import io.agentsync.internal.naming.StoredNames;
 import io.agentsync.internal.naming.WorkerNames;
@@ -186,13 +187,15 @@ public final class JobAdmin {
    * @throws InvalidRequestException if the job is canceled
    */
   public ReopenReport resume() throws InterruptedException {
-    return resume(Optional.empty());
+    return resume(Retry.RESUMED, Optional.empty(), new LeftoverGathers());
   }
 
   /** Like the other form, for only one gather if that is given. It need not exist. */
-  public ReopenReport resume(Optional<String> gatherId) throws InterruptedException {
+  @SuppressWarnings("exports")
+  public ReopenReport resume(Retry purpose, Optional<String> gatherId, LeftoverGathers leftovers)
+      throws InterruptedException {
     requireNotCanceled("resumed");
-    return resuming.resume(gatherId);
+    return resuming.resume(purpose, gatherId, leftovers);
   }
 
   /** Returns whether the previous holder of an agent's name has died or was stopped. */

@@ -2,6 +2,7 @@ package io.agentsync.admin;
 
 import io.agentsync.model.report.AgentTrouble;
 import io.agentsync.model.report.Incident;
+import io.agentsync.model.report.ScopedName;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -97,7 +98,15 @@ public final class ReportedReasons {
   public void noteEnded(List<AgentTrouble> agents) {
     agents.stream()
         .filter(it -> it.endedAt().isPresent() && it.worksIn().run().isPresent())
-        .forEach(it -> counted.put(it.mark(), now));
+        .forEach(
+            it -> {
+              counted.put(it.mark(), now);
+              it.leftBehind()
+                  .forEach(
+                      (id, generation) ->
+                          counted.put(
+                              Incidents.mark(new ScopedName(id, it.worksIn()), generation), now));
+            });
   }
 
   /** Counts new incidents, and returns those to report, each the latest of its kind. */

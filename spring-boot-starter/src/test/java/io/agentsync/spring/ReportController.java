@@ -52,7 +52,7 @@ class ReportController {
     }
     try (SyncJob job = sync.job(id)) {
       try {
-        return ResponseEntity.ok(job.resume(lead -> write(job, question)));
+        return ResponseEntity.ok(job.keepPartial().resume(lead -> write(job, question)));
       } catch (GatherFailedException | InvalidRequestException e) {
         if (job.isCanceled()) {
           return ResponseEntity.status(409).body("The report was canceled. Use a new key.");
@@ -63,7 +63,7 @@ class ReportController {
     }
   }
 
-  private String write(SyncJob job, String question) throws InterruptedException {
+  String write(SyncJob job, String question) throws InterruptedException {
     Plan plan = job.step("plan", question, Plan.class, CALL, (me, q) -> analyst.plan(q));
     Gathered<Finding> found =
         job.fanOut("findings", plan.topics(), Finding.class, (me, topic) -> analyst.research(topic))

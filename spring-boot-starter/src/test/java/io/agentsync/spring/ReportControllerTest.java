@@ -39,7 +39,11 @@ class ReportControllerTest {
   @BeforeAll
   static void start() {
     context =
-        Applications.of(Application.class, ReportController.class, FakeAnalyst.class)
+        Applications.of(
+                Application.class,
+                ReportController.class,
+                BackgroundController.class,
+                FakeAnalyst.class)
             .web(WebApplicationType.SERVLET)
             .run(
                 "--agent-sync.result-mapper=application",
@@ -111,6 +115,41 @@ class ReportControllerTest {
     assertThat(analyst.traces).hasSize(4).containsOnly(analyst.traces.get(0)).doesNotContainNull();
   }
 
+  @Test
+  void anAcceptedJobCanBeAskedForAndCanceledImmediately() throws Exception {
+    assertThat(send("PUT", "accepted", "endless").statusCode()).isEqualTo(202);
+
+    assertThat(send("GET", "accepted/status", "").body()).contains("RUNNING");
+    assertThat(send("DELETE", "accepted", "").statusCode()).isEqualTo(200);
+    assertThat(send("GET", "accepted/status", "").body()).contains("CANCELED");
+  }
+
+  @Test
+  void theReportOfAnAcceptedJobCanBeReadLater() throws Exception {
+    send("PUT", "later", "solar wind");
+    // A duplicate returns when the first request has ended.
+    post("later", "solar wind").get();
+
+    assertThat(send("GET", "later/status", "").body()).contains("COMPLETED", "findings");
+    assertThat(send("GET", "later", "").body()).isEqualTo("On solar. On wind");
+  }
+
+  @Test
+  void anUnknownJobHasNoStatus() throws Exception {
+    assertThat(send("GET", "unknown/status", "").statusCode()).isEqualTo(404);
+  }
+
+  private static HttpResponse<String> send(String method, String path, String body)
+      throws Exception {
+    String port = context.getEnvironment().getRequiredProperty("local.server.port");
+    return CLIENT.send(
+        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/reports/" + path))
+            .header("Content-Type", "text/plain")
+            .method(method, HttpRequest.BodyPublishers.ofString(body))
+            .build(),
+        HttpResponse.BodyHandlers.ofString());
+  }
+
   private static CompletableFuture<HttpResponse<String>> post(String key, String question) {
     String port = context.getEnvironment().getRequiredProperty("local.server.port");
     return CLIENT.sendAsync(
@@ -133,7 +172,10 @@ class ReportControllerTest {
     volatile boolean recovered;
 
     @Override
-    public Plan plan(String question) {
+    public Plan plan(String question) throws InterruptedException {
+      if (question.equals("endless")) {
+        new CountDownLatch(1).await();
+      }
       note("plan");
       return new Plan(List.of(question.split(" ", -1)));
     }

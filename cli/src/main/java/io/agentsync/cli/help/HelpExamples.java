@@ -12,7 +12,7 @@ final class HelpExamples {
       """
       export AGENT_SYNC_JOB=j1                                  Name the job
       sync-diag fanout notes --files *.txt -- ./work            Run ./work for each file
-      sync-diag resume                                          Retry the failed steps
+      sync-diag resume -- ./work                                Run it, or continue it
       sync-diag step plan --timeout 2m -- ./plan                Run ./plan only once
       sync-diag sync build --agent a --with b --timeout 5m      As a, wait for b
       sync-diag --diagnose                                      What is stuck? Why?
@@ -86,9 +86,9 @@ final class HelpExamples {
       sync-diag fanout summaries --job j1 --files *.txt -- ./summarize
       Run one command for each line, eight at a time, and save one file for each
       sync-diag fanout pages --job j1 -P 8 --results-dir pages -- ./work {} <urls.txt
-      At the top of a script, prepare the job j1 for this run
-      sync-diag resume --job j1
-      Also show the state of each gather, as JSON
+      Run a script as the job j1, or continue where its last run has ended
+      sync-diag resume --job j1 -- ./work
+      Only prepare the job, and show the state of each gather as JSON
       sync-diag resume --job j1 --json
       Preview the effect
       sync-diag cancel --job j1 --dry-run

@@ -19,6 +19,7 @@ import io.agentsync.model.report.Diagnoses;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.Incident;
+import io.agentsync.model.report.LeftBehind;
 import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.time.Instant;
@@ -75,7 +76,10 @@ final class NewProblems {
     ReportedReasons failures = new ReportedReasons(before, now);
     // The check ignores a change of kind, and the failure of a wait whose cause it has reported.
     Set<Cause> newCauses = Collections.newSetFromMap(new IdentityHashMap<>());
-    newCauses.addAll(Explanation.causes(causes.amongExplanations(found.explanations(), now)));
+    newCauses.addAll(
+        Explanation.causes(
+            causes.amongExplanations(
+                new LeftBehind(found.agents()).others(found.explanations()), now)));
     List<Notice> others = new ArrayList<>();
     for (Incident each :
         new HealthCheck(Optional.empty(), Optional.empty(), now).incidents(found)) {

@@ -3,8 +3,10 @@ package io.agentsync.cli.render;
 import io.agentsync.cli.text.TextWidth;
 import io.agentsync.model.report.JobSummary;
 import io.agentsync.model.text.FanOutNames;
+import io.agentsync.model.text.Programs;
 import io.agentsync.model.text.Scope;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Makes room for the message of an exception where there is only one line for it. */
@@ -22,7 +24,9 @@ public final class BriefErrors {
   /** Returns the fullest form of a reason that fits. The error's own message is the last to go. */
   static String fitting(JobSummary.Why why, Scope scope, int columns) {
     String text = withoutPackages(ShortScopes.inText(why.message(), scope, why.agents()));
-    if (TextWidth.of(text) > columns && !why.agents().isEmpty()) {
+    if (TextWidth.of(text) > columns && why.agents().equals(Set.of(Programs.AGENT))) {
+      text = why.error().isEmpty() ? text : withoutPackages(why.error());
+    } else if (TextWidth.of(text) > columns && !why.agents().isEmpty()) {
       List<String> agents = why.agents().stream().map(scope::shortName).toList();
       text =
           why.error().isEmpty()

@@ -158,10 +158,13 @@ record JobsText(JobList list, ShortScopes ids, Instant now, TextStyle style) {
         && TextWidth.of(why(job, WIDTH_OF_PIPE)) < width();
   }
 
-  /** The most frequent reason for a partial outcome is shown even if there are many failures. */
+  /** The most frequent reason for another outcome is shown even if there are many failures. */
   private List<String> reasons() {
     List<List<JobSummary>> failed = list.reasons(JobOutcome.FAILED);
-    List<List<JobSummary>> partial = list.reasons(JobOutcome.PARTIAL);
+    List<List<JobSummary>> partial =
+        Stream.of(JobOutcome.PARTIAL, JobOutcome.ABANDONED)
+            .flatMap(it -> list.reasons(it).stream())
+            .toList();
     List<List<JobSummary>> shown =
         Stream.concat(
                 failed.stream().limit(partial.isEmpty() ? MOST_REASONS + 1 : MOST_REASONS),
@@ -177,7 +180,7 @@ record JobsText(JobList list, ShortScopes ids, Instant now, TextStyle style) {
           " ".repeat(2 + digits - number.length())
               + number
               + style.times()
-              + (latest.outcome() == JobOutcome.PARTIAL ? "partial: " : "");
+              + (latest.outcome() == JobOutcome.FAILED ? "" : latest.outcome() + ": ");
       String end =
           " ("
               + (same.size() > 1 ? "latest " : "")
@@ -191,7 +194,7 @@ record JobsText(JobList list, ShortScopes ids, Instant now, TextStyle style) {
     if (rest > 0) {
       lines.addAll(
           hint(
-              "For %s, add --outcome failed,partial."
+              "For %s, add --outcome failed,partial,abandoned."
                   .formatted(Phrases.count(rest, "more reason"))));
     }
     return lines;

@@ -8,6 +8,7 @@ import io.agentsync.model.report.ReopenReport;
 import io.agentsync.model.text.Phrases;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
@@ -65,8 +66,23 @@ public record ReopenSummary(String store, ReopenReport report, UnaryOperator<Str
     return lines;
   }
 
+  /** Says which results a run can reuse, if there are any. */
+  public Optional<String> stored() {
+    List<ReopenReport.Item> stages = report.gathers().stream().filter(it -> it.kept() > 0).toList();
+    if (stages.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "resuming job %s with %s of %s"
+            .formatted(
+                report.job(),
+                Phrases.count(
+                    stages.stream().mapToInt(ReopenReport.Item::kept).sum(), "stored result"),
+                Phrases.some(stages.stream().map(ReopenReport.Item::id).toList())));
+  }
+
   private String sentence(ReopenReport.Item gather) {
-    String results = Phrases.count(gather.succeeded().size(), "result");
+    String results = Phrases.count(gather.kept(), "result");
     String remaining =
         gather.remaining().isEmpty()
             ? ""

@@ -171,9 +171,16 @@ public final class CommandRun {
 
   /** Suggests another command if the program was not found, and looks like a whole command line. */
   public void explainShellSyntax(CommandSpec spec, List<String> command) {
+    if (started.isDone()) {
+      explainShellSyntax(call, spec, command, started.join().exitValue());
+    }
+  }
+
+  /** Does the same for any command that has exited. */
+  public static void explainShellSyntax(
+      Invocation call, CommandSpec spec, List<String> command, int exitCode) {
     String program = command.get(0);
-    if (started.isDone()
-        && started.join().exitValue() == ExitCodes.NOT_FOUND
+    if (exitCode == ExitCodes.NOT_FOUND
         && command.size() == 1
         && program.contains(" ")
         && !new File(program).exists()) {

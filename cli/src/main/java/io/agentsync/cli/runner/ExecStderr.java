@@ -1,5 +1,6 @@
 package io.agentsync.cli.runner;
 
+import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.ErrorDetail;
@@ -32,6 +33,19 @@ public final class ExecStderr implements AutoCloseable {
   public ExecStderr(Invocation call, Supplier<String> output) {
     this.call = call;
     this.output = output;
+  }
+
+  /**
+   * Decides whether to keep standard error, given the two options. Someone may be working with a
+   * command in a terminal, and a pipe would change its behavior.
+   */
+  public static boolean isKept(Invocation call, boolean keep, boolean noKeep, boolean worker) {
+    if (keep && noKeep) {
+      throw CommandException.usage(
+          "--keep-stderr conflicts with --no-keep-stderr; use only one of them");
+    }
+    boolean byDefault = call.scope().isJob() && (worker || !call.console().errIsTerminal());
+    return keep || (byDefault && !noKeep);
   }
 
   /** Takes over the standard error of a command that is about to start, if that is possible. */

@@ -302,7 +302,8 @@ public final class AgentRecordCodec {
                   failure.text("error"),
                   failure.optionalText("run"),
                   failure.optionalText("passedOn"),
-                  ErrorDetailCodec.read(failure)));
+                  ErrorDetailCodec.read(failure),
+                  failure.optionalFlag("command")));
     } catch (DamagedRecordException e) {
       return Optional.empty();
     }
@@ -312,7 +313,7 @@ public final class AgentRecordCodec {
     out.begin("failure").put("error", it.error()).put("run", it.run());
     out.put("passedOn", it.passedOn());
     ErrorDetailCodec.write(out, it.detail());
-    out.end();
+    out.putIfTrue("command", it.ofCommand()).end();
   }
 
   private static Optional<AgentProcess> process(FieldReader in) throws DamagedRecordException {

@@ -12,6 +12,7 @@ import io.agentsync.model.text.StoredPayload;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -278,6 +279,16 @@ abstract class FieldReader {
       }
     }
     throw new DamagedRecordException("has an unknown value in \"" + name + "\"");
+  }
+
+  /**
+   * Reads a field that earlier versions ignore. An unknown value must not invalidate the record, or
+   * the versions would disagree about its effect.
+   */
+  <E extends Enum<E>> Optional<E> lenientConstant(String name, E[] all)
+      throws DamagedRecordException {
+    Object said = find(name);
+    return Arrays.stream(all).filter(it -> it.name().equals(said)).findFirst();
   }
 
   @Nullable FieldReader findObject(String name) throws DamagedRecordException {

@@ -76,7 +76,8 @@ public final class GatherRecordCodec {
       case "evidence" ->
           new Evidence(in.id("op"), in.agent("agent"), CauseCodec.read(in), in.moment());
       case "collect" -> new Collect(in.id("op"), attempt(in), in.agent("agent"), in.moment());
-      case "discard" -> new Discard(in.id("op"), in.id("after"), in.moment());
+      case "discard" ->
+          new Discard(in.id("op"), in.id("after"), in.optionalFlag("unused"), in.moment());
       case "giveup" -> new GiveUp(in.id("op"), in.agent("agent"), in.id("delivery"), in.moment());
       case "reopen" ->
           new Reopen(
@@ -85,6 +86,7 @@ public final class GatherRecordCodec {
               in.optionalId("after"),
               in.text("actor"),
               in.optionalAgents("drop"),
+              in.lenientConstant("why", Reopen.Why.values()).orElse(Reopen.Why.REQUESTED),
               in.moment());
       default -> throw new DamagedRecordException("is of an unknown kind");
     };
@@ -184,12 +186,15 @@ public final class GatherRecordCodec {
     } else if (record instanceof Collect it) {
       begin(out, "collect", it, it.attempt()).put("agent", it.agent());
     } else if (record instanceof Discard it) {
-      begin(out, "discard", it).put("after", it.after());
+      begin(out, "discard", it).put("after", it.after()).putIfTrue("unused", it.unused());
     } else if (record instanceof GiveUp it) {
       begin(out, "giveup", it).put("agent", it.agent()).put("delivery", it.failure());
     } else if (record instanceof Reopen it) {
       begin(out, "reopen", it, it.attempt()).put("after", it.after()).put("actor", it.actor());
       out.putIfAny("drop", it.dropped());
+      if (it.why() != Reopen.Why.REQUESTED) {
+        out.put("why", it.why().name());
+      }
     }
     out.at(record.at());
     if (record instanceof Deliver it) {

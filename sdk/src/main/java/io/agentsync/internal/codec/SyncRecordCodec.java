@@ -3,6 +3,7 @@ package io.agentsync.internal.codec;
 import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.internal.syncpoint.CauseFacts.Fact;
 import io.agentsync.internal.syncpoint.CauseFacts.Wait;
+import io.agentsync.internal.syncpoint.Dismissal;
 import io.agentsync.internal.syncpoint.ExpectedSpec;
 import io.agentsync.internal.syncpoint.GatherRecord;
 import io.agentsync.internal.syncpoint.GatherRecord.Deliver;
@@ -10,6 +11,7 @@ import io.agentsync.internal.syncpoint.SyncRecord;
 import io.agentsync.internal.syncpoint.SyncRecord.Abort;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.internal.syncpoint.SyncRecord.Declare;
+import io.agentsync.internal.syncpoint.SyncRecord.Dismiss;
 import io.agentsync.internal.syncpoint.SyncRecord.Ended;
 import io.agentsync.internal.syncpoint.SyncRecord.Excuse;
 import io.agentsync.internal.syncpoint.SyncRecord.Extend;
@@ -216,16 +218,7 @@ public final class SyncRecordCodec {
               in.text("reason"),
               CauseCodec.read(in),
               in.moment());
-      case "abort" ->
-          new Abort(
-              in.id("op"),
-              in.positive("generation"),
-              in.id("nonce"),
-              in.text("actor"),
-              in.optionalText("reason"),
-              in.ids("claims"),
-              CauseCodec.read(in),
-              in.moment());
+      case "abort" -> abort(in);
       case "force" ->
           new Force(
               in.id("op"),
@@ -311,6 +304,9 @@ public final class SyncRecordCodec {
       begin(out, "abort", it.op(), it.generation(), it.nonce());
       out.put("actor", it.actor()).put("reason", it.reason()).putIfAny("claims", it.claims());
       CauseCodec.write(out, it.cause()).at(it.at());
+    } else if (record instanceof Dismiss it) {
+      begin(out, "abort", it.op(), it.generation(), it.nonce());
+      out.put("actor", "resume").at(it.at()).put("dismissed", it.how().name());
     } else if (record instanceof Force it) {
       begin(out, "force", it.op(), it.generation(), it.nonce());
       out.put("actor", it.actor()).put("reason", it.reason()).put("deadline", it.deadline());
@@ -388,5 +384,22 @@ public final class SyncRecordCodec {
     private static String name(Fact fact) {
       return fact.name().toLowerCase(Locale.ROOT);
     }
+  }
+
+  private static SyncRecord abort(FieldReader in) throws DamagedRecordException {
+    Abort abort =
+        new Abort(
+            in.id("op"),
+            in.positive("generation"),
+            in.id("nonce"),
+            in.text("actor"),
+            in.optionalText("reason"),
+            in.ids("claims"),
+            CauseCodec.read(in),
+            in.moment());
+    Dismissal how = in.lenientConstant("dismissed", Dismissal.values()).orElse(null);
+    return how == null
+        ? abort
+        : new Dismiss(abort.op(), abort.generation(), abort.nonce(), how, abort.at());
   }
 }

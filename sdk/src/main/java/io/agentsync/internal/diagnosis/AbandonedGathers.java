@@ -7,6 +7,7 @@ import io.agentsync.model.Severity;
 import io.agentsync.model.report.Action;
 import io.agentsync.model.report.Advice;
 import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.WaitDiagnosis;
 import java.util.List;
 import java.util.Set;
 
@@ -34,6 +35,19 @@ public final class AbandonedGathers {
                     ? withoutAlarm(it)
                     : it)
         .toList();
+  }
+
+  /** Does the same for the diagnosis of a wait that no longer matters to its job (JOB-9). */
+  public static WaitDiagnosis withoutAlarms(WaitDiagnosis found) {
+    return new WaitDiagnosis(
+        found.point(),
+        found.participants(),
+        withoutAlarms(found.explanations(), Set.of(found.status().syncId())),
+        found.findings().stream().map(AbandonedGathers::withoutAlarm).toList(),
+        found.unexplained().stream().map(AbandonedGathers::withoutAlarm).toList(),
+        found.problems(),
+        found.missed(),
+        found.errorDetails());
   }
 
   static boolean isAboutTheStore(Finding it) {

@@ -25,7 +25,9 @@ import io.agentsync.journal.JournalName;
 import io.agentsync.journal.Space;
 import io.agentsync.model.AgentActivity;
 import io.agentsync.model.AgentInfo;
+import io.agentsync.model.AgentStatus;
 import io.agentsync.model.ErrorDetail;
+import io.agentsync.model.Liveness;
 import io.agentsync.model.Problem;
 import io.agentsync.model.RegistrySurvey;
 import io.agentsync.model.TimeSource;
@@ -118,8 +120,8 @@ public final class AgentFacts implements Facts.Registry {
   }
 
   /**
-   * Returns at least those agents of a job or run that have not finished. Only a read of the whole
-   * registry finds them.
+   * Returns at least a job's program, and those agents of a job or run that have not finished. Only
+   * a read of the whole registry finds them.
    */
   public List<JobAgent> unfinishedIn(Scope jobOrRun) {
     return List.copyOf(parts.getOrDefault(jobOrRun, Map.of()).values());
@@ -185,7 +187,7 @@ public final class AgentFacts implements Facts.Registry {
   public ErrorDetail printed(String id, Instant at) {
     return agent(id)
         .filter(it -> !it.registeredAt().isAfter(at))
-        .or(() -> at.equals(Instant.MAX) ? Optional.empty() : asOf(at).agent(id))
+        .or(() -> at.equals(Instant.MAX) ? Optional.empty() : asOf(at, false).agent(id))
         .map(it -> activities(id).printed(it, at))
         .orElse(ErrorDetail.NONE);
   }
@@ -311,12 +313,25 @@ public final class AgentFacts implements Facts.Registry {
         .orElse(List.of());
   }
 
-  /** Returns the registry as it was. What has happened to the agents since changes nothing. */
-  Facts.Registry asOf(Instant then) {
+  /**
+   * Returns the registry as it was. What has happened to the agents since changes nothing.
+   *
+   * @param withDeaths whether an agent counts as dead if it is dead now, and has not been seen
+   *     since
+   */
+  Facts.Registry asOf(Instant then, boolean withDeaths) {
     return new Facts.Registry() {
       @Override
       public Optional<AgentInfo> agent(String id) {
-        return history(id).agent(id, then, AgentFacts.this.agent(id));
+        Optional<AgentInfo> present = AgentFacts.this.agent(id);
+        if (withDeaths
+            && present.isPresent()
+            && present.get().liveness() == Liveness.DEAD
+            && present.get().status() != AgentStatus.ERROR
+            && !present.get().lastSeen().isAfter(then)) {
+          return present;
+        }
+        return history(id).agent(id, then, present);
       }
 
       @Override
@@ -412,6 +427,10 @@ public final class AgentFacts implements Facts.Registry {
   @Override
   public Set<String> died(Generation generation) {
     return generation.died(statuses::dead);
+  }
+
+  boolean isDead(String session) {
+    return statuses.dead(session);
   }
 
   @Override

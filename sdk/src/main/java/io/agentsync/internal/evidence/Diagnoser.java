@@ -16,6 +16,10 @@ import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.rules.JournalCauses;
 import io.agentsync.internal.diagnosis.rules.Sightings;
 import io.agentsync.internal.diagnosis.rules.Sightings.Sighting;
+import io.agentsync.internal.judge.JobFacts;
+import io.agentsync.internal.judge.JobJudge;
+import io.agentsync.internal.judge.JobVerdict;
+import io.agentsync.internal.judge.JobWait;
 import io.agentsync.internal.registry.JobAgent;
 import io.agentsync.internal.syncpoint.DeadlineClock;
 import io.agentsync.internal.syncpoint.End;
@@ -65,6 +69,8 @@ public final class Diagnoser {
   private final Moment now;
   private final Map<String, Subject> byId = new HashMap<>();
   private @Nullable Sightings sightings;
+  private @Nullable JobVerdict verdict;
+  private @Nullable Set<String> harmless;
   private Optional<CanceledJob> canceled = Optional.empty();
 
   /**
@@ -159,7 +165,30 @@ public final class Diagnoser {
     for (Subject subject : subjects) {
       all.addAll(lostLead(subject));
     }
-    return all;
+    return all.isEmpty() ? all : AbandonedGathers.withoutAlarms(all, harmless());
+  }
+
+  /** Judges the job or run of the sync points, with the agents that have been read for them. */
+  public JobVerdict verdict(Scope scope) {
+    if (verdict == null) {
+      boolean isCanceled = canceled.isPresent();
+      List<JobWait> waits =
+          subjects.stream().map(it -> it.forJudge(isCanceled, now, agents::isDead)).toList();
+      verdict = JobJudge.judge(new JobFacts(isCanceled, false, waits, unfinishedAgents(scope)));
+    }
+    return verdict;
+  }
+
+  /** Returns the IDs of the waits whose problems do not matter to their job (JOB-9). */
+  private Set<String> harmless() {
+    if (harmless == null) {
+      Scope scope = subjects.isEmpty() ? Scope.NONE : subjects.get(0).scope();
+      harmless = new HashSet<>();
+      if (scope.isJob()) {
+        verdict(scope).harmless().stream().map(JobWait::id).forEach(harmless::add);
+      }
+    }
+    return harmless;
   }
 
   private List<Explanation> lostLead(Subject subject) {
@@ -206,8 +235,12 @@ public final class Diagnoser {
     List<Explanation> own =
         new ArrayList<>(FailedWaits.explain(failure(subject.decisive()).stream().toList()));
     causes.stream().filter(it -> !it.cause().over()).forEach(own::add);
-    return Diagnosis.of(
-        facts(subject, cleanedUp), point, own, lostLead(subject), hints(subject), audience);
+    WaitDiagnosis found =
+        Diagnosis.of(
+            facts(subject, cleanedUp), point, own, lostLead(subject), hints(subject), audience);
+    return !found.healthy() && harmless().contains(subject.name().id())
+        ? AbandonedGathers.withoutAlarms(found)
+        : found;
   }
 
   private List<Finding> hints(Subject subject) {
@@ -285,7 +318,9 @@ public final class Diagnoser {
   public RootCauses around(
       JournalName name, Generation wait, TrackRecord past, Optional<Instant> then) {
     Instant horizon = then.orElse(Instant.MAX);
-    Facts.Registry registry = then.map(agents::asOf).orElse(agents);
+    // If no one was there to see the deadline, a later cleanup must not lose a death.
+    boolean deserted = wait.end().map(End::wasLate).orElse(true);
+    Facts.Registry registry = then.map(it -> agents.asOf(it, deserted)).orElse(agents);
     List<Facts> chain =
         new ArrayList<>(List.of(waiting(name, wait, past, registry, then, Set.of())));
     Set<String> reached = new HashSet<>(Set.of(name.id()));

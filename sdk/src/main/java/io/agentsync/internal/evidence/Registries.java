@@ -18,6 +18,7 @@ import io.agentsync.model.TimeSource;
 import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.Roster;
 import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.text.Programs;
 import io.agentsync.model.text.Scope;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -117,7 +118,8 @@ public final class Registries {
               (name, journal) -> {
                 journal.registration().ifPresent(held -> registrations.put(name, held));
                 List<Stint> stints = Stint.of(List.of(journal));
-                if (!stints.stream().allMatch(Stint::hasFinished)) {
+                if (name.id().equals(Programs.AGENT)
+                    || !stints.stream().allMatch(Stint::hasFinished)) {
                   unfinished.put(name, stints);
                 }
               })

@@ -165,10 +165,7 @@ public record Subject(
   public JobWait forJudge(boolean canceled, Moment now, Predicate<String> dead) {
     Subject wait = decisive();
     return new JobWait(
-        wait.describe(canceled, now, Audience.ANYONE),
-        wait.newest,
-        past.leftOut(),
-        awaitingCollection().map(it -> it.died(dead)).orElse(Set.of()));
+        wait.describe(canceled, now, Audience.ANYONE), wait.newest, past.leftOut(), dead);
   }
 
   /** Returns whether the wait has succeeded and, if it is a gather, has been collected. */

@@ -150,6 +150,9 @@ record GatherExplainer(SyncPoint point) {
     } else if (record instanceof Collect) {
       return ignored("the gather had not ended");
     }
+    if (gather.isUnused()) {
+      return effect("the job's program returned without using the gather, which ended it");
+    }
     return gather.open()
         ? ignored("the gather had changed since the cleanup read it")
         : effect("a cleanup ended the gather, because no lead had collected it");

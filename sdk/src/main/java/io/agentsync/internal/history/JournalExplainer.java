@@ -14,6 +14,7 @@ import io.agentsync.internal.syncpoint.SyncRecord;
 import io.agentsync.internal.syncpoint.SyncRecord.Abort;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.internal.syncpoint.SyncRecord.Declare;
+import io.agentsync.internal.syncpoint.SyncRecord.Dismiss;
 import io.agentsync.internal.syncpoint.SyncRecord.Ended;
 import io.agentsync.internal.syncpoint.SyncRecord.Excuse;
 import io.agentsync.internal.syncpoint.SyncRecord.Extend;
@@ -130,6 +131,8 @@ public final class JournalExplainer {
       add("force", it.generation(), it.actor(), it.at(), records.force(it));
     } else if (record instanceof Abort it) {
       add("abort", it.generation(), it.actor(), it.at(), records.abort(it));
+    } else if (record instanceof Dismiss it) {
+      add("dismiss", it.generation(), null, it.at(), records.dismiss(it));
     } else if (record instanceof Excuse it) {
       add("excuse", it.generation(), it.actor(), it.at(), records.excuse(it));
     } else if (record instanceof Extend it && it.renewal()) {

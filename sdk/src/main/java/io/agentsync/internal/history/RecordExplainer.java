@@ -17,6 +17,7 @@ import io.agentsync.internal.syncpoint.SyncRecord;
 import io.agentsync.internal.syncpoint.SyncRecord.Abort;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.internal.syncpoint.SyncRecord.Declare;
+import io.agentsync.internal.syncpoint.SyncRecord.Dismiss;
 import io.agentsync.internal.syncpoint.SyncRecord.Ended;
 import io.agentsync.internal.syncpoint.SyncRecord.Excuse;
 import io.agentsync.internal.syncpoint.SyncRecord.Extend;
@@ -236,6 +237,16 @@ record RecordExplainer(SyncPoint point) {
         generation(record.generation(), record.nonce()),
         "aborted the " + point.kind().generation() + why(record.reason()),
         "one of the arrivals that it refers to had been withdrawn");
+  }
+
+  Explanation dismiss(Dismiss record) {
+    point.accept(record);
+    return effect(
+        switch (record.how()) {
+          case ACCEPTED -> "the job's program returned with this outcome";
+          case HANDLED -> "the job's program caught this failure, and returned with a later result";
+          case UNUSED -> "the job's program returned without using this outcome";
+        });
   }
 
   Explanation lost(Lost record) {

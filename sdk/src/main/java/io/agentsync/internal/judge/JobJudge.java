@@ -10,19 +10,26 @@ import io.agentsync.model.report.JobOutcome;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.report.WaitStatus.Standing;
 import io.agentsync.model.text.ExitCodes;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Judges a job or run by its waits and by how its agents have ended (JOB-9). */
+/** Judges a job or run by its program, its waits and how its agents have ended (JOB-9). */
 public final class JobJudge {
 
   private final JobFacts job;
+  private final Optional<Program> program;
+  private final List<JobAgent> running;
   private final boolean abandoned;
 
   private JobJudge(JobFacts job) {
     this.job = job;
+    this.program = Program.of(job);
+    this.running = job.agents().stream().filter(it -> isRunning(it.ending())).toList();
     this.abandoned = job.gathers().anyMatch(Gather::abandoned);
   }
 
@@ -32,19 +39,76 @@ public final class JobJudge {
 
   private JobVerdict verdict() {
     if (job.canceled() || anyWait(it -> it.standing() == Standing.CANCELED)) {
-      return new JobVerdict(JobOutcome.CANCELED, List.of(), List.of(), List.of());
+      List<JobWait> none = List.of();
+      return new JobVerdict(
+          JobOutcome.CANCELED, List.of(), none, List.of(), Optional.empty(), none, none, none);
     }
     List<JobAgent> failed =
         needed(this::failsTheJob).sorted(Comparator.comparing(JobAgent::lastSign)).toList();
-    List<JobWait> withoutLead = job.waits().stream().filter(this::hasLostItsLead).toList();
-    List<JobAgent> working =
-        needed(it -> it instanceof Ending.Running && !job.cleanedUp()).toList();
-    JobOutcome outcome = outcome(!failed.isEmpty() || !withoutLead.isEmpty(), !working.isEmpty());
-    return new JobVerdict(
+    List<JobAgent> working = needed(this::isRunning).toList();
+    List<JobWait> toRedo = waits(it -> it.redoneAt().isPresent());
+    if (program.filter(it -> isRunning(it.ending())).isPresent()) {
+      // The program may still catch a failure, and make up for it.
+      return byWaits(
+          JobOutcome.RUNNING, failed, working, waits(it -> !it.status().status().open()));
+    }
+    if (!toRedo.isEmpty() && !hasFailedSince(toRedo, failed)) {
+      return harmless(
+          working.isEmpty() ? JobOutcome.ABANDONED : JobOutcome.RUNNING, working, toRedo);
+    }
+    if (program.filter(Program::wasStopped).isPresent()) {
+      return harmless(JobOutcome.ABANDONED, List.of(), List.of());
+    }
+    if (program.filter(Program::hasFailed).isPresent()) {
+      return afterFailure(program.get(), failed);
+    }
+    boolean anyFailure = !failed.isEmpty() || !waits(this::hasLostItsLead).isEmpty();
+    JobOutcome outcome = outcome(anyFailure, !working.isEmpty());
+    return byWaits(
         outcome == JobOutcome.RUNNING && job.cleanedUp() ? JobOutcome.ABANDONED : outcome,
         failed,
-        withoutLead,
-        working);
+        Stream.concat(working.stream(), workersOf(waits(JobWait::isAbandoned))).distinct().toList(),
+        waits(it -> it.isHandled() || it.isUnused()));
+  }
+
+  /** Returns the verdict on a job whose waits and agents speak for themselves. */
+  private JobVerdict byWaits(
+      JobOutcome outcome, List<JobAgent> failed, List<JobAgent> working, List<JobWait> harmless) {
+    List<JobWait> withoutLead = waits(it -> hasLostItsLead(it) && !harmless.contains(it));
+    return new JobVerdict(
+        outcome, failed, withoutLead, working, program, harmless, List.of(), List.of());
+  }
+
+  /** Returns the verdict on a job in which only the waits that are in use can raise an alarm. */
+  private JobVerdict harmless(JobOutcome outcome, List<JobAgent> working, List<JobWait> toRedo) {
+    boolean inUse = outcome == JobOutcome.ABANDONED && !waits(this::isInUse).isEmpty();
+    return new JobVerdict(
+        inUse ? JobOutcome.RUNNING : outcome,
+        List.of(),
+        List.of(),
+        inUse ? workersOf(job.waits()).toList() : working,
+        program,
+        waits(it -> !it.hasLiveLead()),
+        List.of(),
+        toRedo);
+  }
+
+  private JobVerdict afterFailure(Program cause, List<JobAgent> failed) {
+    List<JobAgent> culprits = new ArrayList<>();
+    if (!cause.hasPassedOn(job.waits())) {
+      culprits.add(cause.agent());
+    }
+    // The agents that have died with the program are no further problems.
+    failed.stream().filter(it -> !cause.includes(it)).forEach(culprits::add);
+    return new JobVerdict(
+        waits(this::isInUse).isEmpty() ? JobOutcome.FAILED : JobOutcome.RUNNING,
+        culprits,
+        List.of(),
+        workersOf(job.waits()).toList(),
+        program,
+        waits(it -> it.isHandled() || it.isUnused()),
+        waits(it -> cause.hasLeftBehind(it) && !it.hasLiveLead()),
+        List.of());
   }
 
   private JobOutcome outcome(boolean anyFailure, boolean anyWorking) {
@@ -58,20 +122,55 @@ public final class JobJudge {
       // An agent that is still working may restart the one that has failed.
       return anyWorking ? JobOutcome.RUNNING : JobOutcome.FAILED;
     }
-    if (job.waits().stream().anyMatch(JobWait::isAbandoned)) {
-      return JobOutcome.ABANDONED;
+    List<JobWait> left = waits(JobWait::isAbandoned);
+    if (!left.isEmpty()) {
+      return workersOf(left).findAny().isPresent() ? JobOutcome.RUNNING : JobOutcome.ABANDONED;
     }
     if (anyWorking || anyWait(it -> it.countsAs(SyncState.READY))) {
       return JobOutcome.RUNNING;
     }
-    return anyWait(WaitStatus::partial) ? JobOutcome.PARTIAL : JobOutcome.GOOD;
+    return waits(it -> it.isHandled() || (it.status().partial() && !it.isUnused())).isEmpty()
+        ? JobOutcome.GOOD
+        : JobOutcome.PARTIAL;
   }
 
-  /** Returns the agents with a certain ending for which no wait answers. */
+  /** Returns whether anything has gone wrong after the last {@code redo}. */
+  private boolean hasFailedSince(List<JobWait> toRedo, List<JobAgent> failed) {
+    Instant redo =
+        toRedo.stream().flatMap(it -> it.redoneAt().stream()).max(Instant::compareTo).orElseThrow();
+    return Stream.of(
+            failed.stream().map(JobAgent::lastSign),
+            program.filter(Program::hasFailed).map(it -> it.agent().lastSign()).stream(),
+            waits(it -> it.hasFailed() && !it.wasDeserted()).stream()
+                .flatMap(it -> it.status().status().endedAt().stream()))
+        .flatMap(times -> times)
+        .anyMatch(redo::isBefore);
+  }
+
+  private boolean isInUse(JobWait wait) {
+    return !job.cleanedUp()
+        && (wait.hasLiveLead() || workersOf(List.of(wait)).findAny().isPresent());
+  }
+
+  /** Returns the running agents that some waits still expect. */
+  private Stream<JobAgent> workersOf(List<JobWait> waits) {
+    return running.stream().filter(it -> waits.stream().anyMatch(wait -> wait.expects(it)));
+  }
+
+  private boolean isRunning(Ending ending) {
+    return ending instanceof Ending.Running && !job.cleanedUp();
+  }
+
+  /** Returns the agents with a certain ending for which neither a wait nor the program answers. */
   private Stream<JobAgent> needed(Predicate<Ending> ending) {
     return job.agents().stream()
         .filter(agent -> ending.test(agent.ending()))
+        .filter(agent -> program.filter(it -> it.answersFor(agent)).isEmpty())
         .filter(agent -> job.waits().stream().noneMatch(it -> it.answersFor(agent)));
+  }
+
+  private List<JobWait> waits(Predicate<JobWait> wanted) {
+    return job.waits().stream().filter(wanted).toList();
   }
 
   private boolean failsTheJob(Ending ending) {

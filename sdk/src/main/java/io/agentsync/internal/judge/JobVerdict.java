@@ -3,6 +3,7 @@ package io.agentsync.internal.judge;
 import io.agentsync.internal.registry.JobAgent;
 import io.agentsync.model.report.JobOutcome;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * How a job or run stands, and what its waits alone do not show.
@@ -10,6 +11,28 @@ import java.util.List;
  * @param failed the agents that have failed or died although the job needed them, earliest first
  * @param withoutLead the gathers that count as failed because they have lost their lead (G-15)
  * @param working the running agents that the job needs
+ * @param program the run under {@code resume} that decides, if there is one
+ * @param harmless the waits whose problems are no reason for an alarm
+ * @param leftBehind the waits whose problems are only part of the program's failure
+ * @param toRedo the gathers that the job is waiting to repeat, if that decides (JOB-13)
  */
 public record JobVerdict(
-    JobOutcome outcome, List<JobAgent> failed, List<JobWait> withoutLead, List<JobAgent> working) {}
+    JobOutcome outcome,
+    List<JobAgent> failed,
+    List<JobWait> withoutLead,
+    List<JobAgent> working,
+    Optional<Program> program,
+    List<JobWait> harmless,
+    List<JobWait> leftBehind,
+    List<JobWait> toRedo) {
+
+  /** Returns the program if its own failure, and not that of a wait, fails the job. */
+  public Optional<Program> failedProgram() {
+    return program.filter(it -> failed.contains(it.agent()));
+  }
+
+  /** Returns whether a run has ended before its work was done, and left it to the next run. */
+  public boolean awaitsNextRun() {
+    return !toRedo.isEmpty() || program.filter(it -> it.wasStopped() || it.hasFailed()).isPresent();
+  }
+}

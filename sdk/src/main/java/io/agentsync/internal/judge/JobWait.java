@@ -3,16 +3,20 @@ package io.agentsync.internal.judge;
 import io.agentsync.internal.registry.Ending;
 import io.agentsync.internal.registry.JobAgent;
 import io.agentsync.internal.syncpoint.Barrier;
+import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.model.Moment;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.FanOutNames;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * A sync point or gather of a job, in the generation that decides about the job.
@@ -20,34 +24,85 @@ import java.util.Set;
  * @param generation empty if the status says all that there is to know
  * @param leftOutEarlier the agents without which earlier generations of a sync point have ended,
  *     and when
- * @param deadLeads the leads of an uncollected gather whose processes are dead
+ * @param dead tests whether a session is proven dead
  */
 public record JobWait(
     WaitStatus status,
     Optional<Generation> generation,
     Map<String, Instant> leftOutEarlier,
-    Set<String> deadLeads) {
+    Predicate<String> dead) {
+
+  static final Comparator<JobWait> BY_END =
+      Comparator.comparing(it -> it.status.status().endedAt().orElse(Instant.MIN));
 
   public String id() {
     return status.status().syncId();
   }
 
   public JobWait with(WaitStatus other) {
-    return new JobWait(other, generation, leftOutEarlier, deadLeads);
+    return new JobWait(other, generation, leftOutEarlier, dead);
   }
 
   Optional<Gather> gather() {
     return generation.flatMap(Generation::asGather);
   }
 
-  /** Returns whether the wait has failed, and was not called off. */
+  /** Returns whether the wait has failed, and was neither called off nor handled. */
   public boolean hasFailed() {
-    return status.countsAs(SyncState.ERROR) && !isWithdrawn();
+    return status.countsAs(SyncState.ERROR) && !isWithdrawn() && !isHandled();
+  }
+
+  /** Returns whether the wait has failed, and the job's program has made up for it (JOB-12). */
+  public boolean isHandled() {
+    return status.countsAs(SyncState.ERROR)
+        && generation.filter(Generation::isExcusedByProgram).isPresent();
+  }
+
+  /** Returns whether the gather has been reopened, and no worker or lead has come since. */
+  boolean awaitsRerun() {
+    return gather().filter(Gather::awaitsRerun).isPresent();
+  }
+
+  public boolean isUnused() {
+    return generation.filter(Generation::isUnused).isPresent();
+  }
+
+  /** Returns the leads whose processes died before they could collect the outcome. */
+  Set<String> deadLeads() {
+    return gather().filter(it -> !it.open()).map(it -> it.died(dead)).orElse(Set.of());
+  }
+
+  /** Returns whether a live process is waiting here. */
+  boolean hasLiveLead() {
+    return generation.filter(Generation::open).stream()
+        .flatMap(it -> it.claims().stream())
+        .anyMatch(it -> it.blocking() && it.session().filter(dead.negate()).isPresent());
+  }
+
+  /** Returns whether no one was there to end the wait at its deadline. */
+  boolean wasDeserted() {
+    return generation.flatMap(Generation::end).filter(End::wasLate).isPresent();
+  }
+
+  /** Returns whether an agent has yet to deliver or arrive, and no lead has given up on it. */
+  boolean expects(JobAgent agent) {
+    Gather gather = gather().orElse(null);
+    if (gather == null) {
+      return status.status().open() && status.status().required().contains(agent.name());
+    }
+    return (gather.open() || gather.abandoned() || awaitsRerun())
+        && !gather.hasResultOf(agent.name())
+        && (agent.latest().gather().equals(Optional.of(id())) || gather.hasWorker(agent.name()));
+  }
+
+  /** Returns when the gather was asked to repeat results that no lead has come for yet. */
+  Optional<Instant> redoneAt() {
+    return gather().flatMap(Gather::redoneAt).map(Moment::wall);
   }
 
   /** Returns whether everyone who was waiting has left on purpose (G-14, SP-6). */
   public boolean isAbandoned() {
-    return status.standing() == WaitStatus.Standing.ABANDONED || isWithdrawn();
+    return !isUnused() && (status.standing() == WaitStatus.Standing.ABANDONED || isWithdrawn());
   }
 
   private boolean isWithdrawn() {

@@ -9,9 +9,20 @@ import java.util.Optional;
  * @param error the exception's class and message
  * @param run the run in which the block ran, if any
  * @param passedOn the sync point at which the agent's own wait failed, if the exception says so
+ * @param ofCommand whether the block only ran a command, so that the error is its exit code
  */
 public record AgentFailure(
-    String error, Optional<String> run, Optional<String> passedOn, ErrorDetail detail) {
+    String error,
+    Optional<String> run,
+    Optional<String> passedOn,
+    ErrorDetail detail,
+    boolean ofCommand) {
+
+  public AgentFailure(
+      String error, Optional<String> run, Optional<String> passedOn, ErrorDetail detail) {
+    this(error, run, passedOn, detail, false);
+  }
+
   public AgentFailure(String error, Optional<String> run, Optional<String> passedOn) {
     this(error, run, passedOn, ErrorDetail.NONE);
   }

@@ -12,6 +12,11 @@ public sealed interface Ending {
     return this instanceof Failed || this instanceof Died;
   }
 
+  /** Returns whether a program has ended without reaching its end, or an error of its own. */
+  default boolean isCutShort() {
+    return this instanceof Stopped || this instanceof Died;
+  }
+
   /** Returns whether the agent has failed, or may be about to. */
   default boolean needsAttention() {
     return isFailure();
@@ -31,8 +36,11 @@ public sealed interface Ending {
     }
   }
 
-  /** The agent has left without an error, which includes an agent that was stopped. */
+  /** The agent has left without an error, which includes an ordinary agent that was stopped. */
   record Finished() implements Ending {}
+
+  /** A job's program was stopped before its end. Only {@link Stint#endingOfProgram} can tell. */
+  record Stopped(Instant at) implements Ending {}
 
   /**
    * The agent has thrown an exception, or has reported an error as its last act.

@@ -88,6 +88,10 @@ public record Stint(Instant from, List<Change> changes, Optional<Change> end, bo
    */
   public Ending ending(Optional<AgentInfo> info) {
     AgentFailure thrown = end.flatMap(Change::failure).orElse(null);
+    if (thrown != null && thrown.ofCommand()) {
+      return new Ending.Failed(
+          lastRecord(), Optional.empty(), Optional.of(thrown.error()), thrown.detail());
+    }
     if (thrown != null) {
       return thrown.passedOn().isPresent()
           ? new Ending.PassedOn(lastRecord(), thrown)
@@ -108,6 +112,22 @@ public record Stint(Instant from, List<Change> changes, Optional<Change> end, bo
     return current
         ? new Ending.Running(error.isPresent(), now == Liveness.SUSPECT)
         : new Ending.Finished();
+  }
+
+  /** Does the same for a program under {@code resume}, which becomes inactive when it returns. */
+  public Ending endingOfProgram(Optional<AgentInfo> info) {
+    if (current && info.isEmpty()) {
+      // It has ended while it was being read, so only the next read can tell how.
+      return new Ending.Running(false, false);
+    }
+    Ending ending = ending(info);
+    if (!(ending instanceof Ending.Finished || ending instanceof Ending.Died)) {
+      return ending;
+    }
+    if (last().status() == AgentStatus.INACTIVE) {
+      return new Ending.Finished();
+    }
+    return ending instanceof Ending.Died ? ending : new Ending.Stopped(lastRecord());
   }
 
   /** Returns whether the records alone show that the agent has finished. */

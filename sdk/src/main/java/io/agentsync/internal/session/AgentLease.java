@@ -182,6 +182,10 @@ public final class AgentLease implements Withdrawable, AutoCloseable {
     }
   }
 
+  public boolean isRegistered() {
+    return registered;
+  }
+
   /** Returns whether the owner of the execution was closed, or the process is shutting down. */
   public boolean stopped() {
     return withdrawn || work.isExiting() || workers.isDraining();

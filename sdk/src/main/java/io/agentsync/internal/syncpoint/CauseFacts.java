@@ -85,7 +85,8 @@ public record CauseFacts(
     STALL,
     FRAME,
     STDERR,
-    RETRY
+    RETRY,
+    STOPPED
   }
 
   /** The agents that wait at a sync point, and those that they wait for. */

@@ -2,6 +2,7 @@ package io.agentsync.internal.syncpoint;
 
 import io.agentsync.model.Moment;
 import io.agentsync.model.SyncOutcome;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -26,6 +27,14 @@ public record End(
 
   /** The actor with which a cleanup ends an open wait in order to remove it. */
   public static final String BY_CLEANUP = "cleanup";
+
+  /** An agent that is waiting ends its wait within this time after the deadline. */
+  private static final Duration TO_NOTICE = Duration.ofSeconds(2);
+
+  /** Returns whether no one was there to end the wait at its deadline. */
+  public boolean wasLate() {
+    return at.wall().isAfter(due.plus(TO_NOTICE));
+  }
 
   /** Creates an end for which the journal itself shows the cause. */
   End(SyncOutcome outcome, Optional<String> reason, Optional<String> actor, String op, Moment at) {

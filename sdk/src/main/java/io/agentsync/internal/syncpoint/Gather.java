@@ -96,6 +96,14 @@ public final class Gather extends Generation {
   private final Set<String> late = new HashSet<>();
   private final Set<WorkerFailure> refusals = new HashSet<>();
   private final Set<String> failedWhenFull = new HashSet<>();
+
+  /** The failures that a program has accepted, from this and earlier attempts (JOB-12). */
+  private final Map<String, WorkerFailure> accepted = new HashMap<>();
+
+  /** The workers that {@code redo} has named since a lead last came (JOB-13). */
+  private final Set<String> redone = new HashSet<>();
+
+  private Optional<Moment> redoneAt = Optional.empty();
   private @Nullable LastDelivery last;
   private Optional<Duration> eachWithin = Optional.empty();
   private Optional<Moment> lastWork = Optional.empty();
@@ -103,6 +111,7 @@ public final class Gather extends Generation {
   private int details;
   private boolean hasResults = true;
   private String lastOp;
+  private String redoneBy = "";
   private Moment changedAt;
 
   Gather(GatherRecord first) {
@@ -277,10 +286,13 @@ public final class Gather extends Generation {
     return Optional.ofNullable(evidence.get(worker));
   }
 
-  /** Returns whether the leads have received the outcome (G-9). */
+  /** Returns whether the leads have received the outcome, or none needs it (G-9). */
   public boolean collected() {
     Set<String> collectors = leads.collectors();
     boolean workersCollect = collectors.stream().anyMatch(workers::hasPlace);
+    if (isUnused()) {
+      return true;
+    }
     return workersCollect ? collectors.containsAll(succeeded()) : !collectors.isEmpty();
   }
 
@@ -316,6 +328,7 @@ public final class Gather extends Generation {
   public Optional<Gather> attemptToRepeat() {
     boolean untouched =
         open()
+            && !nonce().equals(redoneBy)
             && lastOp.equals(nonce())
             && firstResults.values().stream().noneMatch(FirstResult::cameAgain);
     return untouched ? attempt(number() - 1) : Optional.empty();
@@ -326,13 +339,73 @@ public final class Gather extends Generation {
     return attempt(number() + 1).flatMap(Gather::attemptToRepeat).isPresent();
   }
 
+  /** Returns when the first attempt began. */
+  public Moment firstOpenedAt() {
+    return attempts.get(0).openedAt();
+  }
+
+  /** Returns when the next attempt began, if there is one. */
+  public Optional<Moment> reopenedAt() {
+    return attempt(number() + 1).map(Gather::openedAt);
+  }
+
+  /** Returns the newest attempt that has had a lead, and so knows its workers. */
+  public Optional<Gather> lastLed() {
+    return newestAttempt(Gather::hasBegun);
+  }
+
+  /** Returns the time of the last {@code redo}, until a lead comes for its results (JOB-13). */
+  public Optional<Moment> redoneAt() {
+    return hasBegun() ? Optional.empty() : redoneAt;
+  }
+
+  /** Returns the workers whose results are owed since {@link #redoneAt}. */
+  public Set<String> redone() {
+    return hasBegun() ? Set.of() : Collections.unmodifiableSet(redone);
+  }
+
+  /** Returns the failures that a program has accepted, of the workers that have no result. */
+  public Map<String, WorkerFailure> acceptedFailures() {
+    Map<String, WorkerFailure> failures = new HashMap<>(accepted);
+    failures.keySet().removeIf(this::hasResultOf);
+    return failures;
+  }
+
+  /** Returns how many starts, deliveries and leads all attempts have had together. */
+  public int calls() {
+    return receipts.size();
+  }
+
+  @Override
+  public Collection<Arrive> waits() {
+    return leads.latestCalls().stream().map(it -> it.asArrival(number())).toList();
+  }
+
+  @Override
+  void dismiss(Dismissal how) {
+    super.dismiss(how);
+    if (how != Dismissal.UNUSED) {
+      Map<String, WorkerFailure> failures = failures();
+      // The gather may have been reopened while the program was finishing.
+      for (Gather later : attempts.subList((int) (number() - NUMBER), attempts.size())) {
+        failures.keySet().removeAll(later.number() == number() ? Set.of() : later.redone);
+        later.accepted.putAll(failures);
+      }
+    }
+  }
+
   /** Returns whether failures stand in the way of a success or, without a plan, may do so. */
   boolean isFailing() {
     return hasBegun() ? tally().isHopeless() : workers.anyGivenUp();
   }
 
   boolean hasFailedWorker() {
-    return !workers.placed(it -> it.is(FAILED) || it.is(LOST)).isEmpty();
+    return !failedWorkers().isEmpty();
+  }
+
+  /** Returns the workers that have failed or were lost. */
+  public Set<String> failedWorkers() {
+    return workers.placed(it -> it.is(FAILED) || it.is(LOST)).keySet();
   }
 
   /** Returns the result of every worker that has succeeded, whether or not it counts here. */
@@ -349,7 +422,7 @@ public final class Gather extends Generation {
   }
 
   /** Returns whether every worker of the plan has succeeded. */
-  boolean hasAllResults() {
+  public boolean hasAllResults() {
     return plan().filter(it -> it.size() == workers.successes()).isPresent();
   }
 
@@ -710,6 +783,20 @@ public final class Gather extends Generation {
       next.see(worker, workersSeen.getOrDefault(worker, record.at()));
       next.lastReceipts.put(worker, Status.RECORDED);
     }
+    if (record.why() == Reopen.Why.RETRIED) {
+      super.dismiss(Dismissal.HANDLED);
+    }
+    if (record.why().keepsAccepted()) {
+      next.accepted.putAll(accepted);
+      next.accepted.keySet().removeAll(record.dropped());
+    }
+    next.redone.addAll(redone());
+    next.redoneAt = redoneAt();
+    if (record.why() == Reopen.Why.REDO) {
+      next.redone.addAll(record.dropped());
+      next.redoneAt = Optional.of(record.at());
+      next.redoneBy = record.op();
+    }
     next.bytes = bytes;
     next.hasResults = hasResults;
     return Optional.of(next);
@@ -725,7 +812,14 @@ public final class Gather extends Generation {
   }
 
   void discard(Discard record) {
-    if (record.after().equals(lastOp)) {
+    if (!record.after().equals(lastOp)) {
+      return;
+    }
+    if (record.unused()) {
+      Optional<String> reason = Optional.of("the job's program has finished without using it");
+      end = new End(SyncOutcome.ABORTED, reason, Optional.empty(), record.op(), record.at());
+      dismiss(Dismissal.UNUSED);
+    } else {
       Optional<String> reason = Optional.of("no lead collected its results");
       end =
           new End(

@@ -188,8 +188,14 @@ public sealed interface GatherRecord extends SyncRecord {
    *
    * @param after the {@code op} of the last record that counted. If another has counted since, this
    *     record is ignored.
+   * @param unused whether the job's program has written it, and not a cleanup (JOB-12)
    */
-  record Discard(String op, String after, Moment at) implements GatherRecord {
+  record Discard(String op, String after, boolean unused, Moment at) implements GatherRecord {
+
+    public Discard(String op, String after, Moment at) {
+      this(op, after, false, at);
+    }
+
     @Override
     public void applyTo(SyncPoint point) {
       point.gather().filter(Gather::open).ifPresent(gather -> gather.discard(this));
@@ -216,8 +222,43 @@ public sealed interface GatherRecord extends SyncRecord {
    * @param dropped the workers whose successes are not carried over
    */
   record Reopen(
-      String op, long attempt, Optional<String> after, String actor, Set<String> dropped, Moment at)
+      String op,
+      long attempt,
+      Optional<String> after,
+      String actor,
+      Set<String> dropped,
+      Why why,
+      Moment at)
       implements GatherRecord {
+
+    /** The occasion for a new attempt. The names are part of the store format. */
+    public enum Why {
+      /** Someone has called {@code reopen}, or the writer has not recorded why. */
+      REQUESTED,
+      RESUMED,
+      /** The job was resumed with {@code keepPartial}. */
+      RESUMED_KEEPING,
+      /** A program has called a failed step again. */
+      RETRIED,
+      OTHER_INPUTS,
+      LOST_RESULTS,
+      REDO;
+
+      /** Returns whether the failures that a program has accepted stay accepted (JOB-12). */
+      boolean keepsAccepted() {
+        return this != REQUESTED && this != RESUMED && this != RETRIED;
+      }
+    }
+
+    public Reopen(
+        String op,
+        long attempt,
+        Optional<String> after,
+        String actor,
+        Set<String> dropped,
+        Moment at) {
+      this(op, attempt, after, actor, dropped, Why.REQUESTED, at);
+    }
 
     public Reopen(String op, long attempt, Optional<String> after, String actor, Moment at) {
       this(op, attempt, after, actor, Set.of(), at);

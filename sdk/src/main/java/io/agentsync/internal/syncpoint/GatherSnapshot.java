@@ -6,6 +6,7 @@ import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Moment;
 import io.agentsync.model.Names;
 import io.agentsync.model.SyncResult;
+import io.agentsync.model.WorkerFailure;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
@@ -34,6 +35,7 @@ import java.util.stream.Collectors;
  * @param plan what the first lead asked for; empty before it has come
  * @param displayNames the names under which workers are shown, by worker, from all attempts
  * @param renewed whether its lead renews the deadline (G-16)
+ * @param accepted the failures that the job's program has accepted (JOB-12)
  */
 public record GatherSnapshot(
     GatherStatus status,
@@ -53,7 +55,8 @@ public record GatherSnapshot(
     Optional<GatherPlan> plan,
     Map<String, ErrorDetail> errorDetails,
     Map<String, String> displayNames,
-    boolean renewed) {
+    boolean renewed,
+    Map<String, WorkerFailure> accepted) {
 
   /** Returns whether a lead with this plan would have to wait (G-3). */
   public boolean isOpenTo(GatherPlan other) {
@@ -80,7 +83,8 @@ public record GatherSnapshot(
         plan,
         errorDetails,
         displayNames,
-        renewed);
+        renewed,
+        accepted);
   }
 
   /** Copies only the state of a gather. */
@@ -123,6 +127,7 @@ public record GatherSnapshot(
         gather.plan(),
         gather.errorDetails(),
         Map.copyOf(gather.displayNames()),
-        gather.eachWithin().isPresent());
+        gather.eachWithin().isPresent(),
+        gather.acceptedFailures());
   }
 }

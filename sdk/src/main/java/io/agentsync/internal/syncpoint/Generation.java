@@ -44,6 +44,7 @@ public abstract sealed class Generation permits Barrier, Gather {
   private final List<Mismatch> mismatches = new ArrayList<>();
   private final List<Extend> extensions = new ArrayList<>();
   private boolean announced;
+  private Optional<Dismissal> dismissal = Optional.empty();
 
   // Both kinds of wait change these as they apply their records.
   final Claims claims = new Claims();
@@ -108,6 +109,30 @@ public abstract sealed class Generation permits Barrier, Gather {
   /** Returns whether an {@link Ended} record has announced its end. */
   public boolean announced() {
     return announced;
+  }
+
+  /** Returns what the job's program has last made of its outcome (JOB-12). */
+  public Optional<Dismissal> dismissal() {
+    return dismissal;
+  }
+
+  /** Returns whether its failure, if it has one, is no longer a failure of its job. */
+  public boolean isExcusedByProgram() {
+    return dismissal.isPresent() && dismissal.get() != Dismissal.ACCEPTED;
+  }
+
+  /** Returns whether the job's program has returned without using it. */
+  public boolean isUnused() {
+    return dismissal.equals(Optional.of(Dismissal.UNUSED));
+  }
+
+  void dismiss(Dismissal how) {
+    dismissal = Optional.of(how);
+  }
+
+  /** Returns the calls of everyone who has begun to wait here, as far as they are still known. */
+  public Collection<Arrive> waits() {
+    return claims();
   }
 
   /** Returns the arrivals that count, in order. */

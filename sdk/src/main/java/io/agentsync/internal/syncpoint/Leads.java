@@ -1,6 +1,7 @@
 package io.agentsync.internal.syncpoint;
 
 import io.agentsync.internal.syncpoint.GatherRecord.Lead;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -30,6 +31,10 @@ final class Leads {
   /** Returns the leads that have received the outcome. */
   Set<String> collectors() {
     return Collections.unmodifiableSet(collectors);
+  }
+
+  Collection<Lead> latestCalls() {
+    return latest.values();
   }
 
   boolean hasCall(String op) {

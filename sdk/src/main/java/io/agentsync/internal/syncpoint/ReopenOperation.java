@@ -1,6 +1,7 @@
 package io.agentsync.internal.syncpoint;
 
 import io.agentsync.internal.syncpoint.GatherRecord.Reopen;
+import io.agentsync.internal.syncpoint.GatherRecord.Reopen.Why;
 import io.agentsync.model.Moment;
 import io.agentsync.model.Names;
 import io.agentsync.model.report.Outcomes;
@@ -18,6 +19,9 @@ public record ReopenOperation(
     String actor, Purpose purpose, Optional<String> unattendedAt, Optional<Reopen> written)
     implements Operation<ReopenOperation.Result> {
 
+  /** This many names of the greatest length fit into a record. */
+  public static final int AT_ONCE = 1_900;
+
   /** Why the caller wants a new attempt, which decides whether the gather gets one. */
   public sealed interface Purpose {}
 
@@ -28,7 +32,16 @@ public record ReopenOperation(
     /** Also after a success without some workers. */
     NAMED,
     /** Whenever the workers are missing by accident, and not by someone's decision (JOB-10). */
-    RESUMED
+    RESUMED,
+    /** Like {@link #RESUMED}, unless a program has accepted the outcome (JOB-12). */
+    KEEPING_PARTIAL,
+    /** Like {@link #RESUMED}, for a step that its program calls again. */
+    STEP;
+
+    /** Returns whether a program is about to run, so that an overdue gather gets more time. */
+    public boolean resumes() {
+      return this != FAILED && this != NAMED;
+    }
   }
 
   /** A new attempt for other workers, unless the newest attempt admits their plan (JOB-10). */
@@ -42,9 +55,6 @@ public record ReopenOperation(
    */
   public record Drop(long attempt, Set<String> workers) implements Purpose {
 
-    /** This many names of the greatest length fit into a record. */
-    private static final int AT_ONCE = 1_900;
-
     private Set<String> first() {
       return Names.sorted(workers.stream().sorted().limit(AT_ONCE).toList());
     }
@@ -54,6 +64,12 @@ public record ReopenOperation(
       return new Drop(attempt + 1, Names.sorted(workers.stream().sorted().skip(AT_ONCE).toList()));
     }
   }
+
+  /**
+   * A new attempt without the results of some workers, on request (JOB-13). It may name no more
+   * than {@link #AT_ONCE}.
+   */
+  public record Redo(Set<String> workers) implements Purpose {}
 
   /** What the operation has found. Only {@code REOPENED} is a change. */
   public enum Effect {
@@ -93,7 +109,8 @@ public record ReopenOperation(
       return done(effect, newest);
     }
     Optional<String> after = newest.open() ? unattendedAt : Optional.empty();
-    Reopen record = new Reopen(freshOp, newest.number() + 1, after, actor, dropped(newest), now);
+    Reopen record =
+        new Reopen(freshOp, newest.number() + 1, after, actor, dropped(newest), why(), now);
     return new Step.Append<>(
         record, new ReopenOperation(actor, purpose, unattendedAt, Optional.of(record)));
   }
@@ -107,11 +124,14 @@ public record ReopenOperation(
     if (purpose instanceof Replace replace) {
       return newest.accepts(replace.plan()) ? Effect.COMPLETE : Effect.REOPENED;
     }
-    if (newest.completed() && !dropped(newest).isEmpty()) {
+    if (purpose instanceof Redo || (newest.completed() && !dropped(newest).isEmpty())) {
       return Effect.REOPENED;
     }
     if (newest.hasAllResults()) {
       return Effect.COMPLETE;
+    }
+    if (purpose == Retry.KEEPING_PARTIAL && newest.dismissal().isPresent() && !newest.isUnused()) {
+      return Effect.PARTIAL;
     }
     if (resumes()
         && Outcomes.endedOnPurpose(
@@ -130,10 +150,28 @@ public record ReopenOperation(
   }
 
   private boolean resumes() {
-    return purpose == Retry.RESUMED || purpose instanceof Drop;
+    return (purpose instanceof Retry retry && retry.resumes()) || purpose instanceof Drop;
+  }
+
+  private Why why() {
+    if (purpose instanceof Retry retry) {
+      return switch (retry) {
+        case FAILED, NAMED -> Why.REQUESTED;
+        case RESUMED -> Why.RESUMED;
+        case KEEPING_PARTIAL -> Why.RESUMED_KEEPING;
+        case STEP -> Why.RETRIED;
+      };
+    }
+    if (purpose instanceof Replace) {
+      return Why.OTHER_INPUTS;
+    }
+    return purpose instanceof Redo ? Why.REDO : Why.LOST_RESULTS;
   }
 
   private Set<String> dropped(Gather newest) {
+    if (purpose instanceof Redo redo) {
+      return Names.sorted(redo.workers());
+    }
     return purpose instanceof Drop drop && drop.attempt() == newest.number()
         ? drop.first()
         : Set.of();

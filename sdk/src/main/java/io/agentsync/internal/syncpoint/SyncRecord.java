@@ -41,6 +41,7 @@ public sealed interface SyncRecord
         SyncRecord.Timeout,
         SyncRecord.Lost,
         SyncRecord.Abort,
+        SyncRecord.Dismiss,
         SyncRecord.Force,
         SyncRecord.Ended,
         SyncRecord.Removed,
@@ -334,6 +335,22 @@ public sealed interface SyncRecord
     @Override
     public void applyTo(SyncPoint point) {
       point.open(generation, nonce).ifPresent(open -> open.abort(this));
+    }
+  }
+
+  /**
+   * Says what a job's program has made of a generation that has ended (JOB-12). It is stored as an
+   * {@link Abort} with one more field, which earlier versions ignore because it comes after the
+   * end.
+   */
+  record Dismiss(String op, long generation, String nonce, Dismissal how, Moment at)
+      implements SyncRecord {
+
+    @Override
+    public void applyTo(SyncPoint point) {
+      Optional<? extends Generation> wait =
+          point.gather().isPresent() ? point.attempt(generation) : point.generation(generation);
+      wait.filter(it -> it.nonce().equals(nonce) && !it.open()).ifPresent(it -> it.dismiss(how));
     }
   }
 

@@ -3,6 +3,7 @@ package io.agentsync.model.report;
 import io.agentsync.model.Severity;
 import io.agentsync.model.text.Scope;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -15,6 +16,8 @@ import java.util.Optional;
  * @param message the words that follow its name
  * @param errorLine the error that it has printed or thrown, unless the message shows that
  * @param reason equal for troubles with the {@link SameReason}
+ * @param leftBehind for a job's program, the waits whose problems are only part of its failure,
+ *     each with the number of its generation
  */
 public record AgentTrouble(
     String id,
@@ -26,7 +29,8 @@ public record AgentTrouble(
     Severity severity,
     String message,
     Optional<String> errorLine,
-    String reason) {
+    String reason,
+    Map<String, Long> leftBehind) {
 
   /** Says whether the trouble matters. */
   public enum Concern {

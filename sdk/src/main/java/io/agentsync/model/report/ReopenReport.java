@@ -37,6 +37,7 @@ public record ReopenReport(String job, boolean dryRun, List<Item> gathers) {
    * @param running the remaining workers that have outlived the previous attempt, each with its
    *     process
    * @param endedLater the gathers whose results may be out of date once this one gains a result
+   * @param kept how many of the results belong to its last plan, and not to earlier inputs
    */
   public record Item(
       String id,
@@ -46,7 +47,8 @@ public record ReopenReport(String job, boolean dryRun, List<Item> gathers) {
       Set<String> remaining,
       Optional<Integer> reachedQuorum,
       Map<String, String> running,
-      Set<String> endedLater) {
+      Set<String> endedLater,
+      int kept) {
 
     public Item(
         String id,
@@ -56,11 +58,21 @@ public record ReopenReport(String job, boolean dryRun, List<Item> gathers) {
         Set<String> remaining,
         Optional<Integer> reachedQuorum,
         Map<String, String> running) {
-      this(id, effect, attempt, succeeded, remaining, reachedQuorum, running, Set.of());
+      this(
+          id,
+          effect,
+          attempt,
+          succeeded,
+          remaining,
+          reachedQuorum,
+          running,
+          Set.of(),
+          succeeded.size());
     }
 
     public Item before(Set<String> later) {
-      return new Item(id, effect, attempt, succeeded, remaining, reachedQuorum, running, later);
+      return new Item(
+          id, effect, attempt, succeeded, remaining, reachedQuorum, running, later, kept);
     }
 
     /** Says which gathers may be out of date, if there are any. */
@@ -73,7 +85,8 @@ public record ReopenReport(String job, boolean dryRun, List<Item> gathers) {
     }
 
     public Item as(Effect other) {
-      return new Item(id, other, attempt, succeeded, remaining, reachedQuorum, running, endedLater);
+      return new Item(
+          id, other, attempt, succeeded, remaining, reachedQuorum, running, endedLater, kept);
     }
 
     /** Says which processes keep their workers from starting again, if there are any. */

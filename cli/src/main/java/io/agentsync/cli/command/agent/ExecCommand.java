@@ -170,7 +170,7 @@ public final class ExecCommand extends Subcommand<Integer> {
             role,
             capabilities,
             gatherId,
-            keepsStderr(),
+            ExecStderr.isKept(call, keepStderr, noKeepStderr, gatherId.isPresent()),
             stopWhenEnded,
             killAfter.orElse(ExecJob.KILL_AFTER),
             CommandRun.AfterSignal.RECORD_EXIT);
@@ -190,17 +190,6 @@ public final class ExecCommand extends Subcommand<Integer> {
       }
       throw e;
     }
-  }
-
-  /** Someone may be working with a command in a terminal, and a pipe would change its behavior. */
-  private boolean keepsStderr() {
-    if (keepStderr && noKeepStderr) {
-      throw CommandException.usage(
-          "--keep-stderr conflicts with --no-keep-stderr; use only one of them");
-    }
-    boolean byDefault =
-        call.scope().isJob() && (gatherId.isPresent() || !call.console().errIsTerminal());
-    return keepStderr || (byDefault && !noKeepStderr);
   }
 
   private void checkJobOptions() {

@@ -255,8 +255,17 @@ public sealed interface EndedAgent extends Reason {
     }
   }
 
-  /** It was deregistered before it arrived. */
-  record Left(LastSign sign) implements EndedAgent {
+  /**
+   * It was deregistered before it arrived.
+   *
+   * @param stopped whether it was a worker that would have delivered, had it not been stopped
+   */
+  record Left(LastSign sign, boolean stopped) implements EndedAgent {
+
+    public Left(LastSign sign) {
+      this(sign, false);
+    }
+
     @Override
     public Traits traits() {
       return Traits.of(
@@ -265,7 +274,7 @@ public sealed interface EndedAgent extends Reason {
 
     @Override
     public List<?> key() {
-      return List.of();
+      return List.of(stopped);
     }
 
     @Override

@@ -242,7 +242,7 @@ public final class StoredReasons {
 
     @Override
     public CauseFacts visit(Left it) {
-      return sign(it);
+      return it.stopped() ? sign(it).with(Fact.STOPPED, true) : sign(it);
     }
 
     @Override
@@ -518,7 +518,7 @@ public final class StoredReasons {
         case LEFT ->
             has(Fact.EXITS)
                 ? new ExitLoop(count(Fact.EXITS), sign(), time(Fact.RESTARTED))
-                : new Left(sign());
+                : new Left(sign(), has(Fact.STOPPED));
         case DIED_WAITING -> new DiedWaiting(names(Fact.POINT));
         case BUSY ->
             has(Fact.QUEUED)

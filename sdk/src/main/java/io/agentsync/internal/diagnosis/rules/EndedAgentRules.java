@@ -10,6 +10,7 @@ import io.agentsync.internal.diagnosis.reason.LastSign;
 import io.agentsync.internal.diagnosis.reason.Reason;
 import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.internal.diagnosis.rules.Sightings.Sighting;
+import io.agentsync.internal.registry.Assignment;
 import io.agentsync.model.AgentActivity;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
@@ -103,6 +104,16 @@ final class EndedAgentRules {
       return Optional.empty();
     }
     AgentEnd end = agent.at().registry().end(agent.id());
+    // The library delivers for the workers that it runs, whether they return or throw.
+    boolean stopped =
+        end.departed().isPresent()
+            && end.thrown().isEmpty()
+            && agent
+                .at()
+                .registry()
+                .assignment(agent.id())
+                .flatMap(Assignment::gather)
+                .equals(Optional.of(agent.here().syncId()));
     return end.departed()
         .filter(time -> agent.lastSighting().filter(it -> it.at().isAfter(time)).isEmpty())
         .map(
@@ -112,6 +123,7 @@ final class EndedAgentRules {
                         LastSign.NONE
                             .withTime(time)
                             .withAction(end.action())
-                            .withStall(LastStall.ofDeparture(agent)))));
+                            .withStall(LastStall.ofDeparture(agent)),
+                        stopped)));
   }
 }

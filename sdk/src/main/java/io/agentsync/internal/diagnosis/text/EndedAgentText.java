@@ -105,6 +105,15 @@ public record EndedAgentText(CauseText text) implements EndedAgent.Visitor<Wordi
 
   @Override
   public Wording visit(Left reason) {
+    if (reason.stopped()) {
+      return new Wording(
+          text.headline(text.were() + " stopped before delivering"),
+          "%s was stopped%s%s"
+              .formatted(text.first(), text.when(reason.sign().at()), text.lastAction()),
+          isTooLateToRestart()
+              ? "That happens when a process is shut down or interrupted, so there may be nothing to fix"
+              : "Restart " + text.agents() + orResume());
+    }
     String arrives = text.kind().arrive() + text.agree("s", "");
     return new Wording(
         text.headline("left without " + text.kind().arriving()),

@@ -2,7 +2,9 @@ package io.agentsync.internal.inspect.cleanup;
 
 import io.agentsync.internal.judge.JobFacts;
 import io.agentsync.internal.judge.JobJudge;
+import io.agentsync.internal.judge.JobVerdict;
 import io.agentsync.internal.registry.Ending;
+import io.agentsync.internal.syncpoint.Barrier;
 import io.agentsync.internal.syncpoint.DeadlineClock;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Gather;
@@ -50,15 +52,20 @@ record JobSelection(
   }
 
   private Optional<String> ofOther(StoredJob job, JobLivenessCheck lives, boolean anyRunning) {
-    List<Generation> waits = job.newest().filter(it -> !isCalledOff(it)).toList();
+    JobFacts facts = job.asCleanedUp(lives, now);
+    JobVerdict verdict = JobJudge.judge(facts);
+    if (verdict.awaitsNextRun()) {
+      return anyRunning ? Optional.empty() : ofUnfinished(job, verdict);
+    }
+    List<Generation> waits =
+        job.newest().filter(it -> !isCalledOff(it) && !it.isExcusedByProgram()).toList();
     if (waits.stream().anyMatch(it -> it.open() && !uncollected.contains(it))) {
       return Optional.empty();
     }
     if (waits.stream().anyMatch(uncollected::contains)) {
       return anyRunning ? Optional.empty() : ofUncollected(job);
     }
-    JobFacts facts = job.asCleanedUp(lives, now);
-    if (JobJudge.judge(facts).outcome() == JobOutcome.FAILED) {
+    if (verdict.outcome() == JobOutcome.FAILED) {
       return wanted(job, SyncState.ERROR, "it has failed");
     }
     if (waits.stream().anyMatch(it -> !it.completed())) {
@@ -78,6 +85,29 @@ record JobSelection(
     return age.compareTo(TO_BEGIN) >= 0 && isOld(age)
         ? Optional.of("it is empty")
         : Optional.empty();
+  }
+
+  /** A job that has yet to be continued is kept like a failure, even if it has open waits. */
+  private Optional<String> ofUnfinished(StoredJob job, JobVerdict verdict) {
+    for (Map.Entry<JournalName, SyncPoint> wait : job.waits().entrySet()) {
+      Generation newest = wait.getValue().newest().orElse(null);
+      if (newest instanceof Barrier && newest.open()) {
+        return Optional.empty();
+      }
+      if (newest instanceof Gather gather
+          && !gather.collected()
+          && gather.anySuccess()
+          && !uncollected.old(gather)) {
+        log.skippedJob(job.id(), uncollected.describeInJob(gather, wait.getKey().id()));
+        return Optional.empty();
+      }
+    }
+    return wanted(
+        job,
+        SyncState.ERROR,
+        verdict.outcome() == JobOutcome.FAILED
+            ? "it has failed"
+            : "it has not been run to its end");
   }
 
   /** An abandoned gather that is over and holds no result counts like a cancellation (G-14). */

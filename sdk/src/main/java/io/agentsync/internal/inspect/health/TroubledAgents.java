@@ -11,6 +11,8 @@ import io.agentsync.internal.judge.JobFacts;
 import io.agentsync.internal.judge.JobJudge;
 import io.agentsync.internal.judge.JobVerdict;
 import io.agentsync.internal.judge.JobWait;
+import io.agentsync.internal.judge.Program;
+import io.agentsync.internal.judge.ProgramText;
 import io.agentsync.internal.registry.AgentFailure;
 import io.agentsync.internal.registry.Ending;
 import io.agentsync.internal.registry.JobAgent;
@@ -25,6 +27,7 @@ import io.agentsync.model.TimeSource;
 import io.agentsync.model.report.AgentTrouble;
 import io.agentsync.model.report.AgentTrouble.Concern;
 import io.agentsync.model.report.SameReason;
+import io.agentsync.model.text.Programs;
 import io.agentsync.model.text.Scope;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -34,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -67,17 +71,17 @@ final class TroubledAgents {
   /** Takes the waits of one job or run, or those outside them. */
   void add(Examined read) {
     Scope scope = SyncSpaces.scopeOf(read.space());
-    List<JobAgent> troubled = troubled(read.diagnoser().unfinishedAgents(scope));
-    if (!scope.isJob()) {
-      read.subjects()
-          .forEach(it -> it.gather().filter(Gather::abandoned).ifPresent(this::noteWorkers));
-    }
-    if (troubled.isEmpty()) {
+    List<JobAgent> agents = read.diagnoser().unfinishedAgents(scope);
+    List<JobAgent> troubled = troubled(agents);
+    if (scope.isJob()) {
+      if (!troubled.isEmpty() || agents.stream().anyMatch(Program::mayHaveFailed)) {
+        addJob(troubled, read.diagnoser().verdict(scope));
+      }
       return;
     }
-    if (scope.isJob()) {
-      addJob(troubled, judge(scope, read.subjects(), troubled));
-    } else {
+    read.subjects()
+        .forEach(it -> it.gather().filter(Gather::abandoned).ifPresent(this::noteWorkers));
+    if (!troubled.isEmpty()) {
       waitsOfRuns.put(scope, read.subjects());
     }
   }
@@ -106,7 +110,32 @@ final class TroubledAgents {
     Map<String, Concern> concerns = new HashMap<>();
     verdict.failed().forEach(it -> concerns.put(it.name(), Concern.FAILS_ITS_JOB));
     verdict.working().forEach(it -> concerns.put(it.name(), Concern.UNHEALTHY));
-    troubled.forEach(it -> ofJobs.add(trouble(it, concerns.getOrDefault(it.name(), Concern.NONE))));
+    Program program = verdict.program().filter(Program::hasFailed).orElse(null);
+    if (program != null) {
+      ofJobs.add(ofProgram(program, verdict, concerns.getOrDefault(Programs.AGENT, Concern.NONE)));
+    }
+    troubled.stream()
+        .filter(it -> program == null || !it.name().equals(Programs.AGENT))
+        .forEach(it -> ofJobs.add(trouble(it, concerns.getOrDefault(it.name(), Concern.NONE))));
+  }
+
+  private static AgentTrouble ofProgram(Program program, JobVerdict verdict, Concern concern) {
+    JobAgent agent = program.agent();
+    ProgramText text = new ProgramText(program, verdict.leftBehind());
+    Map<String, Long> leftBehind = new TreeMap<>();
+    verdict.leftBehind().forEach(it -> leftBehind.put(it.id(), it.status().decisiveGeneration()));
+    return new AgentTrouble(
+        agent.name(),
+        agent.scope(),
+        concern,
+        agent.latest().from(),
+        Optional.of(agent.lastSign()),
+        program.ending() instanceof Ending.Died,
+        Severity.ERROR,
+        text.failure(),
+        text.errorLine(),
+        SameReason.ofError(text.error().orElse(Liveness.DEAD.name()), agent.scope()),
+        leftBehind);
   }
 
   private JobVerdict judge(Scope scope, List<Subject> waits, List<JobAgent> agents) {
@@ -225,6 +254,7 @@ final class TroubledAgents {
         error.flatMap(it -> it.detail().errorLine()).filter(line -> !message.contains(line)),
         error.isEmpty()
             ? liveness.name()
-            : SameReason.ofError(thrown.or(() -> action).orElse(""), agent.scope()));
+            : SameReason.ofError(thrown.or(() -> action).orElse(""), agent.scope()),
+        Map.of());
   }
 }

@@ -114,6 +114,7 @@ public final class VanishedFailures {
 
   private boolean mayHaveFailed(Generation wait) {
     return wait.end().filter(end -> end.at().wall().isBefore(since)).isEmpty()
+        && !wait.isExcusedByProgram()
         && (wait.state() == SyncState.ERROR
             || (wait instanceof Gather gather && !gather.collected()));
   }

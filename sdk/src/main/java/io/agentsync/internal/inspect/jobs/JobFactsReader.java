@@ -10,8 +10,10 @@ import io.agentsync.internal.judge.JobFacts;
 import io.agentsync.internal.judge.JobJudge;
 import io.agentsync.internal.judge.JobVerdict;
 import io.agentsync.internal.judge.JobWait;
+import io.agentsync.internal.judge.Program;
 import io.agentsync.internal.registry.JobAgent;
 import io.agentsync.internal.syncpoint.End;
+import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
@@ -29,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -66,11 +69,15 @@ final class JobFactsReader {
    */
   void read(List<Scope> scopes, Map<Scope, List<JobAgent>> ofRuns, Consumer<Job> each) {
     for (List<Scope> group : store.groups(scopes, AT_ONCE)) {
-      List<InSpace> waits = readWaits(store, group.stream().map(SyncSpaces::syncPoints).toList());
+      // The agents come first, because a program that has ended has nothing to add to its waits.
       Map<Scope, List<JobAgent>> ofJobs =
           new JobAgentReader(store, time)
               .readAll(group.stream().filter(Scope::isJob).toList(), problems);
-      SignsOfLifeReader sessions = sessionsOf(waits.stream().flatMap(it -> it.subjects().stream()));
+      List<InSpace> waits = readWaits(store, group.stream().map(SyncSpaces::syncPoints).toList());
+      SignsOfLifeReader sessions =
+          sessionsOf(
+              waits.stream().flatMap(it -> it.subjects().stream()),
+              job -> ofJobs.getOrDefault(job, List.of()));
       for (InSpace read : waits) {
         Scope scope = SyncSpaces.scopeOf(read.space());
         List<JobAgent> agents = (scope.isJob() ? ofJobs : ofRuns).getOrDefault(scope, List.of());
@@ -86,7 +93,7 @@ final class JobFactsReader {
    */
   Job judge(
       Scope scope, List<Subject> waits, Predicate<JournalName> isArchived, List<JobAgent> agents) {
-    return judge(scope, waits, isArchived, agents, sessionsOf(waits.stream()));
+    return judge(scope, waits, isArchived, agents, sessionsOf(waits.stream(), any -> agents));
   }
 
   private Job judge(
@@ -106,11 +113,17 @@ final class JobFactsReader {
   }
 
   /** A lead need not be registered, so its death may show only in its session (G-15). */
-  private SignsOfLifeReader sessionsOf(Stream<Subject> waits) {
+  private SignsOfLifeReader sessionsOf(
+      Stream<Subject> waits, Function<Scope, List<JobAgent>> agents) {
     SignsOfLifeReader sessions = new SignsOfLifeReader(store);
     sessions.prefetch(
         waits
-            .flatMap(it -> it.awaitingCollection().stream())
+            .<Generation>flatMap(
+                it ->
+                    it.status().open()
+                            && agents.apply(it.scope()).stream().anyMatch(Program::mayHaveFailed)
+                        ? it.newest().stream()
+                        : it.awaitingCollection().stream())
             .flatMap(it -> it.claims().stream())
             .flatMap(it -> it.session().stream())
             .toList());

@@ -8,6 +8,7 @@ import io.agentsync.internal.inspect.Examination.Examined;
 import io.agentsync.internal.inspect.JobIndex;
 import io.agentsync.internal.inspect.jobs.JobFactsReader.Job;
 import io.agentsync.internal.inspect.jobs.JobSummarizer.Note;
+import io.agentsync.internal.judge.JobVerdict;
 import io.agentsync.internal.judge.JobWait;
 import io.agentsync.internal.registry.JobAgent;
 import io.agentsync.internal.view.StoreView;
@@ -15,13 +16,16 @@ import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.Space;
 import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
+import io.agentsync.model.JobStatus;
 import io.agentsync.model.Problem;
 import io.agentsync.model.Severity;
+import io.agentsync.model.StoreException;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.report.Audience;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.JobList;
+import io.agentsync.model.report.JobOutcome;
 import io.agentsync.model.report.JobSummary;
 import io.agentsync.model.report.JobSummary.Why;
 import io.agentsync.model.text.Scope;
@@ -109,6 +113,26 @@ public final class JobListReader {
     return new JobList(found, List.copyOf(known), List.copyOf(outside), List.copyOf(problems));
   }
 
+  /** Returns how the job stands that this reader covers; empty if nothing has happened in it. */
+  public Optional<JobStatus> status() {
+    StoreView store = jobs.view().whole();
+    JobFactsReader reader = new JobFactsReader(store, time, jobs, problems::add);
+    List<Job> read = new ArrayList<>();
+    reader.read(List.of(covered), Map.of(), read::add);
+    Job job = read.get(0);
+    if (job.waits().stream().allMatch(JobListReader::isGood)) {
+      add(job, List.of(), reader);
+    } else {
+      diagnose(Map.of(SyncSpaces.syncPoints(covered), job), store, reader);
+    }
+    for (Problem problem : problems) {
+      if (!problem.unused()) {
+        throw new StoreException(problem.path(), problem.reason(), null);
+      }
+    }
+    return found.stream().findFirst().map(it -> JobStatuses.of(it, job.waits()));
+  }
+
   private static boolean isGood(Subject wait) {
     return wait.hasSucceeded()
         && wait.status().outcome().equals(Optional.of(SyncOutcome.COMPLETED));
@@ -131,8 +155,19 @@ public final class JobListReader {
 
   private List<Note> notes(Job job, Examined read) {
     List<Note> notes = new ArrayList<>();
-    Set<String> calledOff = ids(job.facts().waits().stream().filter(it -> it.status().calledOff()));
-    Set<String> withoutLead = ids(job.verdict().withoutLead().stream());
+    JobVerdict verdict = job.verdict();
+    // A failure that the program has handled is still the reason for a partial outcome.
+    Stream<JobWait> harmless =
+        verdict.harmless().stream()
+            .filter(it -> verdict.outcome() != JobOutcome.PARTIAL || !it.isHandled());
+    Set<String> calledOff =
+        ids(
+            Stream.of(
+                    job.facts().waits().stream().filter(it -> it.status().calledOff()),
+                    harmless,
+                    verdict.leftBehind().stream())
+                .flatMap(it -> it));
+    Set<String> withoutLead = ids(verdict.withoutLead().stream());
     List<Subject> waits =
         read.subjects().stream()
             .map(Subject::decisive)

@@ -47,6 +47,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -75,7 +76,13 @@ public record JobReopening(
    * Reopens one gather, or all that suit the purpose. Nothing is written unless all can be read.
    */
   public ReopenReport run(Purpose purpose, Optional<String> gatherId, boolean dryRun) {
-    List<Plan> plans = plans(purpose, gatherId, purpose == Retry.RESUMED);
+    return run(purpose, gatherId, dryRun, (id, gather) -> {});
+  }
+
+  /** Like the other form, and passes on each gather as it was read. */
+  ReopenReport run(
+      Purpose purpose, Optional<String> gatherId, boolean dryRun, BiConsumer<String, Gather> seen) {
+    List<Plan> plans = plans(purpose, gatherId, resumes(purpose), seen);
     List<Item> expected = plans.stream().map(it -> item(it, it.expected())).toList();
     if (dryRun
         || expected.stream()
@@ -90,12 +97,21 @@ public record JobReopening(
     return new ReopenReport(job, false, done);
   }
 
-  private List<Plan> plans(Purpose purpose, Optional<String> gatherId, boolean dropsLost) {
+  private static boolean resumes(Purpose purpose) {
+    return purpose instanceof Retry retry && retry.resumes();
+  }
+
+  private List<Plan> plans(
+      Purpose purpose,
+      Optional<String> gatherId,
+      boolean dropsLost,
+      BiConsumer<String, Gather> seen) {
     List<JournalName> names = select(gatherId);
     StoreView batch = StoreView.of(store).prefetch(names);
     List<Plan> plans = new ArrayList<>();
     for (JournalName name : names) {
       SyncPoint point = read(batch, name);
+      point.gather().ifPresent(it -> seen.accept(name.id(), it));
       Purpose its = dropsLost ? dropOfLostResults(name, point).orElse(purpose) : purpose;
       plan(point, name, its).ifPresent(plans::add);
     }
@@ -126,8 +142,8 @@ public record JobReopening(
   /**
    * Returns whether a gather to resume has ended after a time, and its workers are still running.
    */
-  boolean hasWorkersSince(Instant since, Optional<String> gatherId) {
-    return plans(Retry.RESUMED, gatherId, false).stream()
+  boolean hasWorkersSince(Instant since, Retry purpose, Optional<String> gatherId) {
+    return plans(purpose, gatherId, false, (id, gather) -> {}).stream()
         .filter(it -> it.endedAt().filter(since::isBefore).isPresent())
         .anyMatch(it -> !item(it, it.expected()).running().isEmpty());
   }
@@ -184,7 +200,7 @@ public record JobReopening(
             newest.open() && !isAttended(newest) ? Optional.of(newest.lastOp()) : Optional.empty());
     Optional<Instant> endedAt = newest.end().map(it -> it.at().wall());
     // A gather that is resumed gets a new deadline instead.
-    if (purpose != Retry.RESUMED || isAttended(newest)) {
+    if (!resumes(purpose) || isAttended(newest)) {
       new DeadlineClock()
           .judge(newest, now)
           .ifPresent(
@@ -198,7 +214,12 @@ public record JobReopening(
     // An attempt without a lead does not know its workers yet.
     Set<String> workers = new TreeSet<>(newest.spec().required());
     if (newest.plan().isEmpty()) {
-      point.attempt(newest.number() - 1).ifPresent(it -> workers.addAll(it.spec().required()));
+      Gather earlier = newest.lastLed().or(() -> point.attempt(newest.number() - 1)).orElse(newest);
+      if (earlier.plan().filter(it -> !it.workers().isEmpty()).isPresent()) {
+        // The other results are for earlier inputs.
+        workers.clear();
+      }
+      workers.addAll(earlier.spec().required());
     }
     Optional<Integer> quorum =
         newest.plan().filter(it -> it.endRules().quorum()).flatMap(GatherPlan::atLeast);
@@ -281,7 +302,9 @@ public record JobReopening(
         plan.quorum().filter(it -> it <= result.succeeded().size()),
         effect == Effect.REOPENED && plan.endedAt().isPresent()
             ? running(plan.name().id(), remaining)
-            : Map.of());
+            : Map.of(),
+        Set.of(),
+        plan.workers().size() - remaining.size());
   }
 
   /** Returns the processes of the workers that are still registered for a gather, and alive. */

@@ -4,7 +4,6 @@ import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.JobJournals;
 import io.agentsync.internal.follow.JournalReader;
 import io.agentsync.internal.follow.SyncPointReader;
-import io.agentsync.internal.registry.Ending;
 import io.agentsync.internal.registry.Stint;
 import io.agentsync.internal.syncpoint.DeadlineClock;
 import io.agentsync.internal.syncpoint.Gather;
@@ -17,7 +16,6 @@ import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
-import io.agentsync.model.AgentStatus;
 import io.agentsync.model.SyncRepair;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.report.ReopenReport;
@@ -54,17 +52,27 @@ public final class JobResuming {
   }
 
   /** Reopens every gather that lacks results by accident, and renews the deadlines of open ones. */
-  public ReopenReport resume(Optional<String> only) throws InterruptedException {
+  public ReopenReport resume(Retry purpose, Optional<String> only, LeftoverGathers leftovers)
+      throws InterruptedException {
     if (only.isPresent() && !store.list(SyncSpaces.gathers(scope)).contains(name(only.get()))) {
       return new ReopenReport(reopening.job(), false, List.of());
     }
     // Counting the polls keeps the wait short even if the store's clock stands still.
     for (long polls = TO_STOP.dividedBy(POLL);
-        polls > 0 && reopening.hasWorkersSince(time.now().wall().minus(TO_STOP), only);
+        polls > 0 && reopening.hasWorkersSince(time.now().wall().minus(TO_STOP), purpose, only);
         polls--) {
       Threads.pauseInterruptibly(POLL);
     }
-    ReopenReport report = reopening.run(Retry.RESUMED, only, false);
+    ReopenReport report =
+        reopening.run(
+            purpose,
+            only,
+            false,
+            (id, gather) -> {
+              if (!reopening.isAttended(gather)) {
+                leftovers.note(id, gather);
+              }
+            });
     List<Item> items = new ArrayList<>();
     for (Item item : report.gathers()) {
       boolean extended =
@@ -128,8 +136,7 @@ public final class JobResuming {
   }
 
   /**
-   * Returns whether the agent that held a name before its present holder has died or was stopped. A
-   * holder that reaches its end says so by throwing, or by becoming inactive.
+   * Returns whether the agent that held a name before its present holder has died or was stopped.
    */
   public boolean wasCutShort(String holder) {
     List<Stint> stints =
@@ -137,13 +144,8 @@ public final class JobResuming {
             .read(AgentJournals.of(scope, holder))
             .map(it -> Stint.of(List.of(it.state())))
             .orElse(List.of());
-    if (stints.size() < 2) {
-      return false;
-    }
-    Stint previous = stints.get(stints.size() - 2);
-    Ending ending = previous.ending(Optional.empty());
-    return (ending instanceof Ending.Died || ending instanceof Ending.Finished)
-        && previous.last().status() != AgentStatus.INACTIVE;
+    return stints.size() > 1
+        && stints.get(stints.size() - 2).endingOfProgram(Optional.empty()).isCutShort();
   }
 
   private Optional<Gather> read(String gatherId) {

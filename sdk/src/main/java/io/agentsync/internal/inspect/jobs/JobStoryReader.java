@@ -8,6 +8,7 @@ import io.agentsync.internal.history.CriticalPath;
 import io.agentsync.internal.inspect.JobIndex;
 import io.agentsync.internal.inspect.jobs.JobAgentReader.Read;
 import io.agentsync.internal.inspect.jobs.JobFactsReader.Job;
+import io.agentsync.internal.judge.JobVerdict;
 import io.agentsync.internal.registry.ActivityRecord.Sampled;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.journal.JournalName;
@@ -78,7 +79,7 @@ public final class JobStoryReader {
     Instant from = times.first();
     Instant to = times.last();
     List<Wait> explained = waits.explained(store, time, job, to);
-    List<Member> members = members(agents, explained, from, to);
+    List<Member> members = members(agents, explained, job.verdict(), from, to);
     return new JobStory(
         scope,
         outcome,
@@ -145,7 +146,7 @@ public final class JobStoryReader {
   }
 
   private static List<Member> members(
-      List<StoryAgent> agents, List<Wait> waits, Instant from, Instant to) {
+      List<StoryAgent> agents, List<Wait> waits, JobVerdict verdict, Instant from, Instant to) {
     Map<String, AgentLane> lanes = new HashMap<>();
     for (Wait wait : waits) {
       wait.stays().forEach(it -> lanes.computeIfAbsent(it.agent(), AgentLane::new).add(wait, it));
@@ -163,7 +164,7 @@ public final class JobStoryReader {
           new Member(
               agent.name(),
               lane.spans(agent.steps(from, to, tries), agent.samples()),
-              agent.faults(tries)));
+              agent.faults(tries, verdict)));
     }
     members.sort(Comparator.comparing(it -> it.spans().isEmpty() ? to : it.spans().get(0).from()));
     return members;

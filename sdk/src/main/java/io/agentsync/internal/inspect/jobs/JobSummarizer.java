@@ -2,7 +2,10 @@ package io.agentsync.internal.inspect.jobs;
 
 import io.agentsync.internal.evidence.Subject;
 import io.agentsync.internal.inspect.jobs.JobFactsReader.Job;
+import io.agentsync.internal.judge.JobVerdict;
 import io.agentsync.internal.judge.JobWait;
+import io.agentsync.internal.judge.Program;
+import io.agentsync.internal.judge.ProgramText;
 import io.agentsync.internal.registry.Ending;
 import io.agentsync.internal.registry.JobAgent;
 import io.agentsync.model.AgentInfo;
@@ -16,6 +19,7 @@ import io.agentsync.model.report.JobSummary.Why;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.report.WaitStatus.Standing;
 import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Programs;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -48,7 +52,8 @@ record JobSummarizer(
         switch (outcome) {
           case RUNNING -> ofRunning();
           case FAILED ->
-              failedRerun()
+              failedProgram()
+                  .or(this::failedRerun)
                   .or(this::error)
                   .or(this::failedAgent)
                   .or(() -> at(it -> it.countsAs(SyncState.ERROR), it -> "ended with " + it.word()))
@@ -62,7 +67,8 @@ record JobSummarizer(
                           "canceled by " + it.actor() + it.reason().map(": "::concat).orElse(""),
                           Set.of()));
           case ABANDONED ->
-              at(it -> it.standing() == Standing.ABANDONED, it -> "its lead stopped waiting")
+              awaitedRun()
+                  .or(() -> at(this::isAbandoned, it -> "its lead stopped waiting"))
                   .or(
                       () ->
                           at(
@@ -71,7 +77,9 @@ record JobSummarizer(
                   .or(() -> at(it -> it.status().open(), it -> "cleaned up while it was open"));
           case GOOD ->
               at(
-                  it -> it.status().outcome().equals(Optional.of(SyncOutcome.FORCED)),
+                  it ->
+                      it.status().outcome().equals(Optional.of(SyncOutcome.FORCED))
+                          && !it.calledOff(),
                   it -> "forced" + it.status().actor().map(" by "::concat).orElse(""));
         };
     Optional<String> syncId = note.flatMap(Note::syncId);
@@ -95,6 +103,7 @@ record JobSummarizer(
 
   private Optional<Note> ofRunning() {
     return first(it -> !it.over() && it.why().severity() != Severity.INFO)
+        .or(this::failedProgram)
         .or(this::error)
         .or(this::failedAgent)
         .or(this::troubledAgent)
@@ -113,8 +122,55 @@ record JobSummarizer(
 
   private Optional<Note> ofPartial() {
     Optional<Note> plain =
-        at(WaitStatus::partial, it -> it.status().reason().orElse("met its minimum"));
+        at(it -> isAmong(it, JobWait::isHandled), it -> "ended with " + it.word())
+            .or(
+                () ->
+                    at(
+                        it -> it.partial() && !it.calledOff(),
+                        it -> it.status().reason().orElse("met its minimum")));
     return first(it -> it.syncId().equals(plain.flatMap(Note::syncId))).or(() -> plain);
+  }
+
+  private boolean isAbandoned(WaitStatus wait) {
+    return wait.standing() == Standing.ABANDONED && !isAmong(wait, JobWait::isUnused);
+  }
+
+  private boolean isAmong(WaitStatus wait, Predicate<JobWait> wanted) {
+    return job.facts().waits().stream()
+        .anyMatch(it -> it.id().equals(wait.status().syncId()) && wanted.test(it));
+  }
+
+  private Optional<Note> awaitedRun() {
+    JobVerdict verdict = job.verdict();
+    if (!verdict.toRedo().isEmpty()) {
+      String id = verdict.toRedo().get(0).id();
+      return at(it -> it.status().syncId().equals(id), it -> "has results to redo; run it again");
+    }
+    if (verdict.program().filter(Program::wasStopped).isEmpty()) {
+      return Optional.empty();
+    }
+    String words = "stopped before its end; run it again to continue";
+    return at(
+            it ->
+                it.status().state() != SyncState.COMPLETED
+                    && !isAmong(it, wait -> wait.isUnused() || wait.isHandled()),
+            it -> words)
+        .or(() -> Optional.of(note(Severity.INFO, words, Set.of())));
+  }
+
+  private Optional<Note> failedProgram() {
+    Program program = job.verdict().failedProgram().orElse(null);
+    if (program == null) {
+      return Optional.empty();
+    }
+    ProgramText text = new ProgramText(program, job.verdict().leftBehind());
+    String words = "its program " + text.failure() + text.errorLine().map(": "::concat).orElse("");
+    Why why = Why.of(job.scope(), Severity.ERROR, words, Set.of(program.agent().name()));
+    return Optional.of(
+        new Note(
+            text.stages().stream().findFirst().map(JobWait::id),
+            true,
+            why.withError(text.error().orElse(""))));
   }
 
   private Optional<Note> failedAgent() {
@@ -185,7 +241,11 @@ record JobSummarizer(
         working.size() > 1
             ? " are running"
             : " is running" + inParentheses(working.get(0).lastAction());
-    return Optional.of(note(Severity.INFO, Phrases.some(names) + doing, Set.copyOf(names)));
+    return Optional.of(
+        note(
+            Severity.INFO,
+            Phrases.some(names.stream().map(Programs::inWords).toList()) + doing,
+            Set.copyOf(names)));
   }
 
   private Optional<Note> first(Predicate<Note> wanted) {

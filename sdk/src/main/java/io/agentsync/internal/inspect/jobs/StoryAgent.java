@@ -3,6 +3,9 @@ package io.agentsync.internal.inspect.jobs;
 import io.agentsync.internal.history.AgentSteps;
 import io.agentsync.internal.history.Instants;
 import io.agentsync.internal.inspect.jobs.JobAgentReader.Read;
+import io.agentsync.internal.judge.JobVerdict;
+import io.agentsync.internal.judge.Program;
+import io.agentsync.internal.judge.ProgramText;
 import io.agentsync.internal.registry.ActivityRecord.Sampled;
 import io.agentsync.internal.registry.Ending;
 import io.agentsync.internal.registry.JobAgent;
@@ -13,6 +16,7 @@ import io.agentsync.model.report.JobStory.Fault;
 import io.agentsync.model.report.JobStory.Span;
 import io.agentsync.model.report.JobStory.Work;
 import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.text.Programs;
 import io.agentsync.model.text.Scope;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -64,7 +68,10 @@ record StoryAgent(
   }
 
   private Optional<Fault> fault(Stint stint) {
-    Ending ending = stint.ending(info);
+    Ending ending = name.equals(Programs.AGENT) ? stint.endingOfProgram(info) : stint.ending(info);
+    if (ending instanceof Ending.Stopped stopped) {
+      return Optional.of(new Fault(stopped.at(), "was stopped before its end", ErrorDetail.NONE));
+    }
     if (ending instanceof Ending.Died died) {
       String step = died.action().map(" (%s)"::formatted).orElse("");
       String words = stint.current() ? "died" : "did not record its end";
@@ -86,9 +93,30 @@ record StoryAgent(
         .orElse("failed" + failed.action().map(": "::concat).orElse(""));
   }
 
-  /** Returns its errors, except those that only repeat a failed wait or one of its failed tries. */
-  List<Fault> faults(List<Work> tries) {
-    return own.stream()
+  /**
+   * Returns its errors, except those that only repeat a failed wait, one of its failed tries, or
+   * the failure of the job's program.
+   */
+  List<Fault> faults(List<Work> tries, JobVerdict verdict) {
+    Program program = verdict.program().filter(Program::hasFailed).orElse(null);
+    if (program == null || part.isEmpty()) {
+      return faults(own, tries);
+    }
+    if (!name.equals(Programs.AGENT)) {
+      return faults(program.includes(part.get()) ? own.subList(0, own.size() - 1) : own, tries);
+    }
+    Stint decisive = program.agent().latest();
+    List<Fault> faults =
+        new ArrayList<>(faults(own.stream().filter(it -> !it.equals(decisive)).toList(), tries));
+    if (verdict.failedProgram().isPresent()) {
+      ProgramText text = new ProgramText(program, verdict.leftBehind());
+      faults.add(new Fault(lastSign(decisive), text.failure(), text.detail()));
+    }
+    return faults;
+  }
+
+  private List<Fault> faults(List<Stint> stints, List<Work> tries) {
+    return stints.stream()
         .filter(it -> !(it.ending(info) instanceof Ending.PassedOn))
         .filter(
             it ->

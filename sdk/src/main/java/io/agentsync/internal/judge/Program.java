@@ -1,0 +1,134 @@
+package io.agentsync.internal.judge;
+
+import io.agentsync.internal.registry.Ending;
+import io.agentsync.internal.registry.JobAgent;
+import io.agentsync.internal.registry.Stint;
+import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
+import io.agentsync.model.text.Programs;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The run under {@code resume} that decides about a job (JOB-9).
+ *
+ * @param agent the program's agent, up to that run
+ */
+public record Program(JobAgent agent, Ending ending) {
+
+  /** Returns a job's program, unless the job's latest work did not run under {@code resume}. */
+  static Optional<Program> of(JobFacts job) {
+    JobAgent agent =
+        job.agents().stream()
+            .filter(it -> it.scope().isJob() && it.name().equals(Programs.AGENT))
+            .findFirst()
+            .orElse(null);
+    if (agent == null) {
+      return Optional.empty();
+    }
+    List<Arrive> waits =
+        job.waits().stream()
+            .flatMap(it -> it.generation().stream())
+            .flatMap(it -> it.waits().stream())
+            .toList();
+    Program program = of(agent);
+    if (program.endedBeforeOneOf(waits)) {
+      return Optional.empty();
+    }
+    while (program.hasOnlyReplayed(waits)) {
+      program = program.previous();
+    }
+    return Optional.of(program);
+  }
+
+  /** Returns false for a program that is running or has returned, and for any other agent. */
+  public static boolean mayHaveFailed(JobAgent agent) {
+    if (!agent.name().equals(Programs.AGENT)) {
+      return false;
+    }
+    Program latest = of(agent);
+    return latest.hasFailed() || latest.wasStopped();
+  }
+
+  private static Program of(JobAgent agent) {
+    return new Program(agent, agent.latest().endingOfProgram(agent.info()));
+  }
+
+  private Program previous() {
+    List<Stint> earlier = agent.stints().subList(0, agent.stints().size() - 1);
+    return of(new JobAgent(agent.name(), agent.scope(), earlier, Optional.empty()));
+  }
+
+  /** The time of a death is unknown. */
+  private boolean endedBeforeOneOf(List<Arrive> waits) {
+    return !(ending instanceof Ending.Died || ending instanceof Ending.Running)
+        && waits.stream().anyMatch(it -> it.at().wall().isAfter(agent.lastSign()));
+  }
+
+  private boolean hasOnlyReplayed(List<Arrive> waits) {
+    if (!(ending instanceof Ending.Stopped) || agent.stints().size() == 1) {
+      return false;
+    }
+    Instant previousEnd = previous().agent.lastSign();
+    return waits.stream()
+        .map(it -> it.at().wall())
+        .noneMatch(it -> !it.isBefore(began()) && it.isAfter(previousEnd));
+  }
+
+  private Instant began() {
+    return agent.latest().from();
+  }
+
+  /** Returns whether it has thrown, exited with an error or died. */
+  public boolean hasFailed() {
+    return ending.isFailure() || ending instanceof Ending.PassedOn;
+  }
+
+  public boolean wasStopped() {
+    return ending instanceof Ending.Stopped;
+  }
+
+  /** Returns whether an agent is this program, unless it runs, or has failed in an earlier run. */
+  boolean answersFor(JobAgent other) {
+    if (other.name().equals(agent.name())) {
+      return !(ending instanceof Ending.Running);
+    }
+    Instant start = other.latest().from();
+    return other.ending().isFailure()
+        && start.isBefore(began())
+        && !start.isBefore(agent.stints().get(0).from());
+  }
+
+  /** Returns whether an agent has died together with this program, or is a part of it. */
+  public boolean includes(JobAgent other) {
+    return (ending instanceof Ending.Died && other.ending() instanceof Ending.Died)
+        || Programs.isNested(other.name());
+  }
+
+  /** Returns whether it has ended only because one of these waits has failed. */
+  boolean hasPassedOn(List<JobWait> waits) {
+    List<JobWait> seen = waits.stream().filter(it -> !hasLeftBehind(it)).toList();
+    if (ending instanceof Ending.PassedOn passed) {
+      return seen.stream()
+          .anyMatch(
+              it -> it.hasFailed() && passed.thrown().passedOn().orElseThrow().equals(it.id()));
+    }
+    // A script's exit code does not say why, but the failure of its last wait is the likely reason.
+    return ending instanceof Ending.Failed failed
+        && !failed.isException()
+        && seen.stream().max(JobWait.BY_END).filter(JobWait::hasFailed).isPresent();
+  }
+
+  /** Returns whether it has failed without receiving the outcome of a wait. */
+  boolean hasLeftBehind(JobWait wait) {
+    Instant end = ending instanceof Ending.Died ? Instant.MAX : agent.lastSign();
+    if (wait.awaitsRerun()) {
+      // The failure is from an earlier run, unless an operator has reopened the gather since.
+      return !wait.gather().orElseThrow().reopenedAt().orElseThrow().wall().isAfter(end);
+    }
+    if (wait.gather().isPresent()) {
+      return !wait.gather().get().collected();
+    }
+    return wait.status().status().open() || wait.wasDeserted();
+  }
+}

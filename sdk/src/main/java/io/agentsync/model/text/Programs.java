@@ -1,0 +1,54 @@
+package io.agentsync.model.text;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Says how the program that runs under {@code resume} is known in the store, and how the processes
+ * that it starts find out about it (JOB-10).
+ */
+public final class Programs {
+
+  /** The agent that stands for a job's program. */
+  public static final String AGENT = "resume:lead";
+
+  /** Lists the enclosing calls of {@code resume}, the outermost first, as {@code JOB=MILLIS}. */
+  public static final String VARIABLE = "AGENT_SYNC_RESUMED";
+
+  private Programs() {}
+
+  /** Returns the agent for a call inside other calls, which would otherwise wait for them. */
+  public static String agent(int enclosing) {
+    return enclosing == 0 ? AGENT : AGENT + "-" + (enclosing + 1);
+  }
+
+  /** Returns whether an agent stands for a call inside another one. */
+  public static boolean isNested(String agent) {
+    return agent.startsWith(AGENT + "-");
+  }
+
+  /** Returns what a sentence about a job calls one of its agents. */
+  public static String inWords(String agent) {
+    return agent.equals(AGENT) || isNested(agent) ? "its program" : agent;
+  }
+
+  /** Tells a child process that it runs under {@code resume}, since a time on the store's clock. */
+  public static void export(Map<String, String> environment, String job, Instant since) {
+    environment.merge(
+        VARIABLE, job + "=" + since.toEpochMilli(), (outer, own) -> outer + " " + own);
+  }
+
+  /** Returns when each of a job's enclosing calls began, given the value of the variable. */
+  public static List<Instant> enclosing(String variable, String job) {
+    List<Instant> starts = new ArrayList<>();
+    for (String call : variable.split(" ", -1)) {
+      String millis = call.startsWith(job + "=") ? call.substring(job.length() + 1) : "";
+      if (millis.matches("\\d{1,18}")) {
+        starts.add(Instant.ofEpochMilli(Long.parseLong(millis)));
+      }
+    }
+    return starts;
+  }
+}
