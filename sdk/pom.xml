@@ -49,6 +49,13 @@
       <version>1.1.7</version>
       <scope>test</scope>
     </dependency>
+    <!-- Applications wrap steps in its retry policy. -->
+    <dependency>
+      <groupId>dev.failsafe</groupId>
+      <artifactId>failsafe</artifactId>
+      <version>3.3.2</version>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>com.networknt</groupId>
       <artifactId>json-schema-validator</artifactId>

@@ -57,7 +57,7 @@ final class CollectedAttempts {
     if (same != null) {
       String retry =
           same.failures().isEmpty()
-              ? ""
+              ? " To replace results, call redo first."
               : " To repeat only the workers without a result, call reopen(\"%s\") on the job first."
                   .formatted(gatherId);
       throw new InvalidRequestException(

@@ -2,6 +2,7 @@ package io.agentsync;
 
 import io.agentsync.admin.CommandBatch;
 import io.agentsync.admin.JobAdmin.StoredWorkers;
+import io.agentsync.admin.StageRerun;
 import io.agentsync.internal.codec.ResultWriter;
 import io.agentsync.internal.follow.ResultValues;
 import io.agentsync.internal.naming.InputDigest;
@@ -20,6 +21,7 @@ import io.agentsync.model.text.StoredPayload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +35,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Runs one worker for each input, and gathers their results. Obtain a fan-out from a {@link
@@ -80,6 +84,8 @@ public final class FanOut<I extends @Nullable Object, T> {
      */
     @Nullable T call(Agent me, I input) throws Exception;
   }
+
+  private static final Logger LOG = LoggerFactory.getLogger(FanOut.class);
 
   private final JobFanOuts job;
   private final String gatherId;
@@ -274,6 +280,9 @@ public final class FanOut<I extends @Nullable Object, T> {
     if (!gathered.success()) {
       throw lead.failure(gathered);
     }
+    if (step) {
+      job.steps.succeeded(gathered.workers().get(0));
+    }
     return gathered;
   }
 
@@ -344,10 +353,10 @@ public final class FanOut<I extends @Nullable Object, T> {
     boolean replaces = step || job.isInResume();
     List<StoredNames.Input> named = identified(replaces);
     StoredWorkers stored = job.view.admin().job().workers(gatherId);
-    Map<String, FanOutWork.Task> tasks = tasks(named, stored, replaces);
     SharedParts shared = job.view.gathers().shared;
     ResultWriter writer =
         shared.results.allowingLarge(new ResultValues(shared.store, job.view.scope()).areOffered());
+    Map<String, FanOutWork.Task> tasks = tasks(named, stored, writer, replaces);
     ResultCheck results = new ResultCheck(job.view.scope().inLog(gatherId), type, writer);
     if (stored.isFullWith(tasks.keySet())) {
       results.noteFull();
@@ -408,32 +417,54 @@ public final class FanOut<I extends @Nullable Object, T> {
    * @param replaces whether changed inputs and unreadable results get a new attempt
    */
   private Map<String, FanOutWork.Task> tasks(
-      List<StoredNames.Input> named, StoredWorkers stored, boolean replaces) {
+      List<StoredNames.Input> named, StoredWorkers stored, ResultWriter writer, boolean replaces)
+      throws InterruptedException {
     ParsableResults results =
-        new ParsableResults(job.view.scope().inLog(gatherId), type, stored.results());
+        new ParsableResults(job.view.scope().inLog(gatherId), type, writer, stored.results());
     StoredNames names =
         new StoredNames(gatherId, stored.planned(), stored.results().keySet(), results::contains);
 
     Map<String, FanOutWork.Task> tasks = new LinkedHashMap<>();
-    List<String> repeated = new ArrayList<>();
+    Map<String, String> repeated = new LinkedHashMap<>();
+    Set<String> copied = new HashSet<>();
     for (StoredNames.Worker each : names.workersFor(named, replaces)) {
       int index = tasks.size();
       FanOutWork.Block block = me -> worker.call(me, inputs.get(index));
       if (each.copies() != null) {
         StoredPayload result = results.of(each.copies());
         block = me -> result;
+        copied.add(each.name());
       }
       tasks.put(each.name(), new FanOutWork.Task(index, displayName(index), block));
       if (each.repeats() != null) {
-        repeated.add(each.repeats());
+        repeated.put(each.name(), each.repeats());
       }
     }
-    results.warnOfRepeating(repeated);
+    results.warnOfRepeating(List.copyOf(repeated.values()));
+    results.warnOfDoubts(tasks.keySet());
+    boolean retried = step && job.steps.prepare(gatherId, tasks.keySet(), stored);
+    boolean keepsPartial = job.view.gathers().keepsPartial();
+    Optional<StageRerun> rerun =
+        retried || (replaces ? !stored.hasEndedFor(tasks.keySet()) : stored.planned().isEmpty())
+            ? stored.rerun(gatherId, tasks.keySet(), copied, repeated.keySet(), keepsPartial)
+            : Optional.empty();
     if (batch.isPresent()) {
       long done = tasks.keySet().stream().filter(stored.results()::containsKey).count();
-      batch.get().begins(List.copyOf(tasks.keySet()), (int) done);
+      batch.get().begins(List.copyOf(tasks.keySet()), (int) done, rerun);
+    } else {
+      rerun.ifPresent(this::log);
     }
     return tasks;
+  }
+
+  private void log(StageRerun rerun) {
+    String id = job.view.run().orElseThrow();
+    String unmatched = step ? null : rerun.withoutMatch().orElse(null);
+    if (unmatched == null) {
+      LOG.info("{} (job {})", rerun.line(), id);
+    } else {
+      LOG.warn("In job {}, {} {}", id, unmatched, FanOutText.usualReasons(keyed));
+    }
   }
 
   private Optional<String> displayName(int index) {

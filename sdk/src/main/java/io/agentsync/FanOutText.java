@@ -33,6 +33,12 @@ final class FanOutText {
         .formatted(same, workers.size() - same, point.required().size() - same, USE_KEYS);
   }
 
+  static String usualReasons(boolean keyed) {
+    return keyed
+        ? "If the inputs are meant to be the same, make sure that keyedBy returns the same keys in every run."
+        : "If the inputs are meant to be the same, look for a timestamp, a random ID or a map in another order, and identify the inputs with keyedBy.";
+  }
+
   static String unrecognizable(String gatherId, int index, boolean keyed, String why) {
     return "The %s at index %d of \"%s\" %s %s %s"
         .formatted(

@@ -449,7 +449,10 @@ public final class Gathering<T> {
 
   private Answer withAdvice(Answer answer) {
     String advice =
-        ". Ask for the same workers, or use a new " + (name.space().inJob() ? "job ID" : "ID");
+        name.space().inJob()
+            ? ". Ask for the same workers, or start this stage over with `redo %s`, which repeats less than a new job ID"
+                .formatted(name.id())
+            : ". Ask for the same workers, or use a new ID";
     return new Answer(
         answer.gather(),
         answer.mismatch().map(it -> owner.mismatch(answer.gather()).orElse(it + advice)),
@@ -493,6 +496,13 @@ public final class Gathering<T> {
   }
 
   private void log(Gathered<T> gathered) {
+    if (gathered.result().late()
+        && gathered.result().outcome().ofGeneration()
+        && !gathered.result().success()
+        && gathers.keepsPartial()) {
+      LOG.info("The gather {} replays its failure.", gathers.synchronizer.scope().inLog(name.id()));
+      return;
+    }
     Cause cause = gathered.result().cause().orElse(null);
     gathered.warnings().forEach(warning -> LOG.warn("{}", warning));
     if (cause != null && cause.urgent() && cause.kind() != CauseKind.RUN_USED_AGAIN) {

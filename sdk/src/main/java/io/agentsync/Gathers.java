@@ -244,6 +244,10 @@ public final class Gathers {
     return shared.program(synchronizer.scope());
   }
 
+  boolean keepsPartial() {
+    return program().filter(it -> it.keepsPartial).isPresent();
+  }
+
   JournalName name(String gatherId) {
     return SyncSpaces.gathers(synchronizer.scope()).journal(Names.require("gather ID", gatherId));
   }

@@ -4,6 +4,7 @@ import io.agentsync.admin.CommandFailure;
 import io.agentsync.admin.Courier;
 import io.agentsync.internal.naming.WorkerNames;
 import io.agentsync.internal.session.context.Ticker;
+import io.agentsync.internal.session.watch.CauseListeners;
 import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.internal.syncpoint.LeadOperation.Request;
 import io.agentsync.model.AgentSyncException;
@@ -30,6 +31,7 @@ final class JobFanOuts {
 
   final WorkerNames names = new WorkerNames();
   final CollectedAttempts attempts;
+  final RepeatedSteps steps;
 
   private final AgentSynchronizer lasting;
   private final Set<FanOutTeam> teams = ConcurrentHashMap.newKeySet();
@@ -40,19 +42,25 @@ final class JobFanOuts {
     this.view = view;
     this.lasting = lasting;
     this.attempts = new CollectedAttempts(view);
+    this.steps = new RepeatedSteps(view);
   }
 
   /** Lets the fan-outs that begin from now on replace attempts that had other inputs (JOB-10). */
   ResumedJobs.Entered resumed(ProgramRun run) {
     Map<Scope, ProgramRun> programs = view.gathers().shared.programs;
+    CauseListeners causes = view.gathers().handle.session().causeListeners();
     ResumedJobs.Entered entered = ResumedJobs.enter(view);
     // The block replays what an earlier call has collected.
     attempts.forgetAll();
+    steps.forgetAll();
     resumed = true;
     programs.put(view.scope(), run);
+    causes.expectReplays(view.scope(), true);
     return () -> {
+      causes.expectReplays(view.scope(), false);
       programs.remove(view.scope(), run);
       resumed = false;
+      steps.forgetAll();
       entered.close();
     };
   }
@@ -74,9 +82,9 @@ final class JobFanOuts {
       left.clear();
     }
     known.ifPresent(it -> it.status().succeeded().forEach(left::remove));
-    known
-        .filter(any -> view.gathers().program().filter(it -> it.keepsPartial).isPresent())
-        .ifPresent(it -> it.accepted().forEach((worker, failure) -> keep(left, worker, failure)));
+    if (known.isPresent() && view.gathers().keepsPartial()) {
+      known.get().accepted().forEach((worker, failure) -> keep(left, worker, failure));
+    }
     if (left.size() < work.tasks().size()) {
       // Otherwise, a retry would give up on the few inputs whose results are really unusable.
       work.results().noteUsable();

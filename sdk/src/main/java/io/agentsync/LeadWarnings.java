@@ -33,7 +33,7 @@ record LeadWarnings(StoreAdmin admin, GatherOwner owner, String lead, boolean re
     GatherSnapshot gather = answer.gather();
     List<String> warnings = new ArrayList<>();
     earlierOutcome(answer, now).ifPresent(warnings::add);
-    warnings.addAll(GatherWarnings.ofResults(gather, now));
+    warnings.addAll(GatherWarnings.ofResults(gather, admin.scope(), now));
     if (admin.scope().isJob()) {
       GatherWarnings.ofStoppedWorkers(gather)
           .ifPresent(it -> warnings.add(it + " " + admin.explain(gather).howToRepeat()));

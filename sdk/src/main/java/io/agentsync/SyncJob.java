@@ -8,10 +8,13 @@ import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.JobStatus;
 import io.agentsync.model.Names;
 import io.agentsync.model.ResultType;
+import io.agentsync.model.report.RedoReport;
 import io.agentsync.model.text.Scope;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -92,8 +95,8 @@ public final class SyncJob implements AutoCloseable {
    * results no longer fit its type.
    *
    * <p><b>What is not noticed.</b> Only the inputs are compared. If you change the code, a variable
-   * that it captures or a file that it reads, the stored results are still replayed, so use a new
-   * job ID.
+   * that it captures or a file that it reads, the stored results are still replayed. Put such
+   * things into the input, or use {@link #redo}.
    *
    * <p><b>The outcome.</b> The job has failed if the block throws, its process is killed, or it
    * returns right after a failed wait. It is partial if the block catches a failed wait, gets a
@@ -162,7 +165,8 @@ public final class SyncJob implements AutoCloseable {
   /**
    * Does one piece of work on another thread, stores its result and returns it. With the same ID
    * and input, the step replays that result. With another input, it runs again. After a failure,
-   * {@link #resume} gives it a new attempt.
+   * the next {@link #resume} gives it a new attempt, and so does the next call inside the same one,
+   * so a retry policy works around a step.
    *
    * @param stepId names the step, which is a {@link FanOut} with one input
    * @param input everything that the result depends on; it is compared by its contents
@@ -292,6 +296,28 @@ public final class SyncJob implements AutoCloseable {
    */
   public void reopen(String gatherId) {
     admin().reopen(Optional.of(Names.require("gather ID", gatherId)), false);
+  }
+
+  /**
+   * Makes the next run repeat some workers of a stage, although they have succeeded. Use it when a
+   * stored answer turns out to be bad. Later stages follow if their input changes.
+   *
+   * <p>This starts nothing, deletes nothing, and is safe to repeat. Until a run has used the stage
+   * again, the job is {@linkplain JobStatus.Outcome#ABANDONED abandoned}.
+   *
+   * @param stage the ID of a step, a fan-out or another gather
+   * @param workers each a worker's name, its label such as {@code tides}, or what {@link
+   *     FanOut#namedBy} has called it; none to repeat the whole stage
+   * @throws InvalidRequestException if the job is canceled, the job or the stage is unknown, the
+   *     stage is running, or a name does not fit exactly one worker
+   */
+  public void redo(String stage, String... workers) {
+    List<String> names = Arrays.asList(Arguments.require("workers", workers));
+    Arguments.requireAll("workers", names);
+    RedoReport.Refusal refusal = admin().redo(stage, names, false).refusal().orElse(null);
+    if (refusal != null) {
+      throw new InvalidRequestException(refusal.message());
+    }
   }
 
   /**

@@ -53,7 +53,7 @@ record WorkerBlock(
   }
 
   private Optional<WorkerFailure> acceptedFailure() {
-    if (gathers.program().filter(it -> it.keepsPartial).isEmpty()) {
+    if (!gathers.keepsPartial()) {
       return Optional.empty();
     }
     return gathers.synchronizer.admin().gather(gatherId).map(it -> it.accepted().get(worker));

@@ -1,10 +1,8 @@
 package io.agentsync;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.internal.session.PrintedWarnings;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -114,18 +112,7 @@ class WorkerFailureLogTest {
 
   @BeforeAll
   static void run() throws Exception {
-    Process program =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-Dslf4j.provider=" + PrintedWarnings.class.getName(),
-                "-cp",
-                System.getProperty("java.class.path"),
-                Program.class.getName())
-            .redirectErrorStream(true)
-            .start();
-    log = new String(program.getInputStream().readAllBytes(), UTF_8);
-    assertThat(program.waitFor()).as(log).isZero();
+    log = PrintedWarnings.outputOf(Program.class);
   }
 
   private static List<String> linesWith(String text) {

@@ -55,7 +55,8 @@ record ErrorMessages(Console console, GlobalOptions options, boolean nagios, Mis
     }
     printStack(failure);
     if (failure instanceof CommandException exception) {
-      return print(exception.code(), String.valueOf(exception.getMessage()));
+      String message = String.valueOf(exception.getMessage());
+      return message.isEmpty() ? exception.code().code() : print(exception.code(), message);
     }
     if (failure instanceof AgentSyncException known) {
       return print(code(known), String.valueOf(known.getMessage()));

@@ -37,6 +37,7 @@ final class Guesses {
           entry("clean|prune|purge|gc", "cleanup"),
           entry("kill|stop", "abort"),
           entry("retry|rerun|restart|redrive", "reopen"),
+          entry("force-?run|invalidate|regenerate|repeat", "redo"),
           entry("skip", "excuse"),
           entry("release|unblock", "force"),
           entry("leave", "withdraw"),

@@ -96,6 +96,10 @@ class HelpExamplesTest {
         deliver("reviews", "w1", "w2", "w3");
         deliver("answers", "w1");
       }
+      case "redo" -> {
+        deliver("findings", "solar", "wind");
+        inJob("gather findings --agent lead --from solar,wind");
+      }
       case "reopen" -> {
         deliver("findings", "w1");
         inJob("deliver findings --agent w2 --fail broken");

@@ -57,6 +57,7 @@ final class RandomJobSteps {
             "cleanup --older-than=7d --state=completed,error --stale-agents --uncollected-older-than=7d"));
     if (scope.isJob()) {
       add(steps, 3, any("reopen", "reopen", "reopen facts"));
+      add(steps, 2, "redo facts" + any("", " solar"));
       add(steps, random.nextInt(2), "cancel");
     }
     return steps.get(random.nextInt(steps.size()));

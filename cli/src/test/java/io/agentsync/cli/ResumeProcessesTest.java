@@ -143,6 +143,51 @@ class ResumeProcessesTest {
   }
 
   @Test
+  void job10_aStepInALoopSucceedsAfterTwoFailures() throws Exception {
+    String model =
+        "echo call >>calls; [ $(wc -l <calls) -ge 3 ] || { echo 429 >&2; exit 1; }; echo ok";
+
+    Process resume =
+        start("for i in 1 2 3; do sync-diag step s -- sh -c '%s' && break; done".formatted(model));
+
+    assertThat(resume.waitFor()).isZero();
+    assertThat(read("out0")).isEqualTo("ok\n");
+    assertThat(outcome()).isEqualTo("GOOD");
+  }
+
+  @Test
+  void aJobThatIsOnlyReplayedPrintsNoNote() throws Exception {
+    String script =
+        "sync-diag step s -- echo a; echo b | sync-diag fanout f -- echo {}; sync-diag exec w --deliver-to g -- true; sync-diag gather g --agent lead --from w -q";
+    start(script).waitFor();
+
+    assertThat(start(script).waitFor()).isZero();
+    assertThat(read("err1")).isEmpty();
+  }
+
+  @Test
+  void job13_aRedoOutlastsARunThatIsKilled() throws Exception {
+    Files.writeString(directory.resolve("ask.sh"), "echo $1 >>calls; " + AWAIT_GO + "; echo $1 $$");
+    String script =
+        "set -e; seq 40 | sync-diag fanout f -- sh ask.sh {} >found; sync-diag step s --stdin -- sh ask.sh summary <found";
+    Files.createFile(directory.resolve("go"));
+    start(script).waitFor();
+    Files.delete(directory.resolve("go"));
+    Files.delete(directory.resolve("calls"));
+    Tool.in(store()).run("redo", "f", "7", "--job", "j");
+    Process killed = start(script);
+    SituationMaker.until("the worker runs", () -> !read("calls").isEmpty());
+    List<ProcessHandle> descendants = killed.descendants().toList();
+    killed.destroyForcibly().waitFor();
+    descendants.forEach(ProcessHandle::destroyForcibly);
+    Files.delete(directory.resolve("calls"));
+    Files.createFile(directory.resolve("go"));
+
+    assertThat(start(script).waitFor()).isZero();
+    assertThat(read("calls")).isEqualTo("7\nsummary\n");
+  }
+
+  @Test
   void cancelingStopsTheScript() throws Exception {
     Process resume = start("echo up >up; " + AWAIT_GO);
     SituationMaker.until("the script runs", () -> !read("up").isEmpty());

@@ -2,6 +2,7 @@ package io.agentsync.admin;
 
 import io.agentsync.internal.naming.WorkerNames;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The tool's side of a fan-out whose workers run commands. Such a worker samples its command with
@@ -21,6 +22,7 @@ public interface CommandBatch {
    *
    * @param workers their names, in the order of the inputs
    * @param stored how many of them already have a result
+   * @param rerun present if the batch has run before, and has work to do
    */
-  void begins(List<String> workers, int stored);
+  void begins(List<String> workers, int stored, Optional<StageRerun> rerun);
 }

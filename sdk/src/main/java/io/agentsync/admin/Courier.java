@@ -15,8 +15,10 @@ import io.agentsync.internal.follow.AgentReader;
 import io.agentsync.internal.follow.JobJournals;
 import io.agentsync.internal.follow.ResultValueWriter;
 import io.agentsync.internal.follow.ResultValues;
+import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.inspect.GatherReader;
 import io.agentsync.internal.naming.ShortIds;
+import io.agentsync.internal.naming.WorkerNames;
 import io.agentsync.internal.registry.Assignment;
 import io.agentsync.internal.session.ArrivalLog;
 import io.agentsync.internal.session.StoreHandle;
@@ -24,6 +26,7 @@ import io.agentsync.internal.session.StoreSession;
 import io.agentsync.internal.syncpoint.DeliverOperation;
 import io.agentsync.internal.syncpoint.DeliverOperation.Content;
 import io.agentsync.internal.syncpoint.DeliverOperation.Receipt;
+import io.agentsync.internal.syncpoint.DeliverOperation.Task;
 import io.agentsync.internal.syncpoint.EvidenceOperation;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.ResultLimits;
@@ -91,7 +94,8 @@ public final class Courier {
   private final ResultValues values;
   private boolean expectsReplay;
   private boolean full;
-  private Optional<String> displayName = Optional.empty();
+  private Optional<Gather> earlier = Optional.empty();
+  private Task task = Task.UNKNOWN;
 
   /**
    * Creates a courier that retries for ten minutes, or until the gather's deadline if that is
@@ -116,14 +120,25 @@ public final class Courier {
   /** Returns a courier that retries only for the given time, whatever the deadline. */
   public Courier within(Duration limit) {
     Courier limited = new Courier(route, worker, notes, Optional.of(limit));
-    limited.displayName = displayName;
+    limited.task = task;
     return limited.expectingReplay(expectsReplay);
   }
 
   /** Sets the {@linkplain FreeText#displayName display name} that a start records, unless blank. */
   public Courier shownAs(String name) {
-    displayName = name.isBlank() ? Optional.empty() : Optional.of(FreeText.displayName(name));
+    task =
+        new Task(
+            name.isBlank() ? Optional.empty() : Optional.of(FreeText.displayName(name)),
+            task.command());
     return this;
+  }
+
+  /** Makes a start in a job record a digest of the worker's command line, but never the words. */
+  public void running(List<String> command) {
+    task =
+        new Task(
+            task.displayName(),
+            scope.job().map(job -> WorkerNames.ofCommand(job, worker, command)));
   }
 
   /** Says whether skipped work is normal, as it is inside {@code resume}, and needs no warning. */
@@ -138,13 +153,13 @@ public final class Courier {
   }
 
   private DeliverOperation startOperation() {
-    return DeliverOperation.of(worker, scope, Optional.empty()).shownAs(displayName);
+    return DeliverOperation.of(worker, scope, Optional.empty()).about(task);
   }
 
   /** Records the start of a worker that lives as long as this process (G-6). */
   public Delivery startSupervised() {
     String session = route.handle().session().id();
-    return record(DeliverOperation.supervisedStart(worker, scope, session).shownAs(displayName));
+    return record(DeliverOperation.supervisedStart(worker, scope, session).about(task));
   }
 
   public String gatherId() {
@@ -215,13 +230,29 @@ public final class Courier {
     return new Delivery(id, worker, receipt.status());
   }
 
+  /** Returns a warning if the worker's stored result comes from another command line. */
+  public Optional<String> describeChangedCommand() {
+    return earlier()
+        .flatMap(gather -> gather.commandOf(worker))
+        .filter(stored -> task.command().filter(own -> !own.equals(stored)).isPresent())
+        .map(any -> GatherWarnings.ofChangedCommand(id, worker));
+  }
+
   /** Says how old the worker's result is, if it has one from the newest attempt. */
   public Optional<String> describeEarlierResult() {
-    return new GatherReader(route.store(), route.time())
-        .read(route.gather())
-        .map(gather -> gather.firstResults().get(worker))
+    return earlier()
+        .flatMap(gather -> gather.firstResultOf(worker))
         .filter(first -> !first.carriedOver())
         .map(first -> GatherWarnings.ofSkippedWork(id, scope, worker, first, now()));
+  }
+
+  private Optional<Gather> earlier() {
+    if (earlier.isEmpty()) {
+      earlier =
+          new GatherReader(route.store(), route.time())
+              .newestAttempt(route.gather(), SyncPointJournals.WITHOUT_PAYLOADS);
+    }
+    return earlier;
   }
 
   /** Delivers a result, or a success without one. */
@@ -367,7 +398,8 @@ public final class Courier {
     receipt
         .earlier()
         .filter(first -> !first.isRepeatedBy(content))
-        .ifPresent(first -> notes.accept(GatherWarnings.ofDroppedResult(id, worker, first, now())));
+        .ifPresent(
+            first -> notes.accept(GatherWarnings.ofDroppedResult(id, scope, worker, first, now())));
     if (receipt.status() == Delivery.Status.RECORDED) {
       warnOfLoneSurrogate(content);
     } else if (receipt.status() == Delivery.Status.TOO_LARGE

@@ -1,6 +1,7 @@
 package io.agentsync.admin;
 
 import io.agentsync.internal.diagnosis.GatherOutcomes;
+import io.agentsync.internal.diagnosis.text.GatherWarnings;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.JobJournals;
 import io.agentsync.internal.follow.ResultValues;
@@ -8,6 +9,7 @@ import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.inspect.GatherReader;
 import io.agentsync.internal.inspect.jobs.JobCanceling;
+import io.agentsync.internal.inspect.jobs.JobRedoing;
 import io.agentsync.internal.inspect.jobs.JobReopening;
 import io.agentsync.internal.inspect.jobs.JobResuming;
 import io.agentsync.internal.inspect.jobs.JobStages;
@@ -34,6 +36,7 @@ import io.agentsync.model.TimeSource;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.report.CancelReport;
 import io.agentsync.model.report.Cancellation;
+import io.agentsync.model.report.RedoReport;
 import io.agentsync.model.report.ReopenReport;
 import io.agentsync.model.report.Reopened;
 import io.agentsync.model.report.Stop;
@@ -212,14 +215,24 @@ public final class JobAdmin {
     resuming.makeWayFor(gatherId, plan);
   }
 
+  /** Gives a step that has failed a new attempt, because its program is calling it again. */
+  public void retryStep(String stepId) throws InterruptedException {
+    resuming.resume(Retry.STEP, Optional.of(stepId), new LeftoverGathers());
+  }
+
   /**
-   * Does the same for a step of the tool, and returns the names of its lead and its worker.
+   * Does what {@link #makeWayFor} and {@link #retryStep} do for a step of the tool.
    *
    * @param input the texts that the step's result depends on
    * @param formerInput the texts by which earlier releases identified the same input
+   * @param runBegan when the {@code resume} began under which the step runs, if there is one
    */
   public StepAgents makeWayForStep(
-      String gatherId, List<String> input, List<String> formerInput, Duration timeout)
+      String gatherId,
+      List<String> input,
+      List<String> formerInput,
+      Duration timeout,
+      Optional<Instant> runBegan)
       throws InterruptedException {
     StoredWorkers stored = workers(Names.require("step ID", gatherId));
     StoredNames.Input only =
@@ -230,12 +243,40 @@ public final class JobAdmin {
             .workersFor(List.of(only), false)
             .get(0)
             .name();
-    makeWayFor(gatherId, new GatherPlan(Set.of(worker), 1, Optional.empty(), timeout));
-    return new StepAgents(WorkerNames.ofLead(gatherId), worker);
+    Set<String> workers = Set.of(worker);
+    Optional<Boolean> succeeded = runBegan.flatMap(it -> stored.successSince(it, workers));
+    if (succeeded.equals(Optional.of(false))) {
+      retryStep(gatherId);
+    }
+    makeWayFor(gatherId, new GatherPlan(workers, 1, Optional.empty(), timeout));
+    return new StepAgents(
+        WorkerNames.ofLead(gatherId),
+        worker,
+        stored.rerun(gatherId, workers, Set.of(), Set.of(), false),
+        succeeded.orElse(false)
+            ? Optional.of(GatherWarnings.ofRepeatedStep(gatherId))
+            : Optional.empty());
   }
 
-  /** The lead and the only worker of a step. */
-  public record StepAgents(String lead, String worker) {}
+  /**
+   * The lead and the only worker of a step.
+   *
+   * @param warning present if the same run has already had the step's result
+   */
+  public record StepAgents(
+      String lead, String worker, Optional<StageRerun> rerun, Optional<String> warning) {}
+
+  /**
+   * Makes the next run repeat some workers of a stage, or all of them (JOB-13).
+   *
+   * @throws InvalidRequestException if the job is canceled, or the job or the stage is unknown
+   */
+  public RedoReport redo(String stage, List<String> workers, boolean dryRun) {
+    Names.require("stage ID", stage);
+    requireKnown();
+    requireNotCanceled("redone");
+    return new JobRedoing(reopening, stage, dryRun).redo(workers);
+  }
 
   /**
    * The workers that a gather knows.
@@ -244,11 +285,37 @@ public final class JobAdmin {
    * @param results the results of all workers that have ever succeeded. Large ones are read on each
    *     use.
    * @param refusal the failure of a result that this store has refused for lack of room
+   * @param newest the newest attempt, if there is a gather
    */
+  @SuppressWarnings("exports")
   public record StoredWorkers(
       Set<String> planned,
       Map<String, Optional<StoredPayload>> results,
-      Optional<WorkerFailure> refusal) {
+      Optional<WorkerFailure> refusal,
+      Optional<Gather> newest) {
+
+    /** Returns whether these workers have succeeded or failed, if they have ended since a time. */
+    public Optional<Boolean> successSince(Instant time, Set<String> workers) {
+      return newest
+          .flatMap(Gather::end)
+          .filter(end -> planned.equals(workers) && !end.at().wall().isBefore(time))
+          .map(end -> end.outcome().success());
+    }
+
+    /** Returns whether a lead with these workers would only get a stored outcome. */
+    public boolean hasEndedFor(Set<String> workers) {
+      return planned.equals(workers) && newest.filter(it -> !it.open()).isPresent();
+    }
+
+    /** See {@link StageRerun#of}. Empty if the stage is new, or has no work to do. */
+    public Optional<StageRerun> rerun(
+        String id,
+        Set<String> workers,
+        Set<String> copied,
+        Set<String> unfit,
+        boolean keepsPartial) {
+      return newest.flatMap(it -> StageRerun.of(id, it, workers, copied, unfit, keepsPartial));
+    }
 
     /** Returns whether an attempt with these workers is likely to refuse further results too. */
     public boolean isFullWith(Set<String> workers) {
@@ -271,7 +338,7 @@ public final class JobAdmin {
             .newestAttempt(gather(gatherId), SyncPointJournals.KIND)
             .orElse(null);
     if (newest == null) {
-      return new StoredWorkers(Set.of(), Map.of(), Optional.empty());
+      return new StoredWorkers(Set.of(), Map.of(), Optional.empty(), Optional.empty());
     }
     ResultValues values = new ResultValues(reopening.store(), Scope.ofJob(id));
     Map<String, Optional<StoredPayload>> results = newest.allResults();
@@ -280,7 +347,8 @@ public final class JobAdmin {
     return new StoredWorkers(
         newest.plan().map(GatherPlan::workers).orElse(Set.of()),
         results,
-        newest.hasRefused(refusal) ? Optional.of(refusal) : Optional.empty());
+        newest.hasRefused(refusal) ? Optional.of(refusal) : Optional.empty(),
+        Optional.of(newest));
   }
 
   /** Returns the newest attempt of each gather that has been reopened. */

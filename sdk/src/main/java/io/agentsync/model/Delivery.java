@@ -42,7 +42,7 @@ public record Delivery(String gatherId, String worker, Status status) {
           "%s has already delivered a result to \"%s\", and that result counts."
               .formatted(worker, gatherId);
       case LATE ->
-          "%s is too late: the gather \"%s\" has already ended, or its job was canceled. To retry a failed job, resume it. For new work, use a new job or a new ID."
+          "%s is too late: the gather \"%s\" has already ended, or its job was canceled. To retry a failed job, resume it, and to replace a result, use redo. For other work, use a new job or a new ID."
               .formatted(worker, gatherId);
       case UNEXPECTED ->
           "The lead of \"%s\" did not ask for %s, so its delivery does not count. Check the name for a typo."

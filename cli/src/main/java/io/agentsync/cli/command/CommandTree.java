@@ -119,6 +119,7 @@ public final class CommandTree {
       case "fanout" -> new FanoutCommand(call);
       case "resume" -> new ResumeCommand(call);
       case "cancel" -> new CancelCommand(call);
+      case "redo" -> new RedoCommand(call);
       case "reopen" -> new ReopenCommand(call);
       case "force" -> new RepairCommand.Force(call);
       case "abort" -> new RepairCommand.Abort(call);

@@ -94,6 +94,10 @@ final class HelpExamples {
       sync-diag cancel --job j1 --dry-run
       End the job j1 and stop its commands
       sync-diag cancel --job j1 --reason 'no longer needed'
+      Make the next run of the job j1 repeat one worker of findings
+      sync-diag redo findings solar --job j1
+      See what repeating the whole stage would mean
+      sync-diag redo findings --job j1 --dry-run
       Give every failed gather of the job j1 a new attempt
       sync-diag reopen --job j1
       Get the missing results of a gather that succeeded without them

@@ -21,7 +21,7 @@ public enum SubcommandGroup {
   INVESTIGATING(
       "Investigating",
       List.of("jobs", "explain", "diagnose", "list", "stats", "monitor", "registry")),
-  REPAIRING("Repairing", List.of("force", "abort", "excuse", "extend", "cancel", "reopen")),
+  REPAIRING("Repairing", List.of("redo", "force", "abort", "excuse", "extend", "cancel", "reopen")),
   REGISTERING("Registering", List.of("register", "heartbeat", "status", "deregister")),
   ADMINISTERING("Administering", List.of("cleanup", "doctor", "setup", "mcp", "help"));
 

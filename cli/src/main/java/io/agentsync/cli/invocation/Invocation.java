@@ -10,6 +10,7 @@ import io.agentsync.journal.Location;
 import io.agentsync.model.Moment;
 import io.agentsync.model.Names;
 import io.agentsync.model.TimeSource;
+import io.agentsync.model.text.Programs;
 import io.agentsync.model.text.Scope;
 import java.io.InputStream;
 import java.nio.charset.Charset;
@@ -163,6 +164,14 @@ public final class Invocation {
                         .formatted(feature, run, RunName.JOB_VARIABLE)));
   }
 
+  /** Returns when the {@code resume} began that runs this process's script, if one does. */
+  public Optional<Instant> resumedSince() {
+    String calls = variable(Programs.VARIABLE).orElse("");
+    return scope().job().stream()
+        .flatMap(job -> Programs.enclosing(calls, job).stream())
+        .reduce((outer, inner) -> inner);
+  }
+
   /** Returns the agent that the user named, by option or by variable. */
   public String agent(Optional<String> option) {
     return option
@@ -209,7 +218,9 @@ public final class Invocation {
   /** Prints the outcome of a sync point, and returns the exit code. */
   public ExitCode printOutcome(SyncReport report) {
     answers.print(report, false);
-    messages.printTrouble(report.trouble());
+    if (resumedSince().isEmpty() || !report.isReplay()) {
+      messages.printTrouble(report.trouble());
+    }
     if (report.success()) {
       return ExitCode.DONE;
     }

@@ -117,7 +117,8 @@ public record ReopenSummary(String store, ReopenReport report, UnaryOperator<Str
           commands.apply(
               "An operator has ended %s as a failure. To reopen it anyway, run: %s"
                   .formatted(gather.id(), JobText.reopen(report.job(), gather.id())));
-      case COMPLETE -> "%s has all of its results.".formatted(gather.id());
+      case COMPLETE ->
+          "%1$s has all of its results. To replace them, use `redo %1$s`.".formatted(gather.id());
     };
   }
 

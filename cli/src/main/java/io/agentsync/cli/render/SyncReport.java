@@ -7,6 +7,7 @@ import io.agentsync.cli.text.TextStyle;
 import io.agentsync.cli.text.TimeText;
 import io.agentsync.cli.text.Tone;
 import io.agentsync.model.Cause;
+import io.agentsync.model.CauseKind;
 import io.agentsync.model.SyncDiagnosis;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncResult;
@@ -331,5 +332,10 @@ public record SyncReport(
   /** Returns whether the caller arrived in this generation, and so has a waiting time. */
   private boolean participated() {
     return agent.isPresent() && !late;
+  }
+
+  /** Returns whether the agent has only received a success that it had received before. */
+  public boolean isReplay() {
+    return cause().filter(it -> it.kind() == CauseKind.RUN_USED_AGAIN).isPresent();
   }
 }

@@ -44,11 +44,14 @@ public final class CommandRun {
   /**
    * How to run the command.
    *
+   * @param command the words by which a later run recognizes the same command; empty for a step,
+   *     whose worker is named after them
    * @param gatherId the gather that receives the result
    * @param killAfter the time between SIGTERM and SIGKILL
    */
   public record Settings(
       String agent,
+      List<String> command,
       String role,
       Set<String> capabilities,
       Optional<String> gatherId,
@@ -110,7 +113,10 @@ public final class CommandRun {
       worker =
           settings
               .gatherId()
-              .map(id -> new ExecWorker(call, synchronizer, id, agent, result, stderr));
+              .map(
+                  id ->
+                      new ExecWorker(
+                          call, synchronizer, id, agent, settings.command(), result, stderr));
       call.prepareEnvironment(builder.environment(), agent);
       job.ifPresent(it -> it.prepare(builder));
       if (settings.keepsStderr()) {

@@ -49,6 +49,7 @@ final class ExecWorker {
       AgentSynchronizer synchronizer,
       String id,
       String agent,
+      List<String> command,
       CommandResult result,
       ExecStderr stderr) {
     this.call = call;
@@ -60,6 +61,9 @@ final class ExecWorker {
     this.stderr = stderr;
     this.courier = synchronizer.admin().courier(id, agent, call.messages()::printError);
     this.starter = synchronizer.admin().courier(id, agent, note -> {});
+    if (!command.isEmpty()) {
+      starter.running(command);
+    }
   }
 
   /**
@@ -130,9 +134,7 @@ final class ExecWorker {
       throw new CommandException(ExitCode.FINDINGS, "%s %s.".formatted(agent, noRoom.get()));
     }
     if (start.status() == Delivery.Status.ALREADY_DELIVERED) {
-      throw new CommandException(
-          ExitCode.DONE,
-          "The command was not run. " + courier.describeEarlierResult().orElseGet(start::message));
+      throw new CommandException(ExitCode.DONE, whySkipped(start));
     }
     Optional<JobReceipt> late = new JobReader(synchronizer).lateReceipt(start);
     if (late.isPresent()) {
@@ -144,6 +146,16 @@ final class ExecWorker {
       // The result is still recorded (G-7, G-8), but the user may prefer to stop a long command.
       call.messages().printError(start.message() + " The command is run anyway.");
     }
+  }
+
+  /** Under {@code resume}, skipping a worker is normal, and needs no note. */
+  private String whySkipped(Delivery start) {
+    Optional<String> changed = starter.describeChangedCommand();
+    if (changed.isEmpty() && call.resumedSince().isPresent()) {
+      return "";
+    }
+    return "The command was not run. "
+        + changed.or(starter::describeEarlierResult).orElseGet(start::message);
   }
 
   /** Delivers for the command that has ended, unless it did so itself. Returns exec's exit code. */

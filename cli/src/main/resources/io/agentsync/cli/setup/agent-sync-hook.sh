@@ -451,6 +451,7 @@ waits='
         ended = limit = started = failed = excused = 0
         plan = ""
         split("", leading)
+        if (index(field(line, "drop", "[^]]*"), "\"" agent "\"")) done = 0
       }
       if (kind == "gather" && plan == "") plan = line
       if (kind == "extend") limit += field(line, "byMillis", "[0-9]+") / 1000

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.entry;
 
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.Callable;
 import io.agentsync.Agent;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.Gathering;
@@ -357,6 +359,35 @@ public interface JobContract extends StoreOfTest {
       deliver(job, "b");
 
       assertThat(lead(job, "a", "b").await().values()).containsOnlyKeys("a", "b");
+    }
+  }
+
+  /** A redo replaces one result, also in the history, and as often as it is asked for. */
+  @Test
+  default void job13_aRedoRepeatsOnlyItsWorker() throws Exception {
+    try (AgentSynchronizer sync = synchronizer();
+        SyncJob job = sync.job("nightly")) {
+      AtomicInteger calls = new AtomicInteger();
+      Callable<List<Integer>> run =
+          () ->
+              job.resume(
+                  lead ->
+                      job.fanOut(
+                              "g",
+                              List.of("a", "b"),
+                              Integer.class,
+                              (me, input) -> calls.incrementAndGet())
+                          .atATime(1)
+                          .await()
+                          .list());
+      run.call();
+      job.redo("g", "b");
+      run.call();
+      sync.cleanup(CleanupOptions.COMPLETED);
+
+      job.redo("g", "b");
+
+      assertThat(run.call()).containsExactly(1, 4);
     }
   }
 

@@ -54,6 +54,7 @@ public final class GatherRecordCodec {
               in.optionalId("session"),
               in.optionalFlag("inJob"),
               in.optionalText("displayName"),
+              in.optionalText("command"),
               in.moment());
       case "deliver" -> delivery(in);
       case "gather" ->
@@ -162,6 +163,7 @@ public final class GatherRecordCodec {
     if (record instanceof Start it) {
       begin(out, "start", it).put("agent", it.agent()).put("session", it.supervisor());
       out.putIfTrue("inJob", it.inJob()).put("displayName", it.displayName());
+      out.put("command", it.command());
     } else if (record instanceof Deliver it) {
       writeResult(begin(out, "deliver", it).put("agent", it.agent()), it);
       it.failure().ifPresent(failure -> write(out, failure));

@@ -54,7 +54,9 @@ public record CanceledJob(Cancellation by) {
     if (!(wait instanceof Gather gather)) {
       return Standing.ORDINARY;
     }
-    if (gather.isUnused() || (!gather.completed() && gather.abandoned())) {
+    if (gather.isUnused()
+        || gather.wasCutShortByRedo()
+        || (!gather.completed() && gather.abandoned())) {
       return Standing.ABANDONED;
     }
     return gather.endedEarly() ? Standing.ENDED_EARLY : Standing.ORDINARY;

@@ -91,9 +91,18 @@ record GatherExplainer(SyncPoint point) {
   private static Explanation reopening(Reopen record, Gather newest) {
     return newest.nonce().equals(record.op())
         ? effect(
-            "began attempt %d, with the results of %s"
-                .formatted(newest.number(), listOr("no worker", newest.succeeded())))
+            "began attempt %d%s, with the results of %s"
+                .formatted(
+                    newest.number(), occasion(record), listOr("no worker", newest.succeeded())))
         : ignored("the gather had changed since the caller read it");
+  }
+
+  private static String occasion(Reopen record) {
+    return switch (record.why()) {
+      case REDO -> " to redo " + list(record.dropped());
+      case OTHER_INPUTS -> " for other input";
+      default -> "";
+    };
   }
 
   private static Event event(GatherRecord record, Explanation explanation) {

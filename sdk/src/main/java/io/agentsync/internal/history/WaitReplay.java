@@ -110,10 +110,21 @@ public final class WaitReplay {
     } else if (record instanceof GiveUp it && isEnd(it.op())) {
       acted(it.agent(), it.op(), it.at());
     } else if (record instanceof Reopen it && gather.nonce().equals(it.op())) {
-      repaired(it.at(), it.actor(), "reopened it", Optional.empty());
+      repaired(it.at(), it.actor(), reopening(it), Optional.empty());
     } else if (record instanceof Discard it && isEnd(it.op())) {
       discarded = true;
     }
+  }
+
+  private static String reopening(Reopen record) {
+    return switch (record.why()) {
+      case REQUESTED -> "reopened it";
+      case RESUMED, RESUMED_KEEPING -> "resumed the job";
+      case RETRIED -> "ran the job, whose program retried this step";
+      case OTHER_INPUTS -> "ran the job with other input for this stage";
+      case LOST_RESULTS -> "resumed the job, which repeats the results that were lost";
+      case REDO -> "asked to redo " + Phrases.some(record.dropped());
+    };
   }
 
   private void noteRepair(SyncRecord record) {

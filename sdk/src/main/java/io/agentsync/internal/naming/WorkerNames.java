@@ -15,6 +15,7 @@ import java.util.UUID;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -88,6 +89,11 @@ public final class WorkerNames {
   /** Returns the ID under which a worker repeats its work, because a success is final (G-5). */
   public static String successorId(String worker) {
     return id(worker);
+  }
+
+  /** Returns a digest of a worker's command line, which is different in each job. */
+  public static String ofCommand(String job, String worker, List<String> words) {
+    return id(Stream.concat(Stream.of(job, worker), words.stream()).toArray(String[]::new));
   }
 
   private static String id(String... parts) {

@@ -175,7 +175,7 @@ public final class StoreSession {
     return context.time();
   }
 
-  CauseListeners causeListeners() {
+  public CauseListeners causeListeners() {
     return causeListeners;
   }
 

@@ -21,7 +21,7 @@ import java.util.Set;
  *
  * @param content what the worker delivers; empty if it only says that it has started
  * @param supervisor see {@link Start#supervisor}
- * @param displayName see {@link Start#displayName}
+ * @param task what a start says about the work
  * @param op the ID for the record, which all attempts of a delivery share; empty for a new one
  * @param written the record that was appended; empty before that
  */
@@ -30,7 +30,7 @@ public record DeliverOperation(
     Scope scope,
     Optional<Content> content,
     Optional<String> supervisor,
-    Optional<String> displayName,
+    Task task,
     Optional<String> op,
     Optional<GatherRecord> written)
     implements GatherOperation<DeliverOperation.Receipt> {
@@ -73,6 +73,11 @@ public record DeliverOperation(
     }
   }
 
+  /** See {@link Start#displayName} and {@link Start#command}. */
+  public record Task(Optional<String> displayName, Optional<String> command) {
+    public static final Task UNKNOWN = new Task(Optional.empty(), Optional.empty());
+  }
+
   /**
    * What the worker learns.
    *
@@ -97,13 +102,7 @@ public record DeliverOperation(
   /** Returns the operation before its first step. */
   public static DeliverOperation of(String worker, Scope scope, Optional<Content> content) {
     return new DeliverOperation(
-        worker,
-        scope,
-        content,
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty());
+        worker, scope, content, Optional.empty(), Task.UNKNOWN, Optional.empty(), Optional.empty());
   }
 
   /** Returns the start of a worker for which a session will deliver. */
@@ -113,20 +112,19 @@ public record DeliverOperation(
         scope,
         Optional.empty(),
         Optional.of(session),
-        Optional.empty(),
+        Task.UNKNOWN,
         Optional.empty(),
         Optional.empty());
   }
 
-  /** Returns a start that also records a display name. */
-  public DeliverOperation shownAs(Optional<String> name) {
-    return new DeliverOperation(worker, scope, content, supervisor, name, op, written);
+  /** Returns a start that also describes its work. */
+  public DeliverOperation about(Task other) {
+    return new DeliverOperation(worker, scope, content, supervisor, other, op, written);
   }
 
   /** Returns an operation that can be retried, because it recognizes its own record (J-6). */
   public DeliverOperation withId(String id) {
-    return new DeliverOperation(
-        worker, scope, content, supervisor, displayName, Optional.of(id), written);
+    return new DeliverOperation(worker, scope, content, supervisor, task, Optional.of(id), written);
   }
 
   @Override
@@ -162,8 +160,7 @@ public record DeliverOperation(
     }
     return new Step.Append<>(
         record,
-        new DeliverOperation(
-            worker, scope, content, supervisor, displayName, op, Optional.of(record)));
+        new DeliverOperation(worker, scope, content, supervisor, task, op, Optional.of(record)));
   }
 
   /** Returns what became of this call's record, if a gather has it. */
@@ -209,12 +206,12 @@ public record DeliverOperation(
 
   private GatherRecord record(Optional<Gather> gather, Moment now, String op) {
     if (content.isEmpty()) {
-      return new Start(op, worker, supervisor, scope.isJob(), displayName, now);
+      return new Start(
+          op, worker, supervisor, scope.isJob(), task.displayName(), task.command(), now);
     }
     Content it = content.get();
-    // Where results can be large, the earlier one may be dropped before this record lands (JOB-4).
-    boolean mayCount = it.optional() || it.isByReference();
-    if (!mayCount
+    // In a job, the earlier result may be dropped before this record lands (JOB-4).
+    if (!scope.isJob()
         && gather.filter(known -> known.open() && known.hasCountedSuccess(worker)).isPresent()) {
       // This record cannot count, and its result would escape the limit on the size (G-10).
       return new Deliver(op, worker, Optional.empty(), 0, it.failure(), now);

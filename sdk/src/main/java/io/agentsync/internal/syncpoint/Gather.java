@@ -103,6 +103,9 @@ public final class Gather extends Generation {
   /** The workers that {@code redo} has named since a lead last came (JOB-13). */
   private final Set<String> redone = new HashSet<>();
 
+  /** Only the first attempt has these, for all. */
+  private final Map<String, String> commands = new HashMap<>();
+
   private Optional<Moment> redoneAt = Optional.empty();
   private @Nullable LastDelivery last;
   private Optional<Duration> eachWithin = Optional.empty();
@@ -111,7 +114,7 @@ public final class Gather extends Generation {
   private int details;
   private boolean hasResults = true;
   private String lastOp;
-  private String redoneBy = "";
+  private boolean begunByRedo;
   private Moment changedAt;
 
   Gather(GatherRecord first) {
@@ -328,7 +331,7 @@ public final class Gather extends Generation {
   public Optional<Gather> attemptToRepeat() {
     boolean untouched =
         open()
-            && !nonce().equals(redoneBy)
+            && !begunByRedo
             && lastOp.equals(nonce())
             && firstResults.values().stream().noneMatch(FirstResult::cameAgain);
     return untouched ? attempt(number() - 1) : Optional.empty();
@@ -362,6 +365,19 @@ public final class Gather extends Generation {
   /** Returns the workers whose results are owed since {@link #redoneAt}. */
   public Set<String> redone() {
     return hasBegun() ? Set.of() : Collections.unmodifiableSet(redone);
+  }
+
+  /** Returns whether a {@code redo} has ended this attempt, in which no worker had failed. */
+  public boolean wasCutShortByRedo() {
+    return !hasFailedWorker()
+        && attempt(number() + 1)
+            .filter(next -> next.begunByRedo && end().orElseThrow().op().equals(next.nonce()))
+            .isPresent();
+  }
+
+  /** Returns the digest of the command with which a worker last began its work. */
+  public Optional<String> commandOf(String worker) {
+    return Optional.ofNullable(attempts.get(0).commands.get(worker));
   }
 
   /** Returns the failures that a program has accepted, of the workers that have no result. */
@@ -540,6 +556,11 @@ public final class Gather extends Generation {
         || earlierAndThis().anyMatch(it -> it.workersSeen.containsKey(name));
   }
 
+  /** Returns the success of a worker that counts in this attempt. */
+  public Optional<FirstResult> firstResultOf(String worker) {
+    return Optional.ofNullable(firstResults.get(worker));
+  }
+
   /** Returns whether a worker has succeeded, even late or unexpectedly. */
   public boolean hasResultOf(String worker) {
     return firstResults.containsKey(worker) || lateResults.containsKey(worker);
@@ -564,6 +585,11 @@ public final class Gather extends Generation {
   /** Returns whether an agent is a worker here that has not come again since the end (G-7). */
   boolean tookPart(String worker) {
     return workers.hasPlace(worker) && !late.contains(worker);
+  }
+
+  /** Returns whether an agent has led this or an earlier attempt. */
+  public boolean wasEverLedBy(String agent) {
+    return earlierAndThis().anyMatch(it -> it.hasLed(agent));
   }
 
   boolean hasLed(String agent) {
@@ -634,6 +660,12 @@ public final class Gather extends Generation {
       return;
     }
     record.displayName().ifPresent(name -> displayNames.put(record.agent(), name));
+    if (open() && !hasResultOf(record.agent())) {
+      attempts
+          .get(0)
+          .commands
+          .compute(record.agent(), (worker, old) -> record.command().orElse(null));
+    }
     lastReceipts.remove(record.agent());
     if (open()) {
       lastWork = Optional.of(record.at());
@@ -795,7 +827,7 @@ public final class Gather extends Generation {
     if (record.why() == Reopen.Why.REDO) {
       next.redone.addAll(record.dropped());
       next.redoneAt = Optional.of(record.at());
-      next.redoneBy = record.op();
+      next.begunByRedo = true;
     }
     next.bytes = bytes;
     next.hasResults = hasResults;

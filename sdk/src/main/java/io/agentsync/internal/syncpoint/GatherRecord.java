@@ -27,6 +27,7 @@ public sealed interface GatherRecord extends SyncRecord {
    * @param supervisor the session that will deliver for the worker when its command has ended
    * @param inJob whether it takes back the worker's earlier failure (JOB-2)
    * @param displayName what screens may show in place of the worker's name
+   * @param command a digest of the command line that does the work
    */
   record Start(
       String op,
@@ -34,8 +35,19 @@ public sealed interface GatherRecord extends SyncRecord {
       Optional<String> supervisor,
       boolean inJob,
       Optional<String> displayName,
+      Optional<String> command,
       Moment at)
       implements GatherRecord {
+
+    public Start(
+        String op,
+        String agent,
+        Optional<String> supervisor,
+        boolean inJob,
+        Optional<String> displayName,
+        Moment at) {
+      this(op, agent, supervisor, inJob, displayName, Optional.empty(), at);
+    }
 
     /** Creates the start of a worker that delivers by itself. */
     public Start(String op, String agent, Moment at) {

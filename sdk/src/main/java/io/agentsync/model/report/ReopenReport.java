@@ -80,7 +80,7 @@ public record ReopenReport(String job, boolean dryRun, List<Item> gathers) {
       return endedLater.isEmpty()
           ? Optional.empty()
           : Optional.of(
-              "%s ended later than %s, and may now be out of date. A step runs again if its input changes, but other stored results stay until you use a new job ID."
+              "%s ended later than %s, and may now be out of date. A step runs again if its input changes, but other stored results stay until you use `redo`."
                   .formatted(Phrases.some(endedLater), id));
     }
 

@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 /** Recognizes the names of a fan-out's workers, such as {@code solar-power-7k2m9x4qhd0c}. */
 public final class FanOutNames {
 
-  private static final int DIGEST = 12;
+  static final int DIGEST = 12;
   private static final Pattern WORKER = Pattern.compile("(.*-)?[0-9a-hjkmnp-tv-z]{" + DIGEST + "}");
 
   private FanOutNames() {}

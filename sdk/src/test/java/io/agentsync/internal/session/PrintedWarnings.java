@@ -1,5 +1,8 @@
 package io.agentsync.internal.session;
 
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.ILoggerFactory;
 import org.slf4j.MDC;
@@ -18,6 +21,25 @@ import org.slf4j.spi.MDCAdapter;
 public final class PrintedWarnings extends NOP_FallbackServiceProvider {
 
   private final MDCAdapter context = new BasicMDCAdapter();
+
+  /** Runs a program that has to succeed, and returns its output with its warnings. */
+  public static String outputOf(Class<?> main) throws IOException, InterruptedException {
+    Process program =
+        new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-Dslf4j.provider=" + PrintedWarnings.class.getName(),
+                "-cp",
+                System.getProperty("java.class.path"),
+                main.getName())
+            .redirectErrorStream(true)
+            .start();
+    String output = new String(program.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    if (program.waitFor() != 0) {
+      throw new AssertionError(output);
+    }
+    return output;
+  }
 
   @Override
   public MDCAdapter getMDCAdapter() {

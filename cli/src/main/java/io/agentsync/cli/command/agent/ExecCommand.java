@@ -7,6 +7,7 @@ import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.Subcommand;
 import io.agentsync.cli.invocation.SuggestedCommand;
+import io.agentsync.cli.invocation.TypedArguments;
 import io.agentsync.cli.runner.CommandResult;
 import io.agentsync.cli.runner.CommandRun;
 import io.agentsync.cli.runner.ExecJob;
@@ -57,8 +58,9 @@ import picocli.CommandLine.Spec;
         delivered is kept in a file. If the command succeeds but its result does not count, exec
         exits as deliver does.
 
-        The command is not run if the gather already has a result from this agent. On Linux, piped
-        input that no other command can read is then discarded, so that its writer does not get
+        The command is not run if the gather already has a result from this agent, even if the
+        command line has changed. To replace that result, use `redo`. On Linux, piped input
+        that no other command can read is then discarded, so that its writer does not get
         SIGPIPE. That stops after 10 seconds or 1 GiB, so save slower or larger input in a file.
         If the gather has run out of room for results, the command is not run either, and fails.
 
@@ -167,6 +169,7 @@ public final class ExecCommand extends Subcommand<Integer> {
     CommandRun.Settings settings =
         new CommandRun.Settings(
             agent,
+            TypedArguments.identifying(command),
             role,
             capabilities,
             gatherId,

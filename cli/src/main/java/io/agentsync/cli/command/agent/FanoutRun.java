@@ -6,6 +6,7 @@ import io.agentsync.FanOut;
 import io.agentsync.SyncJob;
 import io.agentsync.admin.CommandBatch;
 import io.agentsync.admin.CommandFailure;
+import io.agentsync.admin.StageRerun;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
@@ -47,6 +48,7 @@ final class FanoutRun implements CommandBatch {
   private final BatchProgress progress;
   private List<FanoutReport.Input> named = List.of();
   private int stored;
+  private boolean announced;
 
   FanoutRun(
       Invocation call,
@@ -152,7 +154,9 @@ final class FanoutRun implements CommandBatch {
   }
 
   @Override
-  public void begins(List<String> workers, int withResult) {
+  public void begins(List<String> workers, int withResult, Optional<StageRerun> rerun) {
+    rerun.ifPresent(this::announce);
+    announced = rerun.isPresent();
     named =
         IntStream.range(0, workers.size())
             .mapToObj(at -> new FanoutReport.Input(inputs.get(at).text(), workers.get(at)))
@@ -161,6 +165,18 @@ final class FanoutRun implements CommandBatch {
     progress.begin(withResult);
     if (call.messages().showsProgress()) {
       call.console().progress().keepShowing(progress::line, call.charset());
+    }
+  }
+
+  private void announce(StageRerun rerun) {
+    String unmatched = rerun.withoutMatch().orElse(null);
+    if (unmatched == null) {
+      call.messages().printProgress("sync-diag: " + rerun.line());
+    } else {
+      call.messages()
+          .printNote(
+              "sync-diag: %s A result is reused only for the same command line and input, so look for a date or a temporary path in them."
+                  .formatted(unmatched));
     }
   }
 
@@ -209,7 +225,11 @@ final class FanoutRun implements CommandBatch {
     report.emptyResults().ifPresent(it -> call.messages().printTrouble(List.of(it)));
     List<String> trouble = report.trouble(call.answers().style());
     call.messages().printTrouble(trouble.stream().map(call::inCommands).toList());
-    if (success && stored > 0 && call.messages().showsProgress()) {
+    if (success
+        && stored > 0
+        && !announced
+        && call.resumedSince().isEmpty()
+        && call.messages().showsProgress()) {
       call.messages()
           .printNote(
               "sync-diag: %s reused %s".formatted(id, Phrases.count(stored, "stored result")));

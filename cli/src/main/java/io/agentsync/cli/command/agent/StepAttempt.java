@@ -16,6 +16,7 @@ import io.agentsync.model.Gathered;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.StoreException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
@@ -135,9 +136,11 @@ final class StepAttempt {
   }
 
   private void work() throws InterruptedException {
+    agents.rerun().ifPresent(it -> call.messages().printProgress("sync-diag: " + it.line()));
     CommandRun.Settings settings =
         new CommandRun.Settings(
             agents.worker(),
+            List.of(),
             "",
             Set.of(),
             Optional.of(id),

@@ -40,8 +40,9 @@ import picocli.CommandLine.Spec;
         Standard error is passed on.
 
         If the command fails or the timeout expires, `step` prints no result, explains the failure and
-        exits with 1. The step stays failed for that input until `resume` gives it a new attempt, so
-        put `resume` at the top of your script. At the timeout, after Ctrl-C or SIGTERM, and if the
+        exits with 1. Under `resume -- COMMAND`, the next call gives it a new attempt, so a retry loop
+        works. Otherwise, it stays failed for that input until you run `resume`. To replace a result,
+        use `redo`. At the timeout, after Ctrl-C or SIGTERM, and if the
         job is canceled, the command and its descendants are stopped.
 
         If several processes start the same step, one runs the command and all print its result. If
@@ -106,8 +107,9 @@ public final class StepCommand extends Subcommand<Integer> {
             synchronizer
                 .admin()
                 .job()
-                .makeWayForStep(id, input.texts(), input.formerTexts(), limit);
+                .makeWayForStep(id, input.texts(), input.formerTexts(), limit, call.resumedSince());
       }
+      agents.warning().ifPresent(it -> call.messages().printTrouble(List.of("warning: " + it)));
       StepAttempt attempt = new StepAttempt(call, synchronizer, id, agents, input);
       Gathered<Object> gathered = attempt.await(limit).orElse(null);
       if (gathered == null) {
@@ -140,10 +142,11 @@ public final class StepCommand extends Subcommand<Integer> {
               "the step %s has no result, because an operator has ended it. To give it a new attempt, run: %s"
                   .formatted(id, JobText.reopen(call.jobFor("step"), id))));
     }
-    if (replayed) {
+    // Under resume, one note covers all stages.
+    if (replayed && call.resumedSince().isEmpty()) {
       call.messages()
           .printNote(
-              "sync-diag: replayed the stored result of %s; new work needs a new job ID"
+              "sync-diag: replayed the stored result of %1$s; to replace it, use `redo %1$s`"
                   .formatted(id));
     }
     call.answers().requireReader();

@@ -117,7 +117,7 @@ public record CauseText(
       if (occasion == Occasion.AWAITING_RERUN) {
         return Advice.manual(
             first
-                + "The gather has been reopened, but no worker or lead has come since. Run the job again with the same ID. If its program no longer reaches this gather, use a new job ID.");
+                + "The gather has been reopened, but no worker or lead has come since. Run the job again with the same ID. If its program no longer reaches this gather, run it under resume, which then leaves the gather out.");
       }
       return scope.isJob()
           ? Advice.runAgain(nextAttempt).after(first.strip())

@@ -88,7 +88,11 @@ record EarlierWaitText(CauseText text) implements EarlierWait.Visitor<Wording> {
             .formatted(text.first(), reason.syncId(), text.when(reason.completed()));
     if (text.scope().isJob()) {
       return new Wording(
-          "job %s is replaying a step".formatted(name), evidence, GatherWarnings.REPLAY_IN_JOB);
+          "job %s is replaying a step".formatted(name),
+          evidence,
+          text.inGather()
+              ? GatherWarnings.afterReplay(text.scope(), reason.syncId())
+              : GatherWarnings.REPLAY_AT_BARRIER);
     }
     return new Wording(
         "run %s is being reused".formatted(name),

@@ -33,9 +33,9 @@ public final class GatherWarnings {
   static final String NEW_ID =
       "Unless this is a restart, put the round into the ID, or use a new job ID";
 
-  /** A job that runs again replays every step that has completed. */
-  static final String REPLAY_IN_JOB =
-      "For new work, use a new job ID. In a loop, put the round into the ID";
+  /** A sync point cannot be redone. */
+  static final String REPLAY_AT_BARRIER =
+      "In a loop, put the round into the ID. For new work, use a new job ID";
 
   /** Explains why a later attempt may have no room for a small result (G-10). */
   public static final String SUPERSEDED =
@@ -58,13 +58,28 @@ public final class GatherWarnings {
   public static String ofSkippedWork(
       String id, Scope scope, String worker, FirstResult first, Instant now) {
     return "The result of %s in \"%s\" was delivered %s ago. %s."
-        .formatted(worker, id, Phrases.since(first.at(), now), afterReplay(scope));
+        .formatted(
+            worker, id, Phrases.since(first.at(), now), afterReplay(scope, id + " " + worker));
   }
 
   /** Tells a worker that the lead will not get what it has just delivered. */
-  public static String ofDroppedResult(String id, String worker, FirstResult first, Instant now) {
+  public static String ofDroppedResult(
+      String id, Scope scope, String worker, FirstResult first, Instant now) {
     return "This delivery was dropped: %s delivered a different result to \"%s\" %s ago, and the lead gets that one. %s."
-        .formatted(worker, id, Phrases.since(first.at(), now), NEW_ID);
+        .formatted(
+            worker, id, Phrases.since(first.at(), now), afterReplay(scope, id + " " + worker));
+  }
+
+  /** Tells a worker that is skipped that its result is from another command line. */
+  public static String ofChangedCommand(String id, String worker) {
+    return "The command of %2$s has changed, but \"%1$s\" keeps the result of the earlier command. To replace that result, use `redo %1$s %2$s`."
+        .formatted(id, worker);
+  }
+
+  /** Tells a program that it is calling a step in vain. */
+  public static String ofRepeatedStep(String id) {
+    return "The step %1$s has already been called with the same input in this run, so it returns the same result without doing the work. In a loop, put the round into the ID, as in \"%1$s-2\"."
+        .formatted(id);
   }
 
   /** Tells a lead that the gather had ended before its call, if that is worth saying. */
@@ -84,7 +99,7 @@ public final class GatherWarnings {
 
   /** Tells a lead that its replay is older than the results of the given earlier gathers. */
   public static String ofOutdatedReplay(GatherSnapshot gather, Set<String> changed, Instant now) {
-    return "These results of \"%s\" are from %s ago and may be outdated, because %s ended before them and %s changed since. To repeat the work, use a new job ID. A step runs again whenever its input changes."
+    return "These results of \"%s\" are from %s ago and may be outdated, because %s ended before them and %s changed since. To repeat the work, use `redo %1$s`. A step runs again whenever its input changes."
         .formatted(
             gather.status().point().syncId(),
             Phrases.since(gather.due(), now),
@@ -135,19 +150,22 @@ public final class GatherWarnings {
   }
 
   /** Returns the warnings about the results of a gather, the most important first. */
-  public static List<String> ofResults(GatherSnapshot gather, Instant now) {
+  public static List<String> ofResults(GatherSnapshot gather, Scope scope, Instant now) {
     GatherWarnings about = new GatherWarnings(gather, now);
     List<String> warnings = new ArrayList<>();
     about.retries().ifPresent(warnings::add);
-    about.returns().ifPresent(warnings::add);
+    about.returns(scope).ifPresent(warnings::add);
     about.oldResults().ifPresent(warnings::add);
     about.surplus().ifPresent(warnings::add);
     about.noRoom().ifPresent(warnings::add);
     return warnings;
   }
 
-  private static String afterReplay(Scope scope) {
-    return scope.isJob() ? REPLAY_IN_JOB : NEW_ID;
+  /** Says how to get new results, given the arguments for {@code redo}. */
+  static String afterReplay(Scope scope, String what) {
+    return scope.isJob()
+        ? "To repeat the work, use `redo %s`. In a loop, put the round into the ID".formatted(what)
+        : NEW_ID;
   }
 
   /** Explains why a lead has failed without waiting. */
@@ -173,7 +191,7 @@ public final class GatherWarnings {
                 .orElse(""),
             scope.isJob() && point.state() == SyncState.ERROR
                 ? "A failed gather keeps its outcome until it gets a new attempt"
-                : afterReplay(scope));
+                : afterReplay(scope, point.syncId()));
   }
 
   private Optional<String> retries() {
@@ -185,7 +203,7 @@ public final class GatherWarnings {
             .formatted(Phrases.some(Names.sorted(gather.retrying())), point.syncId()));
   }
 
-  private Optional<String> returns() {
+  private Optional<String> returns(Scope scope) {
     Map<String, Instant> results = results(it -> it.cameAgain() && !it.carriedOver());
     if (results.isEmpty()) {
       return Optional.empty();
@@ -197,7 +215,7 @@ public final class GatherWarnings {
                 results.size() == 1 ? "its result" : "their results",
                 point.syncId(),
                 withAge(results),
-                NEW_ID));
+                afterReplay(scope, point.syncId())));
   }
 
   /** A lead that is quicker than its workers ends the gather before they can come again. */

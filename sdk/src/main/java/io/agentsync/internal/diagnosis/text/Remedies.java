@@ -241,7 +241,7 @@ public final class Remedies {
   public static Advice cleanup(Scope scope) {
     return new Advice(
         scope.isJob()
-            ? "To give up the job and delete its results:"
+            ? "To give up the job, and move it to the history:"
             : "To remove failed sync points from the list:",
         new Action.Cleanup(scope));
   }

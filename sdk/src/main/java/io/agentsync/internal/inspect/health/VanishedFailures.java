@@ -115,6 +115,7 @@ public final class VanishedFailures {
   private boolean mayHaveFailed(Generation wait) {
     return wait.end().filter(end -> end.at().wall().isBefore(since)).isEmpty()
         && !wait.isExcusedByProgram()
+        && wait.asGather().filter(Gather::wasCutShortByRedo).isEmpty()
         && (wait.state() == SyncState.ERROR
             || (wait instanceof Gather gather && !gather.collected()));
   }

@@ -148,6 +148,37 @@ public record JobReopening(
         .anyMatch(it -> !item(it, it.expected()).running().isEmpty());
   }
 
+  /** Reads the newest attempt of one gather. */
+  Gather newest(String gatherId) {
+    JournalName name = select(Optional.of(gatherId)).get(0);
+    return read(StoreView.of(store), name).gather().orElseThrow(this::deleted);
+  }
+
+  /**
+   * Begins a new attempt of a gather that has no live lead. Returns false if that gather has
+   * changed since it was seen.
+   */
+  boolean reopenAsSeen(String gatherId, Gather seen, Purpose purpose) {
+    JournalName name = SyncSpaces.gathers(Scope.ofJob(job)).journal(gatherId);
+    handle.session().jobs().enter(job);
+    Result result =
+        handle
+            .session()
+            .run(name, ReopenOperation.of(operator, purpose, Optional.of(seen.lastOp())));
+    if (result.effect() == ReopenOperation.Effect.GONE) {
+      throw deleted();
+    }
+    // A cleanup may have moved the job to the history before the gather was open.
+    handle.session().jobs().enter(job);
+    return result.effect() == ReopenOperation.Effect.REOPENED;
+  }
+
+  private InvalidRequestException deleted() {
+    return new InvalidRequestException(
+        "A cleanup has just deleted job %s in %s, so it cannot be reopened. Start a job with a new ID."
+            .formatted(job, store.location()));
+  }
+
   /** Returns the newest attempt of each gather that has been reopened. */
   public List<Reopened> past() {
     List<JournalName> names = select(Optional.empty());
@@ -175,7 +206,7 @@ public record JobReopening(
     String place = space.in(store.location());
     if (SyncSpaces.isUsed(store, SyncSpaces.syncPoint(wanted))) {
       throw new InvalidRequestException(
-          "\"%s\" in %s is a sync point, and only a gather can be reopened. To retry it, restart its agents."
+          "\"%s\" in %s is a sync point, and only a gather or step can get a new attempt. To retry it, restart its agents."
               .formatted(wanted.id(), place));
     }
     String known =
@@ -286,10 +317,7 @@ public record JobReopening(
           case PARTIAL -> Effect.PARTIAL;
           case ABORTED -> Effect.ABORTED;
           case COMPLETE -> Effect.COMPLETE;
-          case GONE ->
-              throw new InvalidRequestException(
-                  "A cleanup has just deleted job %s in %s, so it cannot be reopened. Start a job with a new ID."
-                      .formatted(job, store.location()));
+          case GONE -> throw deleted();
         };
     Set<String> remaining = new TreeSet<>(plan.workers());
     remaining.removeAll(result.succeeded());
@@ -308,7 +336,7 @@ public record JobReopening(
   }
 
   /** Returns the processes of the workers that are still registered for a gather, and alive. */
-  private Map<String, String> running(String gatherId, Set<String> workers) {
+  Map<String, String> running(String gatherId, Set<String> workers) {
     AgentReader reader = new AgentReader(store, time, Scope.ofJob(job));
     Map<String, Registration> assigned = new HashMap<>();
     // The next start of a worker reports that it cannot be read.

@@ -1,7 +1,10 @@
 package io.agentsync.internal.session.watch;
 
 import io.agentsync.journal.JournalName;
+import io.agentsync.model.text.Scope;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class CauseListeners {
 
   private final CopyOnWriteArrayList<ToldCauses> listeners = new CopyOnWriteArrayList<>();
+  private final Set<Scope> resumed = ConcurrentHashMap.newKeySet();
   private volatile @Nullable Supplier<String> storeDescription;
 
   /** Adds the listeners that are not here yet. */
@@ -26,6 +30,19 @@ public final class CauseListeners {
 
   List<ToldCauses> at(JournalName point) {
     return listeners.stream().filter(each -> each.isAt(point)).toList();
+  }
+
+  /** Says whether a job is inside {@code resume}, where a replay is no reason for a warning. */
+  public void expectReplays(Scope job, boolean expected) {
+    if (expected) {
+      resumed.add(job);
+    } else {
+      resumed.remove(job);
+    }
+  }
+
+  boolean expectsReplays(Scope scope) {
+    return resumed.contains(scope);
   }
 
   public void describeStoreAs(Supplier<String> description) {

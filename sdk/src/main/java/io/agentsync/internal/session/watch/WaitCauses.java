@@ -370,7 +370,8 @@ public final class WaitCauses {
       return result;
     }
     boolean replay = cause.kind() == CauseKind.RUN_USED_AGAIN;
-    if (call != null && cause.urgent() && !(replay && replayLogged)) {
+    boolean known = replayLogged || listeners.expectsReplays(SyncSpaces.scopeOf(point.space()));
+    if (call != null && cause.urgent() && !(replay && known)) {
       replayLogged |= replay;
       LOG.warn(
           "Agent {}'s wait at {} ended with {}: {}",

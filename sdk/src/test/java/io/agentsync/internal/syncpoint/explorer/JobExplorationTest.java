@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.internal.syncpoint.DeliverOperation;
 import io.agentsync.internal.syncpoint.DeliverOperation.Content;
+import io.agentsync.internal.syncpoint.DismissOperation;
 import io.agentsync.internal.syncpoint.EndRules;
 import io.agentsync.internal.syncpoint.GatherPlan;
 import io.agentsync.internal.syncpoint.LeadOperation;
@@ -57,6 +58,11 @@ class JobExplorationTest {
   private static final Script REPEATING =
       Script.of("program", optional("a", 1), DROP, optional("a", 1));
   private static final Script RETRYING = Script.of("a", failure("a"), start("a"), result("a"));
+  private static final Script REDOING =
+      Script.of(
+          "redo",
+          ReopenOperation.of(
+              JobInvariants.RESUMING, new ReopenOperation.Redo(Set.of("a")), Optional.empty()));
   private static final Script FAILING = Script.of("a", failure("a"));
   private static final Script OPERATOR = Script.of("operator", REOPEN);
 
@@ -173,6 +179,25 @@ class JobExplorationTest {
   @Test
   void job04_twoResumesDropTheSameResult() {
     assertThat(explore(0, Set.of(), REPEATING, Script.of("other", DROP), leading(LEAD))).isEmpty();
+  }
+
+  @Test
+  void job13_aRedoRacesWithARun_andWithTheNextOne() {
+    Script runs = leading(result("a"), LEAD, RESUME, start("a"), result("a"), LEAD);
+
+    assertThat(explore(0, Set.of(DEADLINE), runs, REDOING)).isEmpty();
+  }
+
+  @Test
+  void job13_aRedoRacesWithASecondDelivery_andEitherMayBeKilled() {
+    assertThat(explore(1, Set.of(), Script.of("a", result("a"), result("a")), REDOING)).isEmpty();
+  }
+
+  @Test
+  void job13_aRedoRacesWithAProgramThatLeavesTheStageUnused() {
+    Script program = leading(LEAD, RESUME, DismissOperation.ifUnused(0, true));
+
+    assertThat(explore(0, Set.of(), FAILING, program, REDOING)).isEmpty();
   }
 
   @Test

@@ -76,7 +76,21 @@ final class JobInvariants {
       newest.plan().ifPresent(this::checkEnd);
     }
     world.told().forEach(this::checkLead);
+    checkRedo();
     return broken.stream().findFirst();
+  }
+
+  /** What a {@code redo} has asked for stays owed until a lead comes (JOB-13). */
+  private void checkRedo() {
+    boolean owed = false;
+    for (SyncRecord record : world.journal()) {
+      if (record instanceof GatherRecord.Reopen it && it.why() == GatherRecord.Reopen.Why.REDO) {
+        owed |= after.attempt(it.attempt()).filter(own -> own.nonce().equals(it.op())).isPresent();
+      } else if (record instanceof GatherRecord.Lead) {
+        owed = false;
+      }
+    }
+    require(!owed || (newest.redoneAt().isPresent() && !newest.isUnused()), "a redo was lost");
   }
 
   private boolean isResumed(Gather attempt) {
@@ -105,7 +119,9 @@ final class JobInvariants {
       } else if (record instanceof GatherRecord.Reopen it
           && after.attempt(it.attempt()).filter(own -> own.nonce().equals(it.op())).isPresent()) {
         first.keySet().removeAll(it.dropped());
-        it.dropped().forEach(worker -> require(dropped.add(worker), "a good result was dropped"));
+        if (it.why() != GatherRecord.Reopen.Why.REDO) {
+          it.dropped().forEach(worker -> require(dropped.add(worker), "a good result was dropped"));
+        }
       }
     }
     require(

@@ -1,0 +1,184 @@
+package io.agentsync.internal.inspect.jobs;
+
+import io.agentsync.internal.naming.WorkerNames;
+import io.agentsync.internal.syncpoint.Gather;
+import io.agentsync.internal.syncpoint.ReopenOperation;
+import io.agentsync.internal.syncpoint.ReopenOperation.Redo;
+import io.agentsync.model.Names;
+import io.agentsync.model.report.RedoReport;
+import io.agentsync.model.report.RedoReport.Kind;
+import io.agentsync.model.report.RedoReport.Refusal;
+import io.agentsync.model.text.FanOutNames;
+import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.WorkerLabels;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * Makes the next run of a job repeat some workers of one stage (JOB-13). An instance serves one
+ * call.
+ */
+public final class JobRedoing {
+
+  private static final int MOST_CANDIDATES = 10;
+
+  private final JobReopening reopening;
+  private final String stage;
+  private final boolean dryRun;
+  private final Gather found;
+
+  /** The workers of the last run, and not those of earlier inputs. */
+  private final Set<String> current = new TreeSet<>();
+
+  private final WorkerLabels labels;
+
+  /**
+   * Reads the stage.
+   *
+   * @throws io.agentsync.model.InvalidRequestException if the job has no such gather
+   */
+  public JobRedoing(JobReopening reopening, String stage, boolean dryRun) {
+    this.reopening = reopening;
+    this.stage = stage;
+    this.dryRun = dryRun;
+    this.found = reopening.newest(stage);
+    current.addAll(found.lastLed().orElse(found).spec().required());
+    if (!isFanOut()) {
+      current.addAll(found.allResults().keySet());
+      current.addAll(found.redone());
+    }
+    this.labels = new WorkerLabels(isFanOut() ? current : Set.of(), found.displayNames());
+  }
+
+  private boolean isFanOut() {
+    return found.wasEverLedBy(WorkerNames.ofLead(stage));
+  }
+
+  /** Drops the results of the given workers, or without any, of the whole stage. */
+  public RedoReport redo(List<String> typed) {
+    Set<String> chosen = new TreeSet<>(typed.isEmpty() ? current : Set.of());
+    for (String name : typed) {
+      List<String> fitting = matching(name);
+      if (fitting.size() != 1) {
+        return fitting.isEmpty() ? unknown(name) : ambiguous(name, fitting);
+      }
+      chosen.addAll(fitting);
+    }
+    Set<String> running = new HashSet<>(chosen);
+    running.removeIf(found::hasResultOf);
+    Map<String, String> processes = reopening.running(stage, running);
+    if (reopening.isAttended(found)) {
+      return attended();
+    }
+    if (!processes.isEmpty()) {
+      String worker = processes.keySet().iterator().next();
+      return refused(
+          Kind.IN_USE,
+          "%s (%s) is still working on %s, and its result would count. Stop that process, or wait until it has delivered."
+              .formatted(labels.of(worker), processes.get(worker), stage));
+    }
+    if (!dryRun && !drop(toDrop(chosen, typed.isEmpty()))) {
+      return attended();
+    }
+    Map<String, String> shown = new TreeMap<>();
+    chosen.forEach(it -> shown.put(it, labels.of(it)));
+    long kept =
+        current.stream().filter(it -> !chosen.contains(it) && found.hasResultOf(it)).count();
+    return new RedoReport(reopening.job(), stage, dryRun, shown, (int) kept, Optional.empty());
+  }
+
+  private List<String> matching(String typed) {
+    if (current.contains(typed) || found.hasResultOf(typed)) {
+      return List.of(typed);
+    }
+    if (isFanOut() && current.size() == 1 && typed.equals(stage)) {
+      return List.copyOf(current);
+    }
+    List<String> fitting = labels.matching(typed);
+    String label = WorkerNames.label(stage, typed);
+    if (!fitting.isEmpty() || !isFanOut() || label.equals(WorkerNames.label(stage, null))) {
+      return fitting;
+    }
+    // Someone may give the input itself, such as "solar power".
+    return current.stream()
+        .filter(it -> !found.displayNames().containsKey(it))
+        .filter(it -> FanOutNames.withoutDigest(it).equals(label.replaceFirst("-$", "")))
+        .toList();
+  }
+
+  /** A result may have been stored under several names with the same ID (JOB-10). */
+  private Set<String> toDrop(Set<String> chosen, boolean wholeStage) {
+    Set<String> ids = chosen.stream().map(WorkerNames::idIn).collect(Collectors.toSet());
+    Set<String> names = new TreeSet<>(chosen);
+    for (String worker : found.allResults().keySet()) {
+      if (wholeStage || (isFanOut() && ids.contains(WorkerNames.idIn(worker)))) {
+        names.add(worker);
+      }
+    }
+    return names;
+  }
+
+  /** Writes until every name is in a record that has counted. Returns false if a lead has come. */
+  private boolean drop(Set<String> pending) {
+    for (Gather newest = found; ; newest = reopening.newest(stage)) {
+      Gather seen = newest;
+      pending.removeIf(it -> seen.redone().contains(it) && !seen.hasResultOf(it));
+      if (pending.isEmpty()) {
+        return true;
+      }
+      if (reopening.isAttended(seen)) {
+        return false;
+      }
+      Set<String> some = Names.sorted(pending.stream().limit(ReopenOperation.AT_ONCE).toList());
+      if (reopening.reopenAsSeen(stage, seen, new Redo(some))) {
+        pending.removeAll(some);
+        if (pending.isEmpty()) {
+          return true;
+        }
+      }
+    }
+  }
+
+  private RedoReport attended() {
+    return refused(
+        Kind.IN_USE,
+        "%s in job %s is running, and has a live lead. Wait until it has ended, or stop its program, and try again."
+            .formatted(stage, reopening.job()));
+  }
+
+  private RedoReport unknown(String typed) {
+    return refused(
+        Kind.UNKNOWN,
+        "%s in job %s has no worker \"%s\". %s"
+            .formatted(
+                stage,
+                reopening.job(),
+                typed,
+                current.isEmpty()
+                    ? "It has no workers yet."
+                    : "It has %s.".formatted(list(current))));
+  }
+
+  private RedoReport ambiguous(String typed, List<String> fitting) {
+    return refused(
+        Kind.AMBIGUOUS,
+        "\"%s\" fits several workers of %s. Choose among %s."
+            .formatted(typed, stage, list(fitting)));
+  }
+
+  private String list(Collection<String> workers) {
+    return Phrases.first(workers.stream().map(labels::of).toList(), MOST_CANDIDATES);
+  }
+
+  private RedoReport refused(Kind kind, String message) {
+    return new RedoReport(
+        reopening.job(), stage, dryRun, Map.of(), 0, Optional.of(new Refusal(kind, message)));
+  }
+}

@@ -1,0 +1,90 @@
+package io.agentsync.model.text;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Decides what people call the workers that the library has named, and which workers they mean. A
+ * worker is called after its input: by its display name, or else by its label.
+ */
+public final class WorkerLabels {
+
+  private static final int SHORTEST_DIGEST = 2;
+
+  private final Map<String, String> displayNames;
+  private final Map<String, String> shown = new TreeMap<>();
+
+  /**
+   * Labels the workers of a fan-out. Where two would look alike, each gets as much of its digest as
+   * tells them apart.
+   */
+  public WorkerLabels(Collection<String> workers, Map<String, String> displayNames) {
+    this.displayNames = displayNames;
+    Map<String, List<String>> alike = new HashMap<>();
+    for (String worker : new TreeSet<>(workers)) {
+      alike.computeIfAbsent(plain(worker), any -> new ArrayList<>()).add(worker);
+    }
+    alike.forEach(
+        (label, same) -> {
+          int length = same.size() == 1 ? 0 : lengthToTellApart(same);
+          same.forEach(
+              it ->
+                  shown.put(
+                      it, length == 0 ? label : label + "-" + digest(it).substring(0, length)));
+        });
+  }
+
+  private String plain(String worker) {
+    return displayNames.getOrDefault(worker, FanOutNames.withoutDigest(worker));
+  }
+
+  private static String digest(String worker) {
+    return worker.substring(Math.max(0, worker.length() - FanOutNames.DIGEST));
+  }
+
+  private static int lengthToTellApart(List<String> workers) {
+    int longest = workers.stream().mapToInt(it -> digest(it).length()).min().orElseThrow();
+    for (int length = SHORTEST_DIGEST; length < longest; length++) {
+      int end = length;
+      if (workers.stream().map(it -> digest(it).substring(0, end)).distinct().count()
+          == workers.size()) {
+        return length;
+      }
+    }
+    return longest;
+  }
+
+  /** Returns what each worker is called, by its stored name. */
+  public Map<String, String> all() {
+    return shown;
+  }
+
+  public String of(String worker) {
+    return shown.getOrDefault(worker, worker);
+  }
+
+  /** Returns the workers that someone may mean. A name as it is stored or shown wins. */
+  public List<String> matching(String typed) {
+    if (shown.containsKey(typed)) {
+      return List.of(typed);
+    }
+    String display = typed.isBlank() ? typed : FreeText.displayName(typed);
+    List<String> exact =
+        shown.keySet().stream()
+            .filter(it -> of(it).equals(typed) || display.equals(displayNames.get(it)))
+            .toList();
+    return exact.isEmpty()
+        ? shown.keySet().stream().filter(it -> hasLabel(it, typed)).toList()
+        : exact;
+  }
+
+  private static boolean hasLabel(String worker, String typed) {
+    String label = FanOutNames.withoutDigest(worker);
+    return label.equals(typed) || (typed.length() > label.length() + 1 && worker.startsWith(typed));
+  }
+}
