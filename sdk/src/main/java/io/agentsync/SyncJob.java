@@ -122,6 +122,7 @@ public final class SyncJob implements AutoCloseable {
   /** Like {@link #resume}, for a command. This is only for {@code sync-diag}. */
   @SuppressWarnings("exports")
   public void resumeCommand(ProgramCommand command) throws CommandFailure, InterruptedException {
+    Arguments.require("command", command);
     begun = true;
     ResumedRun.ofCommand(fanOuts, command).call();
   }

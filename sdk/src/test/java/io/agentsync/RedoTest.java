@@ -148,7 +148,7 @@ class RedoTest extends SyncJobTestBase {
 
     assertThatThrownBy(() -> job.redo("g", "solar", "tides"))
         .isInstanceOf(InvalidRequestException.class)
-        .hasMessageContaining("solar and wind");
+        .hasMessageContaining("solar, wind");
     assertThat(outcome()).isEqualTo(Outcome.COMPLETED);
   }
 

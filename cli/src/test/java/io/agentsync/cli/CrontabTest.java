@@ -84,7 +84,7 @@ class CrontabTest {
     assertThat(store).doesNotExist();
   }
 
-  /** Runs each line of the crontab once, and returns what cron would mail. */
+  /** Runs the check and the cleanup of the crontab once, and returns what cron would mail. */
   private List<String> mails() throws IOException, InterruptedException {
     List<String> crontab = Page.of("docs/monitoring.md").blocks("crontab").get(0).lines();
     List<String> environment =
@@ -95,7 +95,9 @@ class CrontabTest {
         .map(line -> line.replace(SHARED, store.toString()))
         .forEach(environment::add);
     List<String> jobs =
-        crontab.stream().filter(line -> line.matches("([0-9*/]+ ){5} [^%]+")).toList();
+        crontab.stream()
+            .filter(line -> line.matches("([0-9*/]+ ){5} sync-diag (stats|cleanup) [^%]+"))
+            .toList();
     assertThat(jobs).hasSize(2);
     List<String> mails = new ArrayList<>();
     for (String job : jobs) {

@@ -68,7 +68,7 @@ final class RandomJobSteps {
     return List.of(
         "shutdown",
         "deliver facts --agent solar",
-        "deliver facts --agent wind" + any("", "", " --fail oops"),
+        "deliver facts --agent wind" + any("", " --fail oops"),
         "poll " + plan + " within 10m");
   }
 

@@ -96,7 +96,7 @@ public final class CompactCodec {
   private static Coder ofClass(Class<?> type) {
     if (type == String.class) {
       return CompactCodec.<String>coder((it, out) -> out.string(it), CompactInput::string);
-    } else if (type == long.class) {
+    } else if (type == long.class || type == Long.class) {
       return CompactCodec.<Long>coder((it, out) -> out.number(it), CompactInput::number);
     } else if (type == int.class || type == Integer.class) {
       return CompactCodec.<Integer>coder((it, out) -> out.number(it), CompactInput::integer);
