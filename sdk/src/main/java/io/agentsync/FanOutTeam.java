@@ -16,8 +16,10 @@ import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Arguments;
 import io.agentsync.model.report.StopWatcher;
 import io.agentsync.model.text.StoredPayload;
+import io.agentsync.model.text.WorkerLabels;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -112,12 +114,22 @@ final class FanOutTeam implements Need {
             ? register(synchronizer, gatherId, names, executor.isPresent() ? 0 : lanes)
             : List.of();
     this.lead = leases.stream().findFirst();
+    Map<String, String> displayNames = new HashMap<>();
+    work.tasks()
+        .forEach((name, task) -> task.displayName().ifPresent(it -> displayNames.put(name, it)));
+    WorkerLabels labels = new WorkerLabels(gatherId, names, displayNames);
     this.workers =
         IntStream.range(0, names.size())
             .mapToObj(
                 i ->
                     new FanOutWorker(
-                        synchronizer, gatherId, names.get(i), leases.get(i + 1), this, work))
+                        synchronizer,
+                        gatherId,
+                        names.get(i),
+                        labels.of(names.get(i)),
+                        leases.get(i + 1),
+                        this,
+                        work))
             .toList();
     this.watcher = synchronizer.admin().job().watch(Optional.of(gatherId), why -> stop());
   }

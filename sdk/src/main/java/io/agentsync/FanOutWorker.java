@@ -67,6 +67,7 @@ final class FanOutWorker {
       AgentSynchronizer synchronizer,
       String gatherId,
       String name,
+      String label,
       AgentLease lease,
       Need team,
       FanOutWork work) {
@@ -82,7 +83,7 @@ final class FanOutWorker {
             synchronizer.gathers(),
             gatherId,
             name,
-            name + " (index " + task.index() + ")",
+            label + " (index " + task.index() + ")",
             need,
             this::judge);
   }

@@ -1,6 +1,7 @@
 package io.agentsync;
 
 import io.agentsync.internal.diagnosis.GatherOutcomes;
+import io.agentsync.internal.naming.WorkerNames;
 import io.agentsync.internal.session.LeadCall;
 import io.agentsync.internal.syncpoint.EndRules;
 import io.agentsync.internal.syncpoint.GatherPlan;
@@ -25,6 +26,7 @@ import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.report.Action;
 import io.agentsync.model.report.Audience;
 import io.agentsync.model.report.Cancellation;
+import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.text.Payloads;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.StoredPayload;
@@ -101,6 +103,7 @@ public final class Gathering<T> {
   private boolean failFast;
   private boolean noWorkers;
   private boolean resumes;
+  private volatile ShownNames shown = ShownNames.STORED;
 
   Gathering(Gathers gathers, JournalName name, String lead, ResultType<T> type, GatherOwner owner) {
     this.gathers = gathers;
@@ -286,17 +289,18 @@ public final class Gathering<T> {
           .result()
           .cause()
           .ifPresent(cause -> cause.summary().stream().skip(1).forEach(advice::add));
-      if (gathered.result().outcome().ofGeneration() && !gathered.result().success()) {
-        Scope job = gathers.synchronizer.scope();
+      Scope job = gathers.synchronizer.scope();
+      Action next = Action.nextAttempt(job, gathered.status(), insideResume);
+      if (gathered.result().outcome().ofGeneration()
+          && !gathered.result().success()
+          && !next.command().isEmpty()) {
         advice.add(
             "In Java, open the same job with sync.job(\"%s\"), and use %s."
-                .formatted(
-                    job.job().orElseThrow(),
-                    Audience.method(Action.nextAttempt(job, gathered.status()))));
+                .formatted(job.job().orElseThrow(), Audience.method(next)));
       }
     }
     advice.add(gathers.synchronizer.admin().adviceOn(name.id()).strip());
-    return new GatherFailedException(gathered, String.join("\n", advice));
+    return new GatherFailedException(gathered, String.join("\n", advice), shown::inText);
   }
 
   /** Passes a recorded result to the callback, while the waiting thread is busy running workers. */
@@ -393,7 +397,9 @@ public final class Gathering<T> {
             plan,
             resumes,
             stream.isPresent(),
-            stays);
+            stays,
+            insideResume,
+            0);
     return new LeadCall(
         owner.prepare(request),
         settings.lossGrace(),
@@ -425,6 +431,8 @@ public final class Gathering<T> {
         new ArrayList<>(
             new LeadWarnings(gathers.synchronizer.admin(), owner, lead, insideResume)
                 .of(answer, now.wall()));
+    shown = answer.gather().names();
+    warnings.replaceAll(shown::inText);
     Gathered<T> gathered = gathered(result, outcomes, warnings);
     if (gathered.failures().values().stream()
         .anyMatch(it -> it.kind() == WorkerFailure.Kind.UNREADABLE)) {
@@ -474,7 +482,11 @@ public final class Gathering<T> {
   AgentSyncException stopped() {
     String why = gathers.handle.isExiting() ? ", because its process is shutting down" : "";
     return new AgentSyncException(
-        "Agent %s was stopped while it was waiting at %s%s.".formatted(lead, name.id(), why),
+        "%s was stopped while it was waiting at %s%s."
+            .formatted(
+                lead.equals(WorkerNames.ofLead(name.id())) ? "The program" : "Agent " + lead,
+                name.id(),
+                why),
         new CancellationException());
   }
 
@@ -507,11 +519,11 @@ public final class Gathering<T> {
     gathered.warnings().forEach(warning -> LOG.warn("{}", warning));
     if (cause != null && cause.urgent() && cause.kind() != CauseKind.RUN_USED_AGAIN) {
       LOG.warn(
-          "Agent {}'s gather {} ended with {}: {}",
-          lead,
+          "{} gather {} ended with {}: {}",
+          shown.isProgram(lead) ? "The" : "Agent " + lead + "'s",
           gathers.synchronizer.scope().inLog(name.id()),
           gathered.result().outcome(),
-          String.join(" ", cause.summary()));
+          shown.inText(String.join(" ", cause.summary())));
     }
     if (!gathered.status().unexpected().isEmpty() && !workers.isEmpty()) {
       LOG.warn(

@@ -5,6 +5,7 @@ import io.agentsync.internal.codec.ResultWriter;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.ResultType;
 import io.agentsync.model.StoreException;
+import io.agentsync.model.text.FanOutNames;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.StoredPayload;
 import java.util.Collection;
@@ -105,11 +106,11 @@ final class ParsableResults {
   private Fit read(String worker) {
     StoredPayload result = of(worker);
     if (result == null) {
-      return Fit.not("%s delivered no %s.".formatted(worker, type));
+      return Fit.not("%s delivered no %s.".formatted(FanOutNames.withoutDigest(worker), type));
     }
     Object value;
     try {
-      value = type.read(result, "The result of " + worker);
+      value = type.read(result, "The result of " + FanOutNames.withoutDigest(worker));
     } catch (StoreException e) {
       // A large result could not be fetched, which says nothing about its type.
       throw e;
@@ -123,7 +124,8 @@ final class ParsableResults {
     Optional<String> words =
         Optional.of(
             "The result of %s has the field \"%s\", which %s lacks, and no value for \"%s\"."
-                .formatted(worker, renamed.unknown(), type, renamed.missing()));
+                .formatted(
+                    FanOutNames.withoutDigest(worker), renamed.unknown(), type, renamed.missing()));
     return new Fit(renamed.certain() ? words : Optional.empty(), words);
   }
 }

@@ -374,6 +374,22 @@ class JobProcessesTest {
   }
 
   @Test
+  void theLeadDoesNotAskToStopAWorkerThatStopsByItself() throws Exception {
+    write("work", "echo $$ >>pids; exec sleep 600");
+    start("sync-diag exec stops --deliver-to g --stop-when-ended work");
+    start("sync-diag exec stays --deliver-to g work");
+    pids(2);
+
+    String warnings = run("gather g --agent lead --from stops,stays --timeout 3s").err();
+
+    assertThat(warnings.lines().filter(it -> it.contains("stop its process")))
+        .singleElement()
+        .asString()
+        .contains("stays (pid")
+        .doesNotContain("stops (pid");
+  }
+
+  @Test
   void job02_aRunningRetryIsAwaited() throws Exception {
     Process lead = lead("--from steady,flaky");
     run("deliver g --agent flaky --fail broken");

@@ -74,7 +74,7 @@ class RedoCommandTest {
   void aDryRunChangesNothing() throws IOException {
     team();
     takeCalls();
-    assertThat(run("redo g --dry-run").out()).contains("would repeat a and b");
+    assertThat(run("redo g --dry-run").out()).contains("would repeat a, b");
 
     team();
 

@@ -26,9 +26,9 @@ import io.agentsync.internal.session.StoreSession;
 import io.agentsync.internal.syncpoint.DeliverOperation;
 import io.agentsync.internal.syncpoint.DeliverOperation.Content;
 import io.agentsync.internal.syncpoint.DeliverOperation.Receipt;
-import io.agentsync.internal.syncpoint.DeliverOperation.Task;
 import io.agentsync.internal.syncpoint.EvidenceOperation;
 import io.agentsync.internal.syncpoint.Gather;
+import io.agentsync.internal.syncpoint.GatherRecord.Task;
 import io.agentsync.internal.syncpoint.ResultLimits;
 import io.agentsync.internal.syncpoint.ResultLimits.Limit;
 import io.agentsync.internal.syncpoint.ResultReference;
@@ -129,16 +129,24 @@ public final class Courier {
     task =
         new Task(
             name.isBlank() ? Optional.empty() : Optional.of(FreeText.displayName(name)),
-            task.command());
+            task.command(),
+            task.stops());
     return this;
   }
 
-  /** Makes a start in a job record a digest of the worker's command line, but never the words. */
-  public void running(List<String> command) {
+  /**
+   * Makes a start in a job record a digest of the worker's command line, but never the words.
+   *
+   * @param stops whether the command is stopped when the gather ends
+   */
+  public void running(List<String> command, boolean stops) {
     task =
         new Task(
             task.displayName(),
-            scope.job().map(job -> WorkerNames.ofCommand(job, worker, command)));
+            command.isEmpty()
+                ? Optional.empty()
+                : scope.job().map(job -> WorkerNames.ofCommand(job, worker, command)),
+            stops);
   }
 
   /** Says whether skipped work is normal, as it is inside {@code resume}, and needs no warning. */

@@ -16,6 +16,7 @@ import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.HealthProblem.Kind;
 import io.agentsync.model.report.Incident;
 import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.Survey;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Scope;
@@ -87,7 +88,8 @@ public final class HealthReports {
     List<String> failures = new ArrayList<>();
     Reports reports = admin.reports().inOnePass();
     Survey survey = reports.surveyWithAgents();
-    for (Incident each : reports.health().incidents(survey, forgetAfter)) {
+    ShownNames names = ShownNames.of(survey.points());
+    for (Incident each : reports.health().incidents(survey.forPeople(), forgetAfter)) {
       HealthProblem problem = each.problem();
       Cause cause = problem.cause().orElse(null);
       if (cause != null && cause.over()) {
@@ -97,11 +99,13 @@ public final class HealthReports {
       } else if (problem.fails().isPresent()) {
         String errors =
             each.errors().values().stream().map("; "::concat).collect(Collectors.joining());
-        failures.add("agent " + problem.name() + ": " + problem.message() + errors);
+        failures.add(problem.subject() + ": " + problem.message() + errors);
       }
     }
     return new Details(
-        causes, failures.stream().limit(MOST_FAILURES).toList(), survey.toStoreSurvey());
+        causes.stream().map(names::inText).toList(),
+        failures.stream().limit(MOST_FAILURES).map(names::inText).toList(),
+        survey.toStoreSurvey());
   }
 
   /**

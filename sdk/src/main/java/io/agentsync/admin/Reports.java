@@ -21,6 +21,7 @@ import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.report.WaitHistory;
 import io.agentsync.model.report.WaitRepair;
 import io.agentsync.model.report.WaitStatus;
+import io.agentsync.model.report.Whereabouts;
 import io.agentsync.model.text.Scope;
 import java.util.Collection;
 import java.util.HashMap;
@@ -111,7 +112,7 @@ public final class Reports {
   }
 
   /** Returns where the agents of some jobs are blocked. {@link Scope#NONE} stands for all runs. */
-  public Map<ScopedName, String> waitingAgents(Set<Scope> registries) {
+  public Whereabouts waitingAgents(Set<Scope> registries) {
     return inspector.waitingAgents(registries, index());
   }
 

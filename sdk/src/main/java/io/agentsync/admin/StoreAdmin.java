@@ -57,6 +57,7 @@ import io.agentsync.model.TimeSource;
 import io.agentsync.model.UnknownSyncPointException;
 import io.agentsync.model.UnreadableSyncPointException;
 import io.agentsync.model.report.Audience;
+import io.agentsync.model.report.FanOutStage;
 import io.agentsync.model.report.Progress;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.WaitStatus;
@@ -275,6 +276,7 @@ public final class StoreAdmin {
     Map<String, String> found = new TreeMap<>();
     reports
         .waitingAgents(Set.of(ScopedName.registryOf(scope())))
+        .waiting()
         .forEach((agent, syncId) -> found.put(agent.id(), syncId));
     return Collections.unmodifiableMap(found);
   }
@@ -431,6 +433,11 @@ public final class StoreAdmin {
     return new GatherReader(store, time).read(point(gatherId));
   }
 
+  /** Returns the step or fan-out with the given ID; empty for any other wait. */
+  public Optional<FanOutStage> stage(String gatherId) {
+    return gather(gatherId).flatMap(GatherSnapshot::stage);
+  }
+
   /** Like {@link #gather}, but with the workers' results, which may take 16 MiB. */
   @SuppressWarnings("exports")
   public Optional<GatherSnapshot> gatherWithResults(String gatherId) {
@@ -551,7 +558,12 @@ public final class StoreAdmin {
 
   /** Lists jobs and runs, for the tool. */
   public JobLists jobs() {
-    return new JobLists(reports::index, time, audience);
+    return jobs(reports);
+  }
+
+  /** Does the same in the pass of some other reports. */
+  public JobLists jobs(Reports pass) {
+    return new JobLists(pass::index, time, audience);
   }
 
   /** Finds jobs and runs, and reads their stories, for the tool. */

@@ -3,6 +3,7 @@ package io.agentsync.model;
 import io.agentsync.model.text.FreeText;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /**
  * Thrown when a gather ends without enough results. The delivered results are not lost: {@link
@@ -24,7 +25,14 @@ public class GatherFailedException extends SyncFailedException {
    * @param advice the text with which the message ends
    */
   public GatherFailedException(Gathered<?> gathered, String advice) {
-    super(message(gathered) + (advice.isBlank() ? "" : "\n" + advice.strip()), gathered.result());
+    this(gathered, advice, UnaryOperator.identity());
+  }
+
+  /** Creates an exception whose message is reworded, as it is for the workers of a fan-out. */
+  public GatherFailedException(Gathered<?> gathered, String advice, UnaryOperator<String> reword) {
+    super(
+        reword.apply(message(gathered) + (advice.isBlank() ? "" : "\n" + advice.strip())),
+        gathered.result());
     this.gathered = gathered;
   }
 

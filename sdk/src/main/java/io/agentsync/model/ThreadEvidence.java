@@ -97,7 +97,9 @@ public record ThreadEvidence(
             : "; when last sampled, its JVM was spending "
                 + gcPercent
                 + "% of its time on garbage collection";
-    return "its thread " + shown(name) + " " + activity() + others() + gc;
+    // The user has not chosen the name of a thread that the library has started.
+    String which = name.startsWith("agent-sync-") ? "" : shown(name) + " ";
+    return "its thread " + which + activity() + others() + gc;
   }
 
   private String others() {

@@ -40,10 +40,12 @@ import io.agentsync.model.report.HealthProblem.Kind;
 import io.agentsync.model.report.Incident;
 import io.agentsync.model.report.Roster;
 import io.agentsync.model.report.SameReason;
+import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.FreeText;
 import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Programs;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.ShellWord;
 import java.time.Duration;
@@ -88,6 +90,9 @@ final class ChangesCheck {
   /** The key under which a store is remembered that no agent has created yet. */
   private static final String NO_STORE_YET = "store: missing";
 
+  /** How the place of a problem begins if that is a job's program. */
+  private static final String PROGRAM = place(Kind.AGENT, Programs.AGENT);
+
   private static final Set<String> WHOLE_STORE = Set.of(STORE, NO_STORE_YET);
 
   private final Invocation call;
@@ -113,6 +118,7 @@ final class ChangesCheck {
 
   private Optional<State> state;
   private List<WaitStatus> waits = List.of();
+  private ShownNames names = ShownNames.STORED;
 
   private ChangesCheck(Invocation call, HealthCheck health, ProblemMemory memory) {
     this.call = call;
@@ -179,8 +185,9 @@ final class ChangesCheck {
 
   private ExitCode compare(AgentSynchronizer synchronizer, Duration forgetAfter) {
     Reports pass = synchronizer.admin().reports().inOnePass();
-    Diagnoses diagnosis = pass.diagnoseAll();
+    Diagnoses diagnosis = pass.diagnoseAll().forPeople();
     waits = diagnosis.waits();
+    names = ShownNames.of(waits);
     Roster agents = diagnosis.roster();
     Set<Problem> problems = new LinkedHashSet<>(diagnosis.problems());
     problems.addAll(agents.problems());
@@ -252,7 +259,7 @@ final class ChangesCheck {
     HealthProblem problem = news.incident().problem();
     lines.add(
         "New: "
-            + HealthRow.of(problem, health.now()).sentence()
+            + HealthRow.of(problem, health.now()).sentence(names)
             + errors(news.incident())
             + (vanished ? " (since retried or cleaned up)" : "")
             + (news.times() > 1
@@ -271,7 +278,7 @@ final class ChangesCheck {
     }
   }
 
-  private static String errors(Incident incident) {
+  private String errors(Incident incident) {
     Set<String> shown = new HashSet<>();
     return incident.errors().entrySet().stream()
         .filter(it -> shown.add(SameReason.ofError(it.getValue(), incident.run())))
@@ -280,7 +287,7 @@ final class ChangesCheck {
             it ->
                 "; %s: %s"
                     .formatted(
-                        incident.run().shortName(it.getKey()),
+                        names.inTable(incident.run(), it.getKey()),
                         FreeText.truncate(it.getValue(), LONGEST_ERROR).replaceAll("\\s+", " ")))
         .collect(Collectors.joining());
   }
@@ -378,7 +385,10 @@ final class ChangesCheck {
     List<String> steps = nextSteps();
     // The store and the number of further lines take one line each.
     int room = MOST_LINES - 2 - Math.max(1, steps.size());
-    mail.addAll(lines.subList(0, Math.min(room, lines.size())));
+    lines.stream()
+        .limit(room)
+        .map(it -> names.inText(it.replace(PROGRAM, Programs.AGENT)))
+        .forEach(mail::add);
     if (lines.size() > room) {
       mail.add("and %d more".formatted(lines.size() - room));
     }

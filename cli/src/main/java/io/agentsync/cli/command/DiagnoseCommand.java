@@ -23,8 +23,10 @@ import io.agentsync.model.Remedy;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.UnknownSyncPointException;
 import io.agentsync.model.UnreadableSyncPointException;
+import io.agentsync.model.report.DeadPrograms;
 import io.agentsync.model.report.Diagnoses;
 import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.LeftBehind;
 import io.agentsync.model.report.WaitDiagnosis;
 import java.time.Instant;
 import java.util.LinkedHashSet;
@@ -103,6 +105,7 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
         diagnosis = generation(synchronizer, latest, wanted.generation());
       }
       diagnosis = withEvidence(synchronizer, diagnosis);
+      diagnosis = call.forPeople() && !call.verbose() ? diagnosis.forPeople() : diagnosis;
       ProgressMark progress =
           new ProgressReader(synchronizer.admin().reports(), call.now())
               .ofDiagnoses(List.of(diagnosis));
@@ -144,7 +147,8 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
 
   private ExitCode all(AgentSynchronizer synchronizer) {
     Reports reports = synchronizer.admin().reports().inOnePass();
-    Diagnoses found = reports.diagnoseAll();
+    boolean brief = call.forPeople() && !call.verbose();
+    Diagnoses found = brief ? reports.diagnoseAll().forPeople() : reports.diagnoseAll();
     Instant now = call.now();
     List<WaitDiagnosis> inOrder =
         SyncPointOrder.PROBLEMS.sort(found.points(), WaitDiagnosis::point, now);
@@ -152,7 +156,7 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
         new DiagnosesReport(
             synchronizer.location(),
             now,
-            found.explanations(),
+            brief ? ownProblems(found) : found.explanations(),
             HealthCheck.failedAgents(found),
             all ? Integer.MAX_VALUE : 1,
             inOrder,
@@ -170,6 +174,19 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
     return !found.problems().stream().allMatch(Problem::unused)
         ? ExitCode.STORE
         : fixed(found.explanations(), report.healthy() ? ExitCode.DONE : ExitCode.FINDINGS);
+  }
+
+  /** Leaves out what only follows from the failure of a program, which is shown itself. */
+  private static List<Explanation> ownProblems(Diagnoses found) {
+    DeadPrograms dead = new DeadPrograms(found.waits());
+    LeftBehind leftBehind = new LeftBehind(HealthCheck.failedAgents(found));
+    return found.explanations().stream()
+        .filter(
+            it ->
+                dead.isDeath(it)
+                    || DeadPrograms.isOwnEvent(it)
+                    || !leftBehind.contains(it.scope(), it.cause().syncIds()))
+        .toList();
   }
 
   /** With {@code --fix}, runs one repair command. Returns {@code code} if none is run. */

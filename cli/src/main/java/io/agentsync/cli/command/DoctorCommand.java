@@ -99,6 +99,9 @@ final class DoctorCommand extends Subcommand<ExitCode> {
       if (!report.fit()) {
         call.answers().print(report);
       }
+      if (e instanceof CommandException && report.fit()) {
+        throw new CommandException(ExitCode.STORE, call.store().notCreatedYet(synchronizer));
+      }
       throw e;
     }
   }

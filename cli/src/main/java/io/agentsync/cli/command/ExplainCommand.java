@@ -21,6 +21,7 @@ import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.JobOutcome;
 import io.agentsync.model.report.JobStory;
 import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.Story;
 import io.agentsync.model.report.Survey;
 import io.agentsync.model.report.WaitHistory;
@@ -106,7 +107,11 @@ final class ExplainCommand extends Subcommand<ExitCode> {
               select(synchronizer, all.story(), wanted),
               all.succeeded(),
               all.standing(),
-              synchronizer.gathers().status(syncId));
+              synchronizer.gathers().status(syncId),
+              ShownNames.ofStages(
+                  call.forPeople() && call.scope().isJob()
+                      ? synchronizer.admin().stage(syncId).stream().toList()
+                      : List.of()));
       call.answers().print(report);
       call.messages().printProblems(report.problems());
       return code(report);
@@ -151,7 +156,7 @@ final class ExplainCommand extends Subcommand<ExitCode> {
           one -> call.store().ask(synchronizer, one, () -> synchronizer.admin().story(one)));
       Reports reports = synchronizer.admin().reports().inOnePass();
       WaitHistory timeline = reports.timeline(syncId);
-      Survey survey = reports.survey();
+      Survey survey = reports.survey().forPeople();
       List<Explanation> open =
           Explanation.stillRelevant(survey.explanations(), survey.points()).stream()
               .filter(

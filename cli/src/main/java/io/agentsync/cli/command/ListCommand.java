@@ -31,7 +31,8 @@ import picocli.CommandLine.Option;
     footer =
         """
         The output starts with the reasons why agents are waiting. By default, sync points that
-        have problems are listed first.
+        have problems are listed first, and one line stands for the completed stages of jobs, unless
+        you select a job or a state, or add -v.
 
         If more than 50 sync points have ended, the table summarizes them, unless you use --state,
         --limit or another sort order.
@@ -76,7 +77,7 @@ final class ListCommand extends Subcommand<ExitCode> {
       throw CommandException.usage("--limit must be at least 1, but is " + most());
     }
     try (AgentSynchronizer synchronizer = call.store().openForReport()) {
-      Survey survey = synchronizer.admin().reports().survey();
+      Survey survey = call.forReader(synchronizer.admin().reports().survey());
       Instant now = call.now();
       List<WaitStatus> sorted = order.sort(survey.points(), survey.explanations(), now);
       boolean byProblems = order == SyncPointOrder.PROBLEMS;
@@ -95,7 +96,8 @@ final class ListCommand extends Subcommand<ExitCode> {
               shown,
               survey.problems(),
               summarize,
-              survey.points());
+              survey.points(),
+              states.isEmpty() && agent.isEmpty() && !call.scope().isJob() && !call.verbose());
       call.answers().print(list);
       if (shown.size() < matching.size()) {
         call.messages()
@@ -139,6 +141,7 @@ final class ListCommand extends Subcommand<ExitCode> {
             name ->
                 point.required().contains(name)
                     || point.arrived().contains(name)
+                    || wait.stage().filter(it -> !it.labels().matching(name).isEmpty()).isPresent()
                     || wait.gather().filter(it -> involves(it, name)).isPresent())
         .orElse(true);
   }

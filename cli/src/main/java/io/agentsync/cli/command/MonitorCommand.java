@@ -139,7 +139,8 @@ final class MonitorCommand extends Subcommand<ExitCode> {
         return end.get();
       }
     }
-    return new LineLoop(polling, limits, call.time(), !call.quiet(), call.answers()::print)
+    return new LineLoop(
+            polling, limits, call.time(), !call.quiet(), call.forPeople(), call.answers()::print)
         .run(store);
   }
 

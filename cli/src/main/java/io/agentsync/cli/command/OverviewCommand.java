@@ -47,13 +47,20 @@ final class OverviewCommand extends Subcommand<ExitCode> {
   public ExitCode call() {
     try (AgentSynchronizer synchronizer = call.store().openForReport()) {
       Reports reports = synchronizer.admin().reports().inOnePass();
-      Survey survey = reports.survey();
+      Survey survey = call.forReader(reports.survey());
       Instant now = call.now();
       List<WaitStatus> points =
           SyncPointOrder.PROBLEMS.sort(survey.points(), survey.explanations(), now);
       ListReport list =
           new ListReport(
-              synchronizer.location(), now, survey.explanations(), points, survey.problems());
+              synchronizer.location(),
+              now,
+              survey.explanations(),
+              points,
+              survey.problems(),
+              true,
+              points,
+              !call.scope().isJob() && !call.verbose());
       ProgressMark progress =
           new ProgressReader(reports, call.now()).ofCauses(survey.explanations());
       StatsReport stats =

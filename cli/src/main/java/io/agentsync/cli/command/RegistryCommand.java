@@ -13,6 +13,7 @@ import io.agentsync.cli.render.BusyStore;
 import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.cli.render.RegistryReport;
 import io.agentsync.cli.render.ScopeLabels;
+import io.agentsync.cli.render.ShownAgents;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.report.AgentEntry;
@@ -20,6 +21,7 @@ import io.agentsync.model.report.AgentPlaces;
 import io.agentsync.model.report.PastAgents;
 import io.agentsync.model.report.Roster;
 import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Phrases;
 import java.time.Duration;
@@ -39,6 +41,8 @@ import picocli.CommandLine.Option;
         """
         Problems come first. Agents that have ended in a job or run without an open wait come last.
         An agent that is alive gets a check mark only if it has not failed, stalled or asked for input.
+        The agents that the library starts for a job are shown as its program and its running workers.
+        With -v, each has a row under its stored name.
         In a run, `registry` shows the agents that were registered in it, are named after it, or
         are part of its waits.
         """)
@@ -90,8 +94,12 @@ final class RegistryCommand extends Subcommand<ExitCode> {
       List<WaitStatus> waits =
           needsWaits && (inRun || call.forPeople()) ? reports.survey().points() : List.of();
       List<AgentEntry> own = AgentPlaces.in(waits).select(survey.agents(), call.scope());
-      List<AgentEntry> shown = own.stream().filter(this::wanted).toList();
-      ProgressMark progress = new ProgressReader(reports, call.now()).ofAgents(shown);
+      List<AgentEntry> wanted = own.stream().filter(this::wanted).toList();
+      ProgressMark progress = new ProgressReader(reports, call.now()).ofAgents(wanted);
+      ShownAgents selection =
+          new ShownAgents(wanted, progress, waits.isEmpty() ? progress.gathers() : waits);
+      boolean brief = call.forPeople() && !call.verbose();
+      List<AgentEntry> shown = brief ? selection.rows() : wanted;
       Set<ScopedName> past =
           shown.stream()
               .map(AgentEntry::name)
@@ -107,10 +115,13 @@ final class RegistryCommand extends Subcommand<ExitCode> {
                   staleAfter,
                   survey.problems(),
                   past,
-                  ScopeLabels.of(waits, own, call.answers().style())));
+                  ScopeLabels.of(waits, own, call.answers().style()),
+                  brief ? selection.names() : ShownNames.STORED,
+                  brief ? selection.queued() : 0));
       if (shown.isEmpty()) {
         EmptyReport empty = new EmptyReport(call, synchronizer);
-        call.messages().printNote(own.isEmpty() ? empty.noAgents() : empty.noMatchingAgents());
+        call.messages()
+            .printNote(own.size() == wanted.size() ? empty.noAgents() : empty.noMatchingAgents());
       }
       if (own.size() < survey.agents().size()) {
         call.messages()
@@ -118,7 +129,8 @@ final class RegistryCommand extends Subcommand<ExitCode> {
                 "Not shown: %s outside this run"
                     .formatted(Phrases.count(survey.agents().size() - own.size(), "agent")));
       }
-      adviseOn(shown, past);
+      adviseOn(shown.stream().filter(it -> !selection.isOfLibrary(it)).toList(), past);
+      adviseOnPrograms(selection);
       return call.messages().printProblems(survey.problems());
     }
   }
@@ -140,6 +152,24 @@ final class RegistryCommand extends Subcommand<ExitCode> {
                   : "Check and restart the %d agents that have died, failed or gone silent. If an agent is no longer needed, stop it and deregister it, for example:"
                       .formatted(unhealthy.size()));
       call.messages().printNote(call.inCommands("  sync-diag deregister " + agent.inCommand()));
+    }
+  }
+
+  private void adviseOnPrograms(ShownAgents selection) {
+    List<String> jobs =
+        selection.rows().stream()
+            .filter(
+                it ->
+                    selection.isProgram(it)
+                        && HealthCheck.isUnhealthy(it)
+                        && it.info().liveness() == Liveness.DEAD)
+            .map(it -> it.scope().requireJob())
+            .toList();
+    if (!jobs.isEmpty()) {
+      call.messages()
+          .printNote(
+              "To continue %s %s, run the program again with the same job ID."
+                  .formatted(jobs.size() == 1 ? "job" : "the jobs", Phrases.some(jobs)));
     }
   }
 

@@ -2,6 +2,7 @@ package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.admin.Reports;
+import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.DurationConverter;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.GenerationId;
@@ -11,7 +12,9 @@ import io.agentsync.cli.render.RepairSummary;
 import io.agentsync.model.RepairReport;
 import io.agentsync.model.SyncRepair;
 import io.agentsync.model.report.WaitRepair;
+import io.agentsync.model.text.Phrases;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -41,14 +44,14 @@ abstract class RepairCommand extends Subcommand<ExitCode> {
     super(call);
   }
 
-  abstract SyncRepair repair();
+  abstract SyncRepair repair(AgentSynchronizer synchronizer);
 
   @Override
   public ExitCode call() {
-    SyncRepair repair = repair();
     try (AgentSynchronizer synchronizer = call.store().open()) {
       call.store().requireJob(synchronizer);
       Reports reports = synchronizer.admin().reports();
+      SyncRepair repair = repair(synchronizer);
       WaitRepair result =
           call.store()
               .ask(
@@ -86,7 +89,7 @@ abstract class RepairCommand extends Subcommand<ExitCode> {
     }
 
     @Override
-    SyncRepair repair() {
+    SyncRepair repair(AgentSynchronizer synchronizer) {
       return new SyncRepair.Force(reason);
     }
   }
@@ -106,7 +109,7 @@ abstract class RepairCommand extends Subcommand<ExitCode> {
     }
 
     @Override
-    SyncRepair repair() {
+    SyncRepair repair(AgentSynchronizer synchronizer) {
       return new SyncRepair.Abort(reason);
     }
   }
@@ -134,8 +137,20 @@ abstract class RepairCommand extends Subcommand<ExitCode> {
     }
 
     @Override
-    SyncRepair repair() {
-      return new SyncRepair.Excuse(agent, reason);
+    SyncRepair repair(AgentSynchronizer synchronizer) {
+      List<String> workers =
+          call.scope().isJob()
+              ? synchronizer
+                  .admin()
+                  .stage(id.syncId())
+                  .map(it -> it.labels().matching(agent))
+                  .orElse(List.of())
+              : List.of();
+      if (workers.size() > 1) {
+        throw CommandException.usage(
+            "\"%s\" fits several workers: %s".formatted(agent, Phrases.some(workers)));
+      }
+      return new SyncRepair.Excuse(workers.isEmpty() ? agent : workers.get(0), reason);
     }
   }
 
@@ -162,7 +177,7 @@ abstract class RepairCommand extends Subcommand<ExitCode> {
     }
 
     @Override
-    SyncRepair repair() {
+    SyncRepair repair(AgentSynchronizer synchronizer) {
       return new SyncRepair.Extend(by, reason);
     }
   }

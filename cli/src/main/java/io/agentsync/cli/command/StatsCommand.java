@@ -25,12 +25,15 @@ import io.agentsync.model.SyncStatistics;
 import io.agentsync.model.report.Diagnoses;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.HealthProblem;
+import io.agentsync.model.report.JobSummary;
 import io.agentsync.model.report.Roster;
+import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.Survey;
 import io.agentsync.model.report.WaitHistory;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.ShellWord;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -46,7 +49,10 @@ import picocli.CommandLine.Option;
     description = "Show which agents fail or cost most, or check the store's health.",
     footer =
         """
-        The statistics begin with how generations ended, which agent costs the most waiting time,
+        With jobs, the statistics show each stage's runs, failures and usual time, the errors by
+        reason, and the agents that are dead or were waited for longest. -v adds the figures below.
+
+        Otherwise, they begin with how generations ended, which agent costs the most waiting time,
         and which workers fail most, with their most common errors. A gather that only met its
         minimum counts as PARTIAL, not as a success. Names are shown without their job or run, and
         the later tables group agents that have the same role.
@@ -114,7 +120,7 @@ final class StatsCommand extends Subcommand<Object> {
         checks ? call.store().openExactly() : call.store().openForReport()) {
       Reports reports = synchronizer.admin().reports().inOnePass();
       Optional<Diagnoses> diagnosis =
-          checks ? Optional.of(reports.diagnoseAll()) : Optional.empty();
+          checks ? Optional.of(call.forReader(reports.diagnoseAll())) : Optional.empty();
       Roster agents = diagnosis.map(Diagnoses::roster).orElseGet(reports::agents);
       Optional<List<HealthProblem>> checked = diagnosis.map(found -> unhealthy(reports, found));
       List<Explanation> causes;
@@ -165,9 +171,10 @@ final class StatsCommand extends Subcommand<Object> {
             .flatMap(it -> HealthCheck.afterRateLimit(it, points).stream())
             .limit(1)
             .toList();
+    ShownNames names = ShownNames.of(points);
     int room = MOST_LINES - 2 - steps.size() - advice.size();
     HealthSummary summary = HealthSummary.of(unhealthy, room, call.now());
-    summary.rows().forEach(each -> call.messages().printError(each.sentence()));
+    summary.rows().forEach(each -> call.messages().printError(each.sentence(names)));
     if (summary.hidden() > 0) {
       call.messages().printError("and %d more".formatted(summary.hidden()));
     }
@@ -227,6 +234,19 @@ final class StatsCommand extends Subcommand<Object> {
         Explanation.stillRelevant(causes, points),
         List.copyOf(problems),
         unhealthy,
-        WaitStatus.gathers(points));
+        WaitStatus.gathers(points),
+        call.forPeople() && !(unhealthy.isPresent() && call.quiet())
+            ? jobs(synchronizer, reports, history)
+            : List.of(),
+        call.verbose());
+  }
+
+  private static List<JobSummary> jobs(
+      AgentSynchronizer synchronizer, Reports pass, WaitHistory history) {
+    return history.byWait().keySet().stream().noneMatch(it -> it.scope().isJob())
+        ? List.of()
+        : synchronizer.admin().jobs(pass).since(Instant.MIN).jobs().stream()
+            .filter(it -> it.scope().isJob())
+            .toList();
   }
 }

@@ -2,11 +2,14 @@ package io.agentsync.cli.command;
 
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
+import io.agentsync.cli.render.StoryWords;
 import io.agentsync.cli.text.TextWidth;
 import io.agentsync.model.NearNames;
 import io.agentsync.model.report.JobStory;
 import io.agentsync.model.report.JobStory.Member;
+import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Programs;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -16,14 +19,15 @@ record TypedAgent(JobStory story, String typed) {
 
   /** Returns the agent. Only people may shorten its name. */
   Member find(boolean forPeople) {
-    List<Member> found = matching();
+    StoryWords words = new StoryWords(story);
+    List<Member> found = matching(words);
     if (found.size() == 1 && (forPeople || found.get(0).name().equals(typed))) {
       return found.get(0);
     }
     String job = story.scope().noun() + " " + story.scope().run().orElseThrow();
     if (found.isEmpty()) {
       List<String> all =
-          story.agents().stream().map(it -> story.scope().shortName(it.name())).toList();
+          story.agents().stream().map(it -> words.name(it.name())).distinct().toList();
       List<String> near = NearNames.of(typed, all);
       throw unknown(
           "no agent named \"%s\" in %s%s"
@@ -45,16 +49,15 @@ record TypedAgent(JobStory story, String typed) {
   }
 
   /** Whole words come first, so that {@code page-1} is not confused with {@code page-10}. */
-  private List<Member> matching() {
+  private List<Member> matching(StoryWords words) {
     List<Predicate<String>> closestFirst =
         List.of(
             typed::equals,
-            it -> story.scope().shortName(it).equals(typed),
+            it -> it.equals(Programs.AGENT) && typed.equals(ShownNames.PROGRAM),
+            it -> words.name(it).equals(typed),
             it -> it.startsWith(typed + "-"),
             it -> it.startsWith(typed),
-            it ->
-                typed.contains(TextWidth.GAP)
-                    && TextWidth.shortens(typed, story.scope().shortName(it)));
+            it -> typed.contains(TextWidth.GAP) && TextWidth.shortens(typed, words.name(it)));
     return closestFirst.stream()
         .map(rule -> story.agents().stream().filter(it -> rule.test(it.name())).toList())
         .filter(it -> !it.isEmpty())

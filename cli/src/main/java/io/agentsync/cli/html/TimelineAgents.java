@@ -73,6 +73,6 @@ record TimelineAgents(List<AgentEntry> agents, ProgressMark progress, Instant no
   private static Html stack(ThreadEvidence thread) {
     return Html.of(
         "<details class='more'><summary>Stack</summary><code>%s</code></details>",
-        Html.each(thread.frames(), frame -> Html.of("at %s<br>", frame)));
+        Html.each(StackLines.ofUser(thread), frame -> Html.of("at %s<br>", frame)));
   }
 }

@@ -2,6 +2,7 @@ package io.agentsync.cli.html;
 
 import io.agentsync.cli.render.AgentRoles;
 import io.agentsync.cli.render.ProgressMark;
+import io.agentsync.cli.render.ShownAgents;
 import io.agentsync.cli.text.JsonFields;
 import io.agentsync.cli.text.TimeText;
 import io.agentsync.model.Cause;
@@ -11,6 +12,8 @@ import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatistics;
 import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.ShownNames;
+import io.agentsync.model.report.StageRun;
 import io.agentsync.model.report.WaitHistory;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Phrases;
@@ -21,6 +24,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -80,17 +84,28 @@ public record TimelinePage(
             "{gathers}",
             new TimelineGathers(gathers, now).html(),
             "{agents}",
-            new TimelineAgents(agents, progress, now).html(),
+            new TimelineAgents(new ShownAgents(agents, progress).rows(), progress, now).html(),
             "{chart}",
             entries.isEmpty() ? Html.NONE : new TimelineChart(entries, timeline).html());
+    ShownNames names = names();
     StringBuilder page = new StringBuilder();
     // A name in braces may also be part of what is filled in, such as a path.
     for (String piece : template.split("(?=\\{[a-z]+})", -1)) {
       String name = piece.substring(0, piece.indexOf('}') + 1);
-      page.append(parts.getOrDefault(name, new Html(name)).markup())
+      String markup = parts.getOrDefault(name, new Html(name)).markup();
+      page.append(names.inText(markup, it -> Html.of("%s", it).markup()))
           .append(piece, name.length(), piece.length());
     }
     return page.toString();
+  }
+
+  private ShownNames names() {
+    return ShownNames.ofStages(
+        Stream.concat(
+                timeline.agents().runs().stream().map(StageRun::stage),
+                gathers.stream().map(WaitStatus::stage))
+            .flatMap(Optional::stream)
+            .toList());
   }
 
   private List<Cause> causes(GenerationTimes times, Scope scope) {

@@ -10,6 +10,8 @@ import io.agentsync.journal.Location;
 import io.agentsync.model.Moment;
 import io.agentsync.model.Names;
 import io.agentsync.model.TimeSource;
+import io.agentsync.model.report.Diagnoses;
+import io.agentsync.model.report.Survey;
 import io.agentsync.model.text.Programs;
 import io.agentsync.model.text.Scope;
 import java.io.InputStream;
@@ -170,6 +172,15 @@ public final class Invocation {
     return scope().job().stream()
         .flatMap(job -> Programs.enclosing(calls, job).stream())
         .reduce((outer, inner) -> inner);
+  }
+
+  /** Returns a survey with one problem for each event, unless programs read it. */
+  public Survey forReader(Survey survey) {
+    return forPeople() ? survey.forPeople() : survey;
+  }
+
+  public Diagnoses forReader(Diagnoses found) {
+    return forPeople() ? found.forPeople() : found;
   }
 
   /** Returns the agent that the user named, by option or by variable. */

@@ -60,12 +60,20 @@ public final class StoreAccess {
 
   /** Says that there is no store at the location that the user named. */
   String noStore(AgentSynchronizer synchronizer) {
-    String named =
-        options.store.isPresent()
-            ? "--store"
-            : "the environment variable " + StoreLocation.VARIABLE;
     return "no store at %s (set by %s). Check the location, or start an agent to create the store."
-        .formatted(synchronizer.location(), named);
+        .formatted(synchronizer.location(), setting());
+  }
+
+  /** Says the same to someone who may only just have installed the tool. */
+  public String notCreatedYet(AgentSynchronizer synchronizer) {
+    return "the first agent will create the store at %s (set by %s). If it should exist already, check the location."
+        .formatted(synchronizer.location(), setting());
+  }
+
+  private String setting() {
+    return options.store.isPresent()
+        ? "--store"
+        : "the environment variable " + StoreLocation.VARIABLE;
   }
 
   /** Fails if the user named a job that no agent has used. */

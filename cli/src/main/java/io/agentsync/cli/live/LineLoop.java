@@ -22,6 +22,7 @@ public record LineLoop(
     MonitorLimits limits,
     TimeSource time,
     boolean verbose,
+    boolean forPeople,
     Consumer<Report> out) {
 
   /** Runs until a limit is reached. */
@@ -41,7 +42,7 @@ public record LineLoop(
         Optional<PollResult> result = polling.next(left);
         if (result.isPresent()) {
           state = state.take(result.get());
-          state.changes().forEach(out);
+          (forPeople ? state.shownChanges() : state.changes()).forEach(out);
           if (verbose) {
             out.accept(MonitorNotice.polled(state, result.get().at()));
           }

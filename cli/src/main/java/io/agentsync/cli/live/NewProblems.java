@@ -20,6 +20,7 @@ import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.Incident;
 import io.agentsync.model.report.LeftBehind;
+import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.time.Instant;
@@ -51,7 +52,12 @@ final class NewProblems {
       Optional<CauseKind> kind,
       Set<String> agents,
       Set<String> syncIds,
-      String remedy) {}
+      String remedy) {
+
+    Notice shownAs(ShownNames names) {
+      return new Notice(scope, names.inText(message), kind, agents, syncIds, remedy);
+    }
+  }
 
   /** A problem that comes back within this time is not reported again. */
   private static final Duration PAUSE = Duration.ofMinutes(1);
@@ -66,7 +72,7 @@ final class NewProblems {
 
   /** Checks the store, and returns what no earlier call has returned. */
   List<Notice> check(Reports reports, Instant now) {
-    Diagnoses found = reports.diagnoseAll();
+    Diagnoses found = reports.diagnoseAll().forPeople();
     Set<Problem> unreadable = new LinkedHashSet<>(found.problems());
     unreadable.addAll(found.roster().problems());
     State before = last == null ? State.startingAt(now) : last;
@@ -110,7 +116,8 @@ final class NewProblems {
       }
     }
     notices.addAll(others);
-    return notices;
+    ShownNames names = ShownNames.of(found.waits());
+    return notices.stream().map(it -> it.shownAs(names)).toList();
   }
 
   /** Notes that the store could not be read at all, and returns that problem if it is new. */
@@ -141,7 +148,7 @@ final class NewProblems {
   private static Notice withoutCause(Incident incident, Diagnoses found, Instant now) {
     HealthProblem problem = incident.problem();
     String message =
-        HealthRow.of(problem, now).sentence()
+        HealthRow.of(problem, now).sentence(ShownNames.STORED)
             + incident.errors().values().stream().map("; "::concat).collect(Collectors.joining());
     if (problem.kind() == HealthProblem.Kind.SYNC_POINT) {
       return new Notice(

@@ -7,6 +7,7 @@ import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.WaitDiagnosis;
+import io.agentsync.model.report.Whereabouts;
 import io.agentsync.model.text.Scope;
 import java.time.Instant;
 import java.util.Collection;
@@ -54,8 +55,10 @@ public record ProgressReader(Reports reports, Instant now) {
     Set<Scope> registries =
         activities.keySet().stream().map(ScopedName::scope).collect(Collectors.toSet());
     // Finding the waits reads every sync point, which a store without agents should not pay for.
-    return activities.isEmpty()
-        ? ProgressMark.NONE
-        : new ProgressMark(now, activities, reports.waitingAgents(registries), Scope.NONE);
+    if (activities.isEmpty()) {
+      return ProgressMark.NONE;
+    }
+    Whereabouts found = reports.waitingAgents(registries);
+    return new ProgressMark(now, activities, found.waiting(), Scope.NONE, found.gathers());
   }
 }

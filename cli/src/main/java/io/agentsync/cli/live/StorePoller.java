@@ -55,7 +55,7 @@ public final class StorePoller {
   private PollResult read(Optional<ScopedName> focus) {
     try {
       Reports reports = synchronizer.admin().reports().inOnePass();
-      Survey survey = reports.survey();
+      Survey survey = reports.survey().forPeople();
       // Checked after reading: a store that vanishes meanwhile would seem empty.
       boolean exists = synchronizer.admin().locationExists();
       if (existed && !exists) {
@@ -107,7 +107,7 @@ public final class StorePoller {
 
   private static Optional<WaitDiagnosis> diagnose(AgentSynchronizer where, String syncId) {
     try {
-      return Optional.of(where.admin().reports().diagnose(syncId));
+      return Optional.of(where.admin().reports().diagnose(syncId).forPeople());
     } catch (AgentSyncException e) {
       // The sync point is gone or unreadable; the survey says which.
       return Optional.empty();

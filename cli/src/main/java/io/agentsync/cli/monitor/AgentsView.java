@@ -4,6 +4,7 @@ import io.agentsync.cli.render.LivenessMark;
 import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.cli.render.ScopeLabels;
 import io.agentsync.cli.render.ShortNames;
+import io.agentsync.cli.render.ShownAgents;
 import io.agentsync.cli.render.SyncPointMark;
 import io.agentsync.cli.text.TextStyle;
 import io.agentsync.cli.text.TimeText;
@@ -14,7 +15,6 @@ import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.PastAgents;
 import io.agentsync.model.report.ScopedName;
-import io.agentsync.model.text.FanOutNames;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -26,6 +26,7 @@ import java.util.Set;
 /** The registered agents and what they are doing. Those that need attention come first. */
 record AgentsView(
     List<AgentEntry> agents,
+    long queued,
     Set<ScopedName> past,
     Set<ScopedName> blamed,
     ScopeLabels labels,
@@ -48,8 +49,10 @@ record AgentsView(
         found.cause().agents().forEach(id -> blamed.add(ScopedName.ofAgent(id, found.scope())));
       }
     }
+    ShownAgents shown = new ShownAgents(state.agents(), state.progress(), state.points());
     return new AgentsView(
-        state.agents(),
+        shown.rows(),
+        shown.queued(),
         PastAgents.among(state.agents(), state.points()),
         blamed,
         labels,
@@ -66,13 +69,12 @@ record AgentsView(
     }
     // Fewer columns leave more room for what the agents are doing.
     int needed = (agents.size() - 1) / (height - 2) + 1;
-    boolean withJobs =
-        agents.stream().anyMatch(it -> !labels.label(it).equals(it.info().agentId()));
+    boolean withJobs = agents.stream().anyMatch(it -> !label(it).equals(it.info().agentId()));
     int columns =
         Math.max(1, Math.min(needed, size.columns() / (withJobs ? COLUMN_WITH_JOB : COLUMN)));
     int room = columns * (height - 2);
     List<AgentEntry> shown = agents.stream().sorted(urgentFirst()).limit(room).toList();
-    int names = shown.stream().mapToInt(agent -> labels.label(agent).length()).max().orElseThrow();
+    int names = shown.stream().mapToInt(agent -> label(agent).length()).max().orElseThrow();
     int nameWidth = columns == 1 ? Math.min(names, ALIGNED_NAME) : 1;
     List<String> lines = new ArrayList<>();
     lines.add("");
@@ -89,7 +91,13 @@ record AgentsView(
   }
 
   private String title(int shown) {
-    return shown == agents.size() ? "agents" : "%d of %d agents".formatted(shown, agents.size());
+    String count =
+        shown == agents.size() ? "agents" : "%d of %d agents".formatted(shown, agents.size());
+    return queued == 0 ? count : "%s, and %d queued".formatted(count, queued);
+  }
+
+  private String label(AgentEntry agent) {
+    return labels.label(agent, style.names());
   }
 
   private Comparator<AgentEntry> urgentFirst() {
@@ -136,16 +144,18 @@ record AgentsView(
   }
 
   private String text(AgentEntry agent, int nameWidth, int width) {
-    String name =
-        labels.label(agent) + " ".repeat(Math.max(0, nameWidth - labels.label(agent).length()));
+    String name = label(agent) + " ".repeat(Math.max(0, nameWidth - label(agent).length()));
     String text = "%s %s  %s".formatted(symbol(agent), name, does(agent));
-    String id = agent.info().agentId();
-    return FanOutNames.hasDigest(id) ? ShortNames.inText(text, List.of(id), width) : text;
+    String own = style.names().inTable(agent.worksIn(), agent.info().agentId());
+    return agent.scope().isJob() ? ShortNames.inText(text, List.of(own), width) : text;
   }
 
   private String does(AgentEntry agent) {
     if (agent.canceled()) {
       return "its job was canceled";
+    }
+    if (agent.info().liveness() == Liveness.DEAD && agent.info().status() == AgentStatus.ERROR) {
+      return "failed" + agent.info().lastAction().map(": "::concat).orElse("");
     }
     if (agent.info().liveness() == Liveness.DEAD) {
       return "died, last seen " + TimeText.ago(agent.info().lastSeen(), now);

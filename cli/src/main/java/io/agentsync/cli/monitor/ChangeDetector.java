@@ -198,7 +198,7 @@ final class ChangeDetector {
           Set.of(),
           point.generation() > 1
               ? "reopened for attempt " + point.generation()
-              : "opened as a gather");
+              : wait.stage().isPresent() ? "started" : "opened as a gather");
       changes.addAll(new GatherChanges(Optional.empty(), gather.get(), wait, at).beforeTheEnd());
     } else {
       String words =

@@ -3,6 +3,7 @@ package io.agentsync.cli.monitor;
 import io.agentsync.cli.render.BriefErrors;
 import io.agentsync.cli.render.BusyStore;
 import io.agentsync.cli.render.CauseLines;
+import io.agentsync.cli.render.CauseSections;
 import io.agentsync.cli.render.ScopeLabels;
 import io.agentsync.cli.render.StateCounts;
 import io.agentsync.cli.render.SyncPointMark;
@@ -25,7 +26,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.OptionalInt;
 
 /**
  * The top of every page: store, time, counts and problems.
@@ -121,9 +121,10 @@ record HeaderView(
 
   /** Returns the line below the header: empty, unless some causes did not fit. */
   private String furtherCauses() {
-    int hidden = state.causes().size() - causesShown();
+    List<List<Explanation>> groups = CauseSections.withSameFailures(state.causes());
+    int hidden = groups.size() - causesShown();
     BusyStore store = new BusyStore(state.points());
-    long past = Math.min(hidden, state.causes().stream().filter(store::isPast).count());
+    long past = Math.min(hidden, groups.stream().filter(same -> store.isPast(same.get(0))).count());
     String ofPast = past == hidden ? " in the past" : ", " + past + " of them in the past";
     return hidden <= 0
         ? ""
@@ -145,9 +146,15 @@ record HeaderView(
     BusyStore store = new BusyStore(state.points());
     List<Explanation> causes = new ArrayList<>(store.currentFirst(state.causes()));
     causes.sort(Comparator.comparing(store::isPast));
-    for (Explanation found : causes.stream().limit(causesShown()).toList()) {
+    for (List<Explanation> same :
+        CauseSections.withSameFailures(causes).stream().limit(causesShown()).toList()) {
+      Explanation found = same.get(0);
       Cause cause = found.cause();
-      lines.add(line(cause.over() ? Tone.PLAIN : Tone.of(cause.severity()), headline(found)));
+      String headline =
+          same.size() == 1
+              ? headline(found)
+              : CauseSections.line(same, labels.scopes(), now, plain().within(size.columns()));
+      lines.add(line(cause.over() ? Tone.PLAIN : Tone.of(cause.severity()), headline));
       if (!cause.over() && spare > 0) {
         List<String> evidence = evidence(found, spare);
         lines.addAll(evidence);
@@ -169,7 +176,8 @@ record HeaderView(
 
   private List<String> evidence(Explanation found, int most) {
     List<String> wrapped =
-        TextWrapper.of("  " + style.shown(ScopeLabels.evidence(found)), size.columns());
+        TextWrapper.of(
+            "  " + style.shown(ScopeLabels.evidence(found, style.names())), size.columns());
     List<String> lines = new ArrayList<>(wrapped.subList(0, Math.min(most, wrapped.size())));
     if (wrapped.size() > most) {
       // Too long for its row, so that it is visibly cut.
@@ -183,7 +191,7 @@ record HeaderView(
   }
 
   private TextStyle plain() {
-    return new TextStyle(false, style.unicode(), OptionalInt.empty(), style.store());
+    return style.unlimited(false);
   }
 
   private boolean filtering() {

@@ -6,7 +6,7 @@ import io.agentsync.cli.render.ShortNames;
 import io.agentsync.cli.text.TextStyle;
 import io.agentsync.cli.text.TextWidth;
 import io.agentsync.cli.text.Tone;
-import io.agentsync.model.text.FanOutNames;
+import io.agentsync.model.report.WaitStatus;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -51,9 +51,12 @@ record LogView(List<StoreChange> log, ScopeLabels labels, ScreenSize size, TextS
       }
     }
     String words =
-        change.about().map(wait -> ScopeLabels.inText(change.words(), wait)).orElse(change.words());
+        change
+            .about()
+            .map(wait -> ScopeLabels.inText(change.words(), wait, style.names()))
+            .orElse(change.words());
     if (TextWidth.of(words) > row.room()
-        && change.agents().stream().anyMatch(FanOutNames::hasDigest)) {
+        && change.about().flatMap(WaitStatus::gather).isPresent()) {
       words = ShortNames.inText(BriefErrors.withoutPackages(words), change.agents(), row.room());
     }
     return row.cell(change.tone(), words, row.room()).text();

@@ -85,6 +85,11 @@ public record MonitorState(
     return seen.map(snapshot -> snapshot.survey().explanations()).orElse(List.of());
   }
 
+  /** Returns the changes of the newest result as people see them. */
+  public List<StoreChange> shownChanges() {
+    return ShownChanges.of(changes, points());
+  }
+
   /** Returns the registered agents. */
   List<AgentEntry> agents() {
     return seen.map(PollResult.Snapshot::agents).orElse(List.of());
@@ -121,11 +126,13 @@ public record MonitorState(
       Optional<PollResult.Snapshot> snapshot,
       Optional<PollResult.Failure> failure,
       List<StoreChange> latest) {
-    List<StoreChange> all = new ArrayList<>(log);
+    List<StoreChange> news = new ArrayList<>();
     if (seen.isEmpty()) {
-      snapshot.map(ChangeDetector::past).ifPresent(all::addAll);
+      snapshot.map(ChangeDetector::past).ifPresent(news::addAll);
     }
-    latest.stream().filter(change -> change.kind() != StoreChange.Kind.FOUND).forEach(all::add);
+    latest.stream().filter(change -> change.kind() != StoreChange.Kind.FOUND).forEach(news::add);
+    List<StoreChange> all = new ArrayList<>(log);
+    all.addAll(ShownChanges.of(news, snapshot.map(it -> it.survey().points()).orElse(List.of())));
     List<StoreChange> kept = all.subList(Math.max(0, all.size() - MAX_LOG), all.size());
     return new MonitorState(store, snapshot, failure, List.copyOf(latest), List.copyOf(kept));
   }

@@ -13,7 +13,9 @@ import io.agentsync.cli.text.TextStyle;
 import io.agentsync.cli.text.TextWrapper;
 import io.agentsync.cli.text.Tone;
 import io.agentsync.model.Remedy;
+import io.agentsync.model.SyncState;
 import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.report.WaitStatus;
 import java.time.Instant;
@@ -60,7 +62,7 @@ public final class MonitorView {
     this.now = now;
     this.pace = pace;
     this.size = size;
-    this.style = style;
+    this.style = style.naming(ShownNames.of(state.points()));
     this.labels = ScopeLabels.of(state.points(), state.agents(), style.within(size.columns()));
   }
 
@@ -212,7 +214,11 @@ public final class MonitorView {
 
   private String nothingMatches() {
     return new ScreenRow(size, style)
-        .put(Tone.MUTED, "no sync point matches " + controls.filter())
+        .put(
+            Tone.MUTED,
+            controls.filter().isEmpty()
+                ? "no stage is running"
+                : "no sync point matches " + controls.filter())
         .text();
   }
 
@@ -246,7 +252,17 @@ public final class MonitorView {
     if (controls.order() == SyncPointOrder.PROBLEMS) {
       all = new BusyStore(all).openFirst(all);
     }
-    return all.stream().filter(point -> matches(point.name())).toList();
+    boolean hidesPast =
+        controls.filter().isEmpty()
+            && controls.order() == SyncPointOrder.PROBLEMS
+            && all.stream().map(WaitStatus::scope).distinct().limit(2).count() > 1;
+    return all.stream()
+        .filter(point -> matches(point.name()) && !(hidesPast && isCompletedStage(point)))
+        .toList();
+  }
+
+  private static boolean isCompletedStage(WaitStatus point) {
+    return point.stage().isPresent() && point.countsAs(SyncState.COMPLETED) && !point.partial();
   }
 
   private List<StoreChange> log() {

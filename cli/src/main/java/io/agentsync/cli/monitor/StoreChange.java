@@ -6,15 +6,18 @@ import io.agentsync.cli.render.SyncPointMark;
 import io.agentsync.cli.text.JsonFields;
 import io.agentsync.cli.text.TextStyle;
 import io.agentsync.cli.text.Tone;
+import io.agentsync.model.AgentStatus;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Problem;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Scope;
 import java.time.Instant;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -96,7 +99,17 @@ public record StoreChange(
         agent.scope(),
         Set.of(agent.info().agentId()),
         Optional.empty(),
-        "%s died: %s".formatted(agent.name().label(), agent.info().evidence()));
+        agent.info().status() == AgentStatus.ERROR
+            ? "%s failed%s"
+                .formatted(
+                    agent.name().label(), agent.info().lastAction().map(": "::concat).orElse(""))
+            : "%s died: %s".formatted(agent.name().label(), agent.info().evidence()));
+  }
+
+  StoreChange shownAs(ShownNames names) {
+    Set<String> shown = new LinkedHashSet<>();
+    agents.forEach(it -> shown.add(names.name(it)));
+    return new StoreChange(at, kind, about, scope, shown, problem, names.inText(words));
   }
 
   Optional<SyncStatus> point() {

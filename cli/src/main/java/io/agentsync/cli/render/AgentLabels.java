@@ -5,8 +5,8 @@ import io.agentsync.model.report.AgentFigures;
 import io.agentsync.model.report.AgentFigures.Place;
 import io.agentsync.model.report.CommonNames;
 import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.WaitHistory;
-import io.agentsync.model.text.FanOutNames;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -20,7 +20,11 @@ import java.util.function.Function;
 
 /** Decides which agents share a row in the statistics for people, and what the row is called. */
 public record AgentLabels(
-    CommonNames names, CommonNames waits, Map<ScopedName, Place> places, AgentRoles roles) {
+    CommonNames names,
+    CommonNames waits,
+    Map<ScopedName, Place> places,
+    AgentRoles roles,
+    ShownNames shown) {
 
   private static final int MOST_ONE_OFFS = 5;
 
@@ -29,7 +33,8 @@ public record AgentLabels(
         new CommonNames(history.agents().participants()),
         new CommonNames(history.byWait().keySet()),
         history.agents().places(),
-        roles);
+        roles,
+        history.agents().names());
   }
 
   /** Returns whether a name is unlikely to be used again, and so says little. */
@@ -37,8 +42,8 @@ public record AgentLabels(
     return names.isOneOff(agent) || (isFanOutWorker(agent) && names.isUsedOnce(agent));
   }
 
-  private static boolean isFanOutWorker(ScopedName agent) {
-    return agent.scope().isJob() && FanOutNames.hasDigest(agent.scope().shortName(agent.id()));
+  private boolean isFanOutWorker(ScopedName agent) {
+    return agent.scope().isJob() && shown.isWorker(agent.id());
   }
 
   /**

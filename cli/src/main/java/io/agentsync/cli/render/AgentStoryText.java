@@ -21,7 +21,8 @@ record AgentStoryText(JobStory story, Member agent, TextStyle style) {
   List<String> lines() {
     StoryWords words = new StoryWords(story);
     List<String> lines =
-        new ArrayList<>(style.wrap(style.paint(Tone.STRONG, "Agent " + agent.name())));
+        new ArrayList<>(
+            style.wrap(style.paint(Tone.STRONG, "Agent " + words.names().name(agent.name()))));
     for (Wait wait : story.waits()) {
       for (Work work : wait.work()) {
         if (work.agent().equals(agent.name())) {
@@ -81,7 +82,7 @@ record AgentStoryText(JobStory story, Member agent, TextStyle style) {
     List<String> lines = new ArrayList<>(style.wrap(style.paint(Tone.BAD, fault.message())));
     lines.addAll(
         ErrorDetails.lines(
-            Map.of(story.scope().shortName(agent.name()), fault.detail()), true, style));
+            Map.of(new StoryWords(story).name(agent.name()), fault.detail()), true, style));
     return lines;
   }
 }

@@ -2,8 +2,7 @@ package io.agentsync.cli.render;
 
 import io.agentsync.cli.text.TextWidth;
 import io.agentsync.model.report.JobSummary;
-import io.agentsync.model.text.FanOutNames;
-import io.agentsync.model.text.Programs;
+import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.text.Scope;
 import java.util.List;
 import java.util.Set;
@@ -23,8 +22,9 @@ public final class BriefErrors {
 
   /** Returns the fullest form of a reason that fits. The error's own message is the last to go. */
   static String fitting(JobSummary.Why why, Scope scope, int columns) {
-    String text = withoutPackages(ShortScopes.inText(why.message(), scope, why.agents()));
-    if (TextWidth.of(text) > columns && why.agents().equals(Set.of(Programs.AGENT))) {
+    String text =
+        withoutPackages(ShortScopes.inText(why.message(), scope, why.agents(), ShownNames.STORED));
+    if (TextWidth.of(text) > columns && why.agents().equals(Set.of(ShownNames.PROGRAM))) {
       text = why.error().isEmpty() ? text : withoutPackages(why.error());
     } else if (TextWidth.of(text) > columns && !why.agents().isEmpty()) {
       List<String> agents = why.agents().stream().map(scope::shortName).toList();
@@ -36,22 +36,22 @@ public final class BriefErrors {
     return TextWidth.withoutEnd(text, Math.max(1, columns));
   }
 
-  /** Gives up a digest, then the class of the exception, and then the rest of the name. */
+  /** Returns an error that fits, without the class of its exception if necessary. */
+  public static String fitting(String error, int columns) {
+    String bare = CLASS.matcher(error.replaceFirst("^threw ", "")).replaceFirst("");
+    return TextWidth.of(error) <= columns ? error : TextWidth.withoutEnd(bare, columns);
+  }
+
+  /** Gives up the class of the exception, and then the middle of the name. */
   private static String withError(List<String> agents, String whole, int columns) {
     String error = withoutPackages(whole).replaceFirst("^threw ", "");
-    String label = FanOutNames.withoutDigest(agents.get(0));
     int room = columns - BETWEEN.length();
-    int wanted =
-        TextWidth.of(ShortNames.first(agents, Integer.MAX_VALUE).replace(agents.get(0), label));
-    boolean worker = FanOutNames.hasDigest(agents.get(0));
+    int wanted = TextWidth.of(ShortNames.first(agents, Integer.MAX_VALUE, "agent"));
     if (wanted + TextWidth.of(error) > room) {
       error = CLASS.matcher(error).replaceFirst("");
     }
-    int left = room - TextWidth.of(error);
-    int least = ShortNames.least(agents, columns);
-    String names = ShortNames.first(agents, Math.max(left, least));
-    // The workers of a fan-out all run the same code, so their error matters more than any name.
-    return worker && TextWidth.of(names) > left ? error : names + BETWEEN + error;
+    int left = Math.max(room - TextWidth.of(error), ShortNames.least(columns));
+    return ShortNames.first(agents, left, "agent") + BETWEEN + error;
   }
 
   /** Returns a text in one line, with the simple names of its exceptions. */

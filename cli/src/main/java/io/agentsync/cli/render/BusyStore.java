@@ -84,7 +84,7 @@ public final class BusyStore {
 
   /** Sorts the causes: open waits first, and then failures from newest to oldest. */
   public List<Explanation> currentFirst(List<Explanation> causes) {
-    if (!busy && !hasManyRuns()) {
+    if (!busy && !hasManyRuns() && !CauseSections.hasSameFailures(causes)) {
       return causes;
     }
     Comparator<Explanation> byEnd =

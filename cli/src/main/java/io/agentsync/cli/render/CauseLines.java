@@ -14,7 +14,7 @@ import io.agentsync.model.Severity;
 import io.agentsync.model.SyncDiagnosis;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.JobSummary;
-import io.agentsync.model.text.FanOutNames;
+import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
 import java.time.Duration;
@@ -49,7 +49,8 @@ public final class CauseLines {
 
   static List<String> evidence(Explanation found, TextStyle style) {
     return style.wrap(
-        style.paint(Tone.MUTED, INDENT + withShortNames(found.cause().evidence(), found)));
+        style.paint(
+            Tone.MUTED, INDENT + withShortNames(found.cause().evidence(), found, style.names())));
   }
 
   /** Returns the cause, with the number of agents that it holds up and for how long. */
@@ -61,17 +62,18 @@ public final class CauseLines {
   public static String headline(
       Explanation found, ShortScopes scopes, Instant now, TextStyle style) {
     Cause cause = found.cause();
-    String message = withShortNames(cause.message(), found);
+    String message = withShortNames(cause.message(), found, style.names());
     boolean named =
         found.scope().isJob() || scopes.hasSeveral() || !message.equals(cause.message());
     if (style.width().isPresent()
         && cause.agents().size() > 1
-        && cause.agents().stream().allMatch(FanOutNames::hasDigest)) {
-      message = ShortNames.inText(message, cause.agents(), style.width().getAsInt());
+        && cause.agents().stream().allMatch(style.names()::isWorker)) {
+      List<String> workers = cause.agents().stream().map(style.names()::name).toList();
+      message = ShortNames.inText(message, workers, style.width().getAsInt());
     }
     return style.paint(
             tone(cause), mark(cause, style) + " " + (named ? place(found, scopes) : "") + message)
-        + style.plain(effect(cause, now));
+        + style.plain(effect(cause, now, style.names()));
   }
 
   /** Returns the headline in so many columns. Its reason is the last part to be cut. */
@@ -84,8 +86,9 @@ public final class CauseLines {
     }
     String start = mark(cause, style) + " " + place;
     int room = columns - start.length();
-    String text = BriefErrors.fitting(JobSummary.Why.of(found), found.scope(), room);
-    String effect = effect(cause, now);
+    String text =
+        BriefErrors.fitting(JobSummary.Why.of(found).shownAs(style.names()), found.scope(), room);
+    String effect = effect(cause, now, style.names());
     return style.paint(tone(cause), start + text)
         + style.plain(TextWidth.of(text + effect) <= room ? effect : "");
   }
@@ -98,18 +101,26 @@ public final class CauseLines {
         : scope.noun() + " " + scopes.name(scope) + ": ";
   }
 
-  static String withShortNames(String text, Explanation found) {
+  static String withShortNames(String text, Explanation found, ShownNames names) {
     // A typo is visible only in the whole name.
     return found.scope().run().isEmpty() || found.cause().kind() == CauseKind.MISSPELT_AGENT
         ? text
         : ShortScopes.inText(
-            ShortScopes.inText(text, found.scope(), found.cause().agents()),
+            ShortScopes.inText(text, found.scope(), found.cause().agents(), names),
             found.scope(),
-            found.cause().blocked());
+            found.cause().blocked(),
+            names);
   }
 
   static Tone tone(Cause cause) {
     return cause.over() && cause.urgent() ? Tone.PLAIN : Tone.of(cause.severity());
+  }
+
+  /** Recognizes one of the {@code DeadPrograms}, for which no one is waiting any more. */
+  private static boolean isDeath(Cause cause) {
+    return cause.kind() == CauseKind.DIED_WAITING
+        && cause.severity() == Severity.ERROR
+        && cause.waits().isEmpty();
   }
 
   static boolean isCancellation(Cause cause) {
@@ -121,17 +132,19 @@ public final class CauseLines {
     return diagnosis.causes().stream().filter(Cause::urgent).findFirst();
   }
 
-  public static String effect(Cause cause, Instant now) {
-    if (cause.over()) {
+  /** Returns when a cause ended, or how many agents have been waiting for how long. */
+  public static String effect(Cause cause, Instant now, ShownNames names) {
+    if (cause.over() || isDeath(cause)) {
       return cause.since().map(end -> ", " + TimeText.ago(end, now)).orElse("");
     }
     int waiting = cause.waiting();
     if (waiting == 0 || cause.since().isEmpty()) {
       return "";
     }
-    return ": %s waiting for %s"
+    boolean onlyProgram = !cause.circular() && cause.blocked().stream().allMatch(names::isProgram);
+    return ": %swaiting for %s"
         .formatted(
-            Phrases.count(waiting, "agent"),
+            onlyProgram ? "" : Phrases.count(waiting, "agent") + " ",
             TimeText.length(Duration.between(cause.since().get(), now)));
   }
 
@@ -141,15 +154,21 @@ public final class CauseLines {
     Cause cause = found.cause();
     List<String> lines = new ArrayList<>(style.wrap(headline(found, scopes, now, style)));
     lines.addAll(evidence(found, style));
-    lines.addAll(stacks.of(found, style));
+    if (!isDeath(cause)) {
+      lines.addAll(stacks.of(found, style));
+    }
     if (!cause.waits().isEmpty()) {
       lines.add("");
       for (String wait : cause.waits()) {
         lines.addAll(
-            style.wrap(style.plain(INDENT + withShortNames(wait, found)), 2 * INDENT.length()));
+            style.wrap(
+                style.plain(INDENT + withShortNames(wait, found, style.names())),
+                2 * INDENT.length()));
       }
     }
-    lines.add("");
+    if (!isDeath(cause)) {
+      lines.add("");
+    }
     for (Remedy remedy : cause.remedies()) {
       lines.addAll(AdviceLines.of(INDENT, remedy.advice(), style));
       if (!remedy.command().isEmpty()) {

@@ -8,12 +8,14 @@ import io.agentsync.cli.text.Tone;
 import io.agentsync.model.CleanupReport;
 import io.agentsync.model.CleanupReport.Item;
 import io.agentsync.model.CleanupReport.Kind;
+import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.text.Phrases;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -31,27 +33,44 @@ public record CleanupSummary(String store, CleanupReport cleanup, boolean verbos
   public List<String> table(TextStyle style) {
     List<String> lines = new ArrayList<>();
     lines.add(style.plain("Store: " + store));
-    if (!cleanup.removed().isEmpty() || !cleanup.skipped().isEmpty()) {
+    List<Item> removed =
+        cleanup.removed().stream().filter(it -> verbose || !isLeftover(it)).toList();
+    if (!removed.isEmpty() || !cleanup.skipped().isEmpty()) {
       Table table = new Table("ACTION", "KIND", "ID", "REASON");
-      boolean manyRemoved = isSummarized(cleanup.removed());
-      boolean summary = manyRemoved || isSummarized(cleanup.skipped());
+      boolean manyRemoved = isSummarized(removed);
       if (manyRemoved) {
-        rows(table, "skipped", cleanup.skipped());
-        rows(table, removing(), cleanup.removed());
+        rows(table, any -> "skipped", cleanup.skipped());
+        rows(table, this::action, removed);
       } else {
-        rows(table, removing(), cleanup.removed());
-        rows(table, "skipped", cleanup.skipped());
+        rows(table, this::action, removed);
+        rows(table, any -> "skipped", cleanup.skipped());
       }
       lines.add("");
-      lines.addAll(table.wrapped(style));
-      if (summary) {
+      lines.addAll(table.wrapped(style.naming(ShownNames.ofStages(List.of()))));
+      if (manyRemoved || isSummarized(cleanup.skipped())) {
         lines.addAll(
             style.wrap(style.paint(Tone.MUTED, "With -o plain, cleanup lists every item.")));
       }
       lines.add("");
     }
-    lines.add(style.plain(sentence()));
+    sentences().forEach(it -> lines.addAll(style.wrap(style.plain(it))));
     return lines;
+  }
+
+  /** Only the history's own content, and the files that no one reads, are deleted. */
+  private static boolean isMoved(Item item) {
+    return item.kind() != Kind.LEFTOVER;
+  }
+
+  private static boolean isLeftover(Item item) {
+    return item.kind() == Kind.LEFTOVER && item.job().isEmpty();
+  }
+
+  private String action(Item item) {
+    if (isMoved(item)) {
+      return cleanup.dryRun() ? "would move" : "moved";
+    }
+    return cleanup.dryRun() ? "would delete" : "deleted";
   }
 
   @Override
@@ -76,11 +95,11 @@ public record CleanupSummary(String store, CleanupReport cleanup, boolean verbos
     return !verbose && items.size() > BusyStore.MOST_LISTED;
   }
 
-  private void rows(Table table, String action, List<Item> items) {
+  private void rows(Table table, Function<Item, String> action, List<Item> items) {
     if (isSummarized(items)) {
-      byNoun(items).forEach((noun, its) -> examples(table, action, its, noun));
+      byNoun(items).forEach((noun, its) -> examples(table, action.apply(its.get(0)), its, noun));
     } else {
-      items.forEach(item -> row(table, action, item));
+      items.forEach(item -> row(table, action.apply(item), item));
     }
   }
 
@@ -92,17 +111,38 @@ public record CleanupSummary(String store, CleanupReport cleanup, boolean verbos
     }
   }
 
-  private String sentence() {
-    List<String> counts = new ArrayList<>();
-    if (cleanup.removed().stream().noneMatch(item -> item.kind() == Kind.SYNC_POINT)) {
-      counts.add("0 sync points");
+  private List<String> sentences() {
+    List<String> sentences = new ArrayList<>();
+    List<Item> moved = cleanup.removed().stream().filter(CleanupSummary::isMoved).toList();
+    List<Item> deleted = cleanup.removed().stream().filter(it -> !isMoved(it)).toList();
+    if (!moved.isEmpty()) {
+      boolean hasJobs = moved.stream().anyMatch(it -> it.job().isPresent());
+      sentences.add(
+          (cleanup.dryRun() ? "Would be moved to the history: " : "Moved to the history: ")
+              + counts(moved)
+              + (hasJobs ? " (results are kept)" : ""));
     }
-    byNoun(cleanup.removed())
-        .forEach((noun, items) -> counts.add(Phrases.count(items.size(), noun)));
-    return (cleanup.dryRun() ? "Would remove" : "Removed")
-        + " "
-        + String.join(", ", counts)
-        + (cleanup.skipped().isEmpty() ? "" : "; skipped " + cleanup.skipped().size());
+    if (!deleted.isEmpty()) {
+      sentences.add(
+          (cleanup.dryRun() ? "Would be deleted: " : "Deleted: ")
+              + counts(deleted)
+              + (deleted.stream().allMatch(CleanupSummary::isLeftover)
+                  ? " (no longer needed by any process)"
+                  : ""));
+    }
+    if (sentences.isEmpty()) {
+      sentences.add("Nothing to clean up");
+    }
+    if (!cleanup.skipped().isEmpty()) {
+      sentences.add("Skipped: " + counts(cleanup.skipped()));
+    }
+    return sentences;
+  }
+
+  private static String counts(List<Item> items) {
+    List<String> counts = new ArrayList<>();
+    byNoun(items).forEach((noun, its) -> counts.add(Phrases.count(its.size(), noun)));
+    return Phrases.list(counts);
   }
 
   private static Map<String, List<Item>> byNoun(List<Item> items) {

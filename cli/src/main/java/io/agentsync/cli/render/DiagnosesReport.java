@@ -8,9 +8,12 @@ import io.agentsync.cli.text.Tone;
 import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.Problem;
 import io.agentsync.model.report.AgentTrouble;
+import io.agentsync.model.report.DeadPrograms;
 import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.report.WaitStatus;
+import io.agentsync.model.text.Programs;
 import io.agentsync.model.text.ShellWord;
 import java.time.Instant;
 import java.util.List;
@@ -39,13 +42,28 @@ public record DiagnosesReport(
     boolean verbose)
     implements Report {
 
+  /** Leaves out a dead program if its death is among the causes. */
+  public DiagnosesReport {
+    DeadPrograms dead = new DeadPrograms(diagnoses.stream().map(WaitDiagnosis::point).toList());
+    List<Explanation> shown = causes;
+    failedAgents =
+        failedAgents.stream()
+            .filter(
+                it ->
+                    !(it.died()
+                        && Programs.standsForProgram(it.id())
+                        && dead.isAmong(it.worksIn(), shown)))
+            .toList();
+  }
+
   @Override
-  public List<String> table(TextStyle style) {
+  public List<String> table(TextStyle ofTerminal) {
     if (diagnoses.isEmpty() && failedAgents.isEmpty()) {
       return List.of();
     }
-    List<String> lines = style.pageOf(store);
     List<WaitStatus> points = diagnoses.stream().map(WaitDiagnosis::point).toList();
+    TextStyle style = ofTerminal.naming(ShownNames.of(points));
+    List<String> lines = style.pageOf(store);
     CauseSections sections = new CauseSections(causes, points, now, style);
     ShortScopes scopes = ShortScopes.of(points, style);
     boolean manyRuns = new BusyStore(points).hasManyRuns();

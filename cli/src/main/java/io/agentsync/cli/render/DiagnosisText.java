@@ -14,6 +14,7 @@ import io.agentsync.model.Participant;
 import io.agentsync.model.Severity;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.report.WaitStatus;
 import java.time.Instant;
@@ -63,7 +64,7 @@ public final class DiagnosisText {
     this.progress = report.progress();
     this.stacks = new StackLines(progress, verbose);
     this.now = report.now();
-    this.style = style;
+    this.style = style.naming(ShownNames.of(List.of(wait)));
   }
 
   /** Returns the lines of one diagnosis, wrapped if the style has a width. */

@@ -98,7 +98,7 @@ public final class ErrorDetails {
         style.width().isPresent()
             ? style.within(Math.max(1, style.width().getAsInt() - QUOTE.length()))
             : style;
-    return inner.wrap(style.plain(line.replace("\t", "    "))).stream()
+    return inner.wrap(style.verbatim().plain(line.replace("\t", "    "))).stream()
         .map(it -> (QUOTE + it).stripTrailing())
         .toList();
   }

@@ -7,6 +7,7 @@ import io.agentsync.cli.text.TextStyle;
 import io.agentsync.cli.text.TimeText;
 import io.agentsync.cli.text.Tone;
 import io.agentsync.model.report.AgentTrouble;
+import io.agentsync.model.text.Programs;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.ShellWord;
 import java.time.Instant;
@@ -34,20 +35,7 @@ record FailedAgentLines(String store, List<AgentTrouble> agents) {
     }
     List<String> lines = new ArrayList<>();
     for (AgentTrouble agent : agents.subList(0, Math.min(most, agents.size()))) {
-      Scope job = agent.worksIn();
-      lines.addAll(
-          style.wrap(
-              style.plain(
-                  "%s %s %s: %s %s%s"
-                      .formatted(
-                          SyncPointMark.ERROR.symbol(style),
-                          job.noun(),
-                          job.run().orElseThrow(),
-                          agent.id(),
-                          agent.died() ? "died" : "has failed",
-                          agent.endedAt().map(it -> ", " + TimeText.ago(it, now)).orElse("")))));
-      Stream.concat(Stream.of(agent.message()), agent.errorLine().stream())
-          .forEach(it -> lines.addAll(style.wrap(style.paint(Tone.MUTED, "  " + it))));
+      lines.addAll(paragraph(agent, now, style));
     }
     if (agents.size() > most) {
       lines.add("and %d more, which --all shows".formatted(agents.size() - most));
@@ -61,6 +49,32 @@ record FailedAgentLines(String store, List<AgentTrouble> agents) {
                 .formatted(ShellWord.of(store), ScopeOption.of(latest)),
             style));
     lines.add("");
+    return lines;
+  }
+
+  private static List<String> paragraph(AgentTrouble agent, Instant now, TextStyle style) {
+    boolean program = Programs.standsForProgram(agent.id());
+    String event =
+        program
+            ? "its program " + BriefErrors.withoutPackages(agent.message())
+            : agent.id() + (agent.died() ? " died" : " has failed");
+    List<String> lines =
+        new ArrayList<>(
+            style.wrap(
+                style.plain(
+                    "%s %s %s: %s%s"
+                        .formatted(
+                            SyncPointMark.ERROR.symbol(style),
+                            agent.worksIn().noun(),
+                            agent.worksIn().run().orElseThrow(),
+                            event,
+                            agent.endedAt().map(it -> ", " + TimeText.ago(it, now)).orElse("")))));
+    Stream.concat(program ? Stream.empty() : Stream.of(agent.message()), agent.errorLine().stream())
+        .forEach(it -> lines.addAll(style.wrap(style.paint(Tone.MUTED, "  " + it))));
+    if (program) {
+      String first = agent.died() ? "Run" : "Fix the error, and run";
+      lines.addAll(style.wrap("  " + first + " the program again with the same job ID."));
+    }
     return lines;
   }
 

@@ -82,8 +82,8 @@ record GatherNotes(
   /** Returns how far the gathers are that a lead is waiting for. */
   List<String> inProgress() {
     return paragraph(
-        "Gathers in progress (diagnose ID shows each worker):",
-        latest(it -> it.point().open() && !it.leads().isEmpty()),
+        "Gathers in progress (add an ID to see each worker):",
+        latestWaits(it -> it.status().open() && !it.waiting().isEmpty() && it.death().isEmpty()),
         it -> new GatherPhrases(it).summary());
   }
 
@@ -162,7 +162,9 @@ record GatherNotes(
           INDENT
               + style.paint(Tone.STRONG, name)
               + style.plain(
-                  ": " + ShortScopes.inText(text.apply(gather), wait.scope(), gather.leads())));
+                  ": "
+                      + ShortScopes.inText(
+                          text.apply(gather), wait.scope(), gather.leads(), style.names())));
     }
     if (found.size() > BusyStore.EXAMPLES) {
       String rest = Phrases.count(found.size() - BusyStore.EXAMPLES, "older gather");

@@ -7,6 +7,7 @@ import io.agentsync.model.GatherStatus;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.WorkerFailure.Kind;
+import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
 import java.util.Optional;
@@ -61,10 +62,11 @@ public record GatherPhrases(GatherStatus gather) {
         .filter(any -> gather.point().open());
   }
 
-  Table.Cell leadCell(Scope scope) {
+  Table.Cell leadCell(Scope scope, ShownNames names) {
     return gather.leads().isEmpty()
         ? Table.cell(Tone.MUTED, "(none)")
-        : Table.names(gather.leads().stream().map(scope::shortName).toList()).atLeast(8);
+        : Table.names(gather.leads().stream().map(it -> names.inTable(scope, it)).toList())
+            .atLeast(8);
   }
 
   /** Returns the tally and the lead. */

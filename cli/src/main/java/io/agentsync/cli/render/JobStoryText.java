@@ -13,6 +13,7 @@ import io.agentsync.model.report.JobStory.Span;
 import io.agentsync.model.report.JobStory.Wait;
 import io.agentsync.model.report.JobStory.Work;
 import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Programs;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -47,15 +48,13 @@ final class JobStoryText {
   private final TextStyle style;
   private final boolean verbose;
   private final int width;
-  private final ShortNames agents;
   private final Map<String, List<Span>> spans = new HashMap<>();
 
   JobStoryText(JobStory story, TextStyle style, boolean verbose) {
     this.story = story;
     this.words = new StoryWords(story);
-    this.style = style;
+    this.style = style.naming(words.names());
     this.verbose = verbose;
-    this.agents = new ShortNames(story.agents().stream().map(it -> words.name(it.name())).toList());
     this.width = Math.max(2 * INDENT.length(), style.width().orElse(WIDTH_OF_PIPES));
     story.agents().forEach(it -> spans.put(it.name(), it.spans()));
   }
@@ -157,8 +156,16 @@ final class JobStoryText {
 
   private List<String> faults(int most) {
     List<Map.Entry<String, Fault>> faults = new ArrayList<>();
-    story
-        .agents()
+    // The leads and workers of its stages have ended with the program.
+    boolean hasProgram =
+        story.agents().stream()
+            .anyMatch(it -> Programs.standsForProgram(it.name()) && !it.faults().isEmpty());
+    story.agents().stream()
+        .filter(
+            it ->
+                !hasProgram
+                    || Programs.standsForProgram(it.name())
+                    || !words.names().isOfLibrary(it.name()))
         .forEach(agent -> agent.faults().forEach(it -> faults.add(Map.entry(agent.name(), it))));
     faults.sort(Comparator.comparing(it -> it.getValue().at()));
     List<String> lines = new ArrayList<>();
@@ -211,7 +218,7 @@ final class JobStoryText {
       notes.add(
           "missing: "
               + Phrases.first(wait.point().missing().stream().map(words::name).toList(), 2));
-    } else if (status.state() == SyncState.COMPLETED) {
+    } else if (status.state() == SyncState.COMPLETED && !isStep(wait)) {
       wait.last()
           .filter(status.arrived()::contains)
           .ifPresent(it -> notes.add("last: " + words.name(it)));
@@ -225,6 +232,10 @@ final class JobStoryText {
                     " %6s  %s".formatted(StoryWords.time(wait.took()), String.join(", ", notes))))
             .stripTrailing(),
         INDENT.length());
+  }
+
+  private static boolean isStep(Wait wait) {
+    return wait.point().stage().filter(it -> it.workers().size() == 1).isPresent();
   }
 
   /** Shows the worst and the slowest workers. One worker stands for all with the same error. */
@@ -246,7 +257,7 @@ final class JobStoryText {
         List<String> others =
             group.stream()
                 .skip(1)
-                .map(it -> agents.distinct(words.name(it.agent()), LONGEST_NAME))
+                .map(it -> TextWidth.withoutMiddle(words.name(it.agent()), LONGEST_NAME))
                 .distinct()
                 .toList();
         lines.addAll(
@@ -283,7 +294,7 @@ final class JobStoryText {
     String start =
         "%s %6s  "
             .formatted(
-                column(agents.distinct(words.name(work.agent()), names), names),
+                column(words.name(work.agent()), names),
                 work.started() ? StoryWords.time(work.took()) : "-");
     if (work.fault().isPresent()) {
       String note =
@@ -338,7 +349,8 @@ final class JobStoryText {
   /** Shortens a text to about so many lines, unless the report is verbose. */
   private List<String> fit(String indent, Tone tone, String text, int lines) {
     int room = width - indent.length();
-    String kept = verbose ? text : TextWidth.withoutEnd(text, capacity(room, lines));
+    String kept =
+        verbose ? text : TextWidth.withoutEnd(words.names().inText(text), capacity(room, lines));
     return style.wrap(indent + style.paint(tone, kept), indent.length() + 2);
   }
 
@@ -348,7 +360,7 @@ final class JobStoryText {
   }
 
   private String cut(String text, int columns) {
-    return TextWidth.withoutEnd(style.shown(TextWidth.head(text, columns + 1)), columns);
+    return TextWidth.withoutEnd(style.verbatim().shown(TextWidth.head(text, columns + 1)), columns);
   }
 
   private int widest(Stream<String> names) {

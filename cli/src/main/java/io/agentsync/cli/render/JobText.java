@@ -19,7 +19,7 @@ public final class JobText {
 
   /** Returns the command that gives a gather a new attempt after its end. */
   public static String nextAttempt(String job, GatherStatus ended) {
-    return Audience.ANYONE.line(Action.nextAttempt(Scope.ofJob(job), ended));
+    return Audience.ANYONE.line(Action.nextAttempt(Scope.ofJob(job), ended, false));
   }
 
   /** Returns the command that reopens one gather, even if that gather has succeeded in part. */

@@ -97,4 +97,9 @@ public record JobsReport(
         .names("agents", job.why().map(Why::agents).orElse(Set.of()))
         .put("message", job.why().map(Why::message));
   }
+
+  /** Returns text such as {@code 12 jobs, 8 completed, 4 failed}. */
+  public static String tally(List<JobSummary> jobs) {
+    return JobsText.tally(jobs);
+  }
 }

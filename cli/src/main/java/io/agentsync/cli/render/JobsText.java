@@ -233,7 +233,7 @@ record JobsText(JobList list, ShortScopes ids, Instant now, TextStyle style) {
     return style.wrap(style.paint(Tone.MUTED, "  " + text));
   }
 
-  private static String tally(List<JobSummary> jobs) {
+  static String tally(List<JobSummary> jobs) {
     StringBuilder text = new StringBuilder(count(jobs));
     for (JobOutcome outcome : JobOutcome.values()) {
       long number = jobs.stream().filter(it -> it.outcome() == outcome).count();
@@ -280,7 +280,7 @@ record JobsText(JobList list, ShortScopes ids, Instant now, TextStyle style) {
   }
 
   private static String why(JobSummary job, int columns) {
-    return job.why().map(it -> BriefErrors.fitting(it, job.scope(), columns)).orElse("-");
+    return job.shownWhy().map(it -> BriefErrors.fitting(it, job.scope(), columns)).orElse("-");
   }
 
   private String symbol(JobSummary job) {

@@ -62,11 +62,13 @@ public record ListColumns(
     if (points.stream().anyMatch(point -> point.status().generation() > 1)) {
       columns.add(column("GEN", point -> Table.cell(Long.toString(point.generation()))));
     }
-    if (points.stream().anyMatch(point -> point.kind() == WaitKind.GATHER)) {
+    if (points.stream()
+        .anyMatch(point -> point.kind() == WaitKind.GATHER && point.stage().isEmpty())) {
       columns.add(new Column<>("LEAD", row -> lead(row.first())));
     }
     columns.add(new Column<>("ARRIVED", row -> arrived(row.first())));
-    columns.add(new Column<>("WAITING FOR", row -> besideRun(row, waits.cell(row.first()))));
+    columns.add(
+        new Column<>("WAITING FOR", row -> besideRun(row, waits.cell(row.first(), style.names()))));
     columns.add(column("SINCE", point -> Table.cell(since(point))));
     columns.add(
         new Column<>(
@@ -94,10 +96,10 @@ public record ListColumns(
     return point.scope().isJob() ? Optional.empty() : point.scope().run();
   }
 
-  private static Table.Cell lead(WaitStatus point) {
+  private Table.Cell lead(WaitStatus point) {
     return point
         .gather()
-        .map(it -> new GatherPhrases(it).leadCell(point.scope()))
+        .map(it -> new GatherPhrases(it).leadCell(point.scope(), style.names()))
         .orElse(Table.cell("-"));
   }
 

@@ -11,6 +11,7 @@ import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.WaitKind;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Sync points, one per line, in the {@link ListColumns}.
@@ -33,6 +35,7 @@ import java.util.Set;
  * @param problems what could not be read
  * @param summarize whether the table may summarize the ended sync points if there are many
  * @param all the sync points before any filter, among which short names have to be unique
+ * @param sumsUpJobs whether one line stands for the completed stages of all jobs
  */
 public record ListReport(
     String store,
@@ -41,7 +44,8 @@ public record ListReport(
     List<WaitStatus> points,
     List<Problem> problems,
     boolean summarize,
-    List<WaitStatus> all)
+    List<WaitStatus> all,
+    boolean sumsUpJobs)
     implements Report {
 
   /** From this width on, the rows of jobs and runs keep their state, their name and their age. */
@@ -67,11 +71,12 @@ public record ListReport(
       List<Explanation> causes,
       List<WaitStatus> points,
       List<Problem> problems) {
-    this(store, now, causes, points, problems, true, points);
+    this(store, now, causes, points, problems, true, points, true);
   }
 
   @Override
-  public List<String> table(TextStyle style) {
+  public List<String> table(TextStyle ofTerminal) {
+    TextStyle style = ofTerminal.naming(ShownNames.of(all));
     if (points.isEmpty()) {
       return List.of();
     }
@@ -109,20 +114,26 @@ public record ListReport(
     return point.status().outcome().orElse(null) == SyncOutcome.COMPLETED;
   }
 
-  /** Returns one row per sync point. On a terminal, one line names those that have completed. */
+  /**
+   * Returns one row per sync point. One line stands for the completed stages of jobs and, on a
+   * terminal, for the other completed sync points if they would crowd out the rest.
+   */
   private List<String> rows(List<WaitStatus> sorted, TextStyle style) {
-    List<WaitStatus> others = sorted.stream().filter(point -> !isCompleted(point)).toList();
-    if (style.width().isEmpty() || others.isEmpty() || others.size() == points.size()) {
-      return table(sorted, DISPENSABLE, style);
+    boolean crowded =
+        style.width().isPresent() && !sorted.stream().allMatch(ListReport::isCompleted);
+    Predicate<WaitStatus> summedUp =
+        point -> isCompleted(point) && (point.scope().isJob() ? sumsUpJobs : crowded);
+    List<WaitStatus> others = sorted.stream().filter(summedUp.negate()).toList();
+    List<String> lines =
+        new ArrayList<>(others.isEmpty() ? List.of() : table(others, DISPENSABLE, style));
+    if (others.size() < points.size()) {
+      List<String> completed = idsAcrossRuns(points.stream().filter(summedUp).toList());
+      String number = (points.size() - others.size()) + " COMPLETED  ";
+      int room = style.width().orElse(SUMMARY_WIDTH) - number.length() - 2;
+      lines.add(
+          style.paint(Tone.GOOD, SyncPointMark.COMPLETED.symbol(style) + " " + number)
+              + style.plain(TextWidth.fitting(completed, room)));
     }
-    List<String> lines = new ArrayList<>(table(others, DISPENSABLE, style));
-    List<String> completed =
-        idsAcrossRuns(points.stream().filter(ListReport::isCompleted).toList());
-    String number = (points.size() - others.size()) + " COMPLETED  ";
-    lines.add(
-        style.paint(Tone.GOOD, SyncPointMark.COMPLETED.symbol(style) + " " + number)
-            + style.plain(
-                TextWidth.fitting(completed, style.width().getAsInt() - number.length() - 2)));
     return lines;
   }
 
@@ -275,7 +286,7 @@ public record ListReport(
                   wait.scope(),
                   point.generation(),
                   ModelFields.arrivals(point),
-                  waits.sentence(wait));
+                  waits.sentence(wait, style.names()));
       rows.computeIfAbsent(row, its -> new ArrayList<>()).add(wait);
     }
     return rows.values();

@@ -11,9 +11,11 @@ import io.agentsync.model.ProcessEvidence;
 import io.agentsync.model.ThreadEvidence;
 import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -27,12 +29,22 @@ import java.util.stream.Stream;
  * @param activities the activity of each registered agent
  * @param waits the sync point at which each agent is blocked
  * @param scope where the agents are that it is asked about
+ * @param gathers the gathers of the agents' jobs
  */
 public record ProgressMark(
     Instant readAt,
     Map<ScopedName, AgentActivity> activities,
     Map<ScopedName, String> waits,
-    Scope scope) {
+    Scope scope,
+    List<WaitStatus> gathers) {
+
+  public ProgressMark(
+      Instant readAt,
+      Map<ScopedName, AgentActivity> activities,
+      Map<ScopedName, String> waits,
+      Scope scope) {
+    this(readAt, activities, waits, scope, List.of());
+  }
 
   public static final ProgressMark NONE =
       new ProgressMark(Instant.EPOCH, Map.of(), Map.of(), Scope.NONE);
@@ -42,7 +54,7 @@ public record ProgressMark(
 
   /** Returns the progress of the agents of a job, or of those outside jobs. */
   public ProgressMark in(Scope other) {
-    return new ProgressMark(readAt, activities, waits, other);
+    return new ProgressMark(readAt, activities, waits, other, gathers);
   }
 
   /** Returns the progress to ask about an agent. None is expected in a canceled job. */

@@ -13,7 +13,7 @@ import io.agentsync.model.Liveness;
 import io.agentsync.model.Problem;
 import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.ScopedName;
-import io.agentsync.model.text.FanOutNames;
+import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
 import java.time.Duration;
@@ -37,6 +37,7 @@ import java.util.stream.Stream;
  * @param staleAfter time without a heartbeat after which an agent is marked as stale
  * @param problems what could not be read
  * @param past the agents that finished jobs and runs have left behind
+ * @param queued the number of workers that have no row because they have not started
  */
 public record RegistryReport(
     String store,
@@ -46,7 +47,9 @@ public record RegistryReport(
     Optional<Duration> staleAfter,
     List<Problem> problems,
     Set<ScopedName> past,
-    ScopeLabels labels)
+    ScopeLabels labels,
+    ShownNames names,
+    long queued)
     implements Report {
 
   private static final Comparator<AgentEntry> PROBLEMS_FIRST =
@@ -86,7 +89,9 @@ public record RegistryReport(
         staleAfter,
         problems,
         Set.of(),
-        ScopeLabels.WHOLE);
+        ScopeLabels.WHOLE,
+        ShownNames.STORED,
+        0);
   }
 
   /** Sorts the agents: those with problems come first. */
@@ -208,7 +213,10 @@ public record RegistryReport(
             .around(agent)
             .evidence(agent.info())
             .ifPresent(
-                it -> alike.computeIfAbsent(it, any -> new ArrayList<>()).add(labels.label(agent)));
+                it ->
+                    alike
+                        .computeIfAbsent(it, any -> new ArrayList<>())
+                        .add(labels.label(agent, names)));
       }
     }
     List<String> lines = new ArrayList<>();
@@ -307,8 +315,8 @@ public record RegistryReport(
     if (any(AgentInfo::needs)) {
       columns.add(new Column<>("NEEDS", agent -> text(agent.info().needs())));
     }
-    if (agents.stream().anyMatch(agent -> !agent.info().role().isEmpty())) {
-      columns.add(new Column<>("ROLE", agent -> text(Optional.of(agent.info().role()))));
+    if (agents.stream().anyMatch(agent -> !role(agent).isEmpty())) {
+      columns.add(new Column<>("ROLE", agent -> text(Optional.of(role(agent)))));
     }
     if (agents.stream().anyMatch(agent -> !agent.info().syncCapabilities().isEmpty())) {
       columns.add(
@@ -325,19 +333,20 @@ public record RegistryReport(
 
   /** The names of a fan-out's workers give way to their progress. */
   private Column<AgentEntry> agentColumn() {
-    Function<AgentEntry, String> name = it -> it.worksIn().shortName(it.info().agentId());
-    ShortNames names = new ShortNames(agents.stream().map(name).toList());
     return new Column<>(
         "AGENT",
-        name.andThen(
-            it ->
-                new Table.Cell(
-                    Tone.STRONG,
-                    it,
-                    columns -> names.distinct(it, columns),
-                    FanOutNames.hasDigest(it)
-                        ? START_OF_TEXT
-                        : Math.min(WHOLE_NAME, TextWidth.of(it)))));
+        agent -> {
+          String id = agent.info().agentId();
+          String name = names.inTable(agent.worksIn(), id);
+          return Table.shortened(Tone.STRONG, name)
+              .atLeast(
+                  names.isWorker(id) ? START_OF_TEXT : Math.min(WHOLE_NAME, TextWidth.of(name)));
+        });
+  }
+
+  /** The user has not chosen the roles of the library's agents. */
+  private String role(AgentEntry agent) {
+    return names.isOfLibrary(agent.info().agentId()) ? "" : agent.info().role();
   }
 
   private boolean any(Function<AgentInfo, Optional<String>> value) {
@@ -387,7 +396,10 @@ public record RegistryReport(
             .filter(liveness -> count(liveness) > 0)
             .map(liveness -> count(liveness) + " " + liveness)
             .collect(Collectors.joining(", "));
-    return Phrases.count(agents.size(), "agent") + ": " + byLiveness;
+    return Phrases.count(agents.size(), "agent")
+        + ": "
+        + byLiveness
+        + (queued == 0 ? "" : "; " + Phrases.count(queued, "worker") + " queued");
   }
 
   private long count(Liveness liveness) {

@@ -5,6 +5,7 @@ import io.agentsync.cli.text.TextStyle;
 import io.agentsync.model.RepairReport;
 import io.agentsync.model.SyncRepair;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.WaitRepair;
 import java.time.Instant;
 import java.util.List;
@@ -28,7 +29,7 @@ public record RepairSummary(
 
   @Override
   public List<String> table(TextStyle style) {
-    return style.briefly(store, sentence());
+    return style.naming(ShownNames.of(List.of(repair.found()))).briefly(store, sentence());
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.agentsync.cli.text.TextStyle;
 import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.WaitStatus;
 import java.util.List;
 import java.util.stream.Stream;
@@ -30,6 +31,14 @@ public record ScopeLabels(ShortScopes scopes) {
     return scopes.label(new ScopedName(name.scope().shortName(name.id()), name.scope()));
   }
 
+  /** Does the same with the name under which people know the agent. */
+  public String label(AgentEntry agent, ShownNames names) {
+    String id = agent.info().agentId();
+    return names.isOfLibrary(id)
+        ? scopes.label(new ScopedName(names.name(id), agent.scope()))
+        : label(agent);
+  }
+
   /** Names the run of an agent only in place of the run in its name. */
   public String label(AgentEntry agent) {
     return label(
@@ -44,14 +53,15 @@ public record ScopeLabels(ShortScopes scopes) {
   }
 
   /** Shortens the names of a wait's agents in a text about it. */
-  public static String inText(String text, WaitStatus wait) {
+  public static String inText(String text, WaitStatus wait, ShownNames names) {
     return ShortScopes.inText(
-        ShortScopes.inText(text, wait.scope(), wait.status().required()),
+        ShortScopes.inText(text, wait.scope(), wait.status().required(), names),
         wait.scope(),
-        wait.waiting());
+        wait.waiting(),
+        names);
   }
 
-  public static String evidence(Explanation found) {
-    return CauseLines.withShortNames(found.cause().evidence(), found);
+  public static String evidence(Explanation found, ShownNames names) {
+    return CauseLines.withShortNames(found.cause().evidence(), found, names);
   }
 }

@@ -3,6 +3,7 @@ package io.agentsync.cli.render;
 import io.agentsync.cli.text.TextStyle;
 import io.agentsync.cli.text.TextWidth;
 import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Scope;
 import java.util.Collection;
@@ -86,10 +87,12 @@ public final class ShortScopes {
   }
 
   /** Replaces some names in a text with their {@linkplain Scope#shortName short forms}. */
-  static String inText(String text, Scope scope, Collection<String> names) {
-    String shown = text;
-    for (String name : names) {
-      shown = shown.replace(name, scope.shortName(name));
+  static String inText(String text, Scope scope, Collection<String> agents, ShownNames names) {
+    String shown = names.inText(text);
+    for (String agent : agents) {
+      if (!names.isOfLibrary(agent)) {
+        shown = shown.replace(agent, scope.shortName(agent));
+      }
     }
     return shown;
   }

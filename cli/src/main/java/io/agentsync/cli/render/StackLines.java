@@ -42,6 +42,13 @@ public record StackLines(ProgressMark progress, boolean verbose) {
     return lines;
   }
 
+  /** Returns the frames of a thread without those of this library that have led to the user's. */
+  public static List<String> ofUser(ThreadEvidence thread) {
+    return thread.frames().stream()
+        .filter(it -> !isOfLibrary(it) || thread.caller().filter(it::endsWith).isPresent())
+        .toList();
+  }
+
   /** Returns whether a thread is blocked. */
   public static boolean isBlocked(ThreadEvidence thread) {
     return !thread.frames().isEmpty()
@@ -72,19 +79,30 @@ public record StackLines(ProgressMark progress, boolean verbose) {
       // How the JDK launched the application's code says nothing about the hang.
       to--;
     }
+    List<String> shown =
+        IntStream.range(from, to)
+            .filter(
+                i ->
+                    verbose || i <= caller.orElse(Integer.MAX_VALUE) || !isOfLibrary(frames.get(i)))
+            .mapToObj(frames::get)
+            .toList();
     String part =
-        to - from == frames.size()
+        shown.size() == frames.size()
             ? ""
-            : " (%d of %d frames; diagnose -v shows all)".formatted(to - from, frames.size());
+            : " (%d of %d frames; add -v for all)".formatted(shown.size(), frames.size());
     List<String> lines =
         new ArrayList<>(List.of("", style.plain("  Stack of " + agent + part + ":")));
-    frames.subList(from, to).forEach(frame -> lines.add(line(frame, style)));
+    shown.forEach(frame -> lines.add(line(frame, style)));
     if (caller.isEmpty() && thread.caller().isPresent()) {
       // A deep library stack can fill the whole sample.
       lines.add(style.paint(Tone.MUTED, INDENT + "..."));
       lines.add(line(thread.caller().get(), style));
     }
     return style.wrap(lines);
+  }
+
+  private static boolean isOfLibrary(String frame) {
+    return frame.startsWith("io.agentsync.") && !frame.startsWith("io.agentsync.examples.");
   }
 
   private static boolean isOfJdk(String frame) {

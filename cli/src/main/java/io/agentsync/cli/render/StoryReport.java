@@ -14,6 +14,7 @@ import io.agentsync.model.StoryLine;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncStory;
 import io.agentsync.model.report.Outcomes;
+import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.WaitStatus.Standing;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
@@ -37,14 +38,16 @@ public record StoryReport(
     SyncStory story,
     Set<Long> succeeded,
     Standing standing,
-    Optional<GatherStatus> gather)
+    Optional<GatherStatus> gather,
+    ShownNames names)
     implements Report {
 
   /** On a narrower terminal, full timestamps would leave too little room for MEANING. */
   private static final int WIDE = 120;
 
   @Override
-  public List<String> table(TextStyle style) {
+  public List<String> table(TextStyle ofTerminal) {
+    TextStyle style = ofTerminal.naming(names);
     List<String> lines = style.pageOf(store);
     boolean narrow = style.width().orElse(WIDE) < WIDE;
     Table table =

@@ -14,6 +14,7 @@ import io.agentsync.model.report.JobStory.Stall;
 import io.agentsync.model.report.JobStory.Wait;
 import io.agentsync.model.report.JobStory.Work;
 import io.agentsync.model.report.SameReason;
+import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.text.Phrases;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,7 +26,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** The phrases that the text and the waterfall of a job have in common. None is escaped. */
-public record StoryWords(JobStory story) {
+public record StoryWords(JobStory story, ShownNames names) {
   private static final Pattern PACKAGE =
       Pattern.compile("\\b(?:[a-z][a-z0-9_]*+\\.){1,12}+(?=[A-Z][\\w$]*(?:Exception|Error)\\b)");
 
@@ -34,6 +35,10 @@ public record StoryWords(JobStory story) {
 
   /** Leaves room for what a stalled agent is waiting for. */
   private static final int LONGEST_STEP = 40;
+
+  public StoryWords(JobStory story) {
+    this(story, ShownNames.of(story.waits().stream().map(Wait::point).toList()));
+  }
 
   /** Returns a time with tenths of a second below a minute, such as {@code 14.3s}. */
   public static String time(Duration time) {
@@ -66,8 +71,16 @@ public record StoryWords(JobStory story) {
   }
 
   public String began() {
-    return "Began %s UTC, with %s"
-        .formatted(TimeText.date(story.from()), Phrases.count(story.agents().size(), "agent"));
+    List<String> agents =
+        story.agents().stream()
+            .map(JobStory.Member::name)
+            .filter(it -> !names.isProgram(it))
+            .toList();
+    String noun = agents.stream().allMatch(names::isWorker) ? "worker" : "agent";
+    return "Began %s UTC%s"
+        .formatted(
+            TimeText.date(story.from()),
+            agents.isEmpty() ? "" : ", with " + Phrases.count(agents.size(), noun));
   }
 
   public Optional<String> cancellation() {
@@ -122,7 +135,7 @@ public record StoryWords(JobStory story) {
   }
 
   public String name(String agent) {
-    return story.scope().shortName(agent);
+    return names.inTable(story.scope(), agent);
   }
 
   /** Returns the name of a wait, with its number unless it is the first. */
@@ -236,11 +249,7 @@ public record StoryWords(JobStory story) {
   }
 
   private String withShortNames(String whole, Cause cause) {
-    String text = whole;
-    for (String agent : cause.agents()) {
-      text = text.replace(agent, name(agent));
-    }
-    return text;
+    return ShortScopes.inText(whole, story.scope(), cause.agents(), names);
   }
 
   /**

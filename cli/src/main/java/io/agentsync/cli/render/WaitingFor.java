@@ -9,10 +9,11 @@ import io.agentsync.model.Severity;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.FanOutStage;
 import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.CauseTraits;
-import io.agentsync.model.text.FanOutNames;
 import io.agentsync.model.text.Phrases;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -108,13 +109,14 @@ public final class WaitingFor {
         .filter(cause -> cause.urgent() && !cause.over());
   }
 
-  Table.Cell cell(WaitStatus point) {
-    return new Table.Cell(Tone.PLAIN, sentence(point), columns -> fitting(point, columns));
+  Table.Cell cell(WaitStatus point, ShownNames shown) {
+    return new Table.Cell(
+        Tone.PLAIN, sentence(point, shown), columns -> fitting(point, shown, columns));
   }
 
   /** Returns the missing agents with the reasons, as far as the columns allow. */
-  private String fitting(WaitStatus wait, int columns) {
-    String full = sentence(wait);
+  private String fitting(WaitStatus wait, ShownNames shown, int columns) {
+    String full = sentence(wait, shown);
     if (TextWidth.of(full) <= columns) {
       return full;
     }
@@ -123,10 +125,10 @@ public final class WaitingFor {
       String number = Phrases.count(unnamed + wait.missing().size(), "worker");
       return TextWidth.withoutEnd(unnamed > 0 ? number : full, columns);
     }
-    List<String> names = shortNames(wait, wait.missing());
-    if (names.stream().allMatch(FanOutNames::hasDigest)) {
-      return fittingWorkers(wait, names, columns);
+    if (wait.stage().isPresent()) {
+      return fittingWorkers(wait, shown, columns);
     }
+    List<String> names = shortNames(wait, wait.missing(), shown);
     // The agent that is to blame matters more than the names of the others.
     String others = wait.missing().size() > 1 ? ", +" + (wait.missing().size() - 1) : "";
     return wait.missing().stream()
@@ -139,7 +141,16 @@ public final class WaitingFor {
   }
 
   /** Names the workers that have a reason, or else all of them. */
-  private String fittingWorkers(WaitStatus wait, List<String> workers, int columns) {
+  private String fittingWorkers(WaitStatus wait, ShownNames shown, int columns) {
+    int queued = queued(wait).size();
+    if (queued > 0) {
+      int started = wait.missing().size() - queued;
+      String both = "%d started, %d queued".formatted(started, queued);
+      return started > 0 && both.length() <= columns
+          ? both
+          : TextWidth.withoutEnd(Phrases.count(started + queued, "worker"), columns);
+    }
+    List<String> workers = List.copyOf(wait.missing());
     String reason =
         workers.stream()
             .map(it -> reason(wait, it))
@@ -150,7 +161,9 @@ public final class WaitingFor {
     String rest =
         (reason.isEmpty() ? "" : " (" + reason + ")")
             + (named.size() < workers.size() ? ", +" + (workers.size() - named.size()) : "");
-    return TextWidth.withoutEnd(ShortNames.first(named, columns - rest.length()) + rest, columns);
+    return TextWidth.withoutEnd(
+        ShortNames.first(shortNames(wait, named, shown), columns - rest.length(), "worker") + rest,
+        columns);
   }
 
   private String reason(WaitStatus wait, String agent) {
@@ -160,10 +173,13 @@ public final class WaitingFor {
   }
 
   /** Returns text such as {@code b (not seen yet), c (at q)}. */
-  String sentence(WaitStatus wait) {
+  String sentence(WaitStatus wait, ShownNames shown) {
     Map<String, TreeSet<String>> byReason = new LinkedHashMap<>();
+    Set<String> queued = queued(wait);
     for (String agent : wait.missing()) {
-      byReason.computeIfAbsent(reason(wait, agent), its -> new TreeSet<>()).add(agent);
+      if (!queued.contains(agent)) {
+        byReason.computeIfAbsent(reason(wait, agent), its -> new TreeSet<>()).add(agent);
+      }
     }
     // Before another group, agents without a reason would seem to share the reason of that group.
     TreeSet<String> unexplained = byReason.remove("");
@@ -174,10 +190,15 @@ public final class WaitingFor {
     byReason.forEach(
         (reason, agents) ->
             parts.add(
-                Phrases.first(shortNames(wait, agents), MOST_NAMES)
+                Phrases.first(shortNames(wait, agents, shown), MOST_NAMES)
                     + (reason.isEmpty() ? "" : " (" + reason + ")")));
     if (!wait.awaitedRetries().isEmpty() && !wait.calledOff()) {
-      parts.add("a retry of " + Phrases.first(shortNames(wait, wait.awaitedRetries()), MOST_NAMES));
+      parts.add(
+          "a retry of "
+              + Phrases.first(shortNames(wait, wait.awaitedRetries(), shown), MOST_NAMES));
+    }
+    if (!queued.isEmpty()) {
+      parts.add(queued.size() + " queued");
     }
     if (wait.unnamed() > 0) {
       wait.gather().flatMap(it -> new GatherPhrases(it).unnamed()).ifPresent(parts::add);
@@ -188,10 +209,17 @@ public final class WaitingFor {
     return parts.isEmpty() ? "-" : String.join(", ", parts);
   }
 
-  private static List<String> shortNames(WaitStatus wait, Collection<String> agents) {
+  private static Set<String> queued(WaitStatus wait) {
+    return wait.missing().isEmpty()
+        ? Set.of()
+        : wait.stage().map(FanOutStage::queued).orElse(Set.of());
+  }
+
+  private static List<String> shortNames(
+      WaitStatus wait, Collection<String> agents, ShownNames shown) {
     List<String> names = new ArrayList<>();
     for (String agent : agents) {
-      names.add(wait.scope().shortName(agent));
+      names.add(shown.inTable(wait.scope(), agent));
     }
     return names;
   }

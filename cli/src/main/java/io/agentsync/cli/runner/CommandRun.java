@@ -113,10 +113,7 @@ public final class CommandRun {
       worker =
           settings
               .gatherId()
-              .map(
-                  id ->
-                      new ExecWorker(
-                          call, synchronizer, id, agent, settings.command(), result, stderr));
+              .map(id -> new ExecWorker(call, synchronizer, id, agent, settings, result, stderr));
       call.prepareEnvironment(builder.environment(), agent);
       job.ifPresent(it -> it.prepare(builder));
       if (settings.keepsStderr()) {

@@ -49,7 +49,7 @@ final class ExecWorker {
       AgentSynchronizer synchronizer,
       String id,
       String agent,
-      List<String> command,
+      CommandRun.Settings settings,
       CommandResult result,
       ExecStderr stderr) {
     this.call = call;
@@ -61,9 +61,7 @@ final class ExecWorker {
     this.stderr = stderr;
     this.courier = synchronizer.admin().courier(id, agent, call.messages()::printError);
     this.starter = synchronizer.admin().courier(id, agent, note -> {});
-    if (!command.isEmpty()) {
-      starter.running(command);
-    }
+    starter.running(settings.command(), settings.stopWhenEnded());
   }
 
   /**

@@ -70,9 +70,12 @@ final class CostliestAgent {
         .tasks()
         .forEach(it -> costs.add(new Cost(it.worker(), "in partial gathers", it.delay())));
     for (WaitHistory.Failed failure : history.failures()) {
-      for (String agent : failure.charged()) {
-        Duration share = failure.generation().cost().dividedBy(failure.charged().size());
-        costs.add(new Cost(new ScopedName(agent, failure.scope()), "in failed waits", share));
+      // The workers that have kept a gather open need not be those that have failed.
+      for (String agent :
+          failure.keptOpen().isEmpty() ? failure.charged() : failure.keptOpen().keySet()) {
+        costs.add(
+            new Cost(
+                new ScopedName(agent, failure.scope()), "in failed waits", failure.costOf(agent)));
       }
     }
     costs.removeIf(it -> it.time().isZero());

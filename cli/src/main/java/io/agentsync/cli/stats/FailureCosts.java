@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -34,14 +35,29 @@ final class FailureCosts {
     }
   }
 
+  /** Creates the figures for programs, in which the agents of a failure have equal shares. */
+  FailureCosts(List<WaitHistory.Failed> failures) {
+    this(failures, ScopedName::id, (failed, agent) -> failed.equalShare());
+  }
+
+  /**
+   * Creates the figures for people, in which a worker costs the time that it has kept a wait open.
+   */
   FailureCosts(List<WaitHistory.Failed> failures, Function<ScopedName, String> labels) {
+    this(failures, labels, WaitHistory.Failed::costOf);
+  }
+
+  private FailureCosts(
+      List<WaitHistory.Failed> failures,
+      Function<ScopedName, String> labels,
+      BiFunction<WaitHistory.Failed, String, Duration> shares) {
     for (WaitHistory.Failed failed : failures) {
       FailedGeneration failure = failed.generation();
       String kind = failure.cause().kind().name();
       kinds.merge(kind, new Sum(kind, 1, failure.cost()), Sum::plus);
       Set<String> counted = new HashSet<>();
       for (String agent : failed.charged()) {
-        Duration share = failure.cost().dividedBy(failed.charged().size());
+        Duration share = shares.apply(failed, agent);
         String label = labels.apply(new ScopedName(agent, failed.scope()));
         // A failure counts once for a role, however many of its agents caused it.
         agents.merge(label, new Sum(label, counted.add(label) ? 1 : 0, share), Sum::plus);

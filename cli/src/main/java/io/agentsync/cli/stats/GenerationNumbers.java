@@ -107,7 +107,7 @@ record GenerationNumbers(WaitHistory history, SyncStatistics numbers, Map<String
               straggler.timesLast(),
               JsonFields.decimal(straggler.cost())));
     }
-    lines.addAll(new FailureCosts(history.failures(), ScopedName::id).plain());
+    lines.addAll(new FailureCosts(history.failures()).plain());
     lines.addAll(workers().plain());
     return lines;
   }
@@ -136,7 +136,7 @@ record GenerationNumbers(WaitHistory history, SyncStatistics numbers, Map<String
         .put("syncPoints", points)
         .put("wait", wait)
         .put("stragglers", numbers.stragglers().stream().map(GenerationNumbers::straggler).toList())
-        .all(new FailureCosts(history.failures(), ScopedName::id).json())
+        .all(new FailureCosts(history.failures()).json())
         .all(workers().json());
   }
 

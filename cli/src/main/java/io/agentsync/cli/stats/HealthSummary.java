@@ -36,8 +36,16 @@ public record HealthSummary(List<HealthRow> rows, int hidden) {
         problems.size() - groups.stream().mapToInt(List::size).sum());
   }
 
+  /** Gives each problem a row, but the jobs that have failed for one reason share theirs. */
   private static Stream<List<HealthProblem>> each(List<HealthProblem> problems) {
-    return problems.stream().map(List::of);
+    Map<Object, List<HealthProblem>> rows = new LinkedHashMap<>();
+    for (HealthProblem each : problems) {
+      boolean shared = each.scope().isJob() && each.failedAt().isPresent();
+      rows.computeIfAbsent(
+              shared ? List.of(each.id(), each.reason()) : each, any -> new ArrayList<>())
+          .add(each);
+    }
+    return rows.values().stream().map(same -> same.size() == 1 ? same : byId(same).get(0));
   }
 
   private static Stream<List<HealthProblem>> groups(List<HealthProblem> problems) {
@@ -77,6 +85,7 @@ public record HealthSummary(List<HealthRow> rows, int hidden) {
         scopes.size() == 1 ? latest.id() : ScopedName.label(group.get(0).id(), scopes),
         latest.scope(),
         "%d problems, most recently at %s: %s"
-            .formatted(group.size(), latest.id(), latest.reason()));
+            .formatted(group.size(), latest.id(), latest.reason()),
+        false);
   }
 }

@@ -1,10 +1,12 @@
 package io.agentsync.cli.stats;
 
 import io.agentsync.cli.render.AgentRoles;
+import io.agentsync.cli.render.JobsReport;
 import io.agentsync.cli.render.Metrics;
 import io.agentsync.cli.render.ModelFields;
 import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.cli.render.Report;
+import io.agentsync.cli.render.ShownAgents;
 import io.agentsync.cli.text.JsonFields;
 import io.agentsync.cli.text.Table;
 import io.agentsync.cli.text.TextStyle;
@@ -12,6 +14,7 @@ import io.agentsync.cli.text.Tone;
 import io.agentsync.model.Problem;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.HealthProblem;
+import io.agentsync.model.report.JobSummary;
 import io.agentsync.model.report.Roster;
 import io.agentsync.model.report.WaitHistory;
 import io.agentsync.model.report.WaitStatus;
@@ -31,6 +34,8 @@ import java.util.Optional;
  * @param problems what could not be read
  * @param unhealthy unhealthy sync points and agents; empty if health was not checked
  * @param gathers the gathers that have not been cleaned up
+ * @param jobs all jobs, which only the table shows
+ * @param verbose whether the table has all figures even if there are jobs
  */
 public record StatsReport(
     String store,
@@ -42,7 +47,9 @@ public record StatsReport(
     List<Explanation> causes,
     List<Problem> problems,
     Optional<List<HealthProblem>> unhealthy,
-    List<WaitStatus> gathers)
+    List<WaitStatus> gathers,
+    List<JobSummary> jobs,
+    boolean verbose)
     implements Report {
 
   @Override
@@ -53,18 +60,39 @@ public record StatsReport(
   }
 
   /** Returns the statistics without the store's location. */
-  List<String> body(TextStyle style) {
+  List<String> body(TextStyle ofTerminal) {
+    TextStyle style = ofTerminal.naming(generations.agents().names());
+    List<String> dead =
+        DeadAgents.lines(new ShownAgents(agents.agents(), progress, gathers), now, style);
+    List<String> lines = new ArrayList<>();
+    if (!jobs.isEmpty()) {
+      lines.addAll(style.wrap(style.paint(Tone.STRONG, JobsReport.tally(jobs))));
+    }
+    boolean ofJobs = !jobs.isEmpty() && JobNumbers.appliesTo(generations);
+    if (ofJobs) {
+      lines.addAll(dead);
+      lines.addAll(new JobNumbers(generations, jobs, style).lines());
+    }
+    if (!ofJobs || verbose || !problems.isEmpty()) {
+      lines.addAll(lines.isEmpty() ? List.of() : List.of(""));
+      lines.addAll(allFigures(ofJobs ? List.of() : dead, style));
+    }
+    unhealthy.ifPresent(found -> lines.addAll(verdict(found, style)));
+    return lines;
+  }
+
+  private List<String> allFigures(List<String> dead, TextStyle style) {
     List<String> lines =
         new ArrayList<>(GenerationNumbers.of(generations).lines(style, now, roles));
     lines.add("");
     lines.addAll(new AgentNumbers(agents).lines(style));
+    lines.addAll(dead);
     lines.add("");
     if (!gathers.isEmpty()) {
       lines.addAll(style.wrap(style.plain(gatherCounts())));
       lines.add("");
     }
     lines.addAll(style.wrap(storeNumbers().lines(style)));
-    unhealthy.ifPresent(found -> lines.addAll(verdict(found, style)));
     return lines;
   }
 
@@ -134,9 +162,9 @@ public record StatsReport(
     HealthSummary summary = HealthSummary.of(found, Integer.MAX_VALUE, now);
     for (HealthRow each : summary.rows()) {
       table.row(
-          Table.cell(Tone.BAD, each.noun()),
-          Table.cell(Tone.STRONG, each.id()),
-          Table.cell(each.reason()));
+          Table.cell(Tone.BAD, each.shownNoun()),
+          Table.cell(Tone.STRONG, each.shownId()),
+          Table.cell(each.shownReason()));
     }
     lines.addAll(table.wrapped(style));
     if (summary.rows().size() < found.size()) {

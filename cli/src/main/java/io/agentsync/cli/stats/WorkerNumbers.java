@@ -2,7 +2,6 @@ package io.agentsync.cli.stats;
 
 import io.agentsync.cli.render.AgentLabels;
 import io.agentsync.cli.render.BriefErrors;
-import io.agentsync.cli.render.ShortNames;
 import io.agentsync.cli.text.JsonFields;
 import io.agentsync.cli.text.PlainLine;
 import io.agentsync.cli.text.Table;
@@ -12,7 +11,6 @@ import io.agentsync.cli.text.Tone;
 import io.agentsync.model.report.AgentFigures;
 import io.agentsync.model.report.FailingWorker;
 import io.agentsync.model.report.ScopedName;
-import io.agentsync.model.text.FanOutNames;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -24,7 +22,7 @@ record WorkerNumbers(List<AgentFigures.Task> tasks) {
   /** About two lines of the last column, so that the table stays on the first screen. */
   private static final int LONGEST_ERROR = 90;
 
-  /** Has room for the words in the name of a fan-out's worker, but not for a digest after them. */
+  /** Leaves room for the error beside a long name. */
   private static final int LONGEST_WORKER = 26;
 
   List<String> lines(TextStyle style, AgentLabels labels) {
@@ -37,11 +35,11 @@ record WorkerNumbers(List<AgentFigures.Task> tasks) {
     Table table = new Table("WORKER", "FAILED", "MOST COMMON ERROR");
     for (FailingWorker worker : workers.stream().limit(SHOWN).toList()) {
       table.row(
-          ShortNames.cell(
+          Table.shortened(
               Tone.STRONG,
-              style.width().isPresent() && FanOutNames.hasDigest(worker.name())
-                  ? ShortNames.of(worker.name(), LONGEST_WORKER)
-                  : worker.name()),
+              style.width().isPresent() && style.names().isWorker(worker.name())
+                  ? TextWidth.withoutMiddle(style.names().name(worker.name()), LONGEST_WORKER)
+                  : style.names().name(worker.name())),
           Table.cell(worker.failures() + " of " + worker.gathers()),
           Table.cell(
               worker.withError()

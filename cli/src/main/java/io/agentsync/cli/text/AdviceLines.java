@@ -45,7 +45,8 @@ public final class AdviceLines {
   }
 
   /** Returns a command, broken only between its arguments. */
-  public static List<String> command(String indent, String command, TextStyle style) {
+  public static List<String> command(String indent, String command, TextStyle ofProse) {
+    TextStyle style = ofProse.verbatim();
     String shown = style.shown(command);
     // cmd.exe and PowerShell continue a line in different ways.
     if (fits(indent + shown, style) || ShellWord.usesDoubleQuotes()) {

@@ -6,7 +6,6 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntFunction;
@@ -142,17 +141,14 @@ public final class Table {
     }
     int room = style.width().getAsInt();
     int last = rows.get(0).size() - 1;
-    List<String> whole =
-        lines(new TextStyle(false, style.unicode(), OptionalInt.empty(), style.store()));
+    List<String> whole = lines(style.unlimited(false));
     if (whole.stream().allMatch(line -> TextWidth.of(line) <= room)) {
       return lines(style);
     }
     int start = whole.get(0).length() - header(last).length();
     if (room - start >= LEAST) {
       List<String> lines = new ArrayList<>();
-      for (String line :
-          lines(
-              new TextStyle(style.colour(), style.unicode(), OptionalInt.empty(), style.store()))) {
+      for (String line : lines(style.unlimited(style.colour()))) {
         lines.addAll(TextWrapper.column(line, room, start));
       }
       return lines;

@@ -1,5 +1,6 @@
 package io.agentsync.cli.text;
 
+import io.agentsync.model.report.ShownNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
@@ -10,8 +11,28 @@ import java.util.OptionalInt;
  * @param unicode whether it can show characters beyond ASCII
  * @param width columns of the terminal, if known
  * @param store keeps suggested commands working without Unicode
+ * @param names what the text calls the agents that the library has named
  */
-public record TextStyle(boolean colour, boolean unicode, OptionalInt width, StoreOption store) {
+public record TextStyle(
+    boolean colour, boolean unicode, OptionalInt width, StoreOption store, ShownNames names) {
+
+  public TextStyle(boolean colour, boolean unicode, OptionalInt width, StoreOption store) {
+    this(colour, unicode, width, store, ShownNames.STORED);
+  }
+
+  public TextStyle naming(ShownNames other) {
+    return new TextStyle(colour, unicode, width, store, other);
+  }
+
+  /** Returns the style for commands and for the users' own text, in which no name is replaced. */
+  public TextStyle verbatim() {
+    return naming(ShownNames.STORED);
+  }
+
+  /** Returns the same style without a width. */
+  public TextStyle unlimited(boolean withColour) {
+    return new TextStyle(withColour, unicode, OptionalInt.empty(), store, names);
+  }
 
   /** Creates a style for text in which no command has to be adapted. */
   public TextStyle(boolean colour, boolean unicode, OptionalInt width) {
@@ -25,7 +46,8 @@ public record TextStyle(boolean colour, boolean unicode, OptionalInt width, Stor
 
   /** Returns escaped text. */
   public String shown(String text) {
-    return unicode ? TextEscaper.text(text) : store.inAscii(text);
+    String named = names.inText(text);
+    return unicode ? TextEscaper.text(named) : store.inAscii(named);
   }
 
   /** Returns what stands between a count and the thing that is counted. */
@@ -35,12 +57,12 @@ public record TextStyle(boolean colour, boolean unicode, OptionalInt width, Stor
 
   /** Returns the same style for another width. */
   public TextStyle within(int columns) {
-    return new TextStyle(colour, unicode, OptionalInt.of(columns), store);
+    return new TextStyle(colour, unicode, OptionalInt.of(columns), store, names);
   }
 
   /** Starts a report on one store with its location and an empty line. */
   public List<String> pageOf(String store) {
-    return new ArrayList<>(List.of(plain("Store: " + store), ""));
+    return new ArrayList<>(List.of(verbatim().plain("Store: " + store), ""));
   }
 
   /** Returns a report that consists of the store's location and one sentence. */
@@ -54,7 +76,7 @@ public record TextStyle(boolean colour, boolean unicode, OptionalInt width, Stor
   public List<String> message(String line) {
     String text = line.stripLeading();
     String indent = line.substring(0, line.length() - text.length());
-    return AdviceLines.of(indent, text, new TextStyle(false, unicode, width, store));
+    return AdviceLines.of(indent, text, new TextStyle(false, unicode, width, store, names));
   }
 
   /** Wraps the lines that are too long for the terminal, and indents their continuations. */

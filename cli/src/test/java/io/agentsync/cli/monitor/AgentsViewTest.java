@@ -52,6 +52,7 @@ class AgentsViewTest {
         new ProgressMark(NOW, Map.of(WRITER.name(), activity), Map.of(), Scope.NONE);
     return new AgentsView(
             List.of(WRITER),
+            0,
             Set.of(),
             blamed,
             ScopeLabels.WHOLE,

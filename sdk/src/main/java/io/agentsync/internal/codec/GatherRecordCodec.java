@@ -53,8 +53,10 @@ public final class GatherRecordCodec {
               in.agent("agent"),
               in.optionalId("session"),
               in.optionalFlag("inJob"),
-              in.optionalText("displayName"),
-              in.optionalText("command"),
+              new GatherRecord.Task(
+                  in.optionalText("displayName"),
+                  in.optionalText("command"),
+                  in.optionalFlag("stops")),
               in.moment());
       case "deliver" -> delivery(in);
       case "gather" ->
@@ -65,6 +67,7 @@ public final class GatherRecordCodec {
               plan(in),
               in.optionalFlag("streams"),
               in.optionalFlag("stays"),
+              in.optionalFlag("inProgram"),
               in.moment());
       case "lose" ->
           new Lose(
@@ -162,8 +165,8 @@ public final class GatherRecordCodec {
   static void write(FieldWriter out, GatherRecord record) {
     if (record instanceof Start it) {
       begin(out, "start", it).put("agent", it.agent()).put("session", it.supervisor());
-      out.putIfTrue("inJob", it.inJob()).put("displayName", it.displayName());
-      out.put("command", it.command());
+      out.putIfTrue("inJob", it.inJob()).put("displayName", it.task().displayName());
+      out.put("command", it.task().command()).putIfTrue("stops", it.task().stops());
     } else if (record instanceof Deliver it) {
       writeResult(begin(out, "deliver", it).put("agent", it.agent()), it);
       it.failure().ifPresent(failure -> write(out, failure));
@@ -176,6 +179,7 @@ public final class GatherRecordCodec {
       out.putIfAny("workers", plan.workers()).put("atLeast", plan.atLeast());
       out.put("timeoutMillis", plan.timeout().toMillis());
       out.putIfTrue("streams", it.streams()).putIfTrue("stays", it.stays());
+      out.putIfTrue("inProgram", it.inProgram());
       EndRules rules = plan.endRules();
       out.putIfTrue("quorum", rules.quorum()).putIfTrue("failFast", rules.failFast());
       out.put("retryGraceMillis", rules.retryGrace().map(Duration::toMillis));

@@ -25,24 +25,29 @@ public final class AbandonedGathers {
 
   private AbandonedGathers() {}
 
-  /** Returns the causes, of which those that affect only abandoned gathers are not urgent. */
-  public static List<Explanation> withoutAlarms(List<Explanation> causes, Set<String> abandoned) {
+  /**
+   * Returns the causes, of which those that affect only abandoned gathers are not urgent.
+   *
+   * @param inProgram the gathers whose leads ran under {@code resume} or {@code fanout}
+   */
+  public static List<Explanation> withoutAlarms(
+      List<Explanation> causes, Set<String> abandoned, Set<String> inProgram) {
     return causes.stream()
         .map(
             it ->
                 abandoned.containsAll(it.cause().syncIds())
                         && it.cause().kind() != CauseKind.DAMAGED
-                    ? withoutAlarm(it)
+                    ? withoutAlarm(it, inProgram)
                     : it)
         .toList();
   }
 
   /** Does the same for the diagnosis of a wait that no longer matters to its job (JOB-9). */
-  public static WaitDiagnosis withoutAlarms(WaitDiagnosis found) {
+  public static WaitDiagnosis withoutAlarms(WaitDiagnosis found, Set<String> inProgram) {
     return new WaitDiagnosis(
         found.point(),
         found.participants(),
-        withoutAlarms(found.explanations(), Set.of(found.status().syncId())),
+        withoutAlarms(found.explanations(), Set.of(found.status().syncId()), inProgram),
         found.findings().stream().map(AbandonedGathers::withoutAlarm).toList(),
         found.unexplained().stream().map(AbandonedGathers::withoutAlarm).toList(),
         found.problems(),
@@ -61,7 +66,7 @@ public final class AbandonedGathers {
             it.code(), Severity.INFO, it.message(), it.evidence(), it.remedy(), it.agents());
   }
 
-  private static Explanation withoutAlarm(Explanation found) {
+  private static Explanation withoutAlarm(Explanation found, Set<String> inProgram) {
     Cause it = found.cause();
     Cause calm =
         new Cause(
@@ -80,7 +85,9 @@ public final class AbandonedGathers {
             it.remedies());
     // A fan-out stops its workers when its lead leaves, which is no fault of theirs.
     if (found.scope().isJob() && it.kind() == CauseKind.LEFT) {
-      Advice again = Advice.runAgain(new Action.Resume(found.scope())).after(NO_REPAIR);
+      Advice again =
+          Advice.runAgain(Action.nextRun(found.scope(), inProgram.containsAll(it.syncIds())))
+              .after(NO_REPAIR);
       return Explanation.of(calm, found.scope(), List.of(again), found.key());
     }
     return new Explanation(

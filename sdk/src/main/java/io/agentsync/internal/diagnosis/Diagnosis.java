@@ -74,8 +74,10 @@ public final class Diagnosis {
       List<Finding> hints,
       Audience audience) {
     boolean abandoned = facts.gather().filter(Gather::abandoned).isPresent();
+    boolean inProgram = facts.gather().filter(Gather::isInProgram).isPresent();
+    Set<String> id = Set.of(facts.status().syncId());
     List<Explanation> rated =
-        abandoned ? AbandonedGathers.withoutAlarms(found, Set.of(facts.status().syncId())) : found;
+        abandoned ? AbandonedGathers.withoutAlarms(found, id, inProgram ? id : Set.of()) : found;
     List<Explanation> causes =
         RootCauses.worstFirst(rated, facts.now()).stream().map(it -> it.to(audience)).toList();
     boolean unused = facts.status().state() == SyncState.READY && facts.gather().isEmpty();

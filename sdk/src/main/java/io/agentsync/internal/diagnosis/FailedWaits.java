@@ -98,7 +98,9 @@ public final class FailedWaits {
           ended instanceof Gather it && !it.collected(),
           ended instanceof Gather gather && scope.isJob()
               ? Action.nextAttempt(
-                  scope, GatherSnapshot.status(syncId, scope.run(), gather, end.at()))
+                  scope,
+                  GatherSnapshot.status(syncId, scope.run(), gather, end.at()),
+                  gather.isInProgram())
               : new Action.Manual(),
           ended.asGather().flatMap(Gather::eachWithin).isPresent());
     }

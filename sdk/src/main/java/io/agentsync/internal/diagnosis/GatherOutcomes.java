@@ -170,7 +170,7 @@ public record GatherOutcomes(GatherSnapshot gather, Scope scope, Audience audien
   }
 
   private Action nextAttempt() {
-    return Action.nextAttempt(scope, gather.status());
+    return Action.nextAttempt(scope, gather.status(), gather.inProgram());
   }
 
   /** Returns the outcome that a lead gets. */

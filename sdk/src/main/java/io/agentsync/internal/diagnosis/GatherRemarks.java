@@ -137,8 +137,9 @@ record GatherRemarks(Facts facts, GatherSnapshot snapshot, GatherStatus gather, 
     if (snapshot.reopened()) {
       return "see its next attempt";
     }
-    return "run the job again if you need that work, starting with: "
-        + audience.line(Action.nextAttempt(facts.scope(), gather));
+    Action next = Action.nextAttempt(facts.scope(), gather, snapshot.inProgram());
+    return "run the job again if you need that work"
+        + (next.command().isEmpty() ? "" : ", starting with: " + audience.line(next));
   }
 
   private Optional<Finding> reopened() {

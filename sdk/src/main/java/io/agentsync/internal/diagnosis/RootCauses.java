@@ -29,7 +29,6 @@ import io.agentsync.model.CauseKind;
 import io.agentsync.model.Moment;
 import io.agentsync.model.Severity;
 import io.agentsync.model.SyncStatus;
-import io.agentsync.model.report.Action;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.text.Phrases;
 import java.time.Duration;
@@ -480,7 +479,7 @@ public final class RootCauses {
             first.now(),
             CauseText.Occasion.OPEN_WAIT,
             Optional.empty(),
-            new Action.Resume(first.scope()),
+            first.nextRun(),
             first.renewed());
     List<String> waits = new ArrayList<>(text.waits(this::isOver));
     if (waits.size() == MOST_WAITS && where.syncIds().size() > MOST_WAITS) {

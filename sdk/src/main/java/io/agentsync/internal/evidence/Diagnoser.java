@@ -52,6 +52,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -117,7 +118,12 @@ public final class Diagnoser {
 
   /** Returns the state of one of the sync points. */
   public WaitStatus describe(Subject subject, Audience audience) {
-    return subject.describe(canceled.isPresent(), now, audience);
+    WaitStatus wait = subject.describe(canceled.isPresent(), now, audience);
+    return subject
+        .gather()
+        .flatMap(gather -> new ProgramDeath(wait, agents).explain(gather))
+        .map(death -> wait.withDeath(death.to(audience)))
+        .orElse(wait);
   }
 
   private List<Explanation> causesIn(CanceledJob job) {
@@ -161,11 +167,19 @@ public final class Diagnoser {
     if (!open.isEmpty()) {
       causes.addAll(new RootCauses(open, sightings(), Instant.MAX).all());
     }
-    List<Explanation> all = new ArrayList<>(AbandonedGathers.withoutAlarms(causes, abandoned));
+    List<Explanation> all =
+        new ArrayList<>(AbandonedGathers.withoutAlarms(causes, abandoned, inProgram()));
     for (Subject subject : subjects) {
       all.addAll(lostLead(subject));
     }
-    return all.isEmpty() ? all : AbandonedGathers.withoutAlarms(all, harmless());
+    return all.isEmpty() ? all : AbandonedGathers.withoutAlarms(all, harmless(), inProgram());
+  }
+
+  private Set<String> inProgram() {
+    return subjects.stream()
+        .filter(it -> it.gather().filter(Gather::isInProgram).isPresent())
+        .map(it -> it.name().id())
+        .collect(Collectors.toSet());
   }
 
   /** Judges the job or run of the sync points, with the agents that have been read for them. */
@@ -239,7 +253,7 @@ public final class Diagnoser {
         Diagnosis.of(
             facts(subject, cleanedUp), point, own, lostLead(subject), hints(subject), audience);
     return !found.healthy() && harmless().contains(subject.name().id())
-        ? AbandonedGathers.withoutAlarms(found)
+        ? AbandonedGathers.withoutAlarms(found, inProgram())
         : found;
   }
 

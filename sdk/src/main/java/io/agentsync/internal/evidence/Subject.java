@@ -133,7 +133,9 @@ public record Subject(
         scope(),
         newest.map(it -> CanceledJob.standingOf(it, scope(), canceled)).orElse(Standing.ORDINARY),
         gather.map(GatherSnapshot::awaitedRetries).orElse(Set.of()),
-        attemptToRepeat().isPresent());
+        attemptToRepeat().isPresent(),
+        gather.flatMap(GatherSnapshot::stage),
+        Optional.empty());
   }
 
   /**

@@ -10,6 +10,7 @@ import io.agentsync.model.Straggler;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.report.AgentFigures;
+import io.agentsync.model.report.FanOutStage;
 import io.agentsync.model.report.Outcomes;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.WaitStatus.Standing;
@@ -28,6 +29,7 @@ import java.util.TreeMap;
  * @param openSince the first arrival, if agents are still waiting
  * @param partial whether it is a gather that has met only its minimum
  * @param participants whether each agent that it has required or seen is a worker
+ * @param keptOpen see {@link io.agentsync.model.report.StageRun#keptOpen}
  */
 public record CountedGeneration(
     Standing standing,
@@ -38,7 +40,9 @@ public record CountedGeneration(
     Optional<Straggler> straggler,
     boolean partial,
     Map<String, Boolean> participants,
-    List<AgentFigures.Task> tasks) {
+    List<AgentFigures.Task> tasks,
+    Optional<FanOutStage> stage,
+    Map<String, Duration> keptOpen) {
 
   public static CountedGeneration of(ScopedName name, Generation generation, Standing standing) {
     Optional<End> end = generation.end();
@@ -46,11 +50,15 @@ public record CountedGeneration(
     Gather gather = generation.asGather().filter(any -> !standing.calledOff()).orElse(null);
     List<AgentFigures.Task> tasks = List.of();
     boolean partial = false;
+    Optional<FanOutStage> stage = Optional.empty();
+    Map<String, Duration> keptOpen = Map.of();
     if (gather != null) {
       GatherSnapshot snapshot =
           GatherSnapshot.of(name.id(), name.scope().run(), gather, gather.changedAt());
       tasks = WorkerTasks.of(name.scope(), gather, snapshot);
       partial = Outcomes.isPartial(snapshot.status());
+      stage = snapshot.stage();
+      keptOpen = WorkerTasks.keptOpen(gather, snapshot);
     }
     return new CountedGeneration(
         standing,
@@ -63,7 +71,9 @@ public record CountedGeneration(
             .flatMap(any -> generation.straggler()),
         partial,
         participants(generation),
-        tasks);
+        tasks,
+        stage,
+        keptOpen);
   }
 
   private static Map<String, Boolean> participants(Generation generation) {

@@ -168,7 +168,7 @@ record GatherExplainer(SyncPoint point) {
   }
 
   private static String subject(GatherRecord record) {
-    return record instanceof Start it ? it.displayName().map(" on "::concat).orElse("") : "";
+    return record instanceof Start it ? it.task().displayName().map(" on "::concat).orElse("") : "";
   }
 
   private static Explanation afterTheEnd(GatherRecord record) {

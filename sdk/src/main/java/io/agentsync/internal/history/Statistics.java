@@ -11,6 +11,7 @@ import io.agentsync.model.WaitTimes;
 import io.agentsync.model.report.AgentFigures;
 import io.agentsync.model.report.AgentFigures.Place;
 import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.report.StageRun;
 import io.agentsync.model.report.WaitHistory;
 import io.agentsync.model.report.WaitStatus.Standing;
 import java.time.Duration;
@@ -49,6 +50,7 @@ public final class Statistics {
   private final Map<ScopedName, Place> places = new HashMap<>();
   private final List<AgentFigures.Task> tasks = new ArrayList<>();
   private final Map<ScopedName, WaitHistory.Count> byWait = new HashMap<>();
+  private final List<StageRun> runs = new ArrayList<>();
   private long partial;
 
   /** Adds a generation. One that was called off counts only in {@link #with}. */
@@ -60,6 +62,14 @@ public final class Statistics {
     generation.participants().forEach((agent, worker) -> addPlace(wait, agent, worker));
     if (!calledOff) {
       tasks.addAll(generation.tasks());
+      runs.add(
+          new StageRun(
+              wait,
+              generation.state(),
+              generation.waited(),
+              generation.stage(),
+              generation.tasks(),
+              generation.keptOpen()));
       partial += generation.partial() ? 1 : 0;
       byState.merge(generation.state(), 1L, Long::sum);
       generation.outcome().ifPresent(it -> byOutcome.merge(it, 1L, Long::sum));
@@ -97,7 +107,8 @@ public final class Statistics {
     List<AgentFigures.Delay> delays = new ArrayList<>();
     stragglers.forEach(
         (agent, it) -> delays.add(new AgentFigures.Delay(agent, it.timesLast(), it.cost())));
-    return new AgentFigures(delays, List.copyOf(tasks), Collections.unmodifiableMap(places));
+    return new AgentFigures(
+        delays, List.copyOf(tasks), Collections.unmodifiableMap(places), List.copyOf(runs));
   }
 
   /** Returns the numbers for all journals added so far. */

@@ -23,7 +23,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /** Says how each worker of a gather has fared, whatever the outcome of the gather. */
-final class WorkerTasks {
+public final class WorkerTasks {
 
   private WorkerTasks() {}
 
@@ -65,6 +65,14 @@ final class WorkerTasks {
                     status.changedAt(),
                     delays.getOrDefault(worker, Duration.ZERO))));
     return tasks;
+  }
+
+  /** Returns how long each worker has kept the leads waiting, whether or not it has succeeded. */
+  public static Map<String, Duration> keptOpen(Gather gather, GatherSnapshot snapshot) {
+    boolean needed = !gather.endedEarly() && snapshot.status().point().actor().isEmpty();
+    return !gather.open() && (needed || gather.straggler().isPresent())
+        ? new TreeMap<>(delays(gather, snapshot))
+        : Map.of();
   }
 
   /** Unless a delivery ended the gather, the missing workers share the time since the last one. */

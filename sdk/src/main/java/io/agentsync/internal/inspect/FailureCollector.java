@@ -8,6 +8,7 @@ import io.agentsync.internal.evidence.Registries;
 import io.agentsync.internal.evidence.Subject;
 import io.agentsync.internal.evidence.Surroundings;
 import io.agentsync.internal.follow.JournalReader.Reading;
+import io.agentsync.internal.history.WorkerTasks;
 import io.agentsync.internal.syncpoint.Barrier;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherSnapshot;
@@ -121,7 +122,15 @@ final class FailureCollector {
         new WaitHistory.Failed(
             new FailedGeneration(ended.number(), cause, cost),
             failure.scope(),
-            charged(name, ended, cause)));
+            charged(name, ended, cause),
+            ended
+                .asGather()
+                .map(it -> WorkerTasks.keptOpen(it, snapshot(name, it)))
+                .orElse(Map.of())));
+  }
+
+  private static GatherSnapshot snapshot(JournalName name, Gather gather) {
+    return GatherSnapshot.of(name.id(), name.space().run(), gather, gather.changedAt());
   }
 
   /** A cause names the agents of only one reason. If it names none, no agent is to blame. */
@@ -131,8 +140,7 @@ final class FailureCollector {
       return agents;
     }
     if (ended instanceof Gather gather) {
-      GatherSnapshot snapshot =
-          GatherSnapshot.of(name.id(), name.space().run(), gather, gather.changedAt());
+      GatherSnapshot snapshot = snapshot(name, gather);
       JournalCauses.failedWorkers(snapshot, any -> true).forEach(it -> agents.addAll(it.agents()));
       if (ended.end().orElseThrow().outcome() == SyncOutcome.TIMED_OUT) {
         for (String worker : gather.missing()) {

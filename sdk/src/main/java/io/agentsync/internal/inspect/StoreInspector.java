@@ -21,14 +21,13 @@ import io.agentsync.model.UnknownSyncPointException;
 import io.agentsync.model.UnreadableSyncPointException;
 import io.agentsync.model.report.Audience;
 import io.agentsync.model.report.Explanation;
-import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.Story;
 import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.report.WaitStatus;
+import io.agentsync.model.report.Whereabouts;
 import io.agentsync.model.text.Scope;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -145,7 +144,7 @@ public final class StoreInspector {
   }
 
   /** Returns the sync point at which each blocked agent is waiting, skipping unreadable ones. */
-  public Map<ScopedName, String> waitingAgents(Set<Scope> registries, JobIndex jobs) {
+  public Whereabouts waitingAgents(Set<Scope> registries, JobIndex jobs) {
     List<Space> spaces = new ArrayList<>();
     for (Scope each : registries) {
       spaces.addAll(each.isJob() ? List.of(SyncSpaces.syncPoints(each)) : jobs.runs());
@@ -153,7 +152,12 @@ public final class StoreInspector {
     List<Subject> points = new ArrayList<>();
     StoreView view = store.whole(spaces);
     subjects.read(view, spaces, false).forEach(read -> points.addAll(read.subjects()));
-    return BlockedAgents.at(points, new Registries(view, time));
+    return new Whereabouts(
+        BlockedAgents.at(points, new Registries(view, time)),
+        points.stream()
+            .filter(it -> it.scope().isJob() && it.gather().isPresent())
+            .map(this::statusOf)
+            .toList());
   }
 
   public SubjectReader subjects() {

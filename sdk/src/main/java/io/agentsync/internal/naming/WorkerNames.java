@@ -2,6 +2,7 @@ package io.agentsync.internal.naming;
 
 import io.agentsync.model.Names;
 import io.agentsync.model.text.FanOutNames;
+import io.agentsync.model.text.Programs;
 import io.agentsync.model.text.Secrets;
 import java.nio.file.Path;
 import java.text.Normalizer;
@@ -43,8 +44,8 @@ public final class WorkerNames {
 
   /** Returns the agent that keeps out a second copy of the tool's fan-out. */
   public static String ofBatch(String gatherId) {
-    String name = "fanout:" + gatherId;
-    return Names.allowed(name) ? name : "fanout:" + id(gatherId);
+    String name = Programs.BATCH + gatherId;
+    return Names.allowed(name) ? name : Programs.BATCH + id(gatherId);
   }
 
   /** Digests any input. Only this object recognizes the parts that cannot be read. */

@@ -23,7 +23,10 @@ enum KnownCode {
       io.agentsync.postgresql. io.agentsync.zookeeper. io.agentsync.Agent. io.agentsync.Agent$
       io.agentsync.AgentExecution. io.agentsync.AgentSynchronizer. io.agentsync.SynchronizedAgent.
       io.agentsync.SynchronizedAgentRegistry. io.agentsync.Gathering. io.agentsync.Gathers.
-      io.agentsync.WorkerBlock. io.agentsync.ObservedWaits.
+      io.agentsync.WorkerBlock. io.agentsync.ObservedWaits. io.agentsync.SyncJob.
+      io.agentsync.FanOut. io.agentsync.FanOutLead. io.agentsync.FanOutTeam.
+      io.agentsync.FanOutWorker. io.agentsync.JobFanOuts. io.agentsync.ResumedRun.
+      io.agentsync.ResumedJobs. io.agentsync.RepeatedSteps. io.agentsync.LogContext.
       """),
 
   /** Code that only passes a call on, and whose name would tell the reader nothing. */

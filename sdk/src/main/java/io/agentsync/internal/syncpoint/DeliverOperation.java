@@ -2,6 +2,7 @@ package io.agentsync.internal.syncpoint;
 
 import io.agentsync.internal.syncpoint.GatherRecord.Deliver;
 import io.agentsync.internal.syncpoint.GatherRecord.Start;
+import io.agentsync.internal.syncpoint.GatherRecord.Task;
 import io.agentsync.internal.syncpoint.ResultLimits.Limit;
 import io.agentsync.model.Delivery.Status;
 import io.agentsync.model.ErrorDetail;
@@ -71,11 +72,6 @@ public record DeliverOperation(
     public static Content of(WorkerFailure failure) {
       return new Content(Optional.empty(), 0, Optional.of(failure));
     }
-  }
-
-  /** See {@link Start#displayName} and {@link Start#command}. */
-  public record Task(Optional<String> displayName, Optional<String> command) {
-    public static final Task UNKNOWN = new Task(Optional.empty(), Optional.empty());
   }
 
   /**
@@ -206,8 +202,7 @@ public record DeliverOperation(
 
   private GatherRecord record(Optional<Gather> gather, Moment now, String op) {
     if (content.isEmpty()) {
-      return new Start(
-          op, worker, supervisor, scope.isJob(), task.displayName(), task.command(), now);
+      return new Start(op, worker, supervisor, scope.isJob(), task, now);
     }
     Content it = content.get();
     // In a job, the earlier result may be dropped before this record lands (JOB-4).

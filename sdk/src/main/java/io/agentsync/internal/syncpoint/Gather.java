@@ -115,6 +115,7 @@ public final class Gather extends Generation {
   private boolean hasResults = true;
   private String lastOp;
   private boolean begunByRedo;
+  private boolean inProgram;
   private Moment changedAt;
 
   Gather(GatherRecord first) {
@@ -573,7 +574,7 @@ public final class Gather extends Generation {
         && earlierAndThis().anyMatch(it -> it.hasLed(agent) || it.collectedBy(agent));
   }
 
-  private Stream<Gather> earlierAndThis() {
+  Stream<Gather> earlierAndThis() {
     return attempts.stream().limit(number() - NUMBER + 1);
   }
 
@@ -587,9 +588,16 @@ public final class Gather extends Generation {
     return workers.hasPlace(worker) && !late.contains(worker);
   }
 
-  /** Returns whether an agent has led this or an earlier attempt. */
-  public boolean wasEverLedBy(String agent) {
-    return earlierAndThis().anyMatch(it -> it.hasLed(agent));
+  /** Returns whether the last lead ran under {@code resume}, so that a rerun needs no reopening. */
+  public boolean isInProgram() {
+    return lastLed().filter(it -> it.inProgram).isPresent();
+  }
+
+  /** Returns the missing workers whose commands are stopped when the gather ends. */
+  Set<String> stopping() {
+    return missing().stream()
+        .filter(it -> workers.startOf(it).filter(start -> start.task().stops()).isPresent())
+        .collect(Collectors.toSet());
   }
 
   boolean hasLed(String agent) {
@@ -659,12 +667,12 @@ public final class Gather extends Generation {
     if (receipts.putIfAbsent(record.op(), receiptFor(record.agent())) != null) {
       return;
     }
-    record.displayName().ifPresent(name -> displayNames.put(record.agent(), name));
+    record.task().displayName().ifPresent(name -> displayNames.put(record.agent(), name));
     if (open() && !hasResultOf(record.agent())) {
       attempts
           .get(0)
           .commands
-          .compute(record.agent(), (worker, old) -> record.command().orElse(null));
+          .compute(record.agent(), (worker, old) -> record.task().command().orElse(null));
     }
     lastReceipts.remove(record.agent());
     if (open()) {
@@ -747,6 +755,7 @@ public final class Gather extends Generation {
     }
     receipts.put(record.op(), Status.RECORDED);
     leads.add(record);
+    inProgram = record.inProgram();
     eachWithin = record.plan().endRules().eachWithin();
     claims.add(record.asArrival(number()));
     if (plan().isEmpty()) {

@@ -2,7 +2,7 @@ package io.agentsync.internal.syncpoint;
 
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Names;
-import io.agentsync.model.SpecConflictException;
+import io.agentsync.model.text.Phrases;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -67,7 +67,7 @@ public record GatherPlan(
     String who =
         workers.isEmpty()
             ? "any %d %s".formatted(size, size == 1 ? "worker" : "workers")
-            : SpecConflictException.words(workers);
+            : Phrases.few(workers);
     if (endRules.quorum()) {
       return "the first %d of %s".formatted(needed(), who);
     }

@@ -26,32 +26,14 @@ public sealed interface GatherRecord extends SyncRecord {
    *
    * @param supervisor the session that will deliver for the worker when its command has ended
    * @param inJob whether it takes back the worker's earlier failure (JOB-2)
-   * @param displayName what screens may show in place of the worker's name
-   * @param command a digest of the command line that does the work
    */
   record Start(
-      String op,
-      String agent,
-      Optional<String> supervisor,
-      boolean inJob,
-      Optional<String> displayName,
-      Optional<String> command,
-      Moment at)
+      String op, String agent, Optional<String> supervisor, boolean inJob, Task task, Moment at)
       implements GatherRecord {
-
-    public Start(
-        String op,
-        String agent,
-        Optional<String> supervisor,
-        boolean inJob,
-        Optional<String> displayName,
-        Moment at) {
-      this(op, agent, supervisor, inJob, displayName, Optional.empty(), at);
-    }
 
     /** Creates the start of a worker that delivers by itself. */
     public Start(String op, String agent, Moment at) {
-      this(op, agent, Optional.empty(), false, Optional.empty(), at);
+      this(op, agent, Optional.empty(), false, Task.UNKNOWN, at);
     }
 
     @Override
@@ -122,6 +104,7 @@ public sealed interface GatherRecord extends SyncRecord {
    * @param streams whether the lead wants to be notified of each result (G-13)
    * @param stays whether the lead waits until the end, so that a withdrawal is not a pause between
    *     two polls (G-14)
+   * @param inProgram whether the lead runs under {@code resume} or {@code fanout}
    */
   record Lead(
       String op,
@@ -130,8 +113,21 @@ public sealed interface GatherRecord extends SyncRecord {
       GatherPlan plan,
       boolean streams,
       boolean stays,
+      boolean inProgram,
       Moment at)
       implements GatherRecord {
+
+    /** Creates the record of a lead outside {@code resume}. */
+    public Lead(
+        String op,
+        String agent,
+        Optional<String> session,
+        GatherPlan plan,
+        boolean streams,
+        boolean stays,
+        Moment at) {
+      this(op, agent, session, plan, streams, stays, false, at);
+    }
 
     /** Creates the record of a lead that says nothing about how it waits. */
     public Lead(String op, String agent, Optional<String> session, GatherPlan plan, Moment at) {
@@ -280,5 +276,16 @@ public sealed interface GatherRecord extends SyncRecord {
     public void applyTo(SyncPoint point) {
       point.gather().flatMap(gather -> gather.reopen(this)).ifPresent(point::add);
     }
+  }
+
+  /**
+   * What a start says about the work.
+   *
+   * @param displayName what screens may show in place of the worker's name
+   * @param command a digest of the command line that does the work
+   * @param stops whether that command is stopped when the gather ends
+   */
+  record Task(Optional<String> displayName, Optional<String> command, boolean stops) {
+    public static final Task UNKNOWN = new Task(Optional.empty(), Optional.empty(), false);
   }
 }

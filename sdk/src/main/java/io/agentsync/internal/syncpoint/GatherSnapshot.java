@@ -7,6 +7,8 @@ import io.agentsync.model.Moment;
 import io.agentsync.model.Names;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.WorkerFailure;
+import io.agentsync.model.report.FanOutStage;
+import io.agentsync.model.report.ShownNames;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
@@ -36,6 +38,9 @@ import java.util.stream.Collectors;
  * @param displayNames the names under which workers are shown, by worker, from all attempts
  * @param renewed whether its lead renews the deadline (G-16)
  * @param accepted the failures that the job's program has accepted (JOB-12)
+ * @param stage present for a step or a fan-out
+ * @param inProgram whether its last lead ran under {@code resume} or {@code fanout}
+ * @param stopping the missing workers whose commands are stopped when the gather ends
  */
 public record GatherSnapshot(
     GatherStatus status,
@@ -56,7 +61,15 @@ public record GatherSnapshot(
     Map<String, ErrorDetail> errorDetails,
     Map<String, String> displayNames,
     boolean renewed,
-    Map<String, WorkerFailure> accepted) {
+    Map<String, WorkerFailure> accepted,
+    Optional<FanOutStage> stage,
+    boolean inProgram,
+    Set<String> stopping) {
+
+  /** Returns what people call its lead and its workers. */
+  public ShownNames names() {
+    return ShownNames.ofStages(stage.stream().toList());
+  }
 
   /** Returns whether a lead with this plan would have to wait (G-3). */
   public boolean isOpenTo(GatherPlan other) {
@@ -84,7 +97,10 @@ public record GatherSnapshot(
         errorDetails,
         displayNames,
         renewed,
-        accepted);
+        accepted,
+        stage,
+        inProgram,
+        stopping);
   }
 
   /** Copies only the state of a gather. */
@@ -128,6 +144,9 @@ public record GatherSnapshot(
         gather.errorDetails(),
         Map.copyOf(gather.displayNames()),
         gather.eachWithin().isPresent(),
-        gather.acceptedFailures());
+        gather.acceptedFailures(),
+        FanOutStages.of(id, gather),
+        gather.isInProgram(),
+        gather.stopping());
   }
 }

@@ -31,6 +31,7 @@ public record LeadOperation(
    * @param resumes whether the call continues an earlier wait of the same lead
    * @param streams whether the lead takes each result as it arrives
    * @param stays whether the call has no maximum wait
+   * @param inProgram whether the call is made under {@code resume} or {@code fanout}
    * @param attempt the attempt whose outcome the lead gets if it has ended; 0 for the newest
    */
   public record Request(
@@ -43,6 +44,7 @@ public record LeadOperation(
       boolean resumes,
       boolean streams,
       boolean stays,
+      boolean inProgram,
       long attempt) {
 
     /** Creates a call for the newest attempt. */
@@ -56,12 +58,13 @@ public record LeadOperation(
         boolean resumes,
         boolean streams,
         boolean stays) {
-      this(id, run, location, lead, session, plan, resumes, streams, stays, 0);
+      this(id, run, location, lead, session, plan, resumes, streams, stays, false, 0);
     }
 
     /** Returns this call for an attempt that the lead has read. */
     public Request forAttempt(long number) {
-      return new Request(id, run, location, lead, session, plan, resumes, streams, stays, number);
+      return new Request(
+          id, run, location, lead, session, plan, resumes, streams, stays, inProgram, number);
     }
   }
 
@@ -209,6 +212,7 @@ public record LeadOperation(
             request.plan(),
             request.streams(),
             request.stays(),
+            request.inProgram(),
             now);
     return new Step.Append<>(
         lead, new LeadOperation(request, Optional.of(lead), Stage.JOINING, 0, false));
@@ -233,11 +237,9 @@ public record LeadOperation(
   }
 
   private String difference(GatherPlan fixed) {
-    return "%s asks for %s, but the first lead asked for %s"
-        .formatted(
-            request.lead(),
-            request.plan().words(),
-            fixed.words() + Phrases.difference(request.plan().workers(), fixed.workers()));
+    return Phrases.difference(request.plan().workers(), fixed.workers())
+        + "%s asks for %s, but the first lead asked for %s"
+            .formatted(request.lead(), request.plan().words(), fixed.words());
   }
 
   private InvalidRequestException refusal(String reason) {

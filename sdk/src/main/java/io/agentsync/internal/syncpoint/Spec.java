@@ -3,7 +3,7 @@ package io.agentsync.internal.syncpoint;
 import io.agentsync.model.Durations;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Names;
-import io.agentsync.model.SpecConflictException;
+import io.agentsync.model.text.Phrases;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Objects;
@@ -126,7 +126,7 @@ public final class Spec {
   }
 
   public String words() {
-    String agents = SpecConflictException.words(required);
+    String agents = Phrases.few(required);
     return rule instanceof CompletionRule.Quorum quorum
         ? "%d of the agents %s".formatted(quorum.least(), agents)
         : (required.size() == 1 ? "the agent " : "the agents ") + agents;

@@ -84,7 +84,8 @@ final class SyncResults {
   /** Returns the result of a call with a view that does not agree with the spec. */
   static SyncResult mismatched(JoinRequest request, long number, Spec spec) {
     String reason =
-        "%s %s generation %d of \"%s\" requires %s"
+        Phrases.difference(request.expected(), spec.required())
+            + "%s %s generation %d of \"%s\" requires %s"
                 .formatted(
                     request.agent(),
                     request
@@ -93,8 +94,7 @@ final class SyncResults {
                         .orElse("is not in the team:"),
                     number,
                     request.syncId(),
-                    words(spec))
-            + Phrases.difference(request.expected(), spec.required());
+                    words(spec));
     return withoutArrivals(
         request, number, SyncOutcome.MISMATCH, spec.required(), Optional.of(reason));
   }
@@ -147,7 +147,7 @@ final class SyncResults {
   }
 
   private static String words(Spec spec) {
-    String agents = "{" + String.join(", ", spec.required()) + "}";
+    String agents = "{" + Phrases.few(spec.required()) + "}";
     return spec.rule() instanceof CompletionRule.Quorum quorum
         ? quorum.least() + " of " + agents
         : agents;

@@ -65,11 +65,19 @@ public sealed interface Action {
     }
   }
 
+  /** Running a program again that resumes its job by itself. */
+  record RunProgram() implements Action {}
+
+  /** Returns how a job is run again, given whether it runs under {@code resume} or is a batch. */
+  static Action nextRun(Scope job, boolean inProgram) {
+    return inProgram ? new RunProgram() : new Resume(job);
+  }
+
   /** Returns what gives a gather in a job a new attempt for its workers without a result. */
-  static Action nextAttempt(Scope job, GatherStatus ended) {
+  static Action nextAttempt(Scope job, GatherStatus ended, boolean inProgram) {
     return Outcomes.endedOnPurpose(ended)
         ? new Reopen(job, Optional.of(ended.point().syncId()))
-        : new Resume(job);
+        : nextRun(job, inProgram);
   }
 
   /** A change to an open generation. */

@@ -15,7 +15,9 @@ public record Advice(String text, Action action) {
   /** Returns the advice to run a job again, after an action that gives it a new attempt. */
   public static Advice runAgain(Action nextAttempt) {
     return new Advice(
-        "To repeat only the workers without a result, run the job again with the same ID, starting with:",
+        nextAttempt.command().isEmpty()
+            ? "Run the program again with the same job ID. It repeats only the workers without a result."
+            : "To repeat only the workers without a result, run the job again with the same ID, starting with:",
         nextAttempt);
   }
 

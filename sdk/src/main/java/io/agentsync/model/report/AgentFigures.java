@@ -12,8 +12,14 @@ import java.util.Set;
  * run of the wait.
  *
  * @param places a wait of each participant: the gather that it has worked for, if there is one
+ * @param runs the generations, except those that were canceled or abandoned
  */
-public record AgentFigures(List<Delay> delays, List<Task> tasks, Map<ScopedName, Place> places) {
+public record AgentFigures(
+    List<Delay> delays, List<Task> tasks, Map<ScopedName, Place> places, List<StageRun> runs) {
+
+  public ShownNames names() {
+    return ShownNames.ofStages(runs.stream().flatMap(it -> it.stage().stream()).toList());
+  }
 
   /** A wait in an agent's job or run, and whether the agent is one of its workers. */
   public record Place(String syncId, boolean worker) {}

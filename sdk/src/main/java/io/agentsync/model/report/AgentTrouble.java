@@ -50,4 +50,20 @@ public record AgentTrouble(
   public String mark() {
     return name().label() + " @" + since;
   }
+
+  AgentTrouble diedDuring(WaitStatus wait) {
+    String stage = wait.status().syncId();
+    return new AgentTrouble(
+        id,
+        worksIn,
+        concern,
+        since,
+        endedAt,
+        died,
+        severity,
+        "died during " + stage,
+        errorLine,
+        reason,
+        Map.of(stage, wait.decisiveGeneration()));
+  }
 }

@@ -33,4 +33,15 @@ public record Diagnoses(
     List<SyncDiagnosis> each = points.stream().map(WaitDiagnosis::toSyncDiagnosis).toList();
     return new StoreDiagnosis(each, Blocker.among(causes()), problems, causes());
   }
+
+  /** Returns these diagnoses with one problem for each event. */
+  public Diagnoses forPeople() {
+    List<WaitStatus> waits = waits();
+    return new Diagnoses(
+        points.stream().map(it -> it.explanations().isEmpty() ? it : it.forPeople()).toList(),
+        Explanation.forPeople(explanations, waits),
+        problems,
+        new DeadPrograms(waits).inAgents(agents),
+        roster);
+  }
 }

@@ -117,4 +117,9 @@ public record Explanation(
           cause.kind() == CauseKind.MISSPELT_SYNC_POINT || !(repair instanceof Action.Abort);
     };
   }
+
+  /** Returns causes in which one event is one problem, however many agents it has hit. */
+  static List<Explanation> forPeople(List<Explanation> causes, List<WaitStatus> waits) {
+    return new ManyWorkers(waits).summedUp(new DeadPrograms(waits).inCauses(causes));
+  }
 }

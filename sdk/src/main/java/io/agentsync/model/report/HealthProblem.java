@@ -2,6 +2,7 @@ package io.agentsync.model.report;
 
 import io.agentsync.model.Cause;
 import io.agentsync.model.Severity;
+import io.agentsync.model.text.Programs;
 import io.agentsync.model.text.Scope;
 import java.time.Instant;
 import java.util.Optional;
@@ -49,5 +50,13 @@ public record HealthProblem(
   /** Returns when the wait failed, if it has. */
   public Optional<Instant> failedAt() {
     return cause.filter(Cause::over).flatMap(Cause::since);
+  }
+
+  /** Returns what is unhealthy, for people, such as {@code agent writer (job 7)}. */
+  public String subject() {
+    if (kind == Kind.AGENT && Programs.standsForProgram(id)) {
+      return "the program of job " + scope.run().orElse("-");
+    }
+    return (kind == Kind.AGENT ? "agent " : "sync point ") + name();
   }
 }

@@ -7,6 +7,7 @@ import io.agentsync.model.SyncStatus;
 import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -18,6 +19,7 @@ import java.util.TreeSet;
  * @param ended the time of its last event; empty while it is running
  * @param at the wait that it is at, or that has decided its outcome
  * @param why what it is waiting for, or why it was not good
+ * @param shownWhy the same with the {@link ShownNames}, for people
  */
 public record JobSummary(
     Scope scope,
@@ -26,7 +28,19 @@ public record JobSummary(
     Instant started,
     Optional<Instant> ended,
     Optional<SyncStatus> at,
-    Optional<Why> why) {
+    Optional<Why> why,
+    Optional<Why> shownWhy) {
+
+  public JobSummary(
+      Scope scope,
+      JobOutcome outcome,
+      boolean cleanedUp,
+      Instant started,
+      Optional<Instant> ended,
+      Optional<SyncStatus> at,
+      Optional<Why> why) {
+    this(scope, outcome, cleanedUp, started, ended, at, why, why);
+  }
 
   /**
    * The most important thing to know about a job.
@@ -55,6 +69,12 @@ public record JobSummary(
       }
       return new Why(
           severity, message, agents, "", SameReason.ofError(rest, scope) + keys(agents, scope));
+    }
+
+    public Why shownAs(ShownNames names) {
+      Set<String> shown = new LinkedHashSet<>();
+      agents.forEach(it -> shown.add(names.name(it)));
+      return new Why(severity, names.inText(message), shown, error, key);
     }
 
     public Why withError(String text) {

@@ -37,4 +37,14 @@ public record Survey(
     List<SyncStatus> statuses = points.stream().map(WaitStatus::status).toList();
     return new StoreSurvey(run, statuses, Blocker.among(causes()), problems, causes());
   }
+
+  /** Returns this survey with one problem for each event. */
+  public Survey forPeople() {
+    return new Survey(
+        run,
+        points,
+        Explanation.forPeople(explanations, points),
+        problems,
+        new DeadPrograms(points).inAgents(agents));
+  }
 }

@@ -72,4 +72,17 @@ public record WaitDiagnosis(
     return new WaitDiagnosis(
         point, participants, others, findings, unexplained, problems, missed, errorDetails);
   }
+
+  /** Returns this diagnosis with one problem for each event. */
+  public WaitDiagnosis forPeople() {
+    return new WaitDiagnosis(
+        point,
+        participants,
+        Explanation.forPeople(explanations, List.of(point)),
+        findings,
+        ManyWorkers.besidesCauses(this),
+        problems,
+        missed,
+        errorDetails);
+  }
 }

@@ -6,6 +6,7 @@ import io.agentsync.model.StoreTimeline;
 import io.agentsync.model.SyncStatistics;
 import io.agentsync.model.report.WaitStatus.Standing;
 import io.agentsync.model.text.Scope;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -40,8 +41,23 @@ public record WaitHistory(
    * A failed generation.
    *
    * @param charged the agents of its cause, and those that failed there for other reasons
+   * @param keptOpen for a gather, see {@link StageRun#keptOpen}
    */
-  public record Failed(FailedGeneration generation, Scope scope, Set<String> charged) {}
+  public record Failed(
+      FailedGeneration generation,
+      Scope scope,
+      Set<String> charged,
+      Map<String, Duration> keptOpen) {
+
+    public Duration equalShare() {
+      return generation.cost().dividedBy(charged.size());
+    }
+
+    /** Returns the time that an agent has cost. A worker that fails early costs none. */
+    public Duration costOf(String agent) {
+      return keptOpen.isEmpty() ? equalShare() : keptOpen.getOrDefault(agent, Duration.ZERO);
+    }
+  }
 
   /** A generation on the timeline. */
   public record Timed(GenerationTimes times, Scope scope, Standing standing, boolean partial) {}

@@ -15,6 +15,8 @@ import java.util.Set;
  * @param gather what only a gather has; empty for a barrier
  * @param awaitedRetries the failed workers that still have time to start again
  * @param awaitsRerun whether it has been reopened, and no worker or lead has come since
+ * @param stage present for a step or a fan-out
+ * @param death present if the program has died at this stage; see {@link DeadPrograms}
  */
 public record WaitStatus(
     SyncStatus status,
@@ -22,7 +24,14 @@ public record WaitStatus(
     Scope scope,
     Standing standing,
     Set<String> awaitedRetries,
-    boolean awaitsRerun) {
+    boolean awaitsRerun,
+    Optional<FanOutStage> stage,
+    Optional<Explanation> death) {
+
+  public WaitStatus withDeath(Explanation event) {
+    return new WaitStatus(
+        status, gather, scope, standing, awaitedRetries, awaitsRerun, stage, Optional.of(event));
+  }
 
   public WaitStatus(
       SyncStatus status,
@@ -30,7 +39,8 @@ public record WaitStatus(
       Scope scope,
       Standing standing,
       Set<String> awaitedRetries) {
-    this(status, gather, scope, standing, awaitedRetries, false);
+    this(
+        status, gather, scope, standing, awaitedRetries, false, Optional.empty(), Optional.empty());
   }
 
   /** Says whether anyone still needs the agents that are missing. */
@@ -57,7 +67,8 @@ public record WaitStatus(
 
   /** Returns the same wait from another read. */
   public WaitStatus with(SyncStatus otherStatus, Optional<GatherStatus> otherGather) {
-    return new WaitStatus(otherStatus, otherGather, scope, standing, awaitedRetries, awaitsRerun);
+    return new WaitStatus(
+        otherStatus, otherGather, scope, standing, awaitedRetries, awaitsRerun, stage, death);
   }
 
   /** Returns the number of the generation whose outcome counts for the job (G-15). */

@@ -26,4 +26,10 @@ public final class FanOutNames {
   public static String ofLead(String gatherId) {
     return gatherId + "-lead";
   }
+
+  /** Returns whether an agent has the name of a fan-out's lead, which a long ID makes a digest. */
+  public static boolean isLead(String gatherId, String agent) {
+    return agent.equals(ofLead(gatherId))
+        || (withoutDigest(agent).equals("lead") && hasDigest(agent));
+  }
 }

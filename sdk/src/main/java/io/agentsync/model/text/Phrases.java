@@ -157,8 +157,17 @@ public final class Phrases {
     Set<String> names = new TreeSet<>(one);
     names.addAll(other);
     names.removeIf(name -> one.contains(name) && other.contains(name));
-    return names.isEmpty() || Math.min(one.size(), other.size()) <= FEW
+    return names.isEmpty()
+            || Math.min(one.size(), other.size()) == 0
+            || Math.max(one.size(), other.size()) <= FEW
         ? ""
-        : "; the lists differ in " + some(names);
+        : "the lists differ in " + some(names) + ": ";
+  }
+
+  /** Lists a few names, or the first of many with the number of the others. */
+  public static String few(Collection<String> names) {
+    return names.size() <= FEW
+        ? list(names)
+        : some(names.stream().limit(2).toList(), names.size() - 2L);
   }
 }

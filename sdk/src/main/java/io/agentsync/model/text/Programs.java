@@ -17,6 +17,9 @@ public final class Programs {
   /** Lists the enclosing calls of {@code resume}, the outermost first, as {@code JOB=MILLIS}. */
   public static final String VARIABLE = "AGENT_SYNC_RESUMED";
 
+  /** Precedes the ID of its gather in the name of the agent that stands for a batch. */
+  public static final String BATCH = "fanout:";
+
   private Programs() {}
 
   /** Returns the agent for a call inside other calls, which would otherwise wait for them. */
@@ -29,9 +32,14 @@ public final class Programs {
     return agent.startsWith(AGENT + "-");
   }
 
+  /** Returns whether an agent stands for a program under {@code resume}, or for a batch. */
+  public static boolean standsForProgram(String agent) {
+    return agent.equals(AGENT) || isNested(agent) || agent.startsWith(BATCH);
+  }
+
   /** Returns what a sentence about a job calls one of its agents. */
   public static String inWords(String agent) {
-    return agent.equals(AGENT) || isNested(agent) ? "its program" : agent;
+    return standsForProgram(agent) ? "its program" : agent;
   }
 
   /** Tells a child process that it runs under {@code resume}, since a time on the store's clock. */

@@ -27,6 +27,11 @@ public record Scope(Optional<String> run, boolean isJob) {
     return isJob ? run : Optional.empty();
   }
 
+  /** Returns the ID of what has to be a job. */
+  public String requireJob() {
+    return job().orElseThrow();
+  }
+
   /** Returns "job" or "run". */
   public String noun() {
     return isJob ? "job" : "run";

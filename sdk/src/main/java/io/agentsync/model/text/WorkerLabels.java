@@ -10,7 +10,8 @@ import java.util.TreeSet;
 
 /**
  * Decides what people call the workers that the library has named, and which workers they mean. A
- * worker is called after its input: by its display name, or else by its label.
+ * worker is called after its input: by its display name, or else by its label. A step goes by its
+ * own ID.
  */
 public final class WorkerLabels {
 
@@ -23,8 +24,12 @@ public final class WorkerLabels {
    * Labels the workers of a fan-out. Where two would look alike, each gets as much of its digest as
    * tells them apart.
    */
-  public WorkerLabels(Collection<String> workers, Map<String, String> displayNames) {
+  public WorkerLabels(String stage, Collection<String> workers, Map<String, String> displayNames) {
     this.displayNames = displayNames;
+    if (workers.size() == 1) {
+      workers.forEach(it -> shown.put(it, displayNames.getOrDefault(it, stage)));
+      return;
+    }
     Map<String, List<String>> alike = new HashMap<>();
     for (String worker : new TreeSet<>(workers)) {
       alike.computeIfAbsent(plain(worker), any -> new ArrayList<>()).add(worker);
@@ -59,13 +64,10 @@ public final class WorkerLabels {
     return longest;
   }
 
-  /** Returns what each worker is called, by its stored name. */
-  public Map<String, String> all() {
-    return shown;
-  }
-
+  /** Returns what a worker is called. One that has had an earlier input gets no digest. */
   public String of(String worker) {
-    return shown.getOrDefault(worker, worker);
+    String known = shown.get(worker);
+    return known == null && !shown.isEmpty() ? plain(worker) : shown.getOrDefault(worker, worker);
   }
 
   /** Returns the workers that someone may mean. A name as it is stored or shown wins. */

@@ -78,7 +78,13 @@ class GatherRecordCodecTest {
         new Collect("o", 1, "lead", AT),
         new Collect("o", 2, "lead", AT),
         new Lose("o", 3, "w", Optional.empty(), "it died", AT),
-        new Start("o", "w", Optional.empty(), true, Optional.of("docs/a b.txt"), AT),
+        new Start(
+            "o",
+            "w",
+            Optional.empty(),
+            true,
+            new GatherRecord.Task(Optional.of("docs/a b.txt"), Optional.of("7k2m9x4qhd0c"), true),
+            AT),
         new Lead(
             "o",
             "lead",

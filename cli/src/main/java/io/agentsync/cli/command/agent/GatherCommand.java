@@ -174,7 +174,7 @@ public final class GatherCommand extends Subcommand<ExitCode> {
 
   /** Ctrl-C and a shutdown usually reach the workers too, whose failures may end the gather. */
   private String interruption() {
-    Advice again = Advice.runAgain(new Action.Resume(call.scope()));
+    Advice again = Advice.runAgain(Action.nextRun(call.scope(), call.resumedSince().isPresent()));
     return "interrupted; the gather %s keeps its results, but a worker that is stopped too counts as failed. %s"
         .formatted(
             id,

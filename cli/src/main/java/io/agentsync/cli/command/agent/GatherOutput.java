@@ -10,6 +10,7 @@ import io.agentsync.cli.render.GatherReport;
 import io.agentsync.cli.render.JobText;
 import io.agentsync.cli.render.ResultView;
 import io.agentsync.cli.text.ScopeOption;
+import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.text.ShellWord;
 import java.util.List;
 import java.util.Optional;
@@ -68,7 +69,7 @@ final class GatherOutput {
                 ? () -> call.answers().print(report.outcomeLine())
                 : () -> call.answers().print(report, false))
         .ifPresent(call.messages()::printError);
-    explain(call, report);
+    explain(call, report, ShownNames.STORED);
     if (report.success()) {
       return ExitCode.DONE;
     }
@@ -76,11 +77,11 @@ final class GatherOutput {
   }
 
   /** Prints the warnings, and what has gone wrong, to stderr. */
-  static void explain(Invocation call, GatherReport report) {
+  static void explain(Invocation call, GatherReport report, ShownNames names) {
     report
         .warnings()
         .forEach(warning -> call.messages().printTrouble(List.of("warning: " + warning)));
-    call.messages().printTrouble(report.trouble());
+    call.messages().printTrouble(report.trouble().stream().map(names::inText).toList());
   }
 
   /**

@@ -15,6 +15,9 @@ final class JsonSyntaxErrors {
           new Rule("Unexpected end-of-input", "it is incomplete"),
           new Rule("Duplicate Object property (\".*?\")", "duplicate key $1"),
           new Rule("(?:Unrecognized|Non-standard) token '(.*?)'", "unquoted text $1"),
+          new Rule(
+              "Unexpected character \\('`'",
+              "it is in a Markdown code fence, so remove the lines with ```"),
           new Rule("Unexpected character.*comment", "comments are not allowed"),
           new Rule("Unexpected character \\('{3}", "strings need double quotes"),
           new Rule("Unexpected character \\('}'.*double-quote", "trailing comma"),

@@ -13,6 +13,7 @@ import io.agentsync.cli.runner.UnreadInput;
 import io.agentsync.model.Gathered;
 import io.agentsync.model.Names;
 import io.agentsync.model.Timeouts;
+import io.agentsync.model.report.ShownNames;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -126,7 +127,8 @@ public final class StepCommand extends Subcommand<Integer> {
         return print(report, agents.worker(), attempt.run().isEmpty()).code();
       }
       if (!report.refused()) {
-        GatherOutput.explain(call, report);
+        GatherOutput.explain(
+            call, report, ShownNames.ofStages(synchronizer.admin().stage(id).stream().toList()));
         attempt.run().ifPresent(it -> it.explainShellSyntax(spec, command));
         return ExitCode.FINDINGS.code();
       }

@@ -19,6 +19,7 @@ import io.agentsync.model.Participant;
 import io.agentsync.model.Problem;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.Action;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.WaitKind;
 import java.time.Duration;
@@ -276,5 +277,10 @@ public record Facts(
     boolean never = registryIsComplete() && registered.isEmpty() && departed.isEmpty();
     return new Participant(
         id, arrived, Optional.ofNullable(arrivals.get(id)), registered, departed, never);
+  }
+
+  /** Returns how its job is run again. */
+  public Action nextRun() {
+    return Action.nextRun(scope, gather.filter(Gather::isInProgram).isPresent());
   }
 }

@@ -206,7 +206,7 @@ public record EndedAgentText(CauseText text) implements EndedAgent.Visitor<Wordi
   private String clue(EndedAgent reason) {
     return text.say("; thrown at %s", reason.clue().frame())
         + (reason.clue().stderr() == ErrorClue.Stderr.KEPT
-            ? "; diagnose shows the end of its standard error"
+            ? "; the end of its standard error is stored"
             : "");
   }
 
@@ -259,8 +259,7 @@ public record EndedAgentText(CauseText text) implements EndedAgent.Visitor<Wordi
     } else if (reason.clue().frame().isPresent()) {
       evidence = text.say("thrown at %s", reason.clue().frame());
     } else if (reason.clue().stderr() == ErrorClue.Stderr.KEPT) {
-      evidence =
-          "diagnose shows the end of %s standard error".formatted(text.agree("its", "their"));
+      evidence = "the end of %s standard error is stored".formatted(text.agree("its", "their"));
     } else {
       evidence =
           text.agree("it", "they") + (text.inGather() ? " delivered no result" : " did not arrive");

@@ -136,7 +136,8 @@ public final class GatherWarnings {
     List<String> running = new ArrayList<>();
     for (String worker : gather.status().point().missing()) {
       Optional.ofNullable(gather.evidence().get(worker))
-          .filter(any -> !gather.unstarted().contains(worker))
+          .filter(
+              any -> !gather.unstarted().contains(worker) && !gather.stopping().contains(worker))
           .map(StoredReasons::read)
           .filter(it -> it.reason() instanceof RunningAgent && it.agents().equals(Set.of(worker)))
           .flatMap(it -> it.reason().sign().process())

@@ -125,7 +125,7 @@ record ProgressText(CauseText text, Work work) {
   Advice advice(Advice moreTime) {
     if (work.error().isPresent() && work.activity().outlook() != Activity.Outlook.BLOCKED) {
       return Advice.manual(
-          "Check whether that error is holding up %s (diagnose shows the end of standard error)"
+          "Check whether that error is holding up %s (the end of standard error is stored)"
               .formatted(text.agents()));
     }
     String step = nextStep(moreTime.text());

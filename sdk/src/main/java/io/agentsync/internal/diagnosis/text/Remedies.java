@@ -53,7 +53,7 @@ public final class Remedies {
   /** Returns the ways to end a wait, the best first. */
   public List<Advice> of(CauseText cause, WaitRoot where) {
     if (hasDiedWithItsLead(cause.cause().reason(), where)) {
-      return List.of(Advice.runAgain(new Action.Resume(cause.scope())));
+      return List.of(Advice.runAgain(points.apply(where.syncId()).nextRun()));
     }
     List<Advice> remedies = new ArrayList<>(teamChanges(cause, where));
     if (remedies.isEmpty() && !cause.advice().text().isEmpty()) {

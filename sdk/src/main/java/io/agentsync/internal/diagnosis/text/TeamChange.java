@@ -7,6 +7,7 @@ import io.agentsync.model.report.Action;
 import io.agentsync.model.report.Advice;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.WaitKind;
+import java.util.Collections;
 
 /**
  * Builds the advice for agents that have to change their team or quorum. A generation keeps both
@@ -24,6 +25,11 @@ public record TeamChange(String syncId, long generation, Scope scope, boolean de
   /** Returns the advice for agents that the open generation has refused. */
   public Advice afterRefusal(CauseText cause, Refusal refusal) {
     String setting = EarlierWaitText.disputedSetting(refusal);
+    if (refusal instanceof TeamMismatch teams && areSeparate(teams)) {
+      return Advice.manual(
+          "These teams share no member, so give each its own sync point, such as %1$s-1 and %1$s-2."
+              .formatted(syncId));
+    }
     if (!(refusal instanceof TeamMismatch teams)
         || teams.team().cut()
         || teams.team().known().contains(cause.firstName())) {
@@ -43,6 +49,14 @@ public record TeamChange(String syncId, long generation, Scope scope, boolean de
     return abort(
         "%s%s To add %s to the team,".formatted(SAME.formatted(setting), typo, cause.agents()),
         setting);
+  }
+
+  /** A single name that the team does not know is more likely to be a typo. */
+  private static boolean areSeparate(TeamMismatch teams) {
+    return !teams.team().cut()
+        && !teams.expected().cut()
+        && teams.expected().known().size() > 1
+        && Collections.disjoint(teams.expected().known(), teams.team().known());
   }
 
   /** Returns the advice for an open generation that is waiting for a name that no agent uses. */

@@ -136,7 +136,15 @@ final class JobFactsReader {
   static WaitStatus afterCleanup(WaitStatus wait, BooleanSupplier archived) {
     return (wait.status().open() || wait.status().actor().equals(Optional.of(End.BY_CLEANUP)))
             && archived.getAsBoolean()
-        ? new WaitStatus(wait.status(), wait.gather(), wait.scope(), Standing.ABANDONED, Set.of())
+        ? new WaitStatus(
+            wait.status(),
+            wait.gather(),
+            wait.scope(),
+            Standing.ABANDONED,
+            Set.of(),
+            false,
+            wait.stage(),
+            Optional.empty())
         : wait;
   }
 

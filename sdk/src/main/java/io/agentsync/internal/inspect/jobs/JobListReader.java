@@ -188,7 +188,14 @@ public final class JobListReader {
                   it ->
                       each.cause().concerns(it.status())
                           && (each.cause().kind() != CauseKind.DAMAGED || it.status().open()))) {
-        notes.add(note(each));
+        Optional<Why> death =
+            waits.stream()
+                .filter(it -> it.status().open() && each.cause().concerns(it.status()))
+                .flatMap(it -> read.diagnoser().describe(it, audience).death().stream())
+                .findFirst()
+                .map(Why::of);
+        notes.add(
+            new Note(Optional.of(each.cause().syncId()), each.cause().over(), Why.of(each), death));
       }
     }
     for (Subject wait : waits) {
@@ -231,7 +238,8 @@ public final class JobListReader {
             job.started(),
             job.ended(),
             job.at(),
-            job.why()));
+            job.why(),
+            job.shownWhy()));
   }
 
   private void add(Job job, List<Note> notes, JobFactsReader reader) {

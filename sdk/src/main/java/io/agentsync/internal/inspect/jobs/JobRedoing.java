@@ -1,6 +1,7 @@
 package io.agentsync.internal.inspect.jobs;
 
 import io.agentsync.internal.naming.WorkerNames;
+import io.agentsync.internal.syncpoint.FanOutStages;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.ReopenOperation;
 import io.agentsync.internal.syncpoint.ReopenOperation.Redo;
@@ -54,11 +55,11 @@ public final class JobRedoing {
       current.addAll(found.allResults().keySet());
       current.addAll(found.redone());
     }
-    this.labels = new WorkerLabels(isFanOut() ? current : Set.of(), found.displayNames());
+    this.labels = new WorkerLabels(stage, isFanOut() ? current : Set.of(), found.displayNames());
   }
 
   private boolean isFanOut() {
-    return found.wasEverLedBy(WorkerNames.ofLead(stage));
+    return FanOutStages.isFanOut(stage, found);
   }
 
   /** Drops the results of the given workers, or without any, of the whole stage. */
@@ -97,9 +98,6 @@ public final class JobRedoing {
   private List<String> matching(String typed) {
     if (current.contains(typed) || found.hasResultOf(typed)) {
       return List.of(typed);
-    }
-    if (isFanOut() && current.size() == 1 && typed.equals(stage)) {
-      return List.copyOf(current);
     }
     List<String> fitting = labels.matching(typed);
     String label = WorkerNames.label(stage, typed);

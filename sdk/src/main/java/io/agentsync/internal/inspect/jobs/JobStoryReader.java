@@ -9,6 +9,7 @@ import io.agentsync.internal.inspect.JobIndex;
 import io.agentsync.internal.inspect.jobs.JobAgentReader.Read;
 import io.agentsync.internal.inspect.jobs.JobFactsReader.Job;
 import io.agentsync.internal.judge.JobVerdict;
+import io.agentsync.internal.naming.WorkerNames;
 import io.agentsync.internal.registry.ActivityRecord.Sampled;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.journal.JournalName;
@@ -18,11 +19,13 @@ import io.agentsync.model.StoreException;
 import io.agentsync.model.StoreUnreachableException;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.report.Cancellation;
+import io.agentsync.model.report.FanOutStage;
 import io.agentsync.model.report.JobOutcome;
 import io.agentsync.model.report.JobStory;
 import io.agentsync.model.report.JobStory.Member;
 import io.agentsync.model.report.JobStory.Wait;
 import io.agentsync.model.report.JobStory.Work;
+import io.agentsync.model.text.Programs;
 import io.agentsync.model.text.Scope;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -150,6 +153,12 @@ public final class JobStoryReader {
     Map<String, AgentLane> lanes = new HashMap<>();
     for (Wait wait : waits) {
       wait.stays().forEach(it -> lanes.computeIfAbsent(it.agent(), AgentLane::new).add(wait, it));
+      // The program waits through the lead that the library has made for the stage.
+      if (wait.point().stage().filter(FanOutStage::inProgram).isPresent()) {
+        for (String program : List.of(Programs.AGENT, WorkerNames.ofBatch(wait.id()))) {
+          wait.stays().forEach(it -> lanes.computeIfAbsent(program, AgentLane::new).add(wait, it));
+        }
+      }
     }
     Map<String, List<Work>> work =
         waits.stream()

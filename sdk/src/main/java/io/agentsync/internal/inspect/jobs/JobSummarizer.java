@@ -16,6 +16,7 @@ import io.agentsync.model.report.Cancellation;
 import io.agentsync.model.report.JobOutcome;
 import io.agentsync.model.report.JobSummary;
 import io.agentsync.model.report.JobSummary.Why;
+import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.report.WaitStatus.Standing;
 import io.agentsync.model.text.Phrases;
@@ -38,8 +39,16 @@ import java.util.stream.Stream;
 record JobSummarizer(
     Job job, boolean cleanedUp, Optional<Cancellation> cancellation, List<Note> notes) {
 
-  /** A cause or a finding, with the wait that it concerns. */
-  record Note(Optional<String> syncId, boolean over, Why why) {}
+  /**
+   * A cause or a finding, with the wait that it concerns.
+   *
+   * @param death what people are told instead if the program has died at that wait
+   */
+  record Note(Optional<String> syncId, boolean over, Why why, Optional<Why> death) {
+    Note(Optional<String> syncId, boolean over, Why why) {
+      this(syncId, over, why, Optional.empty());
+    }
+  }
 
   /** Returns the summary; empty if nothing has happened in the job. */
   Optional<JobSummary> summary() {
@@ -94,7 +103,12 @@ record JobSummarizer(
                 .map(WaitStatus::status)
                 .filter(it -> syncId.equals(Optional.of(it.syncId())))
                 .findFirst(),
-            note.map(Note::why)));
+            note.map(Note::why),
+            note.map(this::shown)));
+  }
+
+  private Why shown(Note note) {
+    return note.death().orElse(note.why()).shownAs(ShownNames.of(waits().toList()));
   }
 
   private Optional<Note> error() {

@@ -13,6 +13,7 @@ import io.agentsync.internal.evidence.WaitExplainer.Wait;
 import io.agentsync.internal.evidence.WorkerEvidence;
 import io.agentsync.internal.session.context.SessionContext;
 import io.agentsync.internal.syncpoint.End;
+import io.agentsync.internal.syncpoint.FanOutStages;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.JoinRequest;
@@ -31,6 +32,7 @@ import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.report.Audience;
 import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.time.Instant;
@@ -124,6 +126,7 @@ public final class WaitCauses {
   private final GatherPace pace = new GatherPace();
   private boolean replayLogged;
   private volatile @Nullable Answer newest;
+  private volatile ShownNames names = ShownNames.STORED;
 
   WaitCauses(
       SessionContext context,
@@ -170,6 +173,9 @@ public final class WaitCauses {
     if (due && news.isDone() && !isOnlyQueued(open) && pace.allows(open)) {
       ToldCauses logged = log == null ? new ToldCauses(point, this::log) : log;
       log = logged;
+      names =
+          ShownNames.ofStages(
+              open.asGather().flatMap(it -> FanOutStages.of(point.id(), it)).stream().toList());
       Wait wait = Wait.of(point, open);
       Answer last = newest;
       Set<String> told = last != null && last.about().equals(wait) ? last.keys() : Set.of();
@@ -199,7 +205,7 @@ public final class WaitCauses {
     LOG.warn(
         "This process is still waiting at {}: {}",
         SyncSpaces.scopeOf(point.space()).inLog(point.id()),
-        String.join(" ", cause.summary()));
+        names.inText(String.join(" ", cause.summary())));
   }
 
   private void tell(Answer answer, ToldCauses logged, boolean gather) {

@@ -1,0 +1,130 @@
+package io.agentsync.internal.evidence;
+
+import io.agentsync.internal.registry.ActivityRecord.Sampled;
+import io.agentsync.internal.syncpoint.Gather;
+import io.agentsync.model.AgentInfo;
+import io.agentsync.model.Cause;
+import io.agentsync.model.CauseKind;
+import io.agentsync.model.ProcessEvidence;
+import io.agentsync.model.Severity;
+import io.agentsync.model.ThreadEvidence;
+import io.agentsync.model.report.Action;
+import io.agentsync.model.report.Advice;
+import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.FanOutStage;
+import io.agentsync.model.report.WaitStatus;
+import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.WorkerLabels;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** Words the death of a process at a step or a fan-out as one event. */
+record ProgramDeath(WaitStatus point, AgentFacts agents) {
+
+  private static final int MOST_NAMED = 3;
+
+  /** Returns nothing unless the stage is open, and all of its leads have died. */
+  Optional<Explanation> explain(Gather gather) {
+    FanOutStage stage = point.stage().orElse(null);
+    if (stage == null
+        || !gather.open()
+        || point.calledOff()
+        || gather.waiting().isEmpty()
+        || !agents.died(gather).containsAll(gather.waiting())) {
+      return Optional.empty();
+    }
+    Set<String> running = new TreeSet<>(gather.missing());
+    running.removeAll(stage.queued());
+    Optional<AgentInfo> process =
+        Stream.concat(Stream.of(stage.lead()), running.stream().limit(1))
+            .flatMap(it -> agents.agent(it).stream())
+            .findFirst();
+    Instant lastSeen =
+        Stream.concat(
+                process.map(AgentInfo::lastSeen).stream(), Stream.of(gather.changedAt().wall()))
+            .max(Comparator.naturalOrder())
+            .orElseThrow();
+    Set<String> dead = new TreeSet<>(gather.missing());
+    dead.addAll(gather.waiting());
+    Cause cause =
+        new Cause(
+            CauseKind.DIED_WAITING,
+            Severity.ERROR,
+            point.scope().run(),
+            dead,
+            Set.of(),
+            Set.of(stage.id()),
+            stage.id(),
+            Optional.of(lastSeen),
+            false,
+            "its program died during "
+                + stage.id()
+                + process.flatMap(AgentInfo::process).map(" (%s)"::formatted).orElse(""),
+            progress(stage, gather, running),
+            List.of(),
+            List.of());
+    return Optional.of(
+        Explanation.of(
+            cause, point.scope(), List.of(advice(stage, gather)), "program " + cause.message()));
+  }
+
+  private String progress(FanOutStage stage, Gather gather, Set<String> running) {
+    int all = stage.workers().size();
+    String stored =
+        all == 1
+            ? "It has no result."
+            : "%d of %d results are stored.".formatted(gather.succeeded().size(), all);
+    if (running.isEmpty()) {
+      return stored;
+    }
+    WorkerLabels labels = stage.labels();
+    for (String worker : running.stream().limit(MOST_NAMED).toList()) {
+      String doing = agents.sample(worker).flatMap(ProgramDeath::doing).orElse(null);
+      if (doing != null) {
+        return "%s %s was %s.".formatted(stored, labels.of(worker), doing);
+      }
+    }
+    return "%s %s %s running."
+        .formatted(
+            stored,
+            Phrases.some(running.stream().map(labels::of).toList()),
+            running.size() == 1 ? "was" : "were");
+  }
+
+  private static Optional<String> doing(Sampled last) {
+    ThreadEvidence thread = last.sample().thread().orElse(null);
+    if (thread == null) {
+      return last.sample()
+          .processes()
+          .map(ProcessEvidence::describe)
+          .map("running (last sample: %s)"::formatted);
+    }
+    String call = thread.call().map(it -> it + ", called from ").orElse("");
+    return thread
+        .caller()
+        .map(
+            caller ->
+                (thread.state().isProgress() ? "working in " : "waiting in ") + call + caller);
+  }
+
+  private Advice advice(FanOutStage stage, Gather gather) {
+    if (!stage.inProgram()) {
+      return Advice.runAgain(new Action.Resume(point.scope()));
+    }
+    WorkerLabels labels = stage.labels();
+    List<String> left =
+        stage.workers().stream().filter(it -> !gather.hasResultOf(it)).map(labels::of).toList();
+    return new Advice(
+        "Run the program again with the same job ID. It repeats only %s."
+            .formatted(
+                left.size() > MOST_NAMED
+                    ? "the %d workers without a result".formatted(left.size())
+                    : Phrases.and(left)),
+        new Action.RunProgram());
+  }
+}

@@ -1,0 +1,12 @@
+package io.agentsync.model.report;
+
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What the waits of some jobs and runs say about their agents.
+ *
+ * @param waiting the sync point at which each blocked agent is waiting
+ * @param gathers the gathers of the jobs
+ */
+public record Whereabouts(Map<ScopedName, String> waiting, List<WaitStatus> gathers) {}
