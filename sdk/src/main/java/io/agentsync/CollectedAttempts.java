@@ -62,7 +62,7 @@ final class CollectedAttempts {
                   .formatted(gatherId);
       throw new InvalidRequestException(
           "This lead has already collected \"%1$s\" in job %2$s, and would get the same results again. For another round, put the round into the ID, as in \"%1$s-2\".%3$s"
-              .formatted(gatherId, synchronizer.run().orElseThrow(), retry));
+              .formatted(gatherId, synchronizer.scope().id(), retry));
     }
   }
 

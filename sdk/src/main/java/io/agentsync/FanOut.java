@@ -458,7 +458,7 @@ public final class FanOut<I extends @Nullable Object, T> {
   }
 
   private void log(StageRerun rerun) {
-    String id = job.view.run().orElseThrow();
+    String id = job.view.scope().id();
     String unmatched = step ? null : rerun.withoutMatch().orElse(null);
     if (unmatched == null) {
       LOG.info("{} (job {})", rerun.line(), id);

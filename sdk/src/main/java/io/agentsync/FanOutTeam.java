@@ -162,7 +162,7 @@ final class FanOutTeam implements Need {
     try {
       leases = synchronizer.registry().leaseAll(profiles);
     } catch (AgentConflictException e) {
-      throw e.ofFanOut(gatherId, synchronizer.run().orElseThrow());
+      throw e.ofFanOut(gatherId, synchronizer.scope().id());
     }
     AgentLease.updateAll(
         leases.stream().skip(1L + threads).toList(), AgentStatus.INACTIVE, "queued");

@@ -296,7 +296,7 @@ public final class Gathering<T> {
           && !next.command().isEmpty()) {
         advice.add(
             "In Java, open the same job with sync.job(\"%s\"), and use %s."
-                .formatted(job.job().orElseThrow(), Audience.method(next)));
+                .formatted(job.id(), Audience.method(next)));
       }
     }
     advice.add(gathers.synchronizer.admin().adviceOn(name.id()).strip());

@@ -131,7 +131,7 @@ final class JobFanOuts {
     if (closed.get()) {
       throw new AgentSyncException(
           "This SyncJob has been closed. To continue the job, open it again with job(\"%s\")."
-              .formatted(view.run().orElseThrow()));
+              .formatted(view.scope().id()));
     }
   }
 

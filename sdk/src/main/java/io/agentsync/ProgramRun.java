@@ -103,7 +103,7 @@ final class ProgramRun {
       // The caller has its result, and must not lose it over the reports.
       LOG.warn(
           "Job {} has finished, but its earlier failures still count until it is run again: {}",
-          job.job().orElseThrow(),
+          job.id(),
           e.getMessage());
     }
   }

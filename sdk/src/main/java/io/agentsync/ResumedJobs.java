@@ -11,7 +11,7 @@ final class ResumedJobs {
 
   private record Job(String store, String id) {
     static Job of(AgentSynchronizer view) {
-      return new Job(view.location(), view.run().orElseThrow());
+      return new Job(view.location(), view.scope().id());
     }
   }
 

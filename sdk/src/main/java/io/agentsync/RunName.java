@@ -40,7 +40,7 @@ public final class RunName {
   @SuppressWarnings("exports")
   public static Scope scope(Scope given, Map<String, String> environment) {
     if (given.isJob()) {
-      return Scope.ofJob(Names.require("job ID", given.run().orElseThrow()));
+      return Scope.ofJob(Names.require("job ID", given.id()));
     }
     String job = environment.getOrDefault(JOB_VARIABLE, "");
     return given.run().isPresent() || job.isBlank()

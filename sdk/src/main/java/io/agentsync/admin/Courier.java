@@ -181,7 +181,7 @@ public final class Courier {
   /** Returns whether the gather is over, and a cleanup has taken its job off the current ones. */
   public boolean isInPastJob() {
     return scope.isJob()
-        && !JobJournals.isCurrent(StoreView.of(route.store()), scope.job().orElseThrow())
+        && !JobJournals.isCurrent(StoreView.of(route.store()), scope.id())
         && SyncSpaces.isUsed(route.store(), route.gather())
         && route.status().filter(SyncStatus::open).isEmpty();
   }
@@ -476,7 +476,7 @@ public final class Courier {
       // The job has expired, and nothing was stored.
       return;
     }
-    String job = scope.job().orElseThrow();
+    String job = scope.id();
     try {
       session.jobs().enter(job);
     } catch (StoreException e) {

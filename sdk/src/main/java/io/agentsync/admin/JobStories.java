@@ -49,7 +49,7 @@ public final class JobStories {
     }
     for (Scope kind : kinds) {
       List<Scope> found =
-          names.all(kind.isJob()).stream().filter(it -> name(it).startsWith(name(typed))).toList();
+          names.all(kind.isJob()).stream().filter(it -> it.id().startsWith(typed.id())).toList();
       if (!found.isEmpty()) {
         return found.size() > 1 || exists(found.get(0)) ? found : List.of();
       }
@@ -60,14 +60,7 @@ public final class JobStories {
   /** Returns likely corrections for a mistyped name. */
   public List<String> similarTo(Scope typed) {
     return NearNames.of(
-        name(typed),
-        names.all(typed.isJob()).stream()
-            .filter(it -> !it.equals(typed))
-            .map(JobStories::name)
-            .toList());
-  }
-
-  private static String name(Scope scope) {
-    return scope.run().orElseThrow();
+        typed.id(),
+        names.all(typed.isJob()).stream().filter(it -> !it.equals(typed)).map(Scope::id).toList());
   }
 }

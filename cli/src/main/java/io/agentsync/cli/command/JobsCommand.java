@@ -98,9 +98,7 @@ final class JobsCommand extends Subcommand<ExitCode> {
                             .orElse("")));
       } else if (named && !call.hasJobOption()) {
         call.messages()
-            .printNote(
-                "Showing only %s %s."
-                    .formatted(call.scope().noun(), call.scope().run().orElseThrow()));
+            .printNote("Showing only %s %s.".formatted(call.scope().noun(), call.scope().id()));
       }
       suggestNext(list);
       return call.messages().printProblems(list.problems());

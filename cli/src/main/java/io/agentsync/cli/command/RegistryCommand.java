@@ -163,7 +163,7 @@ final class RegistryCommand extends Subcommand<ExitCode> {
                     selection.isProgram(it)
                         && HealthCheck.isUnhealthy(it)
                         && it.info().liveness() == Liveness.DEAD)
-            .map(it -> it.scope().requireJob())
+            .map(it -> it.scope().id())
             .toList();
     if (!jobs.isEmpty()) {
       call.messages()

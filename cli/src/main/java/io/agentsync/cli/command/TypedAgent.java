@@ -24,7 +24,7 @@ record TypedAgent(JobStory story, String typed) {
     if (found.size() == 1 && (forPeople || found.get(0).name().equals(typed))) {
       return found.get(0);
     }
-    String job = story.scope().noun() + " " + story.scope().run().orElseThrow();
+    String job = story.scope().noun() + " " + story.scope().id();
     if (found.isEmpty()) {
       List<String> all =
           story.agents().stream().map(it -> words.name(it.name())).distinct().toList();

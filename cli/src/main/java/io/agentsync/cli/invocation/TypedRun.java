@@ -71,6 +71,6 @@ record TypedRun(Invocation call, AgentSynchronizer synchronizer, Scope typed) {
   }
 
   private static String name(Scope scope) {
-    return scope.run().orElseThrow();
+    return scope.id();
   }
 }

@@ -73,7 +73,7 @@ record UnknownSyncPoint(Invocation call, AgentSynchronizer synchronizer, String 
     long jobs = named.stream().filter(Scope::isJob).count();
     String where =
         named.size() == 1
-            ? named.get(0).noun() + " " + named.get(0).run().orElseThrow()
+            ? named.get(0).noun() + " " + named.get(0).id()
             : Phrases.counts(jobs, "job", named.size() - jobs, "run");
     return "; it exists in %s, so use%s".formatted(where, options);
   }

@@ -66,7 +66,7 @@ record FailedAgentLines(String store, List<AgentTrouble> agents) {
                         .formatted(
                             SyncPointMark.ERROR.symbol(style),
                             agent.worksIn().noun(),
-                            agent.worksIn().run().orElseThrow(),
+                            agent.worksIn().id(),
                             event,
                             agent.endedAt().map(it -> ", " + TimeText.ago(it, now)).orElse("")))));
     Stream.concat(program ? Stream.empty() : Stream.of(agent.message()), agent.errorLine().stream())
@@ -83,11 +83,7 @@ record FailedAgentLines(String store, List<AgentTrouble> agents) {
         .map(
             it ->
                 ModelFields.plain(
-                    it.worksIn(),
-                    "failed-agent",
-                    it.id(),
-                    it.worksIn().run().orElseThrow(),
-                    it.message()))
+                    it.worksIn(), "failed-agent", it.id(), it.worksIn().id(), it.message()))
         .toList();
   }
 

@@ -54,7 +54,7 @@ public record StoryWords(JobStory story, ShownNames names) {
   }
 
   public String title() {
-    return (story.scope().isJob() ? "Job " : "Run ") + story.scope().run().orElseThrow();
+    return (story.scope().isJob() ? "Job " : "Run ") + story.scope().id();
   }
 
   public String verdict() {

@@ -41,7 +41,7 @@ public record HealthRow(Kind kind, String id, Scope scope, String reason, boolea
   }
 
   String shownId() {
-    return program ? scope.requireJob() : id;
+    return program ? scope.id() : id;
   }
 
   String shownReason() {

@@ -36,8 +36,7 @@ public record CanceledJob(Cancellation by) {
         && end.cause().isPresent()
         && StoredReasons.read(end.cause().get()).reason() instanceof Canceled it) {
       return Optional.of(
-          new CanceledJob(
-              new Cancellation(scope.job().orElseThrow(), it.actor(), it.note(), end.due())));
+          new CanceledJob(new Cancellation(scope.id(), it.actor(), it.note(), end.due())));
     }
     return Optional.empty();
   }

@@ -161,7 +161,7 @@ public final class JobIndex {
   /** Returns a view for reading the jobs that have been included and are not settled. */
   public StoreView view() {
     if (covered.isJob()) {
-      return store.focusedOn(Set.of(covered.job().orElseThrow()));
+      return store.focusedOn(Set.of(covered.id()));
     }
     Set<String> rest = new HashSet<>(included);
     rest.removeIf(id -> settled(Scope.ofJob(id)).isPresent());

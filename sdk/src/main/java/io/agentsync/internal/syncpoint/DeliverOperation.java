@@ -129,7 +129,7 @@ public record DeliverOperation(
       // With LATE, the worker would skip its work as if a lead had an outcome to report (JOB-6).
       throw new InvalidRequestException(
           "%s was not started, because its gather in job %s has been used and cleaned up. The results are deleted, but the ID cannot be used again yet. Use a new job ID."
-              .formatted(worker, scope.job().orElseThrow()));
+              .formatted(worker, scope.id()));
     }
     if (gather.isEmpty() && content.filter(Content::isByReference).isPresent()) {
       // The job has expired since the result was written, so a cleanup may delete that (G-17).

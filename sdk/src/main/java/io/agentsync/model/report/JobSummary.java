@@ -90,7 +90,7 @@ public record JobSummary(
   }
 
   public String id() {
-    return scope.run().orElseThrow();
+    return scope.id();
   }
 
   /** Returns how urgently the job needs attention now. A job that has ended needs none. */

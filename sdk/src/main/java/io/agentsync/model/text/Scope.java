@@ -27,9 +27,9 @@ public record Scope(Optional<String> run, boolean isJob) {
     return isJob ? run : Optional.empty();
   }
 
-  /** Returns the ID of what has to be a job. */
-  public String requireJob() {
-    return job().orElseThrow();
+  /** Returns the ID of the job or the name of the run, for a scope that has to be one of these. */
+  public String id() {
+    return run.orElseThrow();
   }
 
   /** Returns "job" or "run". */
@@ -39,7 +39,7 @@ public record Scope(Optional<String> run, boolean isJob) {
 
   /** Returns the name of a wait for a log that concurrent jobs share, as in {@code g in job 7}. */
   public String inLog(String wait) {
-    return isJob ? wait + " in job " + run.orElseThrow() : wait;
+    return isJob ? wait + " in job " + id() : wait;
   }
 
   /**

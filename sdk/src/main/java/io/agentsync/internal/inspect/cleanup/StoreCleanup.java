@@ -248,7 +248,7 @@ public final class StoreCleanup {
     log.attempt(this::cleanJobs);
     if (options.staleAgents().isPresent()
         && log.removed.isEmpty()
-        && JobJournals.isCurrent(current, scope.job().orElseThrow())) {
+        && JobJournals.isCurrent(current, scope.id())) {
       agents().clean();
     }
   }

@@ -19,7 +19,7 @@ public final class RunNames {
   /** Returns whether a job is known, or a run has a wait. This costs the same in any store. */
   public boolean exists(Scope scope) {
     if (scope.isJob()) {
-      return JobJournals.isKnown(store, scope.run().orElseThrow());
+      return JobJournals.isKnown(store, scope.id());
     }
     return !store.list(SyncSpaces.syncPoints(scope)).isEmpty() || hasArchivedWaits(scope);
   }

@@ -70,9 +70,7 @@ record UsualTime(
     if (all.size() <= MOST_CANDIDATES) {
       all = new RunNames(store).all(scope.isJob());
     }
-    int found =
-        Collections.binarySearch(
-            all, scope, Comparator.comparing((Scope it) -> it.run().orElseThrow()));
+    int found = Collections.binarySearch(all, scope, Comparator.comparing(Scope::id));
     int middle = found < 0 ? -found - 1 : found;
     // Of agents that many runs share, only a part of the history has been read.
     Stream<Scope> sameAgents =
