@@ -7,7 +7,7 @@ import io.agentsync.internal.inspect.SettledJob;
 import io.agentsync.internal.inspect.StoreInspector;
 import io.agentsync.internal.inspect.health.LaterSuccesses;
 import io.agentsync.internal.inspect.health.StoreSurveyor;
-import io.agentsync.internal.inspect.jobs.JobListReader;
+import io.agentsync.internal.inspect.jobs.JobSummaryReader;
 import io.agentsync.internal.view.JobCopy;
 import io.agentsync.internal.view.JobCopy.BeyondTheJob;
 import io.agentsync.model.Moment;
@@ -64,7 +64,7 @@ record JobSettler(TimeSource time, Audience audience) implements JobCache.Settle
         || found.waits().stream().anyMatch(it -> it.status().open())) {
       return Optional.empty();
     }
-    JobList list = new JobListReader(job, at, reader()).read(Instant.MIN);
+    JobList list = new JobSummaryReader(job, at, reader()).read(Instant.MIN);
     Optional<JobSummary> summary = list.jobs().stream().findFirst();
     Optional<List<CountedWait>> counts = inspector.statistics(job).countsOfSettledJob();
     if (counts.isEmpty()

@@ -556,19 +556,14 @@ public final class StoreAdmin {
     return space.journal(Names.require("sync point ID", syncId));
   }
 
-  /** Lists jobs and runs, for the tool. */
-  public JobLists jobs() {
+  /** Lists and finds jobs and runs, and reads their stories, for the tool. */
+  public JobReports jobs() {
     return jobs(reports);
   }
 
   /** Does the same in the pass of some other reports. */
-  public JobLists jobs(Reports pass) {
-    return new JobLists(pass::index, time, audience);
-  }
-
-  /** Finds jobs and runs, and reads their stories, for the tool. */
-  public JobStories stories() {
-    return new JobStories(combined, time);
+  public JobReports jobs(Reports pass) {
+    return new JobReports(combined, pass::index, time, audience);
   }
 
   /**

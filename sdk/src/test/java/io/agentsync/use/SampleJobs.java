@@ -180,7 +180,7 @@ final class SampleJobs {
             "%s: %s, cleaned up %s, from %s to %s"
                 .formatted(
                     job.id(), job.outcome().name(), job.cleanedUp(), job.started(), job.ended()));
-        describe(sync.admin().stories().read(Scope.ofJob(job.id())), facts);
+        describe(sync.admin().jobs().read(Scope.ofJob(job.id())), facts);
       }
     }
     facts.add("problems: " + problems(sync));

@@ -120,12 +120,12 @@ final class ExplainCommand extends Subcommand<ExitCode> {
 
   private ExitCode job() {
     try (AgentSynchronizer synchronizer = call.store().openForReport()) {
-      if (call.format() == Format.HTML && !synchronizer.admin().stories().exists(call.scope())) {
+      if (call.format() == Format.HTML && !synchronizer.admin().jobs().exists(call.scope())) {
         // A script whose run has not begun gets an empty page.
         return page();
       }
       call.store().requireKnown(synchronizer);
-      JobStory story = synchronizer.admin().stories().read(call.scope());
+      JobStory story = synchronizer.admin().jobs().read(call.scope());
       if (call.format() == Format.HTML) {
         call.answers().write(new WaterfallPage(story).text(resource("waterfall.css")));
         return call.messages().printProblems(story.problems());

@@ -16,7 +16,7 @@ public record EmptyReport(Invocation call, AgentSynchronizer synchronizer) {
   /** Returns a note if the user named a run that is neither in the store nor in its history. */
   public Optional<String> unknownRun() {
     Scope scope = call.scope();
-    return scope.run().isPresent() && !synchronizer.admin().stories().exists(scope)
+    return scope.run().isPresent() && !synchronizer.admin().jobs().exists(scope)
         ? Optional.of(new TypedRun(call, synchronizer, scope).unknown())
         : Optional.empty();
   }
@@ -30,7 +30,7 @@ public record EmptyReport(Invocation call, AgentSynchronizer synchronizer) {
 
   public String noSyncPoints() {
     Scope scope = call.scope();
-    if (scope.run().isPresent() && synchronizer.admin().stories().hasArchivedWaits(scope)) {
+    if (scope.run().isPresent() && synchronizer.admin().jobs().hasArchivedWaits(scope)) {
       return call.inCommands(
           "This %s has been cleaned up. To see its history, run `sync-diag explain%s`"
               .formatted(scope.noun(), ScopeOption.of(scope)));

@@ -85,7 +85,7 @@ public final class StoreAccess {
 
   /** Fails unless the job or run that the user named is in the store or its history. */
   public void requireKnown(AgentSynchronizer synchronizer) {
-    if (!synchronizer.admin().stories().exists(call.scope())) {
+    if (!synchronizer.admin().jobs().exists(call.scope())) {
       throw new CommandException(
           ExitCode.UNKNOWN, new TypedRun(call, synchronizer, call.scope()).unknown());
     }

@@ -23,7 +23,7 @@ record TypedRun(Invocation call, AgentSynchronizer synchronizer, Scope typed) {
   }
 
   private List<Scope> matching() {
-    return synchronizer.admin().stories().matching(typed);
+    return synchronizer.admin().jobs().matching(typed);
   }
 
   /** Says which job or run a report is about instead. */
@@ -51,7 +51,7 @@ record TypedRun(Invocation call, AgentSynchronizer synchronizer, Scope typed) {
           : "%s, but there is a %s; did you mean%s?"
               .formatted(start, meant.noun(), ScopeOption.of(meant));
     }
-    List<String> near = synchronizer.admin().stories().similarTo(typed);
+    List<String> near = synchronizer.admin().jobs().similarTo(typed);
     if (!near.isEmpty()) {
       return start + NearNames.question(near);
     }

@@ -24,7 +24,7 @@ record UnknownSyncPoint(Invocation call, AgentSynchronizer synchronizer, String 
       return "no sync point named \"%s\" %s%s"
           .formatted(syncId, here(), elsewhere(elsewhere.stream().map(WaitStatus::scope).toList()));
     }
-    if (call.scope().isJob() && !synchronizer.admin().stories().exists(call.scope())) {
+    if (call.scope().isJob() && !synchronizer.admin().jobs().exists(call.scope())) {
       return new TypedRun(call, synchronizer, call.scope()).unknown();
     }
     StoreSurvey survey = synchronizer.admin().survey();

@@ -1,9 +1,9 @@
 package io.agentsync.cli.mcp;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.cli.live.JobReader;
+import io.agentsync.cli.live.ReceiptReader;
+import io.agentsync.cli.render.JobAdvice;
 import io.agentsync.cli.render.JobReceipt;
-import io.agentsync.cli.render.JobText;
 import io.agentsync.model.Delivery;
 import io.agentsync.model.report.Cancellation;
 import java.util.Optional;
@@ -22,9 +22,10 @@ record CheckInTool(AgentSynchronizer synchronizer, ClientAgents agents) {
     String agent = arguments.name("agent");
     Optional<String> gatherId =
         arguments.nonBlank("deliver_to").map(any -> arguments.name("deliver_to"));
-    Optional<Cancellation> canceled = new JobReader(synchronizer).cancellation();
+    Optional<Cancellation> canceled = new ReceiptReader(synchronizer).cancellation();
     if (canceled.isPresent()) {
-      return ToolAnswer.failure(arguments.notes() + JobText.canceled(canceled.get()) + NOT_NEEDED);
+      return ToolAnswer.failure(
+          arguments.notes() + JobAdvice.canceled(canceled.get()) + NOT_NEEDED);
     }
     agents.register(agent, call, MeetTool.MAX_WAIT);
     return ToolAnswer.of(
@@ -47,7 +48,7 @@ record CheckInTool(AgentSynchronizer synchronizer, ClientAgents agents) {
             .admin()
             .courier(gatherId, worker, note -> notes.append(' ').append(note))
             .start();
-    Optional<JobReceipt> late = new JobReader(synchronizer).lateReceipt(start);
+    Optional<JobReceipt> late = new ReceiptReader(synchronizer).lateReceipt(start);
     if (late.isPresent()) {
       return late.get().reason() + NOT_NEEDED;
     }

@@ -2,7 +2,7 @@ package io.agentsync.cli.mcp;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.admin.Courier;
-import io.agentsync.cli.live.JobReader;
+import io.agentsync.cli.live.ReceiptReader;
 import io.agentsync.cli.render.JobReceipt;
 import io.agentsync.model.Delivery;
 import io.agentsync.model.InvalidRequestException;
@@ -54,7 +54,7 @@ record DeliverTool(
 
   private String text(Delivery receipt, boolean success) {
     Optional<JobReceipt> late =
-        new JobReader(synchronizer).receipt(receipt).filter(JobReceipt::isOver);
+        new ReceiptReader(synchronizer).receipt(receipt).filter(JobReceipt::isOver);
     if (late.isPresent()) {
       return "Tell your user: " + commands.apply(late.get().message(!success));
     }

@@ -5,7 +5,7 @@ import io.agentsync.Gathering;
 import io.agentsync.cli.mcp.answer.GatherAnswer;
 import io.agentsync.cli.mcp.answer.OpenGather;
 import io.agentsync.cli.mcp.answer.ResultPage;
-import io.agentsync.cli.render.JobText;
+import io.agentsync.cli.render.JobAdvice;
 import io.agentsync.cli.text.JsonFields;
 import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.GatherStatus;
@@ -285,11 +285,11 @@ final class GatherTool {
           commands.apply(
               "Some results are too large to show. To get them whole, run `%s`, and read the files. "
                   .formatted(
-                      JobText.saveResults(Scope.ofJob(job.orElseThrow()), cursor.gatherId())));
+                      JobAdvice.saveResults(Scope.ofJob(job.orElseThrow()), cursor.gatherId())));
     }
     long attempt = gathered.result().generation();
     Optional<String> reopen =
-        job.map(id -> commands.apply(JobText.nextAttempt(id, gathered.status())));
+        job.map(id -> commands.apply(JobAdvice.nextAttempt(id, gathered.status())));
     GatherAnswer answer =
         GatherAnswer.ended(
             gathered, pages, cursor.page(), cursor.next(attempt).text(), reopen, now());

@@ -184,7 +184,7 @@ public record FanoutReport(GatherReport gather, List<Input> inputs, int atATime)
   private String advice(List<Input> failed) {
     if (Outcomes.endedOnPurpose(gather.status())) {
       return "An operator has ended it. To continue, run `%s`, and then the same command again."
-          .formatted(JobText.reopen(gather.outcome().scope().id(), id()));
+          .formatted(JobAdvice.reopen(gather.outcome().scope().id(), id()));
     }
     String again = howToRetry(failed);
     int stored = inputs.size() - failed.size();

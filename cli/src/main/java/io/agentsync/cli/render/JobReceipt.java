@@ -28,7 +28,7 @@ public record JobReceipt(
   /** Says why the worker is late. */
   public String reason() {
     return cancellation
-        .map(JobText::canceled)
+        .map(JobAdvice::canceled)
         .orElse(
             "The gather \"%s\" has %s."
                 .formatted(
@@ -85,8 +85,8 @@ public record JobReceipt(
 
   private String nextAttempt() {
     return gather
-        .map(it -> JobText.nextAttempt(job, it))
-        .orElseGet(() -> JobText.reopen(job, delivery.gatherId()));
+        .map(it -> JobAdvice.nextAttempt(job, it))
+        .orElseGet(() -> JobAdvice.reopen(job, delivery.gatherId()));
   }
 
   /** A gather that has all of its results cannot be reopened. */

@@ -31,7 +31,7 @@ public record JobsReport(
       return List.of();
     }
     List<String> lines = style.pageOf(store);
-    JobsText text = new JobsText(list, new ShortScopes(list.known()), now, style);
+    JobsScreen text = new JobsScreen(list, new ShortScopes(list.known()), now, style);
     lines.addAll(summarize ? text.summary(period) : text.rows());
     return lines;
   }
@@ -100,6 +100,6 @@ public record JobsReport(
 
   /** Returns text such as {@code 12 jobs, 8 completed, 4 failed}. */
   public static String tally(List<JobSummary> jobs) {
-    return JobsText.tally(jobs);
+    return JobsScreen.tally(jobs);
   }
 }

@@ -109,14 +109,17 @@ public record ReopenSummary(String store, ReopenReport report, UnaryOperator<Str
           commands.apply(
               "%s succeeded with %s.%s To reopen it anyway, run: %s"
                   .formatted(
-                      gather.id(), results, remaining, JobText.reopen(report.job(), gather.id())));
+                      gather.id(),
+                      results,
+                      remaining,
+                      JobAdvice.reopen(report.job(), gather.id())));
       case EXTENDED ->
           "%s is still open with %s, and has a whole timeout again."
               .formatted(gather.id(), results);
       case ABORTED ->
           commands.apply(
               "An operator has ended %s as a failure. To reopen it anyway, run: %s"
-                  .formatted(gather.id(), JobText.reopen(report.job(), gather.id())));
+                  .formatted(gather.id(), JobAdvice.reopen(report.job(), gather.id())));
       case COMPLETE ->
           "%1$s has all of its results. To replace them, use `redo %1$s`.".formatted(gather.id());
     };

@@ -4,9 +4,9 @@ import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
-import io.agentsync.cli.live.JobReader;
+import io.agentsync.cli.live.ReceiptReader;
+import io.agentsync.cli.render.JobAdvice;
 import io.agentsync.cli.render.JobReceipt;
-import io.agentsync.cli.render.JobText;
 import io.agentsync.internal.machine.CommandProcesses;
 import io.agentsync.internal.machine.ProcessProbe;
 import io.agentsync.internal.machine.ProcessUsage;
@@ -86,7 +86,7 @@ public final class ExecJob {
     if (canceled.isPresent()) {
       throw new CommandException(
           codeOf(Stop.CANCELED),
-          "%s The command of %s was not run.".formatted(JobText.canceled(canceled.get()), agent));
+          "%s The command of %s was not run.".formatted(JobAdvice.canceled(canceled.get()), agent));
     }
     tree.mark(command.environment());
   }
@@ -109,7 +109,7 @@ public final class ExecJob {
       stop = watcher.stop();
     }
     // The command's own wait may notice a cancellation first, and make the command fail.
-    stop = stop.or(() -> new JobReader(synchronizer).cancellation().map(any -> Stop.CANCELED));
+    stop = stop.or(() -> new ReceiptReader(synchronizer).cancellation().map(any -> Stop.CANCELED));
     if (stop.isEmpty()) {
       if (!process.waitFor(grace.toMillis(), TimeUnit.MILLISECONDS)) {
         stop(process);

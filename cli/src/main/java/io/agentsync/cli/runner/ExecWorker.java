@@ -6,7 +6,7 @@ import io.agentsync.admin.Courier;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
-import io.agentsync.cli.live.JobReader;
+import io.agentsync.cli.live.ReceiptReader;
 import io.agentsync.cli.live.SignalHandlers;
 import io.agentsync.cli.render.JobReceipt;
 import io.agentsync.model.AgentConflictException;
@@ -134,7 +134,7 @@ final class ExecWorker {
     if (start.status() == Delivery.Status.ALREADY_DELIVERED) {
       throw new CommandException(ExitCode.DONE, whySkipped(start));
     }
-    Optional<JobReceipt> late = new JobReader(synchronizer).lateReceipt(start);
+    Optional<JobReceipt> late = new ReceiptReader(synchronizer).lateReceipt(start);
     if (late.isPresent()) {
       throw new CommandException(
           ExecJob.codeOfSkipped(late.get()), call.inCommands(late.get().notStarted()));
@@ -251,7 +251,7 @@ final class ExecWorker {
     if (delivery.counts()) {
       return ExitCode.DONE;
     }
-    Optional<JobReceipt> late = new JobReader(synchronizer).lateReceipt(delivery);
+    Optional<JobReceipt> late = new ReceiptReader(synchronizer).lateReceipt(delivery);
     if (late.isPresent()) {
       call.messages().printTrouble(List.of(call.inCommands(lateInJob.apply(late.get()))));
       return ExecJob.codeOf(late.get());

@@ -46,7 +46,7 @@ class StoryInDatabaseTest {
     var admin = store.far().admin();
     var summary = admin.jobs().since(Instant.EPOCH).jobs().get(0);
 
-    JobStory story = admin.stories().read(summary.scope());
+    JobStory story = admin.jobs().read(summary.scope());
 
     assertThat(summary.cleanedUp()).isEqualTo(cleanedUp);
     assertThat(story.outcome()).isEqualTo(JobOutcome.GOOD);

@@ -6,7 +6,7 @@ import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.Subcommand;
-import io.agentsync.cli.live.JobReader;
+import io.agentsync.cli.live.ReceiptReader;
 import io.agentsync.cli.render.DeliveryReport;
 import io.agentsync.cli.render.JobReceipt;
 import io.agentsync.cli.runner.Redelivery;
@@ -157,7 +157,7 @@ public final class DeliverCommand extends Subcommand<ExitCode> {
               synchronizer.admin().courier(id, worker, call.messages()::printError),
               result,
               redelivery);
-      Optional<JobReceipt> job = new JobReader(synchronizer).receipt(delivery);
+      Optional<JobReceipt> job = new ReceiptReader(synchronizer).receipt(delivery);
       String message = call.inCommands(DeliveryReport.describe(delivery, failure.isPresent(), job));
       if (delivery.counts() || !call.forPeople()) {
         call.answers()

@@ -14,7 +14,7 @@ import io.agentsync.cli.invocation.OutputException;
 import io.agentsync.cli.render.BatchProgress;
 import io.agentsync.cli.render.FanoutReport;
 import io.agentsync.cli.render.GatherReport;
-import io.agentsync.cli.render.JobText;
+import io.agentsync.cli.render.JobAdvice;
 import io.agentsync.cli.runner.BatchRunner;
 import io.agentsync.cli.text.Pieces;
 import io.agentsync.model.Gathered;
@@ -113,7 +113,7 @@ final class FanoutRun implements CommandBatch {
     } catch (InvalidRequestException e) {
       Cancellation canceled = synchronizer.admin().job().cancellation().orElseThrow(() -> e);
       throw new CommandException(
-          ExitCode.FINDINGS, JobText.canceled(canceled) + " No command was run.");
+          ExitCode.FINDINGS, JobAdvice.canceled(canceled) + " No command was run.");
     }
   }
 

@@ -7,7 +7,7 @@ import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.OutputException;
 import io.agentsync.cli.render.GatherFields;
 import io.agentsync.cli.render.GatherReport;
-import io.agentsync.cli.render.JobText;
+import io.agentsync.cli.render.JobAdvice;
 import io.agentsync.cli.render.ResultView;
 import io.agentsync.cli.text.ScopeOption;
 import io.agentsync.model.report.ShownNames;
@@ -56,7 +56,7 @@ final class GatherOutput {
     return new ResultView.Shortened(
         call.inCommands(
             "To get the whole results, run `%s`."
-                .formatted(JobText.saveResults(call.scope(), report.outcome().syncId()))));
+                .formatted(JobAdvice.saveResults(call.scope(), report.outcome().syncId()))));
   }
 
   private static ExitCode print(Invocation call, GatherReport report) {

@@ -8,7 +8,7 @@ import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.Subcommand;
 import io.agentsync.cli.render.GatherReport;
-import io.agentsync.cli.render.JobText;
+import io.agentsync.cli.render.JobAdvice;
 import io.agentsync.cli.runner.UnreadInput;
 import io.agentsync.model.Gathered;
 import io.agentsync.model.Names;
@@ -142,7 +142,7 @@ public final class StepCommand extends Subcommand<Integer> {
           ExitCode.FINDINGS,
           call.inCommands(
               "the step %s has no result, because an operator has ended it. To give it a new attempt, run: %s"
-                  .formatted(id, JobText.reopen(call.jobFor("step"), id))));
+                  .formatted(id, JobAdvice.reopen(call.jobFor("step"), id))));
     }
     // Under resume, one note covers all stages.
     if (replayed && call.resumedSince().isEmpty()) {

@@ -7,9 +7,9 @@ import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.GenerationId;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.Subcommand;
-import io.agentsync.cli.live.JobReader;
+import io.agentsync.cli.live.ReceiptReader;
 import io.agentsync.cli.render.GatherReport;
-import io.agentsync.cli.render.JobText;
+import io.agentsync.cli.render.JobAdvice;
 import io.agentsync.cli.render.SyncReport;
 import io.agentsync.cli.text.ScopeOption;
 import io.agentsync.model.GatherStatus;
@@ -178,13 +178,13 @@ public final class WaitCommand extends Subcommand<ExitCode> {
       } catch (UnknownSyncPointException e) {
         Optional<Cancellation> canceled =
             call.scope().isJob()
-                ? reads.of(new JobReader(synchronizer)::cancellation).flatMap(found -> found)
+                ? reads.of(new ReceiptReader(synchronizer)::cancellation).flatMap(found -> found)
                 : Optional.empty();
         if (canceled.isPresent()) {
           throw new CommandException(
               ExitCode.FINDINGS,
               "%s It has no sync point or gather named \"%s\"."
-                  .formatted(JobText.canceled(canceled.get()), id.syncId()));
+                  .formatted(JobAdvice.canceled(canceled.get()), id.syncId()));
         }
         if (timeout.isEmpty()
             || rest.get().isNegative()

@@ -4,7 +4,8 @@
  * <ul>
  *   <li>{@code JobFactsReader} reads what the judge needs, with the agents from {@code
  *       JobAgentReader}.
- *   <li>{@code JobListReader} lists all jobs, and {@code JobSummarizer} words the verdict on each.
+ *   <li>{@code JobSummaryReader} lists all jobs, and {@code JobSummarizer} words the verdict on
+ *       each.
  *   <li>{@code JobStoryReader} adds replays, samples and the {@code UsualTime} to tell the story of
  *       one.
  * </ul>

@@ -9,7 +9,7 @@ import io.agentsync.model.report.Cancellation;
 import java.util.Optional;
 
 /** Reads what a worker should know about its job. The worker's exit never fails over this. */
-public record JobReader(AgentSynchronizer synchronizer) {
+public record ReceiptReader(AgentSynchronizer synchronizer) {
 
   /** Returns nothing outside a job, or if the store cannot be read. */
   public Optional<Cancellation> cancellation() {

@@ -1,24 +1,49 @@
 package io.agentsync.admin;
 
+import io.agentsync.internal.inspect.JobIndex;
 import io.agentsync.internal.inspect.jobs.JobStoryReader;
+import io.agentsync.internal.inspect.jobs.JobSummaryReader;
 import io.agentsync.internal.inspect.jobs.RunNames;
 import io.agentsync.internal.view.StoreView;
+import io.agentsync.model.JobStatus;
 import io.agentsync.model.NearNames;
 import io.agentsync.model.TimeSource;
+import io.agentsync.model.report.Audience;
+import io.agentsync.model.report.JobList;
 import io.agentsync.model.report.JobStory;
 import io.agentsync.model.text.Scope;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 
-/** Finds a job or a run by its name, and reads what happened in it. This class is thread-safe. */
-public final class JobStories {
+/**
+ * Lists jobs and runs, finds one by its name, and reads what happened in it. This class is
+ * thread-safe.
+ */
+public final class JobReports {
   private final StoreView store;
   private final TimeSource time;
   private final RunNames names;
+  private final Supplier<JobIndex> jobs;
+  private final Audience audience;
 
-  JobStories(StoreView store, TimeSource time) {
+  JobReports(StoreView store, Supplier<JobIndex> jobs, TimeSource time, Audience audience) {
+    this.jobs = jobs;
+    this.audience = audience;
     this.store = store;
     this.time = time;
     this.names = new RunNames(store);
+  }
+
+  /** Returns what is running, or has ended at or after a time, even if it has been cleaned up. */
+  public JobList since(Instant start) {
+    return new JobSummaryReader(jobs.get(), time, audience).read(start);
+  }
+
+  /** Reads only the job of this view. */
+  public Optional<JobStatus> status() {
+    return new JobSummaryReader(jobs.get(), time, audience).status();
   }
 
   /** Returns whether the store or its history has a job or run of exactly this name. */

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The jobs of a store, for people. The summary fits in 24 rows, however many jobs there are. */
-record JobsText(JobList list, ShortScopes ids, Instant now, TextStyle style) {
+record JobsScreen(JobList list, ShortScopes ids, Instant now, TextStyle style) {
   private static final int MOST_ROWS = 7;
   private static final int MOST_HEALTHY = 3;
   private static final int MOST_REASONS = 4;

@@ -46,7 +46,7 @@ import java.util.stream.Stream;
  * Sums up the jobs and runs of a store, including those that a cleanup has moved to the history.
  * Most jobs are good, so it diagnoses only the others. An instance serves one report.
  */
-public final class JobListReader {
+public final class JobSummaryReader {
 
   private final TimeSource time;
   private final Audience audience;
@@ -58,7 +58,7 @@ public final class JobListReader {
   private final List<Explanation> outside = new ArrayList<>();
 
   /** Creates a reader for one job or run, or for the whole store. */
-  public JobListReader(JobIndex jobs, TimeSource time, Audience audience) {
+  public JobSummaryReader(JobIndex jobs, TimeSource time, Audience audience) {
     this.time = time;
     this.audience = audience;
     this.covered = jobs.covered();
@@ -100,7 +100,7 @@ public final class JobListReader {
         wanted.stream().filter(it -> jobs.settled(it).isEmpty()).toList(),
         ofRuns,
         job -> {
-          if (job.waits().stream().allMatch(JobListReader::isGood)) {
+          if (job.waits().stream().allMatch(JobSummaryReader::isGood)) {
             add(job, List.of(), reader);
           } else {
             unclear.put(SyncSpaces.syncPoints(job.scope()), job);
@@ -120,7 +120,7 @@ public final class JobListReader {
     List<Job> read = new ArrayList<>();
     reader.read(List.of(covered), Map.of(), read::add);
     Job job = read.get(0);
-    if (job.waits().stream().allMatch(JobListReader::isGood)) {
+    if (job.waits().stream().allMatch(JobSummaryReader::isGood)) {
       add(job, List.of(), reader);
     } else {
       diagnose(Map.of(SyncSpaces.syncPoints(covered), job), store, reader);

@@ -9,8 +9,8 @@ import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.ShellWord;
 
 /** What the shell and the MCP tools tell an agent about its job. */
-public final class JobText {
-  private JobText() {}
+public final class JobAdvice {
+  private JobAdvice() {}
 
   public static String canceled(Cancellation of) {
     return "Job %s was canceled by %s%s."
