@@ -526,8 +526,7 @@ public final class RootCauses {
   /** Returns whether a wait has ended, or all of its waiting agents have died. */
   private boolean isOver(Wait wait) {
     Facts point = points.get(wait.syncId());
-    return point == null
-        || (!wait.arrived().isEmpty() && point.diedWaiting().containsAll(wait.arrived()));
+    return point == null || point.haveDiedWaiting(wait.arrived());
   }
 
   static WaitRoot where(

@@ -283,4 +283,9 @@ public record Facts(
   public Action nextRun() {
     return Action.nextRun(scope, gather.filter(Gather::isInProgram).isPresent());
   }
+
+  /** Returns whether there are such agents, and all of them have died while they were waiting. */
+  public boolean haveDiedWaiting(Set<String> agents) {
+    return !agents.isEmpty() && diedWaiting().containsAll(agents);
+  }
 }

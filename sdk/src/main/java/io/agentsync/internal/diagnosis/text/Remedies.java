@@ -83,11 +83,9 @@ public final class Remedies {
   }
 
   private static boolean hasOnlyDeadLeads(Facts point) {
-    Set<String> leads = point.status().arrived();
     return point.scope().isJob()
         && point.gather().isPresent()
-        && !leads.isEmpty()
-        && point.diedWaiting().containsAll(leads);
+        && point.haveDiedWaiting(point.status().arrived());
   }
 
   /** Fixing the root does not bring back the agents that have ended because of it. */
