@@ -1,6 +1,6 @@
 # Runs the portable tests on the real systems. scripts/check-windows runs the same tests under Wine.
-# Also runs the linters and, on macOS, the two commands of the README.
-name: Portable tests
+# Also runs everything that .ci/run does on Linux and, on macOS, the two commands of the README.
+name: Tests
 
 on: [push, pull_request]
 
@@ -19,10 +19,10 @@ jobs:
     runs-on: ${{ matrix.os }}
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-java@v4
+      - uses: actions/setup-java@v5
         with:
           distribution: temurin
           java-version: 17
@@ -43,28 +43,36 @@ jobs:
           "-Djunit.jupiter.tempdir.cleanup.mode.default=never"
           "-Dtest=${{ env.TESTS }}${{ runner.os != 'Windows' && ',Portable*Test' || '' }}"
 
-  lint:
+  # Includes the linters, ArchitectureTest, and the tests of PostgreSQL, ZooKeeper and Spring.
+  ci:
     runs-on: ubuntu-latest
-    timeout-minutes: 20
+    timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-java@v4
+      - uses: actions/setup-java@v5
         with:
           distribution: temurin
           java-version: 17
           cache: maven
-      - run: scripts/check lint --strict
+      # It installs packages, so it needs root.
+      - run: sudo --preserve-env env "PATH=$PATH" .ci/run
+      - uses: actions/upload-artifact@v7
+        if: failure()
+        with:
+          name: ci-log
+          path: check.log
+          if-no-files-found: ignore
 
   readme-on-macos:
     runs-on: macos-latest
     timeout-minutes: 45
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-java@v4
+      - uses: actions/setup-java@v5
         with:
           distribution: temurin
           java-version: 17
@@ -73,7 +81,7 @@ jobs:
       - name: Check that the demo leaves the checkout clean
         run: git status --short && test -z "$(git status --porcelain)"
       - run: scripts/check
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: failure()
         with:
           name: check-log
