@@ -82,7 +82,7 @@ public final class Main {
   }
 
   /** Runs the tool without ending the JVM, and returns the exit code. */
-  static int run(Console console, String... args) {
+  public static int run(Console console, String... args) {
     return new Main(console, List.of(args)).run(List.of(args));
   }
 

@@ -1,9 +1,10 @@
 package io.agentsync.cli;
 
-import static io.agentsync.cli.Installed.assumeInstalled;
+import static io.agentsync.cli.testing.Installed.assumeInstalled;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.agentsync.cli.testing.Page;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

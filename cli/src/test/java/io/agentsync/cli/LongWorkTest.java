@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.cli.invocation.Console;
 import io.agentsync.cli.invocation.ProgressLine;
+import io.agentsync.cli.testing.Tool;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

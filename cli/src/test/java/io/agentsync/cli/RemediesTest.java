@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.StoreLocation;
+import io.agentsync.cli.testing.Modes;
+import io.agentsync.cli.testing.Page;
+import io.agentsync.cli.testing.TestStore;
+import io.agentsync.cli.testing.Tool;
 import io.agentsync.internal.machine.SystemTime;
 import io.agentsync.journal.Location;
 import io.agentsync.model.Finding;

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.agentsync.cli.Tool.Ran;
+import io.agentsync.cli.testing.TestStore;
+import io.agentsync.cli.testing.Tool;
+import io.agentsync.cli.testing.Tool.Ran;
 import io.agentsync.model.SyncOptions;
 import java.io.IOException;
 import java.io.OutputStream;

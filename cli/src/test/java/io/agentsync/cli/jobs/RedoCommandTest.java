@@ -1,0 +1,118 @@
+package io.agentsync.cli.jobs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.agentsync.cli.testing.Tool;
+import io.agentsync.cli.testing.Tool.Ran;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code redo} in the job j, whose commands write their names into a file. */
+@EnabledOnOs({OS.LINUX, OS.MAC})
+class RedoCommandTest {
+
+  @TempDir Path directory;
+
+  private Ran run(String call, String... more) {
+    String store = directory.resolve("store").toString();
+    return Tool.in(Map.of("AGENT_SYNC_STORE", store, "AGENT_SYNC_JOB", "j"))
+        .run(Tool.plus(call.split(" ", -1), more));
+  }
+
+  private String record(String word) {
+    return "echo %s >>'%s'; echo answer".formatted(word, directory.resolve("calls"));
+  }
+
+  private List<String> takeCalls() throws IOException {
+    List<String> calls = Files.readAllLines(directory.resolve("calls"));
+    Files.writeString(directory.resolve("calls"), "");
+    return calls;
+  }
+
+  private Ran exec(String worker, String word) {
+    return run("exec %s --deliver-to g --stdout -- sh -c".formatted(worker), record(word));
+  }
+
+  private void team() {
+    exec("a", "a");
+    exec("b", "b");
+    assertThat(run("gather g --agent lead --from a,b").code()).isZero();
+  }
+
+  @Test
+  void job13_execRepeatsOnlyTheNamedWorker() throws IOException {
+    team();
+    takeCalls();
+    assertThat(run("redo g b").out()).contains("will repeat b in g, and keep 1 other result");
+
+    team();
+
+    assertThat(takeCalls()).containsExactly("b");
+  }
+
+  @Test
+  void job13_aBatchRepeatsTheFileThatIsNamed() throws IOException {
+    String notes = Files.writeString(directory.resolve("my notes.txt"), "notes").toString();
+    String other = Files.writeString(directory.resolve("other.txt"), "other").toString();
+    String[] rest = {notes, other, "--", "sh", "-c", record("$(cat)")};
+    run("fanout g --files", rest);
+    takeCalls();
+    run("redo g", notes);
+
+    run("fanout g --files", rest);
+
+    assertThat(takeCalls()).containsExactly("notes");
+  }
+
+  @Test
+  void aDryRunChangesNothing() throws IOException {
+    team();
+    takeCalls();
+    assertThat(run("redo g --dry-run").out()).contains("would repeat a, b");
+
+    team();
+
+    assertThat(takeCalls()).isEmpty();
+  }
+
+  @Test
+  void anUnknownWorkerOrStageExitsWith3() {
+    team();
+
+    assertThat(List.of(run("redo g c").code(), run("redo h").code())).containsOnly(3);
+  }
+
+  @Test
+  void job05_aCanceledJobExitsWith1() {
+    team();
+    run("cancel");
+
+    assertThat(run("redo g").code()).isEqualTo(1);
+  }
+
+  @Test
+  void explainSaysWhoAskedForIt() {
+    team();
+    run("redo g b");
+
+    assertThat(run("explain g").out()).contains(System.getProperty("user.name"), "redo");
+  }
+
+  @Test
+  void aChangedCommandIsSkipped_withANote_andIsNotStored() throws IOException {
+    exec("a", "old-prompt");
+
+    Ran again = exec("a", "new-prompt");
+
+    assertThat(takeCalls()).containsExactly("old-prompt");
+    assertThat(again.err()).contains("changed", "redo g a");
+    assertThat(exec("a", "old-prompt").err()).doesNotContain("changed");
+  }
+}

@@ -1,0 +1,53 @@
+package io.agentsync.cli.manual;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.agentsync.cli.testing.Page;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Checks the README's examples other than its transcripts, which {@link PageExamplesTest} runs. */
+class ReadmeTest {
+
+  private final Page readme = Page.of("README.md");
+
+  @Test
+  void onlyTheQuickStartHasCommandsOutsideATranscript() {
+    assertThat(readme.blocks(""))
+        .flatMap(Page.Block::lines)
+        .map(line -> line.replaceFirst(" +#.*", ""))
+        .containsExactly("scripts/demo", "scripts/check");
+  }
+
+  @Test
+  void everyJavaExampleIsAProgramThatATranscriptRuns() {
+    assertThat(readme.blocks("java"))
+        .isNotEmpty()
+        .allSatisfy(
+            program ->
+                assertThat(readme.blocks("console"))
+                    .anyMatch(
+                        transcript ->
+                            transcript.text().contains(program.fileName().orElseThrow())));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"xml, docs/java.md", "crontab, docs/monitoring.md"})
+  void theDependencyAndTheCrontabAreTheTestedOnesFromTheManual(String language, String page) {
+    assertThat(readme.blocks(language))
+        .map(Page.Block::text)
+        .containsExactly(Page.of(page).blocks(language).get(0).text());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"--list", "--stats", "--monitor", "--diagnose", "--registry", "--cleanup"})
+  void eachFlagFollowsASampleAfterWhichItIsRun(String flag) {
+    assertThat(readme.blocks("console"))
+        .flatMap(RecommendedCommand::after)
+        .map(RecommendedCommand::command)
+        .anyMatch(command -> command.startsWith("sync-diag " + flag));
+  }
+}

@@ -1,0 +1,43 @@
+package io.agentsync.cli.platform;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.agentsync.AgentSynchronizer;
+import io.agentsync.cli.Main;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Most of the time of a short command goes into loading classes. Starting SLF4J alone takes a
+ * twentieth of it, so the classes that {@code list} uses get their loggers only when they log.
+ */
+class StartupTest {
+
+  @Test
+  void listLoadsNoLibraryThatItDoesNotNeed(@TempDir Path store) throws Exception {
+    try (AgentSynchronizer sync = AgentSynchronizer.open(store)) {
+      sync.agent("a").with("a").run(me -> me.meet("draft"));
+    }
+
+    Process list =
+        new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-verbose:class",
+                "-cp",
+                System.getProperty("java.class.path"),
+                Main.class.getName(),
+                "--store",
+                store.toString(),
+                "list")
+            .redirectErrorStream(true)
+            .start();
+
+    assertThat(new String(list.getInputStream().readAllBytes(), UTF_8).lines())
+        .anyMatch(line -> line.contains("COMPLETED"))
+        .filteredOn(line -> line.matches(".* (org\\.slf4j|java\\.sql|org\\.jline)\\..*"))
+        .isEmpty();
+  }
+}

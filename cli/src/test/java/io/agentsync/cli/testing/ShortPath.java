@@ -1,0 +1,23 @@
+package io.agentsync.cli.testing;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.extension.AnnotatedElementContext;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.io.TempDirFactory;
+
+/**
+ * Creates a temporary directory with a short path that contains no link. The default directory on
+ * macOS is behind a link, and leaves no room for the path of a socket.
+ */
+public final class ShortPath implements TempDirFactory {
+
+  @Override
+  public Path createTempDirectory(AnnotatedElementContext element, ExtensionContext extension)
+      throws IOException {
+    String parent = OS.WINDOWS.isCurrentOs() ? System.getProperty("java.io.tmpdir") : "/tmp";
+    return Files.createTempDirectory(Path.of(parent).toRealPath(), "t");
+  }
+}

@@ -1,0 +1,189 @@
+package io.agentsync.cli.testing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.agentsync.Agent;
+import io.agentsync.AgentSynchronizer;
+import io.agentsync.cli.Main;
+import io.agentsync.model.AgentStatus;
+import io.agentsync.model.GatherFailedException;
+import io.agentsync.model.Moment;
+import io.agentsync.model.WorkerFailure;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/** The processes and the Java blocks of one situation. */
+final class SituationAgents {
+
+  private static final Path HOOK =
+      Page.ROOT.resolve("cli/src/main/resources/io/agentsync/cli/setup/agent-sync-hook.sh");
+
+  private final Path store;
+  private final SituationClock clock;
+  private final AgentSynchronizer synchronizer;
+  private final Map<String, Process> processes = new HashMap<>();
+  private final Map<String, SituationStep> starts = new HashMap<>();
+  private final List<Process> namesakes = new ArrayList<>();
+  private final Map<Process, Path> clocks = new HashMap<>();
+
+  SituationAgents(Path store, SituationClock clock, AgentSynchronizer synchronizer) {
+    this.store = store;
+    this.clock = clock;
+    this.synchronizer = synchronizer;
+  }
+
+  /** Runs the tool at the time that is in the file of the first argument. */
+  public static void main(String[] args) {
+    Tool.Ran ran =
+        Tool.in(Map.of("AGENT_SYNC_SAMPLING", "off"))
+            .by(() -> readTime(Path.of(args[0])))
+            .run(Arrays.copyOfRange(args, 1, args.length));
+    System.out.print(ran.out());
+    System.err.print(ran.err());
+    System.exit(ran.code());
+  }
+
+  private static Moment readTime(Path file) {
+    try {
+      return SituationClock.at(Instant.parse(Files.readString(file)));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private Path writeTime() throws IOException {
+    return Files.writeString(
+        Files.createTempFile(store.getParent(), "time", ""), clock.now().wall().toString());
+  }
+
+  /** Starts the tool in a process whose clock stays at the present time. */
+  Process startTool(String agent, String... arguments) throws IOException {
+    Path time = writeTime();
+    List<String> command = Tool.command(store, arguments);
+    int main = command.indexOf(Main.class.getName());
+    command.set(main, SituationAgents.class.getName());
+    command.add(main + 1, time.toString());
+    Process process = new ProcessBuilder(command).start();
+    processes.put(agent, process);
+    clocks.put(process, time);
+    return process;
+  }
+
+  /** Starts a shell, and records what {@code exec} would, without the cost of another JVM. */
+  void start(SituationStep step) throws IOException {
+    String agent = step.word(1);
+    ProcessBuilder shell = new ProcessBuilder("sh").redirectErrorStream(true);
+    shell.environment().put("AGENT_SYNC_STORE", store.toString());
+    Optional.ofNullable(processes.put(agent, inRun(step).registry().startAgent(agent, "", shell)))
+        .ifPresent(namesakes::add);
+    starts.put(agent, step);
+    step.option("--deliver-to").ifPresent(id -> inRun(step).gathers().start(id, agent));
+  }
+
+  /** Starts a shell under the real {@code exec}. */
+  void exec(SituationStep step) throws IOException {
+    String script = "echo started; read code; exit $code";
+    Process tool = startTool(step.word(1), Tool.plus(step.arguments(), "--", "sh", "-c", script));
+    assertThat(tool.inputReader().readLine()).isEqualTo("started");
+  }
+
+  void exit(String agent, int code) throws IOException {
+    Path time = clocks.get(process(agent));
+    if (time != null) {
+      Files.move(writeTime(), time, StandardCopyOption.ATOMIC_MOVE);
+      process(agent).outputWriter().append(code + "\n").flush();
+      process(agent).onExit().join();
+      return;
+    }
+    kill(agent);
+    SituationStep start = Objects.requireNonNull(starts.get(agent));
+    if (code == 0) {
+      inRun(start).registry().deregisterAgent(agent);
+      return;
+    }
+
+    WorkerFailure failure = WorkerFailure.exited(code, "exited with code " + code);
+    start.option("--deliver-to").ifPresent(id -> inRun(start).gathers().fail(id, agent, failure));
+    inRun(start).registry().updateAgentStatus(agent, AgentStatus.ERROR, "exit code " + code);
+  }
+
+  void runFailingBlock(SituationStep step) {
+    Agent.Builder agent = inRun(step).agent(step.word(1));
+    Optional<String> ownGather = step.option("--gather");
+    Agent.Task<Object, IOException> block =
+        me -> {
+          if (ownGather.isPresent()) {
+            return me.gather(ownGather.get(), Object.class)
+                .from(step.option("--from").orElseThrow())
+                .await();
+          }
+          throw new IOException(step.word(2));
+        };
+    Optional<String> target = step.option("--deliver-to");
+    assertThatThrownBy(
+            () -> {
+              if (target.isPresent()) {
+                agent.deliver(target.get(), block);
+              } else {
+                agent.call(block);
+              }
+            })
+        .isInstanceOfAny(IOException.class, GatherFailedException.class);
+  }
+
+  void ask(String agent) throws IOException {
+    // The hook gets the time from date.
+    Path programs = Files.createTempDirectory(store.getParent(), "bin");
+    Path date = Files.writeString(programs.resolve("date"), "echo " + clock.now().wall());
+    assertThat(date.toFile().setExecutable(true)).isTrue();
+    Process client = process(agent);
+    client
+        .outputWriter()
+        .append("echo '{\"tool_name\":\"Bash\",\"tool_input\":{\"command\":\"npm test\"}}' |")
+        .append(" PATH=\"" + programs + ":$PATH\"")
+        .append(" sh " + HOOK + " PermissionRequest >/dev/null; echo done\n")
+        .flush();
+    client.inputReader().readLine();
+  }
+
+  void killAll() {
+    processes.keySet().forEach(this::kill);
+    namesakes.forEach(it -> it.destroyForcibly().onExit().join());
+  }
+
+  void suspend(String agent, boolean stopped) throws Exception {
+    long pid = process(agent).pid();
+    new ProcessBuilder("sh", "-c", (stopped ? "kill -STOP " : "kill -CONT ") + pid)
+        .start()
+        .waitFor();
+    Path state = Path.of("/proc/" + pid + "/stat");
+    SituationMaker.until(
+        "the signal arrives", () -> Files.readString(state).contains(") T ") == stopped);
+  }
+
+  void kill(String agent) {
+    // Unlike the process, its handle leaves the output readable.
+    process(agent).toHandle().destroyForcibly();
+    process(agent).onExit().join();
+  }
+
+  private Process process(String agent) {
+    return Optional.ofNullable(processes.get(agent)).orElseThrow();
+  }
+
+  private AgentSynchronizer inRun(SituationStep step) {
+    return step.scope().run().isPresent() ? synchronizer.in(step.scope()) : synchronizer;
+  }
+}
