@@ -88,11 +88,11 @@ class JobAdviceTest extends SyncJobTestBase {
   }
 
   @Test
-  void aReplaySaysThatNewWorkNeedsANewJobId() throws Exception {
+  void aReplayNamesRedo() throws Exception {
     gathers.deliver("g", "a", "A");
     lead().await();
 
-    assertThat(lead().await().warnings()).singleElement().asString().contains("a new job ID");
+    assertThat(lead().await().warnings()).singleElement().asString().contains("`redo g`");
   }
 
   @Test
@@ -167,11 +167,14 @@ class JobAdviceTest extends SyncJobTestBase {
   }
 
   @Test
-  void anotherListOfWorkersNeedsANewJobId() throws Exception {
+  void anotherListOfWorkersNeedsARedo() throws Exception {
     gathers.deliver("g", "a", "A");
     lead().await();
 
-    assertThatThrownBy(lead().from("b")::await).hasMessageContaining("use a new job ID");
+    assertThatThrownBy(lead().from("b")::await).hasMessageContaining("`redo g`");
+    job.redo("g");
+    gathers.deliver("g", "b", "B");
+    assertThat(lead().from("b").await().values()).containsOnlyKeys("b");
   }
 
   @Test

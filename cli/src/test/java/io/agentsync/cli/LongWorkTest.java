@@ -36,7 +36,7 @@ class LongWorkTest {
     Main.run(console(true, true), "cleanup");
 
     assertThat(written())
-        .matches("(?s)\rListing the store \\(1s\\)\r" + ERASED + "[^\r]*Removed.*");
+        .matches("(?s)\rListing the store \\(1s\\)\r" + ERASED + "[^\r]*Nothing to clean up.*");
   }
 
   @ParameterizedTest

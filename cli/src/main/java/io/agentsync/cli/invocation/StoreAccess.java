@@ -66,7 +66,7 @@ public final class StoreAccess {
 
   /** Says the same to someone who may only just have installed the tool. */
   public String notCreatedYet(AgentSynchronizer synchronizer) {
-    return "the first agent will create the store at %s (set by %s). If it should exist already, check the location."
+    return "the first agent will create the store at %s (set by %s). Check the location if it should exist already."
         .formatted(synchronizer.location(), setting());
   }
 

@@ -142,9 +142,9 @@ public final class CauseLines {
       return "";
     }
     boolean onlyProgram = !cause.circular() && cause.blocked().stream().allMatch(names::isProgram);
-    return ": %swaiting for %s"
+    return ": %s for %s"
         .formatted(
-            onlyProgram ? "" : Phrases.count(waiting, "agent") + " ",
+            onlyProgram ? "program waiting" : Phrases.count(waiting, "agent") + " waiting",
             TimeText.length(Duration.between(cause.since().get(), now)));
   }
 

@@ -126,8 +126,8 @@ public record CleanupSummary(String store, CleanupReport cleanup, boolean verbos
       sentences.add(
           (cleanup.dryRun() ? "Would be deleted: " : "Deleted: ")
               + counts(deleted)
-              + (deleted.stream().allMatch(CleanupSummary::isLeftover)
-                  ? " (no longer needed by any process)"
+              + (!verbose && deleted.stream().anyMatch(CleanupSummary::isLeftover)
+                  ? " (-v lists the leftovers: old history and unused files)"
                   : ""));
     }
     if (sentences.isEmpty()) {

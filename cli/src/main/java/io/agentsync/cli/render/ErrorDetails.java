@@ -4,7 +4,9 @@ import io.agentsync.cli.text.JsonFields;
 import io.agentsync.cli.text.TextStyle;
 import io.agentsync.cli.text.Tone;
 import io.agentsync.model.ErrorDetail;
+import io.agentsync.model.report.SameReason;
 import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Scope;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,16 +41,17 @@ public final class ErrorDetails {
 
   /**
    * Returns a paragraph for each error. Unless the report is verbose, one agent stands for all with
-   * the same error line.
+   * the same error.
    */
   static List<String> lines(Map<String, ErrorDetail> details, boolean verbose, TextStyle style) {
-    Map<ErrorDetail, List<String>> groups = new LinkedHashMap<>();
+    Map<Object, List<String>> groups = new LinkedHashMap<>();
     details.forEach(
         (agent, it) -> {
           if (it.stderr().isPresent() || !it.frames().isEmpty()) {
             groups
                 .computeIfAbsent(
-                    verbose || it.errorLine().isEmpty() ? it : it.brief(), any -> new ArrayList<>())
+                    verbose || it.errorLine().isEmpty() ? it : reasonOf(it),
+                    any -> new ArrayList<>())
                 .add(agent);
           }
         });
@@ -73,6 +76,11 @@ public final class ErrorDetails {
       lines.addAll(hint(groups.size() - shown, "more error", style));
     }
     return lines;
+  }
+
+  private static Object reasonOf(ErrorDetail detail) {
+    return List.of(
+        SameReason.ofError(detail.errorLine().orElseThrow(), Scope.NONE), detail.brief().frames());
   }
 
   private static List<String> stderr(String who, String tail, boolean verbose, TextStyle style) {

@@ -82,7 +82,7 @@ record GatherNotes(
   /** Returns how far the gathers are that a lead is waiting for. */
   List<String> inProgress() {
     return paragraph(
-        "Gathers in progress (add an ID to see each worker):",
+        "In progress (add its ID to see each worker):",
         latestWaits(it -> it.status().open() && !it.waiting().isEmpty() && it.death().isEmpty()),
         it -> new GatherPhrases(it).summary());
   }

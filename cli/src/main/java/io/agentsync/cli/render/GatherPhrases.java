@@ -8,6 +8,7 @@ import io.agentsync.model.SyncStatus;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.WorkerFailure.Kind;
 import io.agentsync.model.report.ShownNames;
+import io.agentsync.model.text.FanOutNames;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
 import java.util.Optional;
@@ -53,9 +54,17 @@ public record GatherPhrases(GatherStatus gather) {
         brief.length());
   }
 
-  /** Returns text such as {@code led by boss}, or empty if an ended gather had no waiting lead. */
+  /**
+   * Returns text such as {@code led by boss}, or empty for a fan-out, and for an ended gather
+   * without a waiting lead.
+   */
   public Optional<String> lead() {
     if (!gather.leads().isEmpty()) {
+      if (gather.leads().stream()
+          .allMatch(
+              it -> FanOutNames.isFanOut(gather.point().syncId(), it, gather.point().required()))) {
+        return Optional.empty();
+      }
       return Optional.of("led by " + Phrases.first(gather.leads(), MOST_LEADS));
     }
     return Optional.of(gather.expected().isEmpty() ? "no lead yet" : "no lead is waiting")

@@ -100,6 +100,8 @@ public record JobsReport(
 
   /** Returns text such as {@code 12 jobs, 8 completed, 4 failed}. */
   public static String tally(List<JobSummary> jobs) {
-    return JobsScreen.tally(jobs);
+    long wrong = jobs.stream().filter(JobSummary::needsAttention).count();
+    return JobsScreen.tally(jobs)
+        + (wrong == 0 ? "" : " (%d %s attention)".formatted(wrong, wrong == 1 ? "needs" : "need"));
   }
 }

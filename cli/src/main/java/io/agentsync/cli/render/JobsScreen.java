@@ -188,7 +188,8 @@ record JobsScreen(JobList list, ShortScopes ids, Instant now, TextStyle style) {
                   ? ids.name(latest.scope())
                   : ids.besideReason(latest.scope()))
               + ")";
-      lines.add(style.plain(start + why(latest, width() - start.length() - end.length()) + end));
+      lines.add(
+          style.plain(start + sharedReason(same, width() - start.length() - end.length()) + end));
     }
     int rest = failed.size() + partial.size() - shown.size();
     if (rest > 0) {
@@ -198,6 +199,24 @@ record JobsScreen(JobList list, ShortScopes ids, Instant now, TextStyle style) {
                   .formatted(Phrases.count(rest, "more reason"))));
     }
     return lines;
+  }
+
+  /** The workers that have the same error in different jobs may each have another input. */
+  private static String sharedReason(List<JobSummary> same, int columns) {
+    JobSummary latest = same.get(0);
+    String error = latest.why().map(JobSummary.Why::error).orElse("");
+    boolean differ =
+        same.stream().map(it -> it.shownWhy().map(JobSummary.Why::agents)).distinct().count() > 1;
+    if (!differ
+        || error.isEmpty()
+        || latest.at().isEmpty()
+        || latest.why().equals(latest.shownWhy())) {
+      return why(latest, columns);
+    }
+    String stage = "at " + latest.at().get().syncId() + ": ";
+    return stage
+        + BriefErrors.fitting(
+            BriefErrors.withoutPackages(error), Math.max(1, columns - stage.length()));
   }
 
   private String slowest(List<JobSummary> ended) {

@@ -376,6 +376,12 @@ public record RegistryReport(
     if (agent.canceled()) {
       return Table.cell(Tone.MUTED, "canceled");
     }
+    if (agent.scope().isJob()
+        && agent.info().liveness() == Liveness.DEAD
+        && agent.info().status() == AgentStatus.ACTIVE) {
+      // That is only what it last reported.
+      return Table.cell("-");
+    }
     Tone tone = agent.info().status() == AgentStatus.ERROR ? Tone.BAD : Tone.PLAIN;
     return Table.cell(tone, agent.info().status().name());
   }

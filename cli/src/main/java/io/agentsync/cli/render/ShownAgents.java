@@ -27,6 +27,9 @@ public final class ShownAgents {
   private final ShownNames names;
   private final Set<ScopedName> queued = new HashSet<>();
 
+  /** These stay registered for a moment, because workers are released together. */
+  private final Set<ScopedName> delivered = new HashSet<>();
+
   /** The leads and the missing workers of open stages. */
   private final Set<ScopedName> involved = new HashSet<>();
 
@@ -40,6 +43,7 @@ public final class ShownAgents {
     this.names = ShownNames.of(waits);
     for (WaitStatus wait : waits) {
       if (wait.stage().isPresent() && wait.status().open()) {
+        wait.status().arrived().forEach(it -> delivered.add(new ScopedName(it, wait.scope())));
         wait.stage().get().queued().forEach(it -> queued.add(new ScopedName(it, wait.scope())));
         wait.missing().forEach(it -> involved.add(new ScopedName(it, wait.scope())));
         wait.waiting().forEach(it -> involved.add(new ScopedName(it, wait.scope())));
@@ -86,6 +90,7 @@ public final class ShownAgents {
       return true;
     }
     return !queued.contains(agent.name())
+        && !delivered.contains(agent.name())
         && (involved.contains(agent.name()) || agent.info().liveness() != Liveness.DEAD);
   }
 

@@ -72,6 +72,10 @@ public record StatsReport(
     if (ofJobs) {
       lines.addAll(dead);
       lines.addAll(new JobNumbers(generations, jobs, style).lines());
+      if (!verbose && gathers.stream().anyMatch(WaitStatus::uncollected)) {
+        lines.add("");
+        lines.addAll(style.wrap(style.plain(gatherCounts())));
+      }
     }
     if (!ofJobs || verbose || !problems.isEmpty()) {
       lines.addAll(lines.isEmpty() ? List.of() : List.of(""));

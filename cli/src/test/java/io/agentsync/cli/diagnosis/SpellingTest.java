@@ -48,6 +48,7 @@ class SpellingTest {
     "fanout ! --job j true -x, --job j --fanout=! true -x",
     "fanout f --job j --files nothere -- true, --job j --fanout f --files nothere -- true",
     "reopen g --job list, --job list --reopen=g",
+    "redo g --job list, --job list --redo=g",
     "excuse stuck b --dry-run --json, --json --excuse stuck b --dry-run",
     "excuse stuck b --dry-run, --dry-run --excuse=stuck b",
     "excuse stuck a, --excuse stuck a",

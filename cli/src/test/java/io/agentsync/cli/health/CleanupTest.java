@@ -62,8 +62,8 @@ class CleanupTest {
     assertThat(ran.err()).isEmpty();
     assertThat(ran.out())
         .startsWith("Store: " + directory + "\n")
-        .containsPattern("removed +sync point +c +generation 1 ended with COMPLETED");
-    assertThat(ran.lastLine()).startsWith("Removed 1 sync point");
+        .containsPattern("moved +sync point +c +generation 1 ended with COMPLETED");
+    assertThat(ran.lastLine()).startsWith("Moved to the history: 1 sync point");
     assertThat(left()).containsExactly("e", "r", "s");
   }
 
@@ -114,13 +114,14 @@ class CleanupTest {
     points.completed("c");
     tool.run("cleanup");
     String history = "history/syncpoints/c/1.jsonl";
-    assertThat(tool.run("cleanup").out()).doesNotContain(history);
-    assertThat(tool.run("cleanup", "--history-older-than", "1h").out()).doesNotContain(history);
-    assertThat(tool.run("cleanup", "--history-older-than", "0s", "--dry-run").out())
-        .containsPattern("would remove +leftover +" + history);
+    assertThat(tool.run("cleanup", "-v").out()).doesNotContain(history);
+    assertThat(tool.run("cleanup", "--history-older-than", "1h", "-v").out())
+        .doesNotContain(history);
+    assertThat(tool.run("cleanup", "--history-older-than", "0s", "--dry-run", "-v").out())
+        .containsPattern("would delete +leftover +" + history);
     assertThat(directory.resolve(history)).exists();
-    assertThat(tool.run("cleanup", "--history-older-than", "0s").out())
-        .containsPattern("removed +leftover +" + history);
+    assertThat(tool.run("cleanup", "--history-older-than", "0s", "-v").out())
+        .containsPattern("deleted +leftover +" + history);
     assertThat(directory.resolve(history)).doesNotExist();
   }
 
@@ -149,7 +150,8 @@ class CleanupTest {
     Ran plan = tool.run("cleanup", "--dry-run", "--json");
     assertThat(snapshot()).isEqualTo(before);
     assertThat(plan.json().get("dryRun").asBoolean()).isTrue();
-    assertThat(tool.run("cleanup", "--dry-run").lastLine()).isEqualTo("Would remove 2 sync points");
+    assertThat(tool.run("cleanup", "--dry-run").lastLine())
+        .isEqualTo("Would be moved to the history: 2 sync points");
     assertThat(removed(plan)).isEqualTo(removed(tool.run("cleanup", "--json")));
   }
 
@@ -203,7 +205,7 @@ class CleanupTest {
   void aDirectoryThatIsNoStoreIsKept() throws IOException {
     Files.writeString(directory.resolve("precious"), "text");
     Ran ran = tool.run("cleanup");
-    assertThat(ran).isEqualTo(new Ran(0, "Store: " + directory + "\nRemoved 0 sync points\n", ""));
+    assertThat(ran).isEqualTo(new Ran(0, "Store: " + directory + "\nNothing to clean up\n", ""));
     assertThat(directory.toFile().list()).containsExactly("precious");
   }
 
@@ -251,8 +253,8 @@ class CleanupTest {
     assertThat(tool.run("cleanup").out()).doesNotContain("quiet");
     assertThat(tool.run("cleanup", "--stale-agents").out()).doesNotContain("quiet");
     Ran plan = tool.run("cleanup", "--stale-agents=0s", "--dry-run");
-    assertThat(plan.out()).containsPattern("would remove +agent +quiet ");
-    assertThat(plan.lastLine()).isEqualTo("Would remove 0 sync points, 1 agent");
+    assertThat(plan.out()).containsPattern("would move +agent +quiet ");
+    assertThat(plan.lastLine()).isEqualTo("Would be moved to the history: 1 agent");
     Ran ran = tool.run("cleanup", "--stale-agents=0s", "--json");
     assertThat(ran.code()).isZero();
     assertThat(ran.json().get("removed").valueStream())

@@ -527,7 +527,10 @@ class HookScriptTest {
   }
 
   @ParameterizedTest
-  @CsvFileSource(resources = "masked-commands.txt", delimiterString = " => ", quoteCharacter = '\0')
+  @CsvFileSource(
+      resources = "/masked-commands.txt",
+      delimiterString = " => ",
+      quoteCharacter = '\0')
   void secretsInACommandAreMasked_andTheRestStays(String command, String shown) throws IOException {
     report("PermissionRequest", JsonMapper.shared().writeValueAsString(Map.of("command", command)));
 

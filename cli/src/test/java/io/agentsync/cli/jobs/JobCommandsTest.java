@@ -95,7 +95,9 @@ class JobCommandsTest {
     run("deliver h --agent a");
     run("cancel");
 
-    assertThat(run("cleanup").out()).contains("Removed 1 job").doesNotContain("sync point");
+    assertThat(run("cleanup").out())
+        .contains("Moved to the history: 1 job")
+        .doesNotContain("sync point");
   }
 
   @ParameterizedTest
@@ -309,7 +311,9 @@ class JobCommandsTest {
     run("arrive p --agent b --with a");
     run(call);
 
-    assertThat(run(call).err()).contains("For new work, use a new job ID").doesNotContain("reused");
+    assertThat(run(call).err())
+        .containsIgnoringCase("put the round into the ID")
+        .doesNotContain("reused");
   }
 
   @Test

@@ -255,9 +255,9 @@ class JobReportsTest {
   }
 
   @Test
-  void theAdviceToCleanUpAJobSaysThatItsResultsAreLost() throws Exception {
+  void theAdviceToCleanUpAJobSaysThatItMovesToTheHistory() throws Exception {
     aFailedGather();
-    assertThat(run("diagnose").out()).contains("delete its results");
+    assertThat(run("diagnose").out()).contains("move it to the history");
   }
 
   @Test
@@ -349,6 +349,6 @@ class JobReportsTest {
   void statsMentionsTheAgentsThatItDoesNotCount() throws Exception {
     aCanceledJob();
 
-    assertThat(run("stats").out()).contains("of canceled jobs").doesNotContain("No registered");
+    assertThat(run("stats -v").out()).contains("of canceled jobs").doesNotContain("No registered");
   }
 }

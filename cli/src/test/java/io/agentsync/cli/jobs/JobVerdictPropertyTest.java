@@ -9,6 +9,7 @@ import io.agentsync.cli.testing.Tool;
 import io.agentsync.model.report.JobOutcome;
 import io.agentsync.model.text.Scope;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashSet;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -82,9 +84,14 @@ class JobVerdictPropertyTest {
   private void play(JobScript script, Random random, List<String> steps) throws Exception {
     RandomJobSteps generator = new RandomJobSteps(script, random);
     CutShortPrograms programs = new CutShortPrograms(script);
+    // Random steps seldom lead to a success, so some jobs begin with one.
+    Queue<String> start = new ArrayDeque<>(random.nextBoolean() ? generator.toTheEnd() : List.of());
     for (int i = 1; i <= STEPS; i++) {
-      Scope scope = generator.nextScope();
-      String step = i == STEPS ? RandomJobSteps.PLAIN_CLEANUP : generator.next(scope);
+      Scope scope = start.isEmpty() ? generator.nextScope() : RandomJobSteps.JOBS.get(0);
+      String step = start.poll();
+      if (step == null) {
+        step = i == STEPS ? RandomJobSteps.PLAIN_CLEANUP : generator.next(scope);
+      }
       boolean plainCleanup = step.equals(RandomJobSteps.PLAIN_CLEANUP);
       Map<Scope, ListedJob> before = plainCleanup ? jobs(script.tool()) : Map.of();
 
@@ -92,7 +99,7 @@ class JobVerdictPropertyTest {
       script.take(scope, step);
       programs.note(scope, step);
 
-      if (plainCleanup || random.nextInt(3) == 0) {
+      if (plainCleanup || step.startsWith("poll") || random.nextInt(3) == 0) {
         Map<Scope, ListedJob> jobs = jobs(script.tool());
         assertThatFailedJobsHaveStayed(before, jobs);
         assertThatTheStoriesAgree(script.tool(), jobs);

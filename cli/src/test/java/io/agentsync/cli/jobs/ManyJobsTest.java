@@ -172,8 +172,8 @@ class ManyJobsTest {
   @Test
   void cleanupCountsMostOfWhatItRemoves() {
     assertThat(tool.run("cleanup", "--dry-run", "--state", "completed,error").out())
-        .containsPattern("would remove +sync point +and 53 more\n")
-        .contains("-o plain", "Would remove 55 sync points");
+        .containsPattern("would move +sync point +and 53 more\n")
+        .contains("-o plain", "Would be moved to the history: 55 sync points");
   }
 
   @Test

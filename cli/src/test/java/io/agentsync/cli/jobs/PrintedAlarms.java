@@ -2,6 +2,7 @@ package io.agentsync.cli.jobs;
 
 import io.agentsync.cli.testing.PastedCommand;
 import io.agentsync.cli.testing.Tool;
+import io.agentsync.model.text.Programs;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +13,8 @@ import java.util.regex.Pattern;
 record PrintedAlarms(String text) {
 
   private static final Pattern ALARM =
-      Pattern.compile("(?m)^(?:New|sync-diag): (?:agent|sync point) ([\\w-]+(?::lead)?)");
+      Pattern.compile(
+          "(?m)^(?:New|sync-diag): (?:(?:agent|sync point) ([\\w-]+)|job [\\w-]+: its program)");
 
   static PrintedAlarms of(Tool.Ran ran) {
     return new PrintedAlarms(ran.out() + ran.err());
@@ -20,7 +22,11 @@ record PrintedAlarms(String text) {
 
   /** Returns the agent or the wait of each alarm. */
   List<String> subjects() {
-    return ALARM.matcher(text).results().map(it -> it.group(1)).toList();
+    return ALARM
+        .matcher(text)
+        .results()
+        .map(it -> it.group(1) == null ? Programs.AGENT : it.group(1))
+        .toList();
   }
 
   /** Returns the suggested commands. */

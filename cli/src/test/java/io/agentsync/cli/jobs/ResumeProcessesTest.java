@@ -160,13 +160,13 @@ class ResumeProcessesTest {
   }
 
   @Test
-  void aJobThatIsOnlyReplayedPrintsNoNote() throws Exception {
+  void aJobThatIsOnlyReplayedPrintsOneLine() throws Exception {
     String script =
         "sync-diag step s -- echo a; echo b | sync-diag fanout f -- echo {}; sync-diag exec w --deliver-to g -- true; sync-diag gather g --agent lead --from w -q";
     start(script).waitFor();
 
     assertThat(start(script).waitFor()).isZero();
-    assertThat(read("err1")).isEmpty();
+    assertThat(read("err1")).hasLineCount(1).startsWith("sync-diag: resuming job j");
   }
 
   @Test

@@ -61,9 +61,9 @@ class StepCommandTest {
   }
 
   @Test
-  void aReplaySaysThatNewWorkNeedsANewJob() {
+  void aReplaySaysHowToReplaceItsResult() {
     step("true");
-    assertThat(step("true").err()).hasLineCount(1).contains("new job ID");
+    assertThat(step("true").err()).hasLineCount(1).contains("`redo s`");
   }
 
   @Test

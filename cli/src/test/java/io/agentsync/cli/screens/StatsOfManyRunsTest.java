@@ -49,7 +49,7 @@ class StatsOfManyRunsTest {
     windFails(kind, "1", "throttled,request=17");
     windFails(kind, "2", "throttled,request=18");
     windFails(kind, "3", "expired");
-    assertThat(run("stats").out()).containsPattern("\nwind +3 of 3 +2 . throttled,request=18");
+    assertThat(run("stats -v").out()).containsPattern("\nwind +3 of 3 +2 . throttled,request=18");
   }
 
   @Test

@@ -35,6 +35,7 @@ class LocationTest {
           Map.entry("cleanup", 0),
           Map.entry("cancel --job j", 3),
           Map.entry("reopen --job j", 3),
+          Map.entry("redo g --job j", 3),
           Map.entry("force p", 3),
           Map.entry("abort p", 3),
           Map.entry("excuse p a", 3),

@@ -251,6 +251,7 @@ final class RotatedStore implements AutoCloseable {
     run("deliver g --job j --agent a --fail broken --json");
     run("gather g --job j --agent z --from a --json");
     run("reopen --job j --json");
+    run("redo g --job j --json");
     run("resume --job j --json");
     run("step s --job j echo a");
     run("fanout f --job j --files /etc/passwd -- echo a");

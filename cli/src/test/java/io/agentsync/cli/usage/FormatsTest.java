@@ -90,7 +90,7 @@ class FormatsTest {
       case "step" -> "step ! true".split(" ", -1);
       case "fanout" -> "fanout ! true".split(" ", -1);
       case "setup" -> "setup codex --dry-run".split(" ", -1);
-      case "force", "abort", "diagnose", "explain", "wait" -> new String[] {mode, "p"};
+      case "force", "abort", "redo", "diagnose", "explain", "wait" -> new String[] {mode, "p"};
       case "excuse" -> "excuse p a".split(" ", -1);
       case "extend" -> "extend p 5m".split(" ", -1);
       case "heartbeat", "deregister" -> new String[] {mode, "a"};

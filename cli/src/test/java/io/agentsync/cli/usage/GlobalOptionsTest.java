@@ -115,9 +115,10 @@ class GlobalOptionsTest {
     points.completed("c").completed("d");
     Ran ran = terminal.run("cleanup", "--no-input", "--color", "never");
     assertThat(ran.code()).isZero();
-    assertThat(ran.out()).contains("Removed 2 sync points");
+    assertThat(ran.out()).contains("Moved to the history: 2 sync points");
     points.completed("c").completed("d");
-    assertThat(terminal.run("cleanup", "--color", "never").out()).contains("Removed 2 sync points");
+    assertThat(terminal.run("cleanup", "--color", "never").out())
+        .contains("Moved to the history: 2 sync points");
   }
 
   @Test

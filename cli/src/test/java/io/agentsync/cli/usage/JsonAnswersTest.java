@@ -109,6 +109,7 @@ class JsonAnswersTest {
     "cancel --job j --reason why, cancel",
     "reopen --job j, reopen",
     "resume --job j, reopen",
+    "redo g --job j, redo",
     "fanout f --job j --files /etc/passwd -- true, fanout",
     "fanout f --job j --files /etc/passwd -- false, fanout",
     "fanout f --job j true, fanout",

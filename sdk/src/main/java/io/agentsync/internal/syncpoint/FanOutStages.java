@@ -16,9 +16,9 @@ public final class FanOutStages {
   public static boolean isFanOut(String id, Gather gather) {
     Gather led = gather.lastLed().orElse(null);
     return led != null
-        && led.first().filter(it -> FanOutNames.isLead(id, it.agent())).isPresent()
-        && !led.spec().required().isEmpty()
-        && led.spec().required().stream().allMatch(FanOutNames::hasDigest);
+        && led.first()
+            .filter(it -> FanOutNames.isFanOut(id, it.agent(), led.spec().required()))
+            .isPresent();
   }
 
   public static Optional<FanOutStage> of(String id, Gather gather) {

@@ -1,5 +1,6 @@
 package io.agentsync.model.text;
 
+import java.util.Collection;
 import java.util.regex.Pattern;
 
 /** Recognizes the names of a fan-out's workers, such as {@code solar-power-7k2m9x4qhd0c}. */
@@ -27,9 +28,11 @@ public final class FanOutNames {
     return gatherId + "-lead";
   }
 
-  /** Returns whether an agent has the name of a fan-out's lead, which a long ID makes a digest. */
-  public static boolean isLead(String gatherId, String agent) {
-    return agent.equals(ofLead(gatherId))
-        || (withoutDigest(agent).equals("lead") && hasDigest(agent));
+  /** Returns whether a gather's lead and workers have the names that a fan-out gives them. */
+  public static boolean isFanOut(String gatherId, String lead, Collection<String> workers) {
+    // A long ID is replaced by its digest.
+    boolean isLead =
+        lead.equals(ofLead(gatherId)) || (withoutDigest(lead).equals("lead") && hasDigest(lead));
+    return isLead && !workers.isEmpty() && workers.stream().allMatch(FanOutNames::hasDigest);
   }
 }

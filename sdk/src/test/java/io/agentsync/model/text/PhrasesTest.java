@@ -40,6 +40,6 @@ class PhrasesTest {
     Set<String> one = Set.of("a", "b", "c", "d", "e", "f", "x");
     Set<String> other = Set.of("a", "b", "c", "d", "e", "f", "y");
 
-    assertThat(Phrases.difference(one, other)).isEqualTo("; the lists differ in x and y");
+    assertThat(Phrases.difference(one, other)).isEqualTo("the lists differ in x and y: ");
   }
 }

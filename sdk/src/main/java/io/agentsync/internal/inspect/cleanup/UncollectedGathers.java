@@ -2,6 +2,7 @@ package io.agentsync.internal.inspect.cleanup;
 
 import io.agentsync.internal.syncpoint.Deadline;
 import io.agentsync.internal.syncpoint.End;
+import io.agentsync.internal.syncpoint.FanOutStages;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.journal.JournalStore;
@@ -53,12 +54,18 @@ record UncollectedGathers(JournalStore store, Optional<Duration> maxAge, Moment 
   }
 
   String describeInJob(Gather gather, String id) {
-    return words(gather, "the gather " + id);
+    return FanOutStages.isFanOut(id, gather)
+        ? withAge("its program has not received the results of " + id, gather)
+        : words(gather, "the gather " + id);
   }
 
   private String words(Gather gather, String subject) {
-    return "no lead has collected %s; its last record is %s old"
-        .formatted(subject, Durations.format(Duration.ofSeconds(age(gather).toSeconds())));
+    return withAge("no lead has collected " + subject, gather);
+  }
+
+  private String withAge(String reason, Gather gather) {
+    return "%s; its last record is %s old"
+        .formatted(reason, Durations.format(Duration.ofSeconds(age(gather).toSeconds())));
   }
 
   private Duration age(Gather gather) {
