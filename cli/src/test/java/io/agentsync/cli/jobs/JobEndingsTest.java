@@ -216,7 +216,7 @@ class JobEndingsTest {
     String screen = alarms.follow(tool);
     String what = "the command in the " + source + ", " + alarms.subcommands();
     softly.assertThat(screen).as(what).doesNotContainPattern("\\bHEALTHY\\b");
-    softly.assertThat(screen).as(what).contains(alarms.subjects());
+    softly.assertThat(screen).as(what).contains(alarms.shownSubjects());
     checkWords(row, screen, what);
   }
 

@@ -219,7 +219,7 @@ class JobVerdictPropertyTest {
       assertThat(mail.follow(tool))
           .as("what the commands of this mail show:%n%s", mail.text())
           .doesNotContainPattern("\\bHEALTHY\\b")
-          .contains(mail.subjects());
+          .contains(mail.shownSubjects());
     }
 
     // The commands of this form need to show only the most serious of several problems.
@@ -228,7 +228,7 @@ class JobVerdictPropertyTest {
       assertThat(check.follow(tool))
           .as("what the commands of this check show:%n%s", check.text())
           .doesNotContainPattern("\\bHEALTHY\\b")
-          .containsAnyOf(check.subjects().toArray(String[]::new));
+          .containsAnyOf(check.shownSubjects().toArray(String[]::new));
     }
   }
 

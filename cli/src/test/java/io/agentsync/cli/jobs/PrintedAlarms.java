@@ -29,6 +29,11 @@ record PrintedAlarms(String text) {
         .toList();
   }
 
+  /** Returns the words by which a screen shows each of the {@link #subjects}. */
+  List<String> shownSubjects() {
+    return subjects().stream().map(it -> it.equals(Programs.AGENT) ? "program" : it).toList();
+  }
+
   /** Returns the suggested commands. */
   List<String> commands() {
     return text.lines()

@@ -31,7 +31,7 @@ public record LeadOperation(
    * @param resumes whether the call continues an earlier wait of the same lead
    * @param streams whether the lead takes each result as it arrives
    * @param stays whether the call has no maximum wait
-   * @param inProgram whether the call is made under {@code resume} or {@code fanout}
+   * @param inProgram whether the call is made by a job's program or a batch (JOB-10)
    * @param attempt the attempt whose outcome the lead gets if it has ended; 0 for the newest
    */
   public record Request(

@@ -30,7 +30,7 @@ public final class ShownNames {
   private final boolean replaces;
   private final Set<String> leads = new HashSet<>();
   private final Map<String, FanOutStage> stages = new HashMap<>();
-  private final Map<FanOutStage, WorkerLabels> labels = new IdentityHashMap<>();
+  private final IdentityHashMap<FanOutStage, WorkerLabels> labels = new IdentityHashMap<>();
 
   private ShownNames(Collection<FanOutStage> all, boolean replaces) {
     this.replaces = replaces;
