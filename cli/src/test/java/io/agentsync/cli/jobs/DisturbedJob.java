@@ -167,7 +167,11 @@ final class DisturbedJob implements AutoCloseable {
       assertThat(refused.err().replaceAll("\\s+", " ")).contains("MISMATCH", "new job ID");
       model.assertNothingWasRepeated();
       model.forget();
-      job = "second-report";
+      if (language == Language.GATHER) {
+        job = "second-report";
+      } else {
+        assertThat(tool.run("redo", "findings", "--job", job).code()).isZero();
+      }
     }
     assertFinishes(start());
   }
