@@ -60,6 +60,7 @@ import io.agentsync.model.report.Audience;
 import io.agentsync.model.report.FanOutStage;
 import io.agentsync.model.report.Progress;
 import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Scope;
 import java.time.Duration;
@@ -436,6 +437,12 @@ public final class StoreAdmin {
   /** Returns the step or fan-out with the given ID; empty for any other wait. */
   public Optional<FanOutStage> stage(String gatherId) {
     return gather(gatherId).flatMap(GatherSnapshot::stage);
+  }
+
+  /** Returns what people call the lead and the workers of a wait in this job. */
+  @SuppressWarnings("exports")
+  public ShownNames names(String syncId) {
+    return ShownNames.ofStages(stage(syncId).stream().toList());
   }
 
   /** Like {@link #gather}, but with the workers' results, which may take 16 MiB. */

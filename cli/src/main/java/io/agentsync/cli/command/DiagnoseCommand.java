@@ -16,6 +16,7 @@ import io.agentsync.cli.live.ProgressReader;
 import io.agentsync.cli.render.DiagnosesReport;
 import io.agentsync.cli.render.DiagnosisReport;
 import io.agentsync.cli.render.ProgressMark;
+import io.agentsync.cli.render.QuietPrograms;
 import io.agentsync.cli.render.SyncPointOrder;
 import io.agentsync.cli.render.UnreadableReport;
 import io.agentsync.model.Problem;
@@ -23,6 +24,7 @@ import io.agentsync.model.Remedy;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.UnknownSyncPointException;
 import io.agentsync.model.UnreadableSyncPointException;
+import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.DeadPrograms;
 import io.agentsync.model.report.Diagnoses;
 import io.agentsync.model.report.Explanation;
@@ -158,13 +160,14 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
             now,
             brief ? ownProblems(found) : found.explanations(),
             HealthCheck.failedAgents(found),
+            call.forPeople() ? quietPrograms(reports, found) : QuietPrograms.NONE,
             all ? Integer.MAX_VALUE : 1,
             inOrder,
             found.problems(),
             new ProgressReader(reports, call.now()).ofDiagnoses(inOrder),
             call.verbose());
     call.answers().print(report);
-    if (inOrder.isEmpty() && report.healthy()) {
+    if (inOrder.isEmpty() && report.healthy() && report.quiet().isEmpty()) {
       call.messages().printNote(new EmptyReport(call, synchronizer).noSyncPoints());
     }
     Set<Problem> problems = new LinkedHashSet<>();
@@ -174,6 +177,13 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
     return !found.problems().stream().allMatch(Problem::unused)
         ? ExitCode.STORE
         : fixed(found.explanations(), report.healthy() ? ExitCode.DONE : ExitCode.FINDINGS);
+  }
+
+  private QuietPrograms quietPrograms(Reports reports, Diagnoses found) {
+    List<AgentEntry> programs = QuietPrograms.outsideStages(found);
+    return programs.isEmpty()
+        ? QuietPrograms.NONE
+        : new QuietPrograms(programs, new ProgressReader(reports, call.now()).ofAgents(programs));
   }
 
   /** Leaves out what only follows from the failure of a program, which is shown itself. */

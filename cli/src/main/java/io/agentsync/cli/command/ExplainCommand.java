@@ -108,10 +108,9 @@ final class ExplainCommand extends Subcommand<ExitCode> {
               all.succeeded(),
               all.standing(),
               synchronizer.gathers().status(syncId),
-              ShownNames.ofStages(
-                  call.forPeople() && call.scope().isJob()
-                      ? synchronizer.admin().stage(syncId).stream().toList()
-                      : List.of()));
+              call.forPeople() && call.scope().isJob()
+                  ? synchronizer.admin().names(syncId)
+                  : ShownNames.of(List.of()));
       call.answers().print(report);
       call.messages().printProblems(report.problems());
       return code(report);

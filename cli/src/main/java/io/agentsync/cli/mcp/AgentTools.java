@@ -7,6 +7,7 @@ import io.agentsync.cli.live.ProgressReader;
 import io.agentsync.cli.render.DiagnosesReport;
 import io.agentsync.cli.render.DiagnosisReport;
 import io.agentsync.cli.render.ListReport;
+import io.agentsync.cli.render.QuietPrograms;
 import io.agentsync.cli.render.RegistryReport;
 import io.agentsync.cli.render.RepairSummary;
 import io.agentsync.cli.render.Report;
@@ -246,6 +247,7 @@ final class AgentTools {
             now(),
             CheckIns.optional(found.explanations()),
             HealthCheck.failedAgents(found),
+            QuietPrograms.NONE,
             MOST_CAUSES,
             stuck,
             found.problems(),

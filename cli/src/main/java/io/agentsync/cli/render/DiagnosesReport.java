@@ -35,6 +35,7 @@ public record DiagnosesReport(
     Instant now,
     List<Explanation> causes,
     List<AgentTrouble> failedAgents,
+    QuietPrograms quiet,
     int most,
     List<WaitDiagnosis> diagnoses,
     List<Problem> problems,
@@ -58,7 +59,7 @@ public record DiagnosesReport(
 
   @Override
   public List<String> table(TextStyle ofTerminal) {
-    if (diagnoses.isEmpty() && failedAgents.isEmpty()) {
+    if (diagnoses.isEmpty() && failedAgents.isEmpty() && quiet.isEmpty()) {
       return List.of();
     }
     List<WaitStatus> points = diagnoses.stream().map(WaitDiagnosis::point).toList();
@@ -68,7 +69,7 @@ public record DiagnosesReport(
     ShortScopes scopes = ShortScopes.of(points, style);
     boolean manyRuns = new BusyStore(points).hasManyRuns();
     List<Explanation> sorted = sections.sorted();
-    lines.addAll(sections.allClear());
+    lines.addAll(quiet.isEmpty() ? sections.allClear() : quiet.lines(most > 1, style));
     int full = Math.min(most, sorted.size());
     for (Explanation cause : sorted.subList(0, full)) {
       lines.addAll(CauseLines.full(cause, scopes, new StackLines(progress, verbose), now, style));
@@ -154,14 +155,19 @@ public record DiagnosesReport(
       return "";
     }
     if (over == verdict().errors() + verdict().warnings()) {
-      return " (already over; nothing is known to be stuck now)";
+      return quiet.isEmpty()
+          ? " (already over; nothing is known to be stuck now)"
+          : " (already over)";
     }
     return manyRuns ? " (" + over + " already over)" : "";
   }
 
   private Verdict verdict() {
     Verdict waits = Verdict.of(Explanation.causes(causes), diagnoses);
-    return new Verdict(waits.errors() + failedAgents.size(), waits.warnings(), waits.waiting());
+    return new Verdict(
+        waits.errors() + failedAgents.size(),
+        waits.warnings(),
+        waits.waiting() || !quiet.isEmpty());
   }
 
   private FailedAgentLines agents() {

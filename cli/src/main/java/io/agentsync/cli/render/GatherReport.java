@@ -15,6 +15,7 @@ import io.agentsync.model.Gathered;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.report.Outcomes;
+import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.text.FreeText;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
@@ -43,6 +44,7 @@ public record GatherReport(
     Instant now,
     Map<String, ErrorDetail> details,
     ResultView view,
+    ShownNames names,
     boolean success)
     implements Report {
 
@@ -56,12 +58,25 @@ public record GatherReport(
 
   /** Creates a report without error details, which shows the results whole. */
   public GatherReport(SyncReport outcome, GatherStatus status, List<String> warnings, Instant now) {
-    this(outcome, status, warnings, now, Map.of(), new ResultView.Whole(), outcome.success());
+    this(
+        outcome,
+        status,
+        warnings,
+        now,
+        Map.of(),
+        new ResultView.Whole(),
+        ShownNames.STORED,
+        outcome.success());
   }
 
   /** Returns the same report with another view of the results. */
   public GatherReport showing(ResultView other) {
-    return new GatherReport(outcome, status, warnings, now, details, other, success);
+    return new GatherReport(outcome, status, warnings, now, details, other, names, success);
+  }
+
+  /** Returns the same report with the names that people know the workers by. */
+  public GatherReport naming(ShownNames other) {
+    return new GatherReport(outcome, status, warnings, now, details, view, other, success);
   }
 
   /** Reports the outcome that a lead has received or, without one, that a user waited for. */
@@ -74,6 +89,7 @@ public record GatherReport(
         now,
         gathered.errorDetails(),
         new ResultView.Whole(),
+        ShownNames.STORED,
         gathered.success());
   }
 
@@ -114,7 +130,8 @@ public record GatherReport(
   }
 
   @Override
-  public Pieces tableText(TextStyle style) {
+  public Pieces tableText(TextStyle ofTerminal) {
+    TextStyle style = ofTerminal.naming(names);
     List<String> lines = new ArrayList<>();
     lines.add(
         style.paint(Tone.STRONG, outcome.syncId())

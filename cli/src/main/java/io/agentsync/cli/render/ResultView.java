@@ -19,7 +19,7 @@ public sealed interface ResultView {
   Pieces lines(Map<String, Object> results, TextStyle style);
 
   private static String line(String worker, String shown, TextStyle style) {
-    return style.plain("Result from " + worker + ": " + shown);
+    return style.plain("Result from " + worker + ": ") + style.verbatim().plain(shown);
   }
 
   /** Results are not wrapped, so that they stay valid JSON when they are copied. */
@@ -30,7 +30,7 @@ public sealed interface ResultView {
           results.forEach(
               (worker, result) ->
                   Pieces.of(line(worker, "", style))
-                      .then(ResultText.json(result).map(style::plain))
+                      .then(ResultText.json(result).map(style.verbatim()::plain))
                       .then("\n")
                       .writeTo(out));
     }

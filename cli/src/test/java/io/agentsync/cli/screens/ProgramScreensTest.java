@@ -126,6 +126,8 @@ class ProgramScreensTest {
         "explain findings --job report-1",
         "explain -o html",
         "explain --job report-4 -o html",
+        "wait findings --job report-0",
+        "wait findings --job report-1",
         "monitor --monitor-duration 1s",
         "cleanup --dry-run"
       })

@@ -12,6 +12,7 @@ import io.agentsync.cli.monitor.ViewControls;
 import io.agentsync.cli.render.DiagnosesReport;
 import io.agentsync.cli.render.ListReport;
 import io.agentsync.cli.render.ProgressMark;
+import io.agentsync.cli.render.QuietPrograms;
 import io.agentsync.cli.render.RegistryReport;
 import io.agentsync.cli.render.Report;
 import io.agentsync.cli.render.SyncPointOrder;
@@ -91,6 +92,7 @@ class ScreensTest {
             ScreenStore.NOW,
             diagnosis.explanations(),
             List.of(),
+            QuietPrograms.NONE,
             1,
             diagnosis.points(),
             List.of(),

@@ -10,7 +10,6 @@ import io.agentsync.cli.render.GatherReport;
 import io.agentsync.cli.render.JobAdvice;
 import io.agentsync.cli.render.ResultView;
 import io.agentsync.cli.text.ScopeOption;
-import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.text.ShellWord;
 import java.util.List;
 import java.util.Optional;
@@ -69,7 +68,7 @@ final class GatherOutput {
                 ? () -> call.answers().print(report.outcomeLine())
                 : () -> call.answers().print(report, false))
         .ifPresent(call.messages()::printError);
-    explain(call, report, ShownNames.STORED);
+    explain(call, report);
     if (report.success()) {
       return ExitCode.DONE;
     }
@@ -77,11 +76,11 @@ final class GatherOutput {
   }
 
   /** Prints the warnings, and what has gone wrong, to stderr. */
-  static void explain(Invocation call, GatherReport report, ShownNames names) {
+  static void explain(Invocation call, GatherReport report) {
     report
         .warnings()
         .forEach(warning -> call.messages().printTrouble(List.of("warning: " + warning)));
-    call.messages().printTrouble(report.trouble().stream().map(names::inText).toList());
+    call.messages().printTrouble(report.trouble().stream().map(report.names()::inText).toList());
   }
 
   /**

@@ -13,7 +13,6 @@ import io.agentsync.cli.runner.UnreadInput;
 import io.agentsync.model.Gathered;
 import io.agentsync.model.Names;
 import io.agentsync.model.Timeouts;
-import io.agentsync.model.report.ShownNames;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -127,8 +126,7 @@ public final class StepCommand extends Subcommand<Integer> {
         return print(report, agents.worker(), attempt.run().isEmpty()).code();
       }
       if (!report.refused()) {
-        GatherOutput.explain(
-            call, report, ShownNames.ofStages(synchronizer.admin().stage(id).stream().toList()));
+        GatherOutput.explain(call, report.naming(synchronizer.admin().names(id)));
         attempt.run().ifPresent(it -> it.explainShellSyntax(spec, command));
         return ExitCode.FINDINGS.code();
       }

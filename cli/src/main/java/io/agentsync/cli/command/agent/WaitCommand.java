@@ -20,6 +20,7 @@ import io.agentsync.model.SyncResult;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.UnknownSyncPointException;
 import io.agentsync.model.report.Cancellation;
+import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.text.ShellWord;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -77,6 +78,8 @@ public final class WaitCommand extends Subcommand<ExitCode> {
   /** The gather's state when it was first read; empty if the ID names a sync point. */
   private Optional<GatherStatus> gather = Optional.empty();
 
+  private ShownNames names = ShownNames.STORED;
+
   public WaitCommand(Invocation call) {
     super(call);
   }
@@ -93,6 +96,9 @@ public final class WaitCommand extends Subcommand<ExitCode> {
           call.store()
               .ask(synchronizer, id.syncId(), () -> awaitFirstArrival(synchronizer, reads, rest));
       gather = reads.of(() -> synchronizer.gathers().status(id.syncId())).flatMap(found -> found);
+      if (gather.isPresent() && call.scope().isJob() && call.forPeople()) {
+        names = reads.of(() -> synchronizer.admin().names(id.syncId())).orElse(names);
+      }
       if (resultsDir.isPresent() && gather.isEmpty()) {
         throw CommandException.usage(
             "--results-dir needs a gather, but %s is a sync point; to get its payloads, use --json"
@@ -155,12 +161,11 @@ public final class WaitCommand extends Subcommand<ExitCode> {
     if (report.generation() != status.point().generation()) {
       return call.printOutcome(report);
     }
-    return GatherOutput.print(
-        call,
+    GatherReport outcome =
         ended.isPresent()
             ? GatherReport.of(report.store(), report.scope(), Optional.empty(), ended.get(), now)
-            : new GatherReport(report, status, List.of(), now),
-        directory);
+            : new GatherReport(report, status, List.of(), now);
+    return GatherOutput.print(call, outcome.naming(names), directory);
   }
 
   /** Returns the latest generation. With {@code --timeout}, waits for the sync point to exist. */
@@ -211,7 +216,8 @@ public final class WaitCommand extends Subcommand<ExitCode> {
     if (meant.generation() == newest.generation() && newest.open() && !newest.missing().isEmpty()) {
       call.messages()
           .printProgress(
-              "Waiting at %s for %s".formatted(id, WaitingNotice.names(newest.missing())));
+              names.inText(
+                  "Waiting at %s for %s".formatted(id, WaitingNotice.names(newest.missing()))));
       call.variable(Invocation.AGENT_VARIABLE)
           .filter(agent -> gather.isEmpty() && newest.missing().contains(agent))
           .ifPresent(this::warnOfWaitingForItself);

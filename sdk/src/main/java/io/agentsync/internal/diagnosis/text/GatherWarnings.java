@@ -165,7 +165,8 @@ public final class GatherWarnings {
   /** Says how to get new results, given the arguments for {@code redo}. */
   static String afterReplay(Scope scope, String what) {
     return scope.isJob()
-        ? "To repeat the work, use `redo %s`. In a loop, put the round into the ID, and for other work, use a new job ID".formatted(what)
+        ? "To repeat the work, use `redo %s`. In a loop, put the round into the ID, and for other work, use a new job ID"
+            .formatted(what)
         : NEW_ID;
   }
 
