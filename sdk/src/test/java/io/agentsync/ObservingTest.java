@@ -59,7 +59,7 @@ class ObservingTest {
   @Test
   void anObserverReceivesTheOutcomeAndChangesNothing() throws Exception {
     CompletableFuture<SyncResult> a = sync.joinOrCreateSyncPoint("p", "a", AB);
-    FutureTask<SyncResult> seen = start(() -> observer.awaitSyncPoint("p"));
+    FutureTask<SyncResult> seen = startObserving("p");
     sync.joinOrCreateSyncPoint("p", "b", AB).join();
 
     assertThat(seen.get(30, TimeUnit.SECONDS).outcome()).isEqualTo(SyncOutcome.COMPLETED);
@@ -101,7 +101,7 @@ class ObservingTest {
   void theNewestGenerationAtTheCallIsTheOneThatIsWaitedFor() throws Exception {
     meet("p");
     CompletableFuture<SyncResult> unused = sync.joinOrCreateSyncPoint("p", "a", AB, LONG);
-    FutureTask<SyncResult> seen = start(() -> observer.awaitSyncPoint("p"));
+    FutureTask<SyncResult> seen = startObserving("p");
     sync.forceCompleteSync("p", "enough");
 
     SyncResult result = seen.get(30, TimeUnit.SECONDS);
@@ -113,7 +113,7 @@ class ObservingTest {
   @Test
   void aGenerationThatHasEndedAndGoneAtOnceIsToldAllTheSame() throws Exception {
     CompletableFuture<SyncResult> unused = sync.joinOrCreateSyncPoint("p", "a", AB, LONG);
-    FutureTask<SyncResult> seen = start(() -> observer.awaitSyncPoint("p"));
+    FutureTask<SyncResult> seen = startObserving("p");
     sync.forceCompleteSync("p");
     assertThat(sync.cleanupSyncPoint("p")).isTrue();
 
@@ -155,6 +155,23 @@ class ObservingTest {
     CompletableFuture<SyncResult> a = sync.joinOrCreateSyncPoint(point, "a", AB);
     sync.joinOrCreateSyncPoint(point, "b", AB).join();
     a.join();
+  }
+
+  /** Returns once the observer is watching the sync point's open generation. */
+  private FutureTask<SyncResult> startObserving(String point) throws InterruptedException {
+    CompletableFuture<Thread> started = new CompletableFuture<>();
+    FutureTask<SyncResult> seen =
+        start(
+            () -> {
+              started.complete(Thread.currentThread());
+              return observer.awaitSyncPoint(point);
+            });
+    while (!seen.isDone() && started.join().getState() == Thread.State.RUNNABLE) {
+      Thread.sleep(1);
+    }
+    // The session handles its requests in order, so this one expires after the first has begun.
+    assertThat(observer.awaitSyncPoint(point, SOON)).isEmpty();
+    return seen;
   }
 
   private static <T> FutureTask<T> start(Callable<T> call) {
