@@ -42,7 +42,7 @@ public record StackLines(ProgressMark progress, boolean verbose) {
     return lines;
   }
 
-  /** Returns the frames of a thread without those of this library that have led to the user's. */
+  /** Returns the frames of a thread without the library's frames that led to the user's code. */
   public static List<String> ofUser(ThreadEvidence thread) {
     return thread.frames().stream()
         .filter(it -> !isOfLibrary(it) || thread.caller().filter(it::endsWith).isPresent())

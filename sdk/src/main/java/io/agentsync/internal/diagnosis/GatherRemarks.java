@@ -121,7 +121,7 @@ record GatherRemarks(Facts facts, GatherSnapshot snapshot, GatherStatus gather, 
     if (limited > 0) {
       return EndedAgentText.FEWER_AT_A_TIME
           + (limited < failures.size() ? ", fix the other errors, and " : ", and ")
-          + (gather.point().open() ? "run the job again after the gather has ended" : again);
+          + (gather.point().open() ? "run the job again when the others have finished" : again);
     }
     if (!gather.point().open()) {
       return "the gather has ended, so " + again;

@@ -26,7 +26,9 @@ public record JobVerdict(
     List<JobWait> leftBehind,
     List<JobWait> toRedo) {
 
-  /** Returns the program if its own failure, and not that of a wait, fails the job. */
+  /**
+   * Returns the program if the job has failed because of the program, and not because of a wait.
+   */
   public Optional<Program> failedProgram() {
     return program.filter(it -> failed.contains(it.agent()));
   }

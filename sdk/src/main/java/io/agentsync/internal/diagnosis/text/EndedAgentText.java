@@ -65,7 +65,7 @@ public record EndedAgentText(CauseText text) implements EndedAgent.Visitor<Wordi
   @Override
   public Wording visit(Failed reason) {
     if (isRateLimited(reason)) {
-      String next = text.over() ? "" : ", and run the job again after the gather has ended";
+      String next = text.over() ? "" : ", and run the job again when the others have finished";
       return failed(
           reason, "failed", "Several workers hit a rate limit, so " + FEWER_AT_A_TIME + next);
     }

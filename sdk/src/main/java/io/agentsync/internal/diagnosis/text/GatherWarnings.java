@@ -76,7 +76,7 @@ public final class GatherWarnings {
         .formatted(id, worker);
   }
 
-  /** Tells a program that it is calling a step in vain. */
+  /** Warns a program that calling a step again only returns the stored result. */
   public static String ofRepeatedStep(String id) {
     return "The step %1$s has already been called with the same input in this run, so it returns the same result without doing the work. In a loop, put the round into the ID, as in \"%1$s-2\"."
         .formatted(id);

@@ -35,7 +35,7 @@ public final class JobRedoing {
   private final boolean dryRun;
   private final Gather found;
 
-  /** The workers of the last run, and not those of earlier inputs. */
+  /** The workers of the last run, without the workers for earlier inputs. */
   private final Set<String> current = new TreeSet<>();
 
   private final WorkerLabels labels;
