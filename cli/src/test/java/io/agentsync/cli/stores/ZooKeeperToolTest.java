@@ -70,6 +70,9 @@ public class ZooKeeperToolTest {
           Map.entry("resume --job j", 0),
           Map.entry("step s --job j true", 0),
           Map.entry("fanout f --job j --files /etc/passwd -- true", 0),
+          Map.entry("redo s --job j", 0),
+          Map.entry("redo f nobody --job j", 3),
+          Map.entry("resume --job j -- false", 1),
           Map.entry("cancel --job j", 0),
           Map.entry("deregister a", 0));
 
