@@ -8,7 +8,6 @@ import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.naming.WorkerNames;
 import io.agentsync.internal.session.StoreHandle;
 import io.agentsync.internal.session.watch.TakenNames;
-import io.agentsync.internal.syncpoint.ReopenOperation.Retry;
 import io.agentsync.internal.thread.Threads;
 import io.agentsync.journal.JournalName;
 import io.agentsync.model.AgentConflictException;
@@ -172,7 +171,7 @@ final class ResumedRun<T extends @Nullable Object, E extends Exception> {
   private void prepare(ProgramRun run) throws InterruptedException {
     ReopenReport report =
         job.resume(
-            run.keepsPartial ? Retry.KEEPING_PARTIAL : Retry.RESUMED,
+            run.keepsPartial,
             kind instanceof Batch batch ? Optional.of(batch.gatherId()) : Optional.empty(),
             run.leftovers);
     if (kind instanceof Command it) {

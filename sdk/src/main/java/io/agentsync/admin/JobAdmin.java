@@ -190,15 +190,21 @@ public final class JobAdmin {
    * @throws InvalidRequestException if the job is canceled
    */
   public ReopenReport resume() throws InterruptedException {
-    return resume(Retry.RESUMED, Optional.empty(), new LeftoverGathers());
+    return resume(false, Optional.empty(), new LeftoverGathers());
   }
 
-  /** Like the other form, for only one gather if that is given. It need not exist. */
+  /**
+   * Like the other form, for only one gather if that is given. It need not exist.
+   *
+   * @param keepsPartial whether to leave the failures that a program has accepted (JOB-12)
+   */
   @SuppressWarnings("exports")
-  public ReopenReport resume(Retry purpose, Optional<String> gatherId, LeftoverGathers leftovers)
+  public ReopenReport resume(
+      boolean keepsPartial, Optional<String> gatherId, LeftoverGathers leftovers)
       throws InterruptedException {
     requireNotCanceled("resumed");
-    return resuming.resume(purpose, gatherId, leftovers);
+    return resuming.resume(
+        keepsPartial ? Retry.KEEPING_PARTIAL : Retry.RESUMED, gatherId, leftovers);
   }
 
   /** Returns whether the previous holder of an agent's name has died or was stopped. */
