@@ -163,7 +163,10 @@ public final class Agent implements AutoCloseable {
    */
   public Delivery deliver(String gatherId, @Nullable Object result) {
     joined.requireOpen();
-    return WorkerBlock.logged(synchronizer.lasting().gathers().deliver(gatherId, name, result));
+    return WorkerBlock.logged(
+        synchronizer.lasting().gathers().deliver(gatherId, name, result),
+        name,
+        synchronizer.scope());
   }
 
   /**

@@ -14,6 +14,7 @@ import io.agentsync.model.AgentConflictException;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Arguments;
+import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.StopWatcher;
 import io.agentsync.model.text.StoredPayload;
 import io.agentsync.model.text.WorkerLabels;
@@ -109,15 +110,19 @@ final class FanOutTeam implements Need {
             work.atATime().orElse(executor.isPresent() ? Integer.MAX_VALUE : MOST_THREADS));
     this.starts = new WorkerStarts(synchronizer.gathers(), this, lanes);
     List<String> names = List.copyOf(work.tasks().keySet());
+    Map<String, String> displayNames = new HashMap<>();
+    work.tasks()
+        .forEach((name, task) -> task.displayName().ifPresent(it -> displayNames.put(name, it)));
+    WorkerLabels labels = new WorkerLabels(gatherId, names, displayNames);
+    if (open) {
+      synchronizer.gathers().label(WorkerNames.ofLead(gatherId), ShownNames.PROGRAM);
+      names.forEach(name -> synchronizer.gathers().label(name, labels.of(name)));
+    }
     List<AgentLease> leases =
         open
             ? register(synchronizer, gatherId, names, executor.isPresent() ? 0 : lanes)
             : List.of();
     this.lead = leases.stream().findFirst();
-    Map<String, String> displayNames = new HashMap<>();
-    work.tasks()
-        .forEach((name, task) -> task.displayName().ifPresent(it -> displayNames.put(name, it)));
-    WorkerLabels labels = new WorkerLabels(gatherId, names, displayNames);
     this.workers =
         IntStream.range(0, names.size())
             .mapToObj(
@@ -281,7 +286,7 @@ final class FanOutTeam implements Need {
       if (!unlessTaken(worker, () -> worker.fail(e))) {
         LOG.warn(
             "The decorator of worker {} threw an exception after the worker had ended.",
-            worker.name,
+            worker.inLog(),
             e);
       }
     }

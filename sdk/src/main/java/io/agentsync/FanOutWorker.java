@@ -83,9 +83,15 @@ final class FanOutWorker {
             synchronizer.gathers(),
             gatherId,
             name,
+            label,
             label + " (index " + task.index() + ")",
             need,
             this::judge);
+  }
+
+  /** Returns the worker's short name, with its gather and its job. */
+  String inLog() {
+    return block.label() + " of " + synchronizer.scope().inLog(block.gatherId());
   }
 
   /** Returns true for the one caller that may run, fail or drop this worker. */
@@ -95,7 +101,7 @@ final class FanOutWorker {
 
   /** Returns a courier that records the worker's display name with its start. */
   Courier courier() {
-    Courier courier = block.gathers().courier(block.gatherId(), name);
+    Courier courier = block.courier();
     return task.displayName().map(courier::shownAs).orElse(courier);
   }
 
@@ -189,7 +195,7 @@ final class FanOutWorker {
     } catch (Throwable e) {
       // The lead reports it. Rethrown, it would only end a thread of the executor.
       if (judge(e).isEmpty()) {
-        LOG.debug("Worker {} was stopped.", name, e);
+        LOG.debug("Worker {} was stopped.", inLog(), e);
       } else if (!FailureLog.has(e) && !(e instanceof CommandFailure)) {
         block.log(e);
       }

@@ -42,6 +42,7 @@ import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -516,21 +517,24 @@ public final class Gathering<T> {
       return;
     }
     Cause cause = gathered.result().cause().orElse(null);
-    gathered.warnings().forEach(warning -> LOG.warn("{}", warning));
+    Scope scope = gathers.synchronizer.scope();
+    gathered.warnings().forEach(warning -> LOG.warn("{}", scope.withJob(warning)));
     if (cause != null && cause.urgent() && cause.kind() != CauseKind.RUN_USED_AGAIN) {
       LOG.warn(
           "{} gather {} ended with {}: {}",
-          shown.isProgram(lead) ? "The" : "Agent " + lead + "'s",
-          gathers.synchronizer.scope().inLog(name.id()),
+          shown.isProgram(lead) ? "The" : gathers.whose(lead),
+          scope.inLog(name.id()),
           gathered.result().outcome(),
           shown.inText(String.join(" ", cause.summary())));
     }
     if (!gathered.status().unexpected().isEmpty() && !workers.isEmpty()) {
       LOG.warn(
           "The gather {} has deliveries from {}, which {} did not ask for. Check the names for a typo.",
-          name.id(),
-          String.join(", ", gathered.status().unexpected()),
-          lead);
+          scope.inLog(name.id()),
+          gathered.status().unexpected().stream()
+              .map(shown::name)
+              .collect(Collectors.joining(", ")),
+          shown.name(lead));
     }
   }
 }

@@ -2,8 +2,10 @@ package io.agentsync;
 
 import io.agentsync.admin.Courier;
 import io.agentsync.internal.diagnosis.GatherOutcomes;
+import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.registry.Assignment;
 import io.agentsync.internal.session.StoreHandle;
+import io.agentsync.internal.session.context.LoggedAgents;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.model.Arguments;
@@ -15,6 +17,7 @@ import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Names;
 import io.agentsync.model.ResultType;
 import io.agentsync.model.WorkerFailure;
+import io.agentsync.model.text.Scope;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
@@ -252,10 +255,31 @@ public final class Gathers {
     return SyncSpaces.gathers(synchronizer.scope()).journal(Names.require("gather ID", gatherId));
   }
 
+  /** Sets what the log calls an agent that this process is about to register. */
+  void label(String agent, String label) {
+    handle.session().context.names().label(AgentJournals.of(synchronizer.scope(), agent), label);
+  }
+
+  /** Begins a sentence in the log about a wait of one of this process's agents. */
+  String whose(String agent) {
+    return handle
+        .present()
+        .map(it -> it.context.names())
+        .orElseGet(LoggedAgents::new)
+        .whose(AgentJournals.of(synchronizer.scope(), agent));
+  }
+
   Courier courier(String gatherId, String worker) {
+    return courier(gatherId, worker, worker);
+  }
+
+  /** Returns a courier whose notes go to the log, where the worker is called {@code label}. */
+  Courier courier(String gatherId, String worker, String label) {
+    Scope scope = synchronizer.scope();
     Courier.Route route =
         new Courier.Route(shared.store, shared.time, handle, synchronizer.arrivals, name(gatherId));
-    return new Courier(route, worker, note -> LOG.warn("{}", note))
+    return new Courier(route, worker, note -> LOG.warn("{}", scope.withJob(note)))
+        .inNotes(label, note -> LOG.info("{}", scope.withJob(note)))
         .expectingReplay(ResumedJobs.expectsReplays(synchronizer));
   }
 }

@@ -71,7 +71,9 @@ record LeadWarnings(StoreAdmin admin, GatherOwner owner, String lead, boolean re
     } catch (StoreException e) {
       // The lead has its results, and must not lose them over a warning.
       LOG.warn(
-          "It is unknown whether the results of {} are outdated: {}", id(gather), e.getMessage());
+          "It is unknown whether the results of {} are outdated: {}",
+          admin.scope().inLog(id(gather)),
+          e.getMessage());
       return Set.of();
     }
   }

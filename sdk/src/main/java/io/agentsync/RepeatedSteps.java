@@ -33,7 +33,7 @@ final class RepeatedSteps {
       throws InterruptedException {
     String worker = workers.iterator().next();
     if (stored.results().containsKey(worker) && warned.replace(worker, false, true)) {
-      LOG.warn("{} (job {})", GatherWarnings.ofRepeatedStep(stepId), view.scope().id());
+      LOG.warn("{}", view.scope().withJob(GatherWarnings.ofRepeatedStep(stepId)));
     }
     if (!stored.hasEndedFor(workers) || !hasFailedInThisRun(stepId, workers, stored)) {
       return false;

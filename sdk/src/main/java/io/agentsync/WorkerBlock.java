@@ -1,11 +1,13 @@
 package io.agentsync;
 
 import io.agentsync.admin.CommandFailure;
+import io.agentsync.admin.Courier;
 import io.agentsync.internal.registry.AgentFailure;
 import io.agentsync.model.Delivery;
 import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.WorkerFailure;
+import io.agentsync.model.text.Scope;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -15,14 +17,16 @@ import org.slf4j.LoggerFactory;
 /**
  * Runs the block of a worker, and delivers what it returns or throws.
  *
- * @param inLog how the log names the worker
+ * @param label the short name of the worker, for the log
+ * @param inFailures how the log names the worker when it fails
  * @param failure returns what to record about an exception; empty if the worker was only stopped
  */
 record WorkerBlock(
     Gathers gathers,
     String gatherId,
     String worker,
-    String inLog,
+    String label,
+    String inFailures,
     Need need,
     Function<Throwable, Optional<AgentFailure>> failure) {
 
@@ -32,7 +36,7 @@ record WorkerBlock(
       String worker,
       Need need,
       Function<Throwable, Optional<AgentFailure>> failure) {
-    this(gathers, gatherId, worker, worker, need, failure);
+    this(gathers, gatherId, worker, worker, worker, need, failure);
   }
 
   private static final Logger LOG = LoggerFactory.getLogger(WorkerBlock.class);
@@ -48,8 +52,7 @@ record WorkerBlock(
       return ResumedJobs.expectsReplays(gathers.synchronizer) ? start : logged(start);
     }
     WorkerFailure accepted = acceptedFailure().orElse(null);
-    return logged(
-        accepted == null ? runStarted(block) : gathers.courier(gatherId, worker).fail(accepted));
+    return logged(accepted == null ? runStarted(block) : courier().fail(accepted));
   }
 
   private Optional<WorkerFailure> acceptedFailure() {
@@ -79,7 +82,7 @@ record WorkerBlock(
       return new Delivery(gatherId, worker, Delivery.Status.LATE);
     }
     try {
-      return gathers.deliver(gatherId, worker, result);
+      return courier().deliver(result, gathers.shared.results);
     } catch (InvalidRequestException unusable) {
       deliverFailure(unusable);
       throw unusable;
@@ -102,32 +105,40 @@ record WorkerBlock(
     }
     log(thrown);
     Optional<String> failedWait = failure.apply(thrown).flatMap(AgentFailure::passedOn);
-    Failures.inSpiteOf(
-        thrown, () -> failedWait.ifPresent(gathers.courier(gatherId, worker)::passOn));
+    Failures.inSpiteOf(thrown, () -> failedWait.ifPresent(courier()::passOn));
     Failures.inSpiteOf(
         thrown, () -> deliverFailure(WorkerFailure.threw(thrown), Failures.detail(whole)));
   }
 
   void deliverFailure(WorkerFailure reason, ErrorDetail detail) {
-    Delivery receipt = gathers.courier(gatherId, worker).fail(reason, detail);
+    Delivery receipt = courier().fail(reason, detail);
     // A job's gather may end early, and a failure after that loses nothing.
     if (!isUnneeded(receipt)) {
       logged(receipt);
     }
   }
 
+  Courier courier() {
+    return gathers.courier(gatherId, worker, label);
+  }
+
   void log(Throwable thrown) {
-    gathers.logFailure(gatherId, inLog, thrown);
+    gathers.logFailure(gatherId, inFailures, thrown);
   }
 
   private boolean isUnneeded(Delivery receipt) {
     return receipt.status() == Delivery.Status.LATE && gathers.synchronizer.scope().isJob();
   }
 
+  private Delivery logged(Delivery receipt) {
+    return logged(receipt, label, gathers.synchronizer.scope());
+  }
+
   /** Warns about a delivery that does not count, since few callers check their receipt. */
-  static Delivery logged(Delivery receipt) {
+  static Delivery logged(Delivery receipt, String label, Scope scope) {
     if (receipt.status() != Delivery.Status.RECORDED) {
-      LOG.warn("{}", receipt.message());
+      LOG.warn(
+          "{}", scope.withJob(new Delivery(receipt.gatherId(), label, receipt.status()).message()));
     }
     return receipt;
   }

@@ -90,6 +90,8 @@ public final class Courier {
   private final Scope scope;
   private final String worker;
   private final Consumer<String> notes;
+  private Consumer<String> recoveries;
+  private String label;
   private final DeliveryRetries retries;
   private final ResultValues values;
   private boolean expectsReplay;
@@ -113,6 +115,8 @@ public final class Courier {
     this.scope = SyncSpaces.scopeOf(route.gather().space());
     this.worker = Names.require("agent ID", worker);
     this.notes = notes;
+    this.recoveries = notes;
+    this.label = worker;
     this.values = new ResultValues(route.store(), scope);
     this.retries = new DeliveryRetries(route.time(), limit.orElse(RETRY_TIME), new Retried(limit));
   }
@@ -121,7 +125,18 @@ public final class Courier {
   public Courier within(Duration limit) {
     Courier limited = new Courier(route, worker, notes, Optional.of(limit));
     limited.task = task;
-    return limited.expectingReplay(expectsReplay);
+    return limited.inNotes(label, recoveries).expectingReplay(expectsReplay);
+  }
+
+  /**
+   * Sets what the notes call the worker.
+   *
+   * @param recoveries receives the note that a delayed delivery has arrived, which is not a warning
+   */
+  public Courier inNotes(String label, Consumer<String> recoveries) {
+    this.label = label;
+    this.recoveries = recoveries;
+    return this;
   }
 
   /** Sets the {@linkplain FreeText#displayName display name} that a start records, unless blank. */
@@ -401,13 +416,16 @@ public final class Courier {
       enterJob(session, receipt);
     }
     if (retries.wereNeeded()) {
-      notes.accept("The delivery of %s to \"%s\" has now reached the store.".formatted(worker, id));
+      recoveries.accept(
+          "The delivery of %s to \"%s\" has now reached the store.".formatted(label, id));
     }
     receipt
         .earlier()
         .filter(first -> !first.isRepeatedBy(content))
         .ifPresent(
-            first -> notes.accept(GatherWarnings.ofDroppedResult(id, scope, worker, first, now())));
+            first ->
+                notes.accept(
+                    GatherWarnings.ofDroppedResult(id, scope, worker, label, first, now())));
     if (receipt.status() == Delivery.Status.RECORDED) {
       warnOfLoneSurrogate(content);
     } else if (receipt.status() == Delivery.Status.TOO_LARGE
@@ -482,7 +500,7 @@ public final class Courier {
     } catch (StoreException e) {
       notes.accept(
           "The delivery of %s has reached the store, but reports may omit job %s until its next call. Cause: %s"
-              .formatted(worker, job, e.getMessage()));
+              .formatted(label, job, e.getMessage()));
     }
   }
 
@@ -498,7 +516,7 @@ public final class Courier {
             half ->
                 notes.accept(
                     "The delivery of %s contains a lone surrogate (U+%04X), which is half of a character such as an emoji. It was stored unchanged, but a strict parser such as jq 1.6 may reject all results of \"%s\". Cut text only between whole characters."
-                        .formatted(worker, half, id)));
+                        .formatted(label, half, id)));
   }
 
   private Instant now() {
@@ -517,7 +535,7 @@ public final class Courier {
       notes.accept(
           "%s cannot deliver to \"%s\" yet, and is retrying for %s. Cause: %s"
               .formatted(
-                  worker,
+                  label,
                   id,
                   limit
                       .map(Durations::format)

@@ -1,8 +1,11 @@
 package io.agentsync.internal.evidence;
 
 import io.agentsync.internal.diagnosis.RootCauses;
+import io.agentsync.internal.syncpoint.FanOutStages;
+import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.ShownNames;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashSet;
@@ -33,7 +36,8 @@ final class PauseLog {
     return point.startedAt().orElse(now).plus(LEAST_WAIT);
   }
 
-  void log(SyncStatus point, RootCauses causes, Instant now) {
+  void log(Subject subject, RootCauses causes, Instant now) {
+    SyncStatus point = subject.status();
     if (!LOG.isInfoEnabled() || now.isBefore(startFor(point, now))) {
       return;
     }
@@ -42,11 +46,21 @@ final class PauseLog {
         LOG.info(
             "This process is still waiting at {}: {}",
             pause.scope().inLog(point.syncId()),
-            String.join(" ", pause.cause().summary()));
+            names(subject).inText(String.join(" ", pause.cause().summary())));
       }
       if (logged.size() > MOST_REMEMBERED) {
         logged.remove(logged.iterator().next());
       }
     }
+  }
+
+  private static ShownNames names(Subject subject) {
+    return ShownNames.ofStages(
+        subject
+            .newest()
+            .flatMap(Generation::asGather)
+            .flatMap(it -> FanOutStages.of(subject.name().id(), it))
+            .stream()
+            .toList());
   }
 }

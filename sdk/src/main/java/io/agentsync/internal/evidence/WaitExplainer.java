@@ -553,7 +553,7 @@ public final class WaitExplainer {
             .min(Comparator.naturalOrder())
             .orElse(Instant.MAX);
     if (end.isEmpty()) {
-      pauses.log(point.status(), causes, now.wall());
+      pauses.log(point, causes, now.wall());
     }
     List<Explanation> news = past.isPresent() ? List.of() : causes.news(point.name().id());
     return new Answer(

@@ -14,11 +14,16 @@ public final class RecentlyUsed {
 
   /** Returns a thread-safe map that drops its least recently used entry when it is full. */
   public static <K, V> Map<K, V> map() {
+    return map(MOST_NAMES);
+  }
+
+  /** Like the other form, with room for the given number of entries. */
+  public static <K, V> Map<K, V> map(int most) {
     return Collections.synchronizedMap(
         new LinkedHashMap<>(16, 0.75f, true) {
           @Override
           protected boolean removeEldestEntry(Map.Entry<K, V> eldest) {
-            return size() > MOST_NAMES;
+            return size() > most;
           }
         });
   }

@@ -42,6 +42,11 @@ public record Scope(Optional<String> run, boolean isJob) {
     return isJob ? wait + " in job " + id() : wait;
   }
 
+  /** Adds the job to sentences for such a log, if they do not name it themselves. */
+  public String withJob(String sentences) {
+    return isJob ? sentences + " (job " + id() + ")" : sentences;
+  }
+
   /**
    * Returns the name of an agent or a wait as tables show it: {@code writer} for {@code writer-<the
    * run>}. A run of one or two characters stays, because {@code worker-1} in run 1 is probably one

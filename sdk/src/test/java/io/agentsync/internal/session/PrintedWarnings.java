@@ -3,6 +3,8 @@ package io.agentsync.internal.session;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.ILoggerFactory;
 import org.slf4j.MDC;
@@ -22,18 +24,27 @@ public final class PrintedWarnings extends NOP_FallbackServiceProvider {
 
   private final MDCAdapter context = new BasicMDCAdapter();
 
+  private static volatile boolean withInfo;
+
+  /** Prints the level INFO too, from now on. */
+  public static void includeInfo() {
+    withInfo = true;
+  }
+
   /** Runs a program that has to succeed, and returns its output with its warnings. */
-  public static String outputOf(Class<?> main) throws IOException, InterruptedException {
-    Process program =
-        new ProcessBuilder(
+  public static String outputOf(Class<?> main, String... arguments)
+      throws IOException, InterruptedException {
+    List<String> command =
+        new ArrayList<>(
+            List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
                 "-Dslf4j.provider=" + PrintedWarnings.class.getName(),
                 "-cp",
                 System.getProperty("java.class.path"),
-                main.getName())
-            .redirectErrorStream(true)
-            .start();
+                main.getName()));
+    command.addAll(List.of(arguments));
+    Process program = new ProcessBuilder(command).redirectErrorStream(true).start();
     String output = new String(program.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     if (program.waitFor() != 0) {
       throw new AssertionError(output);
@@ -66,7 +77,7 @@ public final class PrintedWarnings extends NOP_FallbackServiceProvider {
 
     @Override
     public boolean isInfoEnabled() {
-      return false;
+      return withInfo;
     }
 
     @Override

@@ -64,10 +64,10 @@ public final class GatherWarnings {
 
   /** Tells a worker that the lead will not get what it has just delivered. */
   public static String ofDroppedResult(
-      String id, Scope scope, String worker, FirstResult first, Instant now) {
+      String id, Scope scope, String worker, String label, FirstResult first, Instant now) {
     return "This delivery was dropped: %s delivered a different result to \"%s\" %s ago, and the lead gets that one. %s."
         .formatted(
-            worker, id, Phrases.since(first.at(), now), afterReplay(scope, id + " " + worker));
+            label, id, Phrases.since(first.at(), now), afterReplay(scope, id + " " + worker));
   }
 
   /** Tells a worker that is skipped that its result is from another command line. */

@@ -250,8 +250,8 @@ public final class HeldAgents {
       activity.sampled().registeredAgain(agent);
     } catch (AgentConflictException e) {
       LOG.warn(
-          "Another process took over agent {} in {} after this process's session expired.",
-          agent.id(),
+          "Another process took over {} in {} after this process's session expired.",
+          context.names().of(List.of(agent)),
           transactions.location(agent),
           e);
       release(agent);
@@ -268,6 +268,7 @@ public final class HeldAgents {
 
   void release(JournalName agent) {
     batches.forget(agent);
+    context.names().forget(agent);
     own.remove(agent);
     activity.arrivals().forget(agent);
     activity.stopSampling(agent);

@@ -5,6 +5,8 @@ import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.registry.RestoreAgent;
 import io.agentsync.internal.registry.SignsOfLife.ProcessLife;
 import io.agentsync.internal.registry.UpdateAgent;
+import io.agentsync.internal.session.context.LoggedAgents;
+import io.agentsync.internal.session.context.SessionContext;
 import io.agentsync.internal.session.context.Ticker;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
@@ -34,6 +36,7 @@ final class OwnRegistrations {
 
   private final JournalStore store;
   private final TimeSource time;
+  private final LoggedAgents names;
   private final ScheduledExecutorService thread;
   private final AgentTransactions transactions;
   private final PendingWrites pending;
@@ -44,14 +47,15 @@ final class OwnRegistrations {
 
   OwnRegistrations(
       JournalStore store,
-      TimeSource time,
+      SessionContext context,
       ScheduledExecutorService thread,
       AgentTransactions transactions,
       PendingWrites pending,
       Consumer<JournalName> onRestored,
       Consumer<JournalName> onTaken) {
     this.store = store;
-    this.time = time;
+    this.time = context.time();
+    this.names = context.names();
     this.thread = thread;
     this.transactions = transactions;
     this.pending = pending;
@@ -155,13 +159,13 @@ final class OwnRegistrations {
       LOG.warn(
           "The registry of {} was deleted, so this process has registered {} again. The earlier history is lost, and so are any arrivals and results that were deleted with it.",
           store.location(),
-          LoggedAgents.of(restored));
+          names.of(restored));
     }
     if (!taken.isEmpty()) {
       LOG.warn(
           "The registry of {} was deleted, and this process could not register {} again, because the name has been taken since. The work continues without a registration. To register it, restart it once the name is free.",
           store.location(),
-          LoggedAgents.of(taken));
+          names.of(taken));
     }
   }
 }

@@ -1,6 +1,7 @@
 package io.agentsync.internal.session.agents;
 
 import io.agentsync.internal.registry.UpdateAgent;
+import io.agentsync.internal.session.context.LoggedAgents;
 import io.agentsync.internal.session.context.SessionContext;
 import io.agentsync.internal.session.context.Ticker;
 import io.agentsync.internal.thread.BestEffort;
@@ -71,6 +72,7 @@ final class PendingWrites {
   private final JournalStore store;
   private final JournalStore withShortTimeout;
   private final Ticker ticker;
+  private final LoggedAgents names;
   private final ScheduledExecutorService thread;
   private final Writer writer;
   private final ReentrantLock lock = new ReentrantLock();
@@ -90,6 +92,7 @@ final class PendingWrites {
     this.store = store;
     this.withShortTimeout = context.store();
     this.ticker = context.ticker();
+    this.names = context.names();
     this.thread = thread;
     this.writer = writer;
   }
@@ -193,7 +196,7 @@ final class PendingWrites {
       if (failed(left, e)) {
         LOG.warn(
             "The registry could not be updated for {}. The work continues, and the update will be retried every second. Cause: {}",
-            LoggedAgents.of(left.keySet()),
+            names.of(left.keySet()),
             e.getMessage());
       }
       throw e;
@@ -273,7 +276,7 @@ final class PendingWrites {
     if (!left.isEmpty()) {
       LOG.warn(
           "The registry could not be updated for {} before the store was closed. An agent that is still registered will be reported as DEAD.",
-          LoggedAgents.of(left));
+          names.of(left));
     }
   }
 

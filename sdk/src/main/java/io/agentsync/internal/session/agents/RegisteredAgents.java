@@ -53,7 +53,7 @@ public final class RegisteredAgents {
     this.pending = new PendingWrites(store, context, background, writer);
     this.own =
         new OwnRegistrations(
-            store, time, background, transactions, pending, activity::sampleAgain, release);
+            store, context, background, transactions, pending, activity::sampleAgain, release);
     this.held =
         new HeldAgents(context, peers, transactions, batches, heartbeats, pending, own, activity);
     this.leased =

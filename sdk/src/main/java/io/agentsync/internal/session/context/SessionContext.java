@@ -19,7 +19,8 @@ public record SessionContext(
     OperationIds ids,
     Durability durability,
     SessionLimits limits,
-    ProcessPauses pauses) {
+    ProcessPauses pauses,
+    LoggedAgents names) {
 
   /** Returns the context of a session that has just been opened in a store. */
   public static SessionContext of(
@@ -32,6 +33,7 @@ public record SessionContext(
         new OperationIds(session.id()),
         store.durability(),
         limits,
-        new ProcessPauses());
+        new ProcessPauses(),
+        new LoggedAgents());
   }
 }

@@ -11,6 +11,7 @@ import io.agentsync.internal.evidence.WaitExplainer;
 import io.agentsync.internal.evidence.WaitExplainer.Answer;
 import io.agentsync.internal.evidence.WaitExplainer.Wait;
 import io.agentsync.internal.evidence.WorkerEvidence;
+import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.session.context.SessionContext;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.FanOutStages;
@@ -380,11 +381,11 @@ public final class WaitCauses {
     if (call != null && cause.urgent() && !(replay && known)) {
       replayLogged |= replay;
       LOG.warn(
-          "Agent {}'s wait at {} ended with {}: {}",
-          call.agent(),
+          "{} wait at {} ended with {}: {}",
+          context.names().whose(AgentJournals.at(point, call.agent())),
           SyncSpaces.scopeOf(point.space()).inLog(point.id() + "#" + result.generation()),
           result.outcome(),
-          String.join(" ", cause.summary()));
+          names.inText(String.join(" ", cause.summary())));
     }
     return result.withCause(cause);
   }
