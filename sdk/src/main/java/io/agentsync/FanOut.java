@@ -164,7 +164,8 @@ public final class FanOut<I extends @Nullable Object, T> {
   /**
    * Names the worker of each input, as in {@code namedBy(Chapter::title)}. The names are only for
    * people, and need not be unique. Inputs are still recognized by their contents, so adding or
-   * changing this call repeats no work.
+   * changing this call repeats no work. Reports and {@link SyncJob#redo} use the names of the
+   * latest run, even if that run has only reused stored results.
    */
   public FanOut<I, T> namedBy(Function<? super I, ?> name) {
     Arguments.require("name", name);

@@ -4,6 +4,7 @@ import io.agentsync.admin.FailureLog;
 import io.agentsync.internal.naming.WorkerNames;
 import io.agentsync.internal.session.context.Ticker;
 import io.agentsync.internal.syncpoint.GatherSnapshot;
+import io.agentsync.internal.syncpoint.InputUpdate;
 import io.agentsync.internal.syncpoint.LeadOperation.Request;
 import io.agentsync.model.GatherFailedException;
 import io.agentsync.model.Gathered;
@@ -35,6 +36,7 @@ final class FanOutLead<T> implements GatherOwner {
 
   private final JobFanOuts job;
   private final FanOutWork work;
+  private final InputUpdate inputs;
   private final boolean replaces;
   private final Executor steps;
   private final BlockingQueue<Runnable> forCaller = new LinkedBlockingQueue<>();
@@ -50,6 +52,7 @@ final class FanOutLead<T> implements GatherOwner {
     this.job = job;
     this.replaces = replaces;
     this.work = work;
+    this.inputs = InputUpdate.of(List.copyOf(work.tasks().keySet()), work.displayNames());
     LogContext context = LogContext.ofThisThread();
     this.steps = step -> addStep(context.around(step));
     this.gathering =
@@ -219,8 +222,8 @@ final class FanOutLead<T> implements GatherOwner {
   }
 
   @Override
-  public List<String> order() {
-    return List.copyOf(work.tasks().keySet());
+  public InputUpdate inputs() {
+    return inputs;
   }
 
   @Override

@@ -1,7 +1,9 @@
 package io.agentsync;
 
 import io.agentsync.admin.CommandBatch;
+import io.agentsync.model.text.FreeText;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -29,6 +31,17 @@ record FanOutWork(
   /** The application's code for one input. */
   interface Block {
     @Nullable Object call(Agent me) throws Exception;
+  }
+
+  /** Returns the display names as they are stored, by worker. */
+  Map<String, String> displayNames() {
+    Map<String, String> names = new HashMap<>();
+    tasks.forEach(
+        (worker, task) ->
+            task.displayName()
+                .filter(it -> !it.isBlank())
+                .ifPresent(it -> names.put(worker, FreeText.displayName(it))));
+    return names;
   }
 
   FanOutWork withTasks(Map<String, Task> others) {

@@ -2,9 +2,9 @@ package io.agentsync;
 
 import io.agentsync.internal.naming.WorkerNames;
 import io.agentsync.internal.syncpoint.GatherSnapshot;
+import io.agentsync.internal.syncpoint.InputUpdate;
 import io.agentsync.internal.syncpoint.LeadOperation.Request;
 import io.agentsync.model.SyncResult;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -29,9 +29,9 @@ interface GatherOwner {
   /** Called just before the lead gets the outcome. */
   default void collected(SyncResult result) {}
 
-  /** Returns the order in which to present the workers, or nothing to sort them. */
-  default List<String> order() {
-    return List.of();
+  /** Returns the order and the names of the owner's inputs, if it has any. */
+  default InputUpdate inputs() {
+    return InputUpdate.NONE;
   }
 
   /** Returns the executor for the callback and the end of an asynchronous wait. */

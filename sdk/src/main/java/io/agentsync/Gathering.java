@@ -400,7 +400,8 @@ public final class Gathering<T> {
             stream.isPresent(),
             stays,
             insideResume,
-            0);
+            0,
+            owner.inputs());
     return new LeadCall(
         owner.prepare(request),
         settings.lossGrace(),
@@ -451,9 +452,13 @@ public final class Gathering<T> {
   }
 
   private Gathered<T> gathered(SyncResult result, GatherOutcomes outcomes, List<String> warnings) {
+    List<String> order = owner.inputs().workers();
+    if (order.isEmpty() && result.outcome().ofGeneration()) {
+      order = outcomes.gather().inputOrder();
+    }
     return new Gathered<>(result, outcomes.status(), Object.class, warnings)
         .withErrorDetails(outcomes.gather().errorDetails())
-        .as(type, owner.order());
+        .as(type, order);
   }
 
   private Answer withAdvice(Answer answer) {

@@ -221,6 +221,10 @@ public final class Gathers {
    * Returns the outcome of a gather without collecting it, even after a cleanup. To wait for it,
    * call {@link AgentSynchronizer#awaitSyncPoint(String)} first.
    *
+   * <p>The results of a fan-out are in the order that its inputs had in its latest run; see {@link
+   * Gathered#workers}. If a field of the type seems to have been renamed since they were stored, a
+   * warning is logged, and is among the {@link Gathered#warnings}.
+   *
    * @return empty if there is no such gather, or it has not ended
    */
   public <T> Optional<Gathered<T>> result(String gatherId, Class<T> type) {
@@ -238,7 +242,8 @@ public final class Gathers {
                                     handle.readable(synchronizer.scope(), result),
                                     it.status(),
                                     Object.class)
-                                .as(readable(ResultType.of(type)), List.of())
+                                .as(readable(ResultType.of(Object.class)), it.gather().inputOrder())
+                                .as(ResultType.of(type))
                                 .withErrorDetails(it.gather().errorDetails())));
   }
 

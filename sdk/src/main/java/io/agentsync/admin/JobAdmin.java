@@ -32,6 +32,7 @@ import io.agentsync.model.Gathered;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Names;
 import io.agentsync.model.NearNames;
+import io.agentsync.model.ResultType;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.report.CancelReport;
@@ -390,9 +391,10 @@ public final class JobAdmin {
                     .map(
                         result ->
                             new Gathered<>(
-                                handle.readable(Scope.ofJob(id), result),
-                                it.status(),
-                                Object.class)));
+                                    handle.readable(Scope.ofJob(id), result),
+                                    it.status(),
+                                    Object.class)
+                                .as(ResultType.of(Object.class), it.gather().inputOrder())));
   }
 
   private JournalName gather(String gatherId) {

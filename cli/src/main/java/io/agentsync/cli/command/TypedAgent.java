@@ -54,6 +54,7 @@ record TypedAgent(JobStory story, String typed) {
         List.of(
             typed::equals,
             it -> it.equals(Programs.AGENT) && typed.equals(ShownNames.PROGRAM),
+            it -> words.name(it).equals(typed) && !words.names().isFormerWorker(it),
             it -> words.name(it).equals(typed),
             it -> it.startsWith(typed + "-"),
             it -> it.startsWith(typed),

@@ -21,11 +21,11 @@ import io.agentsync.model.text.Scope;
 import java.lang.ref.SoftReference;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -257,7 +257,7 @@ final class GatherTool {
 
   private static Pages pagesOf(Gathered<Object> gathered) {
     Map<String, WorkerFailure> failures =
-        new TreeMap<>(gathered.canceled() ? Map.of() : gathered.failures());
+        new LinkedHashMap<>(gathered.canceled() ? Map.of() : gathered.failures());
     failures.replaceAll(
         (worker, failure) ->
             failure.cause().map(CheckIns::optional).map(failure::withCause).orElse(failure));

@@ -23,18 +23,21 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * The outcome of a gather: the results, and why the other workers have none.
  *
  * @param outcome the part that a gather has in common with a sync point; its payloads are the
  *     results
+ * @param order the workers, in the order of the inputs for a fan-out
  * @param success false too if the gather has succeeded, but too many stored results are lost
  */
 public record GatherReport(
@@ -45,6 +48,7 @@ public record GatherReport(
     Map<String, ErrorDetail> details,
     ResultView view,
     ShownNames names,
+    List<String> order,
     boolean success)
     implements Report {
 
@@ -66,17 +70,18 @@ public record GatherReport(
         Map.of(),
         new ResultView.Whole(),
         ShownNames.STORED,
+        List.of(),
         outcome.success());
   }
 
   /** Returns the same report with another view of the results. */
   public GatherReport showing(ResultView other) {
-    return new GatherReport(outcome, status, warnings, now, details, other, names, success);
+    return new GatherReport(outcome, status, warnings, now, details, other, names, order, success);
   }
 
   /** Returns the same report with the names that people know the workers by. */
   public GatherReport naming(ShownNames other) {
-    return new GatherReport(outcome, status, warnings, now, details, view, other, success);
+    return new GatherReport(outcome, status, warnings, now, details, view, other, order, success);
   }
 
   /** Reports the outcome that a lead has received or, without one, that a user waited for. */
@@ -90,6 +95,7 @@ public record GatherReport(
         gathered.errorDetails(),
         new ResultView.Whole(),
         ShownNames.STORED,
+        gathered.workers(),
         gathered.success());
   }
 
@@ -173,7 +179,7 @@ public record GatherReport(
     lines.add(
         style.plain(
             "Succeeded (%d%s): %s"
-                .formatted(status.succeeded().size(), of, names(status.succeeded()))));
+                .formatted(status.succeeded().size(), of, names(inOrder(status.succeeded())))));
     if (outcome.canceled()) {
       addNames(lines, style, "No result", status.failures().keySet());
       return;
@@ -237,6 +243,15 @@ public record GatherReport(
     return lines;
   }
 
+  /** Sorts names, and then arranges the workers among them in their {@link #order}. */
+  public List<String> inOrder(Set<String> agents) {
+    Set<String> workers = new HashSet<>(order);
+    Iterator<String> next = order.stream().filter(agents::contains).iterator();
+    List<String> arranged = new ArrayList<>(new TreeSet<>(agents));
+    arranged.replaceAll(it -> workers.contains(it) ? next.next() : it);
+    return arranged;
+  }
+
   private static String names(Collection<String> names) {
     return names.isEmpty() ? "none" : Phrases.first(names, MOST_NAMES);
   }
@@ -262,7 +277,10 @@ public record GatherReport(
         .failures()
         .forEach(
             (worker, why) -> lines.put(worker, line(worker, why.kind().name(), Optional.of(why))));
-    return out -> lines.values().forEach(line -> line.then("\n").writeTo(out));
+    return out ->
+        inOrder(lines.keySet()).stream()
+            .map(lines::get)
+            .forEach(line -> line.then("\n").writeTo(out));
   }
 
   /** Returns the line of {@link #plain} for a worker of an ended gather. */
@@ -307,7 +325,7 @@ public record GatherReport(
   @Override
   public List<JsonFields> jsonLines() {
     List<JsonFields> lines = new ArrayList<>();
-    for (String worker : refused() ? Set.<String>of() : status.succeeded()) {
+    for (String worker : refused() ? List.<String>of() : inOrder(status.succeeded())) {
       lines.add(
           GatherFields.line(
               outcome.syncId(), worker, Optional.ofNullable(outcome.payloads().get(worker))));

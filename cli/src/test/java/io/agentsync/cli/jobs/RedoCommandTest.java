@@ -7,12 +7,15 @@ import io.agentsync.cli.testing.Tool.Ran;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code redo} in the job j, whose commands write their names into a file. */
 @EnabledOnOs({OS.LINUX, OS.MAC})
@@ -69,6 +72,46 @@ class RedoCommandTest {
     run("fanout g --files", rest);
 
     assertThat(takeCalls()).containsExactly("notes");
+  }
+
+  /** Runs a batch over the files 1.txt, 2.txt and so on, which have these texts. */
+  private void batch(String... texts) throws IOException {
+    List<String> rest = new ArrayList<>();
+    for (String text : texts) {
+      rest.add(Files.writeString(directory.resolve(rest.size() + 1 + ".txt"), text).toString());
+    }
+    rest.addAll(List.of("--", "tee", "-a", directory.resolve("calls").toString()));
+    assertThat(run("fanout g --files", rest.toArray(String[]::new)).code()).isZero();
+  }
+
+  @Test
+  void job14_aBatchRepeatsTheFileThatHasTheNameNow() throws IOException {
+    batch("intro", "body");
+    batch("body", "intro");
+    takeCalls();
+    run("redo g", directory.resolve("2.txt").toString());
+
+    batch("body", "intro");
+
+    assertThat(takeCalls()).containsExactly("intro");
+  }
+
+  @Test
+  void job14_explainPrefersTheFileThatHasTheNameNow() throws IOException {
+    batch("intro", "body");
+    batch("body");
+
+    assertThat(run("explain --agent", directory.resolve("1.txt").toString()).code()).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"table", "plain", "json"})
+  void job14_waitPrintsTheResultsInTheOrderOfTheInputs(String format) throws IOException {
+    batch("intro", "body", "end");
+    batch("end", "intro", "body");
+
+    assertThat(run("wait g -o", format).out())
+        .containsSubsequence("\"end\"", "\"intro\"", "\"body\"");
   }
 
   @Test

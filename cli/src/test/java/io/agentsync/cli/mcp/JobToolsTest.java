@@ -3,11 +3,13 @@ package io.agentsync.cli.mcp;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.SyncJob;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.text.Scope;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -66,6 +68,17 @@ class JobToolsTest {
 
   private static String cursor(JsonNode answer) {
     return answer.at("/structuredContent/cursor").asString("");
+  }
+
+  @Test
+  void job14_theResultsOfAFanOutAreInTheOrderOfItsInputs() throws Exception {
+    List<String> workers;
+    try (SyncJob job = client.synchronizer().job("j")) {
+      workers = job.fanOut("g", List.of("z", "a"), String.class, (me, it) -> it).await().workers();
+    }
+
+    assertThat(TestClient.text(gather("from", String.join(",", workers))))
+        .containsSubsequence("\"z\"", "\"a\"");
   }
 
   @Test

@@ -28,6 +28,7 @@ import io.agentsync.model.SyncState;
 import io.agentsync.model.WorkerFailure;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -36,6 +37,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -388,6 +390,39 @@ public interface JobContract extends StoreOfTest {
       job.redo("g", "b");
 
       assertThat(run.call()).containsExactly(1, 4);
+    }
+  }
+
+  /** The names are too long for one record. */
+  @Test
+  default void job14_aReplayRecordsTheNamesAndTheOrderOfItsInputs() throws Exception {
+    List<Integer> inputs = new ArrayList<>(IntStream.range(0, 100).boxed().toList());
+    String start = "😀".repeat(190);
+    AtomicInteger repeated = new AtomicInteger(-1);
+    try (AgentSynchronizer sync = synchronizer();
+        SyncJob job = sync.job("nightly")) {
+      Callable<?> run =
+          () ->
+              job.resume(
+                  lead ->
+                      job.fanOut(
+                              "g",
+                              inputs,
+                              Integer.class,
+                              (me, it) -> repeated.updateAndGet(any -> it))
+                          .namedBy(it -> start + inputs.indexOf(it))
+                          .await());
+      run.call();
+      sync.cleanup(CleanupOptions.COMPLETED);
+      Collections.reverse(inputs);
+      run.call();
+      assertThat(job.synchronizer().gathers().result("g", Integer.class).orElseThrow().list())
+          .isEqualTo(inputs);
+
+      job.redo("g", start + 98);
+      run.call();
+
+      assertThat(repeated).hasValue(1);
     }
   }
 

@@ -11,18 +11,24 @@ import io.agentsync.internal.syncpoint.GatherRecord.Deliver;
 import io.agentsync.internal.syncpoint.GatherRecord.Discard;
 import io.agentsync.internal.syncpoint.GatherRecord.Evidence;
 import io.agentsync.internal.syncpoint.GatherRecord.GiveUp;
+import io.agentsync.internal.syncpoint.GatherRecord.Inputs;
 import io.agentsync.internal.syncpoint.GatherRecord.Lead;
 import io.agentsync.internal.syncpoint.GatherRecord.Lose;
 import io.agentsync.internal.syncpoint.GatherRecord.Reopen;
 import io.agentsync.internal.syncpoint.GatherRecord.Start;
+import io.agentsync.internal.syncpoint.InputChanges;
 import io.agentsync.internal.syncpoint.ResultLimits;
 import io.agentsync.internal.syncpoint.ResultReference;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.text.StoredPayload;
 import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Converts the records that only gathers have, on behalf of {@link SyncRecordCodec}. */
@@ -68,6 +74,7 @@ public final class GatherRecordCodec {
               in.optionalFlag("streams"),
               in.optionalFlag("stays"),
               in.optionalFlag("inProgram"),
+              inputs(in),
               in.moment());
       case "lose" ->
           new Lose(
@@ -77,8 +84,7 @@ public final class GatherRecordCodec {
               in.optionalId("start"),
               in.text("reason"),
               in.moment());
-      case "evidence" ->
-          new Evidence(in.id("op"), in.agent("agent"), CauseCodec.read(in), in.moment());
+      case "evidence" -> evidence(in);
       case "collect" -> new Collect(in.id("op"), attempt(in), in.agent("agent"), in.moment());
       case "discard" ->
           new Discard(in.id("op"), in.id("after"), in.optionalFlag("unused"), in.moment());
@@ -94,6 +100,45 @@ public final class GatherRecordCodec {
               in.moment());
       default -> throw new DamagedRecordException("is of an unknown kind");
     };
+  }
+
+  private static GatherRecord evidence(FieldReader in) throws DamagedRecordException {
+    String op = in.id("op");
+    long attempt = in.find("attempt") instanceof Long number ? number : Gather.NUMBER;
+    String agent = in.agent("agent");
+    InputChanges changes = inputs(in);
+    return changes.isEmpty()
+        ? new Evidence(op, agent, CauseCodec.read(in), in.moment())
+        : new Inputs(op, attempt, agent, changes, in.moment());
+  }
+
+  /** Skips what is invalid, because the record also counts for versions that skip the field. */
+  private static InputChanges inputs(FieldReader in) throws DamagedRecordException {
+    if (!(in.find("inputs") instanceof Map<?, ?> fields)) {
+      return InputChanges.NONE;
+    }
+    Map<String, String> names = new TreeMap<>();
+    if (fields.get("names") instanceof Map<?, ?> byWorker) {
+      byWorker.forEach(
+          (worker, name) -> {
+            if (name instanceof String text) {
+              names.put(String.valueOf(worker), text);
+            }
+          });
+    }
+    return new InputChanges(
+        fields.get("order") instanceof List<?> order ? positions(order) : List.of(), names);
+  }
+
+  /** Returns the values if they have each position once, and otherwise nothing. */
+  private static List<Integer> positions(List<?> values) {
+    Set<Integer> positions = new LinkedHashSet<>();
+    for (Object value : values) {
+      if (value instanceof Long position && position >= 0 && position < values.size()) {
+        positions.add(position.intValue());
+      }
+    }
+    return positions.size() == values.size() ? List.copyOf(positions) : List.of();
   }
 
   private static Deliver delivery(FieldReader in) throws DamagedRecordException {
@@ -184,6 +229,9 @@ public final class GatherRecordCodec {
       out.putIfTrue("quorum", rules.quorum()).putIfTrue("failFast", rules.failFast());
       out.put("retryGraceMillis", rules.retryGrace().map(Duration::toMillis));
       out.put("eachWithinMillis", rules.eachWithin().map(Duration::toMillis));
+      write(out, it.inputs());
+    } else if (record instanceof Inputs it) {
+      write(begin(out, "evidence", it, it.attempt()).put("agent", it.agent()), it.changes());
     } else if (record instanceof Lose it) {
       begin(out, "lose", it, it.attempt()).put("agent", it.agent());
       out.put("start", it.start()).put("reason", it.reason());
@@ -221,6 +269,14 @@ public final class GatherRecordCodec {
       out.put("bytes", record.bytes());
     }
     out.putIfTrue("optional", record.optional());
+  }
+
+  private static void write(FieldWriter out, InputChanges changes) {
+    if (!changes.isEmpty()) {
+      out.begin("inputs");
+      out.put("order", Optional.of(changes.order()).filter(it -> !it.isEmpty()));
+      out.put("names", Optional.of(changes.names()).filter(it -> !it.isEmpty())).end();
+    }
   }
 
   private static void write(FieldWriter out, WorkerFailure failure) {

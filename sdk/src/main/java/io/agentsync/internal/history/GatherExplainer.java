@@ -17,17 +17,20 @@ import io.agentsync.internal.syncpoint.GatherRecord.Collect;
 import io.agentsync.internal.syncpoint.GatherRecord.Deliver;
 import io.agentsync.internal.syncpoint.GatherRecord.Evidence;
 import io.agentsync.internal.syncpoint.GatherRecord.GiveUp;
+import io.agentsync.internal.syncpoint.GatherRecord.Inputs;
 import io.agentsync.internal.syncpoint.GatherRecord.Lead;
 import io.agentsync.internal.syncpoint.GatherRecord.Lose;
 import io.agentsync.internal.syncpoint.GatherRecord.Reopen;
 import io.agentsync.internal.syncpoint.GatherRecord.Start;
 import io.agentsync.internal.syncpoint.GatherSnapshot;
+import io.agentsync.internal.syncpoint.InputChanges;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.model.Delivery.Status;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.WorkerFailure;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -35,8 +38,10 @@ import java.util.TreeSet;
 /**
  * Explains the records that only a gather has, as {@link RecordExplainer} does for the others. It
  * gives the size of a result, and never the result itself.
+ *
+ * @param names the display names at the end of the journal, by worker
  */
-record GatherExplainer(SyncPoint point) {
+record GatherExplainer(SyncPoint point, Map<String, String> names) {
 
   private static final String ENDED = "the gather had already ended";
 
@@ -69,6 +74,9 @@ record GatherExplainer(SyncPoint point) {
     if (record instanceof Reopen it) {
       return event(record, reopening(it, gather));
     }
+    if (record instanceof Inputs it) {
+      return event(record, effect("recorded " + changes(it.changes())));
+    }
     if (retry && gather.receipt(record.op()).equals(Optional.of(Status.RECORDED))) {
       return event(
           record,
@@ -83,9 +91,20 @@ record GatherExplainer(SyncPoint point) {
     if (record instanceof Lose it) {
       return it.attempt();
     }
+    if (record instanceof Inputs it) {
+      return it.attempt();
+    }
     return record instanceof Collect it
         ? it.attempt()
         : point.gather().map(Gather::number).orElse(Gather.NUMBER);
+  }
+
+  private static String changes(InputChanges changes) {
+    String renamed = "the current names of " + count(changes.names().size(), "input");
+    if (changes.order().isEmpty()) {
+      return renamed;
+    }
+    return "the order of the inputs" + (changes.names().isEmpty() ? "" : ", and " + renamed);
   }
 
   private static Explanation reopening(Reopen record, Gather newest) {
@@ -116,6 +135,8 @@ record GatherExplainer(SyncPoint point) {
       return new Event("lose", it.agent(), explanation);
     } else if (record instanceof Evidence it) {
       return new Event("evidence", it.agent(), explanation);
+    } else if (record instanceof Inputs it) {
+      return new Event("inputs", it.agent(), explanation);
     } else if (record instanceof Collect it) {
       return new Event("collect", it.agent(), explanation);
     } else if (record instanceof GiveUp it) {
@@ -126,7 +147,7 @@ record GatherExplainer(SyncPoint point) {
     return new Event("discard", Optional.empty(), explanation);
   }
 
-  private static Explanation whileOpen(GatherRecord record, Gather gather, boolean hadPlan) {
+  private Explanation whileOpen(GatherRecord record, Gather gather, boolean hadPlan) {
     boolean counted = gather.lastOp().equals(record.op());
     Status receipt = gather.receipt(record.op()).orElse(Status.RECORDED);
     if (record instanceof Start && receipt == Status.ALREADY_DELIVERED) {
@@ -167,8 +188,9 @@ record GatherExplainer(SyncPoint point) {
         : effect("a cleanup ended the gather, because no lead had collected it");
   }
 
-  private static String subject(GatherRecord record) {
-    return record instanceof Start it ? it.task().displayName().map(" on "::concat).orElse("") : "";
+  private String subject(GatherRecord record) {
+    String name = record instanceof Start it ? names.get(it.agent()) : null;
+    return name == null ? "" : " on " + name;
   }
 
   private static Explanation afterTheEnd(GatherRecord record) {

@@ -54,9 +54,24 @@ public final class JournalExplainer {
   private final Map<Long, Moment> firstArrivals = new HashMap<>();
   private final List<StoryLine> lines = new ArrayList<>();
   private final Set<Long> renewed = new HashSet<>();
+  private final Map<String, String> names;
   private boolean closed;
 
-  private JournalExplainer() {}
+  private JournalExplainer(JournalTranscript journal) {
+    this.names = currentNames(journal);
+  }
+
+  /** An input may have been renamed since its worker started. */
+  private static Map<String, String> currentNames(JournalTranscript journal) {
+    SyncPoint whole = new SyncPoint();
+    for (JournalTranscript.Line line : journal.lines()) {
+      if (line instanceof JournalTranscript.Written written
+          && (written.record() instanceof GatherRecord || whole.gather().isPresent())) {
+        whole.accept(written.record());
+      }
+    }
+    return whole.gather().map(Gather::displayNames).orElse(Map.of());
+  }
 
   /** Returns one line for each record, one for each end, and one if a generation is open. */
   public static List<StoryLine> explain(JournalTranscript journal, Moment now) {
@@ -70,7 +85,7 @@ public final class JournalExplainer {
               "ignored %s (%s): it was written by a process that had not noticed that the sync point was removed"
                   .formatted(journal.place(), Phrases.count(journal.lines().size(), "record"))));
     }
-    JournalExplainer explainer = new JournalExplainer();
+    JournalExplainer explainer = new JournalExplainer(journal);
     for (JournalTranscript.Line line : journal.lines()) {
       if (line instanceof JournalTranscript.Written written) {
         explainer.explainWithEnd(written.record());
@@ -110,7 +125,7 @@ public final class JournalExplainer {
   private void explain(SyncRecord record) {
     closed = point.removed().isPresent();
     if (record instanceof GatherRecord it) {
-      GatherExplainer gather = new GatherExplainer(point);
+      GatherExplainer gather = new GatherExplainer(point, names);
       GatherExplainer.Event event = gather.explain(it);
       long attempt = gather.attemptOf(it);
       firstArrivals.putIfAbsent(attempt, it.at());

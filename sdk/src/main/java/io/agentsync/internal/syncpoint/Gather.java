@@ -72,8 +72,7 @@ public final class Gather extends Generation {
   /** What became of each record of a worker or lead, by {@code op}, in all attempts. */
   private final Map<String, Status> receipts;
 
-  /** The newest display name of each worker that has one, in all attempts. */
-  private final Map<String, String> displayNames;
+  final KnownInputs inputs;
 
   /** All attempts, oldest first. They share this list. */
   private final List<Gather> attempts;
@@ -119,20 +118,17 @@ public final class Gather extends Generation {
   private Moment changedAt;
 
   Gather(GatherRecord first) {
-    this(first, new ArrayList<>(), new HashMap<>(), new HashMap<>());
+    this(first, new ArrayList<>(), new HashMap<>(), new KnownInputs());
   }
 
   private Gather(
-      GatherRecord first,
-      List<Gather> attempts,
-      Map<String, Status> receipts,
-      Map<String, String> displayNames) {
+      GatherRecord first, List<Gather> attempts, Map<String, Status> receipts, KnownInputs inputs) {
     super(NUMBER + attempts.size(), first.op(), Duration.ZERO, first.at());
     this.lastOp = first.op();
     this.changedAt = first.at();
     this.attempts = attempts;
     this.receipts = receipts;
-    this.displayNames = displayNames;
+    this.inputs = inputs;
     attempts.add(this);
   }
 
@@ -200,10 +196,15 @@ public final class Gather extends Generation {
 
   @Override
   public Map<String, Object> payloads() {
-    Map<String, Object> results = new TreeMap<>();
-    workers
-        .placed(it -> it.result().isPresent())
-        .forEach((worker, fate) -> results.put(worker, fate.result().orElseThrow()));
+    Map<String, Fate> placed = workers.placed(it -> it.result().isPresent());
+    List<String> order = inputOrder();
+    Map<String, Object> results = new LinkedHashMap<>();
+    for (String worker : order.isEmpty() ? placed.keySet() : order) {
+      Fate fate = placed.get(worker);
+      if (fate != null) {
+        results.put(worker, fate.result().orElseThrow());
+      }
+    }
     return Collections.unmodifiableMap(results);
   }
 
@@ -244,7 +245,12 @@ public final class Gather extends Generation {
 
   /** Returns the names under which workers are shown, by worker, from all attempts. */
   public Map<String, String> displayNames() {
-    return Collections.unmodifiableMap(displayNames);
+    return inputs.names();
+  }
+
+  /** Returns the workers in the order of their inputs, or nothing if none is recorded (JOB-14). */
+  public List<String> inputOrder() {
+    return plan().map(it -> inputs.order(this, it.workers())).orElse(List.of());
   }
 
   /** Returns the timeout of each worker, if the newest lead renews the deadline (G-16). */
@@ -667,7 +673,7 @@ public final class Gather extends Generation {
     if (receipts.putIfAbsent(record.op(), receiptFor(record.agent())) != null) {
       return;
     }
-    record.task().displayName().ifPresent(name -> displayNames.put(record.agent(), name));
+    record.task().displayName().ifPresent(name -> inputs.name(record.agent(), name));
     if (open() && !hasResultOf(record.agent())) {
       attempts
           .get(0)
@@ -755,6 +761,7 @@ public final class Gather extends Generation {
     }
     receipts.put(record.op(), Status.RECORDED);
     leads.add(record);
+    inputs.apply(record.op(), number(), record.inputs());
     inProgram = record.inProgram();
     eachWithin = record.plan().endRules().eachWithin();
     claims.add(record.asArrival(number()));
@@ -809,7 +816,7 @@ public final class Gather extends Generation {
                       : "it had no lead, and was reopened for other workers");
       end = new End(SyncOutcome.ABORTED, reason, Optional.empty(), record.op(), record.at());
     }
-    Gather next = new Gather(record, attempts, receipts, displayNames);
+    Gather next = new Gather(record, attempts, receipts, inputs);
     Map<String, Fate> kept = workers.allSuccesses();
     kept.putAll(lateSuccesses);
     kept.keySet().removeAll(record.dropped());
@@ -846,7 +853,7 @@ public final class Gather extends Generation {
   /** Returns an open copy of this attempt's deliveries, with the plan of a refused lead (JOB-5). */
   Gather copyFor(Lead refused) {
     List<Gather> earlier = new ArrayList<>(attempts.subList(0, attempts.indexOf(this)));
-    Gather copy = new Gather(refused, earlier, new HashMap<>(), displayNames);
+    Gather copy = new Gather(refused, earlier, new HashMap<>(), inputs);
     workers.placed(any -> true).forEach(copy.workers::set);
     copy.workers.fix(refused.plan());
     return copy;

@@ -105,6 +105,7 @@ public sealed interface GatherRecord extends SyncRecord {
    * @param stays whether the lead waits until the end, so that a withdrawal is not a pause between
    *     two polls (G-14)
    * @param inProgram whether the lead runs under {@code resume} or {@code fanout}
+   * @param inputs what has changed about the inputs of its fan-out (JOB-14)
    */
   record Lead(
       String op,
@@ -114,6 +115,7 @@ public sealed interface GatherRecord extends SyncRecord {
       boolean streams,
       boolean stays,
       boolean inProgram,
+      InputChanges inputs,
       Moment at)
       implements GatherRecord {
 
@@ -126,7 +128,7 @@ public sealed interface GatherRecord extends SyncRecord {
         boolean streams,
         boolean stays,
         Moment at) {
-      this(op, agent, session, plan, streams, stays, false, at);
+      this(op, agent, session, plan, streams, stays, false, InputChanges.NONE, at);
     }
 
     /** Creates the record of a lead that says nothing about how it waits. */
@@ -177,6 +179,19 @@ public sealed interface GatherRecord extends SyncRecord {
     @Override
     public void applyTo(SyncPoint point) {
       point.gather().filter(Gather::open).ifPresent(gather -> gather.note(this));
+    }
+  }
+
+  /**
+   * Holds the changes to a fan-out's inputs that no {@link Lead} can: because the attempt has
+   * ended, or because they are too many (JOB-14). It is stored as {@link Evidence} without a cause,
+   * which changes nothing for a version that does not know it.
+   */
+  record Inputs(String op, long attempt, String agent, InputChanges changes, Moment at)
+      implements GatherRecord {
+    @Override
+    public void applyTo(SyncPoint point) {
+      point.attempt(attempt).ifPresent(gather -> gather.inputs.apply(op, attempt, changes));
     }
   }
 

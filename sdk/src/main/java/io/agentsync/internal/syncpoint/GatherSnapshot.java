@@ -11,6 +11,7 @@ import io.agentsync.model.report.FanOutStage;
 import io.agentsync.model.report.ShownNames;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -36,6 +37,7 @@ import java.util.stream.Collectors;
  * @param collectors the number of leads that have received the outcome
  * @param plan what the first lead asked for; empty before it has come
  * @param displayNames the names under which workers are shown, by worker, from all attempts
+ * @param inputOrder the workers in the order of their inputs; empty if none is recorded
  * @param renewed whether its lead renews the deadline (G-16)
  * @param accepted the failures that the job's program has accepted (JOB-12)
  * @param stage present for a step or a fan-out
@@ -60,6 +62,7 @@ public record GatherSnapshot(
     Optional<GatherPlan> plan,
     Map<String, ErrorDetail> errorDetails,
     Map<String, String> displayNames,
+    List<String> inputOrder,
     boolean renewed,
     Map<String, WorkerFailure> accepted,
     Optional<FanOutStage> stage,
@@ -96,6 +99,7 @@ public record GatherSnapshot(
         plan,
         errorDetails,
         displayNames,
+        inputOrder,
         renewed,
         accepted,
         stage,
@@ -143,6 +147,7 @@ public record GatherSnapshot(
         gather.plan(),
         gather.errorDetails(),
         Map.copyOf(gather.displayNames()),
+        gather.inputOrder(),
         gather.eachWithin().isPresent(),
         gather.acceptedFailures(),
         FanOutStages.of(id, gather),

@@ -1,6 +1,7 @@
 package io.agentsync.internal.syncpoint;
 
 import io.agentsync.internal.syncpoint.GatherRecord.Collect;
+import io.agentsync.internal.syncpoint.GatherRecord.Inputs;
 import io.agentsync.internal.syncpoint.GatherRecord.Lead;
 import io.agentsync.internal.syncpoint.Operation.WaitingOperation;
 import io.agentsync.internal.syncpoint.SyncRecord.Extend;
@@ -11,6 +12,7 @@ import io.agentsync.model.text.Phrases;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Waits for a gather as its lead, and collects the outcome (G-3, G-7, G-9). Returns nothing if the
@@ -18,9 +20,17 @@ import java.util.function.Supplier;
  *
  * @param written the lead's record; empty until the lead has found the gather open
  * @param attempt the attempt that the lead is waiting for or collecting; 0 before that
+ * @param inputs what the lead has yet to record about its inputs
+ * @param sent its last {@link Inputs} record, until that has been found in the journal
  */
 public record LeadOperation(
-    Request request, Optional<Lead> written, Stage stage, long attempt, boolean givenUpAlready)
+    Request request,
+    Optional<Lead> written,
+    Stage stage,
+    long attempt,
+    boolean givenUpAlready,
+    InputUpdate inputs,
+    Optional<Sent> sent)
     implements GatherOperation<Optional<LeadOperation.Answer>>,
         WaitingOperation<Optional<LeadOperation.Answer>> {
 
@@ -33,6 +43,7 @@ public record LeadOperation(
    * @param stays whether the call has no maximum wait
    * @param inProgram whether the call is made by a job's program or a batch (JOB-10)
    * @param attempt the attempt whose outcome the lead gets if it has ended; 0 for the newest
+   * @param inputs the inputs, if the lead is a fan-out's
    */
   public record Request(
       String id,
@@ -45,7 +56,8 @@ public record LeadOperation(
       boolean streams,
       boolean stays,
       boolean inProgram,
-      long attempt) {
+      long attempt,
+      InputUpdate inputs) {
 
     /** Creates a call for the newest attempt. */
     public Request(
@@ -58,13 +70,26 @@ public record LeadOperation(
         boolean resumes,
         boolean streams,
         boolean stays) {
-      this(id, run, location, lead, session, plan, resumes, streams, stays, false, 0);
+      this(
+          id,
+          run,
+          location,
+          lead,
+          session,
+          plan,
+          resumes,
+          streams,
+          stays,
+          false,
+          0,
+          InputUpdate.NONE);
     }
 
     /** Returns this call for an attempt that the lead has read. */
     public Request forAttempt(long number) {
       return new Request(
-          id, run, location, lead, session, plan, resumes, streams, stays, inProgram, number);
+          id, run, location, lead, session, plan, resumes, streams, stays, inProgram, number,
+          inputs);
     }
   }
 
@@ -83,6 +108,9 @@ public record LeadOperation(
       boolean replayed,
       boolean latecomer) {}
 
+  /** A record with changes to the inputs, and what is left to record after it. */
+  public record Sent(String op, InputUpdate rest) {}
+
   /** How far the call has come. */
   public enum Stage {
     JOINING,
@@ -92,7 +120,8 @@ public record LeadOperation(
 
   /** Returns the operation before its first step. */
   public static LeadOperation of(Request request) {
-    return new LeadOperation(request, Optional.empty(), Stage.JOINING, 0, false);
+    return new LeadOperation(
+        request, Optional.empty(), Stage.JOINING, 0, false, request.inputs(), Optional.empty());
   }
 
   @Override
@@ -104,7 +133,12 @@ public record LeadOperation(
         throw refusal(
             "has been used and cleaned up. Its results are deleted, but its ID cannot be used again yet. Use a new job or a new ID.");
       }
-      return givenUpAlready ? new Step.Done<>(Optional.empty()) : join(now, freshOp);
+      return givenUpAlready
+          ? new Step.Done<>(Optional.empty())
+          : join(inputs.next(null), now, freshOp);
+    }
+    if (sent.isPresent() && gather.inputs.hasApplied(sent.get().op())) {
+      return with(sent.get().rest(), Optional.empty()).next(found, spent, now, freshOp);
     }
     if (!gather.open() && !mayCollect(gather, spent)) {
       throw refusal(
@@ -114,8 +148,16 @@ public record LeadOperation(
     if (!gather.accepts(request.plan())) {
       return done(gather, Optional.of(difference(gather.plan().orElseThrow())), now);
     }
+    // The inputs come first, because joining may end the attempt, and so wake its readers.
+    InputUpdate.Part part = inputs.next(gather);
+    boolean inLead = part.fitsIntoLead() && gather.open() && claimIn(gather) == null;
+    if (!part.changes().isEmpty() && !inLead && !spent && !givenUpAlready) {
+      return new Step.Append<>(
+          new Inputs(freshOp, gather.number(), request.lead(), part.changes(), now),
+          with(inputs, Optional.of(new Sent(freshOp, part.rest()))));
+    }
     if (gather.open()) {
-      return whileOpen(gather, now, freshOp);
+      return whileOpen(gather, part, now, freshOp);
     }
     // One attempt is enough. Without the record, the gather is only kept for longer.
     return spent || stage == Stage.COLLECTING || gather.collectedBy(request.lead())
@@ -191,10 +233,15 @@ public record LeadOperation(
     return led.leads.latestCallOf(request.lead()).orElseThrow().session().equals(request.session());
   }
 
-  private Step<Optional<Answer>> whileOpen(Gather gather, Moment now, String freshOp) {
-    String claim = written.map(Lead::op).filter(gather.claims::holds).orElse(null);
+  private @Nullable String claimIn(Gather gather) {
+    return written.map(Lead::op).filter(gather.claims::holds).orElse(null);
+  }
+
+  private Step<Optional<Answer>> whileOpen(
+      Gather gather, InputUpdate.Part part, Moment now, String freshOp) {
+    String claim = claimIn(gather);
     if (!givenUpAlready) {
-      return claim == null ? join(now, freshOp) : new Step.Wait<>(at(Stage.WAITING, gather));
+      return claim == null ? join(part, now, freshOp) : new Step.Wait<>(at(Stage.WAITING, gather));
     }
     return claim == null
         ? new Step.Done<>(Optional.empty())
@@ -203,7 +250,7 @@ public record LeadOperation(
             this);
   }
 
-  private Step<Optional<Answer>> join(Moment now, String op) {
+  private Step<Optional<Answer>> join(InputUpdate.Part part, Moment now, String op) {
     Lead lead =
         new Lead(
             op,
@@ -213,9 +260,10 @@ public record LeadOperation(
             request.streams(),
             request.stays(),
             request.inProgram(),
+            part.fitsIntoLead() ? part.changes() : InputChanges.NONE,
             now);
     return new Step.Append<>(
-        lead, new LeadOperation(request, Optional.of(lead), Stage.JOINING, 0, false));
+        lead, new LeadOperation(request, Optional.of(lead), Stage.JOINING, 0, false, inputs, sent));
   }
 
   /** Outside a run, an outcome from before the call may belong to an earlier job (G-7). */
@@ -248,7 +296,21 @@ public record LeadOperation(
   }
 
   private LeadOperation at(Stage next, Gather gather) {
-    return new LeadOperation(request, written, next, gather.number(), givenUpAlready);
+    return new LeadOperation(request, written, next, gather.number(), givenUpAlready, inputs, sent);
+  }
+
+  private LeadOperation with(InputUpdate left, Optional<Sent> last) {
+    return new LeadOperation(request, written, stage, attempt, givenUpAlready, left, last);
+  }
+
+  @Override
+  public int plannedAppends() {
+    return sent.map(Sent::rest).orElse(inputs).records();
+  }
+
+  @Override
+  public boolean needsDurability() {
+    return plannedAppends() > 0;
   }
 
   @Override
@@ -258,7 +320,7 @@ public record LeadOperation(
 
   @Override
   public LeadOperation givenUp() {
-    return new LeadOperation(request, written, stage, attempt, true);
+    return new LeadOperation(request, written, stage, attempt, true, inputs, sent);
   }
 
   @Override

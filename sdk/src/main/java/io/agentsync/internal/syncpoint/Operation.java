@@ -38,6 +38,11 @@ public interface Operation<T> {
     return false;
   }
 
+  /** Returns how many of its appends were steps of a longer task, and so are not retries. */
+  default int plannedAppends() {
+    return 0;
+  }
+
   /** Returns the operation that continues in the next journal after this one was archived. */
   default Operation<T> restarted() {
     return this;

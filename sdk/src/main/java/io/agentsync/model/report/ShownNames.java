@@ -29,6 +29,7 @@ public final class ShownNames {
 
   private final boolean replaces;
   private final Set<String> leads = new HashSet<>();
+  private final Set<String> former = new HashSet<>();
   private final Map<String, FanOutStage> stages = new HashMap<>();
   private final IdentityHashMap<FanOutStage, WorkerLabels> labels = new IdentityHashMap<>();
 
@@ -36,6 +37,7 @@ public final class ShownNames {
     this.replaces = replaces;
     for (FanOutStage stage : all) {
       leads.add(stage.lead());
+      former.addAll(stage.former());
       stage.former().forEach(it -> stages.putIfAbsent(it, stage));
       stage.workers().forEach(it -> stages.put(it, stage));
     }
@@ -57,6 +59,11 @@ public final class ShownNames {
   /** Returns whether an agent is the worker of a step or a fan-out. */
   public boolean isWorker(String agent) {
     return stages.containsKey(agent);
+  }
+
+  /** Returns whether an agent is the worker of an input that the last run no longer had. */
+  public boolean isFormerWorker(String agent) {
+    return former.contains(agent);
   }
 
   public boolean isOfLibrary(String agent) {

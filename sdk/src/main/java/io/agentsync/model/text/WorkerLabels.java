@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Decides what people call the workers that the library has named, and which workers they mean. A
@@ -16,6 +18,11 @@ import java.util.TreeSet;
 public final class WorkerLabels {
 
   private static final int SHORTEST_DIGEST = 2;
+
+  /** A label of this length may be only the beginning of a name. */
+  private static final int CUT_LABEL = 23;
+
+  private static final Pattern NOT_A_WORD = Pattern.compile("[^A-Za-z0-9]+");
 
   private final Map<String, String> displayNames;
   private final Map<String, String> shown = new TreeMap<>();
@@ -85,8 +92,17 @@ public final class WorkerLabels {
         : exact;
   }
 
-  private static boolean hasLabel(String worker, String typed) {
+  private boolean hasLabel(String worker, String typed) {
     String label = FanOutNames.withoutDigest(worker);
-    return label.equals(typed) || (typed.length() > label.length() + 1 && worker.startsWith(typed));
+    return label.equals(typed)
+        ? isCurrent(label, displayNames.getOrDefault(worker, label))
+        : typed.length() > label.length() + 1 && worker.startsWith(typed);
+  }
+
+  /** A worker keeps its label when its input is renamed, and the old name may be another's now. */
+  private static boolean isCurrent(String label, String displayName) {
+    return Stream.of(displayName, displayName.substring(displayName.lastIndexOf('/') + 1))
+        .map(it -> NOT_A_WORD.matcher(it).replaceAll(" ").strip().replace(' ', '-'))
+        .anyMatch(it -> it.equals(label) || (label.length() >= CUT_LABEL && it.startsWith(label)));
   }
 }

@@ -13,10 +13,12 @@ import io.agentsync.internal.syncpoint.GatherRecord.Deliver;
 import io.agentsync.internal.syncpoint.GatherRecord.Discard;
 import io.agentsync.internal.syncpoint.GatherRecord.Evidence;
 import io.agentsync.internal.syncpoint.GatherRecord.GiveUp;
+import io.agentsync.internal.syncpoint.GatherRecord.Inputs;
 import io.agentsync.internal.syncpoint.GatherRecord.Lead;
 import io.agentsync.internal.syncpoint.GatherRecord.Lose;
 import io.agentsync.internal.syncpoint.GatherRecord.Reopen;
 import io.agentsync.internal.syncpoint.GatherRecord.Start;
+import io.agentsync.internal.syncpoint.InputChanges;
 import io.agentsync.internal.syncpoint.ResultReference;
 import io.agentsync.internal.syncpoint.SyncRecord;
 import io.agentsync.model.CauseKind;
@@ -100,6 +102,18 @@ class GatherRecordCodecTest {
                     Optional.of(Duration.ofSeconds(2)),
                     Optional.of(Duration.ofSeconds(3)))),
             AT),
+        new Lead(
+            "o",
+            "lead",
+            Optional.empty(),
+            new GatherPlan(Set.of("a", "b"), 2, Optional.empty(), TIMEOUT),
+            false,
+            true,
+            true,
+            new InputChanges(List.of(1, 0), Map.of("a", "1.txt")),
+            AT),
+        new Inputs("o", 1, "lead", new InputChanges(List.of(1, 0), Map.of()), AT),
+        new Inputs("o", 2, "lead", new InputChanges(List.of(), Map.of("a", "\"é\"", "b", "")), AT),
         new GiveUp("o", "w", "d", AT),
         new Reopen("o", 2, Optional.of("d"), "operator", AT),
         new Reopen("o", 2, Optional.empty(), "operator", Set.of("a", "b"), AT),
@@ -185,6 +199,23 @@ class GatherRecordCodecTest {
   void g11_anUnknownCauseDoesNotDamageItsRecord() throws Exception {
     assertThat(decode(line("'kind':'evidence','agent':'w','cause':{'kind':'NEW'}")))
         .isInstanceOfSatisfying(Evidence.class, it -> assertThat(it.cause()).isEmpty());
+  }
+
+  /** The record counts for a version that skips the field, so it has to count here too. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "1",
+        "{'order':1}",
+        "{'order':[0,0]}",
+        "{'order':[1,2]}",
+        "{'order':[-1,'a']}",
+        "{'names':{'a':1}}"
+      })
+  void job14_invalidInputsDoNotDamageTheirRecord(String inputs) throws Exception {
+    String lead = "'kind':'gather','agent':'l','workers':['a','b'],'timeoutMillis':1";
+
+    assertThat(decode(line(lead + ",'inputs':" + inputs))).isEqualTo(decode(line(lead)));
   }
 
   @Test

@@ -140,7 +140,10 @@ final class ResultsDirectory {
             report.status().point().missing())
         .flatMap(Set::stream)
         .forEach(worker -> names.put(worker, worker));
-    return save(report, names);
+    Map<String, String> files = save(report, names);
+    Map<String, String> ordered = new LinkedHashMap<>();
+    report.inOrder(files.keySet()).forEach(worker -> ordered.put(worker, files.get(worker)));
+    return ordered;
   }
 
   /** Like the other form, with the text after which each worker's file is named. */

@@ -284,7 +284,7 @@ public final class PendingOperation<T> implements Runnable {
     if (appendFailure != null) {
       throw appendFailure;
     }
-    return ++appends <= JournalFollower.MOST_APPENDS;
+    return ++appends <= JournalFollower.MOST_APPENDS + operation.plannedAppends();
   }
 
   /** Returns the generation that the operation waits for; 0 if it has steps to take. */
