@@ -17,6 +17,8 @@ import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Names;
 import io.agentsync.model.ResultType;
 import io.agentsync.model.Timeouts;
+import io.agentsync.model.text.FanOutNames;
+import io.agentsync.model.text.FreeText;
 import io.agentsync.model.text.StoredPayload;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -441,8 +443,15 @@ public final class FanOut<I extends @Nullable Object, T> {
         repeated.put(each.name(), each.repeats());
       }
     }
-    results.warnOfRepeating(List.copyOf(repeated.values()));
-    results.warnOfDoubts(tasks.keySet());
+    if (!repeated.isEmpty()) {
+      Map.Entry<String, String> first = repeated.entrySet().iterator().next();
+      String shown =
+          Objects.requireNonNull(tasks.get(first.getKey()))
+              .displayName()
+              .map(FreeText::displayName)
+              .orElse(FanOutNames.withoutDigest(first.getValue()));
+      results.warnOfRepeating(repeated.size(), first.getValue(), shown);
+    }
     boolean retried = step && job.steps.prepare(gatherId, tasks.keySet(), stored);
     boolean keepsPartial = job.view.gathers().keepsPartial();
     Optional<StageRerun> rerun =

@@ -1,7 +1,9 @@
 package io.agentsync.model;
 
 import io.agentsync.model.WorkerFailure.Kind;
+import io.agentsync.model.text.PayloadReader;
 import io.agentsync.model.text.Payloads;
+import io.agentsync.model.text.StoredPayload;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -9,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * What a lead gets from a gather: the results of the workers that succeeded, and the reason for
@@ -24,6 +27,10 @@ public final class Gathered<T> {
   private final Map<String, T> values;
   private final Map<String, WorkerFailure> failures;
   private final List<String> warnings;
+
+  /** The warning about the conversion to this type, which does not apply to another. */
+  private final Optional<String> doubt;
+
   private final Map<String, ErrorDetail> errorDetails;
 
   /** The workers of a fan-out, in the order of its inputs; otherwise empty. */
@@ -78,6 +85,7 @@ public final class Gathered<T> {
     this.values =
         type.type().equals(Object.class) ? unconverted(stored) : converted(stored, type, failed);
     this.failures = ordered(failed);
+    this.doubt = type.allowsNoResult() ? Optional.empty() : renamedField(stored, type);
   }
 
   private Gathered(Gathered<T> other, Map<String, ErrorDetail> errorDetails) {
@@ -87,6 +95,7 @@ public final class Gathered<T> {
     this.values = other.values;
     this.failures = other.failures;
     this.warnings = other.warnings;
+    this.doubt = other.doubt;
     this.order = other.order;
     this.workers = other.workers;
     this.errorDetails = ordered(errorDetails);
@@ -113,6 +122,28 @@ public final class Gathered<T> {
     return converted;
   }
 
+  /** Checks every result, because different versions of the type may have written them. */
+  private Optional<String> renamedField(Map<String, Object> stored, ResultType<T> type) {
+    PayloadReader reader = PayloadReader.get();
+    Optional<PayloadReader.OwnWriter> writer = mapper.map(it -> it::write);
+    for (Map.Entry<String, T> each : values.entrySet()) {
+      if (stored.get(each.getKey()) instanceof StoredPayload payload) {
+        Optional<String> words =
+            reader.renamedField(payload, each.getValue(), type.toString(), writer);
+        if (words.isPresent()) {
+          return Optional.of(
+              "The gather %s%s has results that may no longer fit their type. The result of %s %s If the field was renamed, give it an alias or, in a job, replace the results with redo."
+                  .formatted(
+                      result.syncId(),
+                      status.point().run().map(" in "::concat).orElse(""),
+                      each.getKey(),
+                      words.get()));
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
   private <V> Map<String, V> ordered(Map<String, V> byWorker) {
     if (order.isEmpty()) {
       return new TreeMap<>(byWorker);
@@ -127,9 +158,14 @@ public final class Gathered<T> {
     return ordered;
   }
 
-  /** Returns the same outcome, with the stored results converted to another type. */
+  /**
+   * Returns the same outcome, with the stored results converted to another type. If one of its
+   * fields seems to have been renamed, a warning is logged, and is among the {@link #warnings}.
+   */
   public <U> Gathered<U> as(ResultType<U> type) {
-    return as(Arguments.require("type", type).readBy(mapper), order);
+    Gathered<U> converted = as(Arguments.require("type", type).readBy(mapper), order);
+    converted.doubt.ifPresent(it -> PayloadReader.get().warn(it));
+    return converted;
   }
 
   /**
@@ -216,10 +252,11 @@ public final class Gathered<T> {
 
   /**
    * Returns what the lead should know before it uses the results, in full sentences: for example,
-   * that they are from an earlier round, or that more workers started than it expected.
+   * that they are from an earlier round, that more workers started than it expected, or that a
+   * field of their type seems to have been renamed.
    */
   public List<String> warnings() {
-    return warnings;
+    return Stream.concat(warnings.stream(), doubt.stream()).toList();
   }
 
   /** Returns the outcome, its cause and the time waited. */

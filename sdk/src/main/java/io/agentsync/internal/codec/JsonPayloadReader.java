@@ -2,7 +2,10 @@ package io.agentsync.internal.codec;
 
 import io.agentsync.model.text.PayloadReader;
 import io.agentsync.model.text.Payloads;
+import io.agentsync.model.text.StoredPayload;
 import java.lang.reflect.Type;
+import java.util.Optional;
+import org.slf4j.LoggerFactory;
 
 /** Reads payloads by the JSON library. */
 public final class JsonPayloadReader implements PayloadReader {
@@ -21,5 +24,16 @@ public final class JsonPayloadReader implements PayloadReader {
     return type instanceof Class<?> simple
         ? read(simple, payload, what)
         : PayloadMapper.convert(type, payload, what);
+  }
+
+  @Override
+  public Optional<String> renamedField(
+      StoredPayload stored, Object value, String type, Optional<OwnWriter> mapper) {
+    return RenamedField.find(stored, value, mapper).map(it -> it.words(type));
+  }
+
+  @Override
+  public void warn(String warning) {
+    LoggerFactory.getLogger("io.agentsync.Gathering").warn("{}", warning);
   }
 }

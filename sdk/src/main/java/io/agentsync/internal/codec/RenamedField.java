@@ -1,15 +1,20 @@
 package io.agentsync.internal.codec;
 
-import io.agentsync.model.AgentSyncException;
+import io.agentsync.model.StoreException;
+import io.agentsync.model.text.PayloadReader.OwnWriter;
+import io.agentsync.model.text.SafeText;
 import io.agentsync.model.text.StoredPayload;
 import java.lang.reflect.Field;
-import java.lang.reflect.Modifier;
+import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,26 +26,38 @@ import org.jspecify.annotations.Nullable;
  */
 public record RenamedField(String unknown, String missing, boolean certain) {
 
+  /** Returns the rest of a sentence about the result. */
+  public String words(String type) {
+    return "has the field \"%s\", which %s lacks, and no value for \"%s\"."
+        .formatted(SafeText.of(unknown), type, SafeText.of(missing));
+  }
+
   /** Compares a stored result with the value that has been read from it. */
   public static Optional<RenamedField> find(
-      StoredPayload stored, Object value, ResultWriter writer) {
+      StoredPayload stored, Object value, Optional<OwnWriter> mapper) {
     if (value instanceof CharSequence || value instanceof Number || value instanceof Boolean) {
       return Optional.empty();
     }
-    StoredPayload again;
+    Object again;
     try {
-      again = writer.write("", value).orElse(stored);
-    } catch (AgentSyncException | UnusableValueException e) {
+      String json =
+          mapper.isPresent()
+              ? mapper.get().write(value)
+              : PayloadWriter.ofAnySize("", value).orElse(stored).json();
+      if (json.equals(stored.json())) {
+        return Optional.empty();
+      }
+      again = Json.readValue(json);
+    } catch (StoreException e) {
+      throw e;
+    } catch (Exception | LinkageError e) {
       // The value can be read, which is all that a replay needs.
-      return Optional.empty();
-    }
-    if (again.json().equals(stored.json())) {
       return Optional.empty();
     }
     Map<String, Fields> before = new TreeMap<>();
     Map<String, Fields> after = new TreeMap<>();
     collect(stored.parse(), "", before);
-    collect(again.parse(), "", after);
+    collect(again, "", after);
     Optional<RenamedField> doubtful = Optional.empty();
     for (Map.Entry<String, Fields> object : before.entrySet()) {
       Fields now = after.get(object.getKey());
@@ -50,8 +67,14 @@ public record RenamedField(String unknown, String missing, boolean certain) {
         return Optional.of(
             new RenamedField(object.getKey() + unknown, object.getKey() + missing, true));
       }
-      if (unknown != null && object.getKey().isEmpty() && writer.mapper().isPresent()) {
-        doubtful = nullField(value).map(it -> new RenamedField(unknown, it, false));
+      if (now != null && unknown != null && doubtful.isEmpty() && mapper.isPresent()) {
+        String path = object.getKey();
+        doubtful =
+            objectsAt(value, List.of(path.split("\\.", -1)))
+                .flatMap(it -> fieldsOf(it).entrySet().stream())
+                .filter(it -> it.getValue() == null && !now.has(it.getKey()))
+                .findFirst()
+                .map(it -> new RenamedField(path + unknown, path + it.getKey(), false));
       }
     }
     return doubtful;
@@ -59,6 +82,10 @@ public record RenamedField(String unknown, String missing, boolean certain) {
 
   /** The values of each field, in all objects at one place, such as the elements of a list. */
   private record Fields(Map<String, Set<@Nullable Object>> values) {
+
+    boolean has(String field) {
+      return values.keySet().stream().anyMatch(it -> isSame(it, field));
+    }
 
     /** A field that has been read through an alias has the same values under its other name. */
     @Nullable String firstNotIn(Fields other) {
@@ -88,18 +115,46 @@ public record RenamedField(String unknown, String missing, boolean certain) {
     }
   }
 
-  private static Optional<String> nullField(Object value) {
-    for (Field field : value.getClass().getDeclaredFields()) {
+  /**
+   * Returns the objects in a value that have been written at a path.
+   *
+   * @param path the names of the fields, followed by an empty one
+   */
+  private static Stream<Object> objectsAt(@Nullable Object value, List<String> path) {
+    if (value == null) {
+      return Stream.empty();
+    } else if (value instanceof Optional<?> optional) {
+      return objectsAt(optional.orElse(null), path);
+    } else if (value instanceof Object[] array) {
+      return objectsAt(Arrays.asList(array), path);
+    } else if (value instanceof Collection<?> elements) {
+      return elements.stream().flatMap(it -> objectsAt(it, path));
+    } else if (path.size() == 1) {
+      return Stream.of(value);
+    }
+    Map<?, ?> fields = value instanceof Map<?, ?> map ? map : fieldsOf(value);
+    return fields.entrySet().stream()
+        .filter(it -> isSame(String.valueOf(it.getKey()), path.get(0)))
+        .flatMap(it -> objectsAt(it.getValue(), path.subList(1, path.size())));
+  }
+
+  /** A mapper may have another convention for names, such as snake case. */
+  private static boolean isSame(String one, String other) {
+    return LostFields.stem(one).equals(LostFields.stem(other));
+  }
+
+  /** Returns the fields of an application's object, as far as they can be read. */
+  private static Map<String, @Nullable Object> fieldsOf(Object value) {
+    Map<String, @Nullable Object> values = new LinkedHashMap<>();
+    for (Field field : LostFields.fieldsOf(value.getClass()).toList()) {
       try {
-        if (!Modifier.isStatic(field.getModifiers())
-            && field.trySetAccessible()
-            && field.get(value) == null) {
-          return Optional.of(field.getName());
+        if (!LostFields.isOfJdk(field.getDeclaringClass()) && field.trySetAccessible()) {
+          values.put(field.getName(), field.get(value));
         }
       } catch (IllegalAccessException e) {
-        return Optional.empty();
+        return Map.of();
       }
     }
-    return Optional.empty();
+    return values;
   }
 }

@@ -1,9 +1,15 @@
 package io.agentsync.model.text;
 
 import java.lang.reflect.Type;
+import java.util.Optional;
 
 /** Converts payloads to objects. This interface keeps the model independent of the JSON library. */
 public interface PayloadReader {
+
+  /** How an application's mapper writes a result. */
+  interface OwnWriter {
+    String write(Object result) throws Exception;
+  }
 
   /** Returns the library's implementation. */
   static PayloadReader get() {
@@ -29,4 +35,15 @@ public interface PayloadReader {
 
   /** Like {@link #read}, for a type that may be generic. */
   Object convert(Type type, Object payload, String what);
+
+  /**
+   * Compares a result with the value that has been read from it.
+   *
+   * @return if a field seems to have been renamed, the rest of a sentence about the result
+   */
+  Optional<String> renamedField(
+      StoredPayload stored, Object value, String type, Optional<OwnWriter> mapper);
+
+  /** Logs a warning about a conversion, because the model has no logger. */
+  void warn(String warning);
 }
