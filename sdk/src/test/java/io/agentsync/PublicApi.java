@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -34,7 +35,13 @@ final class PublicApi {
   /** Stands before a method that subclasses have to have. */
   private static final String REQUIRES = " requires ";
 
+  /** Stands between a type and one of its fields, constructors or methods. */
+  private static final String MEMBER = ": ";
+
   private static final String FILE = "released-api.txt";
+
+  /** Matches the name of one of the library's types, and captures its package. */
+  private static final Pattern OWN_TYPE = Pattern.compile("(io\\.agentsync[.a-z0-9]*)\\.[A-Z]");
 
   private final Set<String> facts = new TreeSet<>();
 
@@ -52,10 +59,11 @@ final class PublicApi {
    * @param classes a directory on the class path
    */
   static List<String> breakingChanges(Path classes) throws IOException, ClassNotFoundException {
-    Set<String> today = of(classes);
-    Files.write(Path.of("target", FILE), today);
-    return breakingChanges(
-        new TreeSet<>(Files.readAllLines(Path.of("src/test/resources", FILE))), today);
+    Predicate<String> exported = exported(classes);
+    Set<String> released = new TreeSet<>(Files.readAllLines(Path.of("src/test/resources", FILE)));
+    Set<String> today = of(classes, exported);
+    Files.write(Path.of("target", FILE), toRelease(released, today, exported));
+    return breakingChanges(released, today);
   }
 
   /** Returns the differences that can break a program written against the released API. */
@@ -71,6 +79,21 @@ final class PublicApi {
         .toList();
   }
 
+  /**
+   * Returns the facts that the next release promises. A member whose signature has a type that is
+   * not exported to everyone is not API, unless a release has listed it already.
+   */
+  static List<String> toRelease(
+      Set<String> released, Set<String> today, Predicate<String> exported) {
+    return today.stream()
+        .filter(
+            fact ->
+                released.contains(fact)
+                    || !fact.contains(MEMBER)
+                    || OWN_TYPE.matcher(fact).results().allMatch(it -> exported.test(it.group(1))))
+        .toList();
+  }
+
   /** Returns the facts of one type. */
   static Set<String> of(Class<?> type) {
     PublicApi api = new PublicApi();
@@ -78,13 +101,9 @@ final class PublicApi {
     return api.facts;
   }
 
-  /** Without a module descriptor, all packages count as exported. */
-  private static Set<String> of(Path classes) throws IOException, ClassNotFoundException {
+  private static Set<String> of(Path classes, Predicate<String> exported)
+      throws IOException, ClassNotFoundException {
     PublicApi api = new PublicApi();
-    Predicate<String> exported =
-        Files.exists(classes.resolve("module-info.class"))
-            ? exports(classes)::contains
-            : any -> true;
     try (Stream<Path> files = Files.walk(classes)) {
       for (String file :
           files
@@ -100,12 +119,18 @@ final class PublicApi {
     return api.facts;
   }
 
-  private static Set<String> exports(Path classes) {
-    return ModuleFinder.of(classes).findAll().stream()
-        .flatMap(module -> module.descriptor().exports().stream())
-        .filter(exported -> !exported.isQualified())
-        .map(Exports::source)
-        .collect(Collectors.toSet());
+  /** Without a module descriptor, all packages count as exported. */
+  private static Predicate<String> exported(Path classes) {
+    if (!Files.exists(classes.resolve("module-info.class"))) {
+      return any -> true;
+    }
+    Set<String> packages =
+        ModuleFinder.of(classes).findAll().stream()
+            .flatMap(module -> module.descriptor().exports().stream())
+            .filter(exported -> !exported.isQualified())
+            .map(Exports::source)
+            .collect(Collectors.toSet());
+    return packages::contains;
   }
 
   private static Optional<Class<?>> load(String name) throws ClassNotFoundException {
@@ -135,19 +160,19 @@ final class PublicApi {
     }
     for (Field each : type.getDeclaredFields()) {
       if (isVisible(each.getModifiers()) && !each.isSynthetic()) {
-        facts.add(name + ": " + text(each));
+        facts.add(name + MEMBER + text(each));
       }
     }
     for (Constructor<?> each : type.getDeclaredConstructors()) {
       if (isVisible(each.getModifiers())) {
-        facts.add(name + ": " + modifiers(each) + "new" + signature(each));
+        facts.add(name + MEMBER + modifiers(each) + "new" + signature(each));
       }
     }
     methods(type)
         .filter(each -> isVisible(each.getModifiers()) && !each.isSynthetic())
         .filter(each -> each.getDeclaringClass().getName().startsWith("io.agentsync."))
         .filter(each -> !isOfObject(each))
-        .forEach(each -> facts.add(name + ": " + text(each)));
+        .forEach(each -> facts.add(name + MEMBER + text(each)));
   }
 
   /** One more case breaks exhaustive switches and record patterns, so all cases form one fact. */

@@ -2,6 +2,7 @@ package io.agentsync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.admin.CommandBatch;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -40,6 +41,24 @@ public class ReleasedApiTest {
         .endsWith("requires protected void stop()");
   }
 
+  @Test
+  void aMemberThatNeedsATypeOfTheToolIsNotReleased() {
+    assertThat(toRelease(Set.of()))
+        .anyMatch(fact -> fact.contains(" await("))
+        .noneMatch(fact -> fact.contains("CommandBatch"));
+  }
+
+  @Test
+  void aMemberThatNeedsATypeOfTheToolStays_ifAReleaseHasListedIt() {
+    Set<String> released = PublicApi.of(New.Stage.class);
+
+    assertThat(toRelease(released)).containsExactlyElementsOf(released);
+  }
+
+  private static List<String> toRelease(Set<String> released) {
+    return PublicApi.toRelease(released, PublicApi.of(New.Stage.class), "io.agentsync"::equals);
+  }
+
   private static List<String> changes(Class<?> released, Class<?> today) {
     Set<String> renamed =
         PublicApi.of(today).stream()
@@ -76,6 +95,12 @@ public class ReleasedApiTest {
       protected abstract void stop();
 
       public void start() {}
+    }
+
+    final class Stage {
+      public void await(SyncJob job) {}
+
+      public void awaitCommands(List<CommandBatch> batches) {}
     }
   }
 }
