@@ -56,8 +56,8 @@ jobs:
           distribution: temurin
           java-version: 17
           cache: maven
-      # It installs packages, so it needs root.
-      - run: sudo --preserve-env env "PATH=$PATH" .ci/run
+      # It installs packages, so it needs root. env passes on the JDK, whatever the version of sudo.
+      - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" .ci/run
       - uses: actions/upload-artifact@v7
         if: failure()
         with:
