@@ -27,14 +27,15 @@ class ReleasedStoreTest {
   @TempDir private Path directory;
 
   @ParameterizedTest
-  @ValueSource(strings = {"7335d32", "65662ba", "3a9868d7", "595563b0", "56382627"})
+  @ValueSource(strings = {"7335d32", "65662ba", "3a9868d7", "595563b0", "56382627", "9fd4d8fb"})
   void everythingIsStillKnown(String release) throws Exception {
     assertThat(SampleStore.describe(copy(release)))
         .isEqualTo(Files.readAllLines(RECORDED.resolve(release).resolve("facts.txt")));
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"7335d32", "65662ba", "3a9868d7", "595563b0", "56382627", ROTATED})
+  @ValueSource(
+      strings = {"7335d32", "65662ba", "3a9868d7", "595563b0", "56382627", "9fd4d8fb", ROTATED})
   void theNextGenerationHasTheNextNumber(String release) throws Exception {
     try (AgentSynchronizer sync = AgentSynchronizer.open(copy(release))) {
       for (String syncId : List.of("Build/Linux:x64@2", "removed")) {
@@ -60,7 +61,7 @@ class ReleasedStoreTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"595563b0-gathers", "56382627-gathers"})
+  @ValueSource(strings = {"595563b0-gathers", "56382627-gathers", "9fd4d8fb-gathers"})
   void gathersAndSamplesMeanWhatTheyMeantToTheRelease(String release) throws Exception {
     try (AgentSynchronizer sync = AgentSynchronizer.open(copy(release))) {
       assertThat(SampleGathers.describeAndContinue(sync))
@@ -70,7 +71,7 @@ class ReleasedStoreTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"900d35e5-jobs", "56382627-jobs"})
+  @ValueSource(strings = {"900d35e5-jobs", "56382627-jobs", "9fd4d8fb-jobs"})
   void jobsMeanWhatTheyMeantToTheRelease_andContinueWithoutRepeatingAWorker(String release)
       throws Exception {
     try (AgentSynchronizer sync = AgentSynchronizer.open(copy(release))) {
@@ -80,13 +81,22 @@ class ReleasedStoreTest {
     }
   }
 
-  @Test
-  void resumeFinishesAKilledJobWithoutRepeatingACall_whateverItsInputs() throws Exception {
-    try (AgentSynchronizer sync = AgentSynchronizer.open(copy("56382627-resumed"))) {
+  @ParameterizedTest
+  @ValueSource(strings = {"56382627-resumed", "9fd4d8fb-resumed"})
+  void resumeFinishesAKilledJobWithoutRepeatingACall_whateverItsInputs(String release)
+      throws Exception {
+    try (AgentSynchronizer sync = AgentSynchronizer.open(copy(release))) {
       assertThat(SampleResumedJobs.describeAndContinue(sync))
           .containsExactlyElementsOf(
-              Files.readAllLines(RECORDED.resolve("56382627-resumed/facts.txt")));
+              Files.readAllLines(RECORDED.resolve(release).resolve("facts.txt")));
     }
+  }
+
+  @Test
+  void finishedPartialRedoneAndKilledStagesRepeatOnlyWhatTheyOwe() throws Exception {
+    assertThat(SampleStages.describeAndContinue(copy("9fd4d8fb-stages").toString()))
+        .containsExactlyElementsOf(
+            Files.readAllLines(RECORDED.resolve("9fd4d8fb-stages/facts.txt")));
   }
 
   private Path copy(String release) throws IOException {

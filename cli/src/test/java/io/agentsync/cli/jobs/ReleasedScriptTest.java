@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.Statement;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -22,9 +23,11 @@ import java.util.stream.Stream;
 import org.apache.curator.test.InstanceSpec;
 import org.apache.curator.test.TestingServer;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * A shell job that was killed under a released commit finishes with today's tool, and repeats no
@@ -34,14 +37,63 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 class ReleasedScriptTest {
 
-  private static final Path SCRIPT = Path.of("src/test/resources/sample-resumed-job.sh");
+  /** A script, with the calls that it still has to make and all that it prints. */
+  record Sample(String script, List<String> calls, String output) {}
+
+  private static final Sample STEPS =
+      new Sample(
+          "sample-resumed-job.sh",
+          List.of("in-flight-worker", "in-flight-step", "not-started"),
+          """
+          plan by the release
+          notes by the release
+          empty by the release
+          not-started by today
+          in-flight-step by today
+          solar by the release
+          in-flight-worker by today
+          {"text":"wind by the release"}
+          """);
+
+  private static final Sample BATCHES =
+      new Sample(
+          "sample-batches.sh",
+          List.of("tides.txt", "summary", "failed", "in-flight", "queued"),
+          """
+          redone-script: "ABANDONED"
+          chapter 9 by the release
+          chapter 10 by the release
+          chapter 11 by the release
+          chapter 2 by the release
+          chapter 1 by the release
+          plan by the release
+          summary by today
+          wind.txt by the release
+          tides.txt by today
+          solar.txt by the release
+          small by the release
+          failed by today
+          in-flight by today
+          queued by today
+          finished-batch: "GOOD"
+          redone-script: "GOOD"
+          killed-batch: "GOOD"
+          """);
 
   @TempDir(factory = ShortPath.class)
   private Path directory;
 
-  @Test
-  void aKilledScriptFinishesInADirectory() throws Exception {
-    Path source = recorded("sdk").resolve("store");
+  static Stream<Arguments> recordings() {
+    return Stream.of(
+        Arguments.of("56382627-resumed", STEPS),
+        Arguments.of("9fd4d8fb-resumed", STEPS),
+        Arguments.of("9fd4d8fb-stages", BATCHES));
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("recordings")
+  void aKilledScriptFinishesInADirectory(String release, Sample sample) throws Exception {
+    Path source = recorded("sdk", release).resolve("store");
     Path store = directory.resolve("store");
     try (Stream<Path> files = Files.walk(source)) {
       for (Path file : files.toList()) {
@@ -49,28 +101,31 @@ class ReleasedScriptTest {
       }
     }
 
-    assertFinishes(store.toString());
+    assertFinishes(sample, store.toString());
   }
 
-  @Test
-  void aKilledScriptFinishesOnPostgres() throws Exception {
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("recordings")
+  void aKilledScriptFinishesOnPostgres(String release, Sample sample) throws Exception {
     LocalPostgres.run(
         location -> {
           String url = "jdbc:" + location.replace("agents@", "");
           try (Connection connection = DriverManager.getConnection(url, "agents", "");
               Statement statement = connection.createStatement()) {
-            statement.execute(Files.readString(recorded("engines/postgresql").resolve("dump.sql")));
+            statement.execute(
+                Files.readString(recorded("engines/postgresql", release).resolve("dump.sql")));
           }
 
-          assertFinishes(location);
+          assertFinishes(sample, location);
         });
   }
 
-  @Test
-  void aKilledScriptFinishesOnZooKeeper() throws Exception {
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("recordings")
+  void aKilledScriptFinishesOnZooKeeper(String release, Sample sample) throws Exception {
     Path data = Files.createDirectories(directory.resolve("zookeeper/version-2"));
     try (DirectoryStream<Path> snapshots =
-        Files.newDirectoryStream(recorded("engines/zookeeper"), "snapshot.*")) {
+        Files.newDirectoryStream(recorded("engines/zookeeper", release), "snapshot.*")) {
       for (Path snapshot : snapshots) {
         Files.copy(snapshot, data.resolve(snapshot.getFileName()));
       }
@@ -89,15 +144,15 @@ class ReleasedScriptTest {
 
     try (TestingServer server = new TestingServer(spec, true)) {
       assertFinishes(
-          "zookeeper://%s/agents?connect-timeout=30s".formatted(server.getConnectString()));
+          sample, "zookeeper://%s/agents?connect-timeout=30s".formatted(server.getConnectString()));
     }
   }
 
-  private static Path recorded(String module) {
-    return Page.ROOT.resolve(module).resolve("src/test/resources/stores/56382627-resumed");
+  private static Path recorded(String module, String release) {
+    return Page.ROOT.resolve(module).resolve("src/test/resources/stores").resolve(release);
   }
 
-  private void assertFinishes(String store) throws Exception {
+  private void assertFinishes(Sample sample, String store) throws Exception {
     Path bin = Files.createDirectory(directory.resolve("bin"));
     String tool =
         Tool.java(Main.class.getName()).stream().collect(Collectors.joining("' '", "'", "'"));
@@ -106,7 +161,8 @@ class ReleasedScriptTest {
     Path out = directory.resolve("out");
     Path err = directory.resolve("err");
     ProcessBuilder builder =
-        new ProcessBuilder("sh", SCRIPT.toAbsolutePath().toString())
+        new ProcessBuilder(
+                "sh", Path.of("src/test/resources", sample.script()).toAbsolutePath().toString())
             .directory(directory.toFile())
             .redirectInput(new File("/dev/null"))
             .redirectOutput(out.toFile())
@@ -124,16 +180,7 @@ class ReleasedScriptTest {
     }
 
     assertThat(Files.readAllLines(directory.resolve("calls")))
-        .containsExactlyInAnyOrder("in-flight-worker", "in-flight-step", "not-started");
-    assertThat(Files.readAllLines(out))
-        .containsExactly(
-            "plan by the release",
-            "notes by the release",
-            "empty by the release",
-            "not-started by today",
-            "in-flight-step by today",
-            "solar by the release",
-            "in-flight-worker by today",
-            "{\"text\":\"wind by the release\"}");
+        .containsExactlyInAnyOrderElementsOf(sample.calls());
+    assertThat(Files.readAllLines(out)).isEqualTo(sample.output().lines().toList());
   }
 }

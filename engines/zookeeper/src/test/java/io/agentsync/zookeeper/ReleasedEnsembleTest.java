@@ -21,21 +21,28 @@ class ReleasedEnsembleTest {
   @TempDir private Path directory;
 
   @ParameterizedTest
-  @ValueSource(strings = {"595563b0", "56382627-gathers"})
+  @ValueSource(strings = {"595563b0", "56382627-gathers", "9fd4d8fb-gathers"})
   void gathersAndSamplesMeanWhatTheyMeantToTheRelease(String release) throws Exception {
     assertSameFacts(release, "SampleGathers");
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"900d35e5", "56382627-jobs"})
+  @ValueSource(strings = {"900d35e5", "56382627-jobs", "9fd4d8fb-jobs"})
   void jobsMeanWhatTheyMeantToTheRelease_andContinueWithoutRepeatingAWorker(String release)
       throws Exception {
     assertSameFacts(release, "SampleJobs");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"56382627-resumed", "9fd4d8fb-resumed"})
+  void resumeFinishesAKilledJobWithoutRepeatingACall_whateverItsInputs(String release)
+      throws Exception {
+    assertSameFacts(release, "SampleResumedJobs");
+  }
+
   @Test
-  void resumeFinishesAKilledJobWithoutRepeatingACall_whateverItsInputs() throws Exception {
-    assertSameFacts("56382627-resumed", "SampleResumedJobs");
+  void finishedPartialRedoneAndKilledStagesRepeatOnlyWhatTheyOwe() throws Exception {
+    assertSameFacts("9fd4d8fb-stages", "SampleStages");
   }
 
   private void assertSameFacts(String release, String program) throws Exception {
