@@ -3,6 +3,8 @@ package io.agentsync.spring;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.admin.HealthReports;
 import io.agentsync.admin.HealthReports.Details;
+import io.agentsync.admin.StoreAdmin;
+import io.agentsync.model.text.Scope;
 import io.agentsync.spring.BackgroundRead.End;
 import java.time.Duration;
 import java.util.concurrent.ExecutorService;
@@ -49,9 +51,11 @@ final class SharedReading implements AutoCloseable {
   }
 
   static SharedReading of(AgentSynchronizer synchronizer, Duration forgetAfter) {
+    // The synchronizer's own reports cover only its job or run, if it has one.
+    StoreAdmin wholeStore = synchronizer.in(Scope.NONE).admin();
     return new SharedReading(
-        () -> HealthReports.requireReachable(synchronizer.admin()),
-        () -> HealthReports.details(synchronizer.admin(), forgetAfter),
+        () -> HealthReports.requireReachable(wholeStore),
+        () -> HealthReports.details(wholeStore, forgetAfter),
         Executors.newCachedThreadPool(SharedReading::thread),
         System::nanoTime);
   }

@@ -79,6 +79,31 @@ class OldFailuresTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({"job", "run"})
+  void theReadingCoversOtherJobsThanTheApplicationsOwn(String property) {
+    try (ConfigurableApplicationContext context =
+        Applications.of(Application.class).run("--agent-sync." + property + "=phases-1")) {
+      AgentSynchronizer sync = context.getBean(AgentSynchronizer.class);
+      assertThatThrownBy(
+              () ->
+                  Applications.step(
+                      sync,
+                      String.class,
+                      () -> {
+                        throw new IllegalStateException("upload refused");
+                      }))
+          .hasMessageContaining("upload refused");
+
+      assertThat(
+              StoreCondition.of(sync, null, context.getBean(SharedReading.class).get())
+                  .details()
+                  .get("failures"))
+          .asString()
+          .contains("upload refused");
+    }
+  }
+
   @Test
   void anAgeWithoutAUnitStopsTheStart() {
     assertThatThrownBy(() -> start("7")).hasStackTraceContaining("forget-after is \"7\"");
