@@ -54,7 +54,7 @@ record HeldAgentWriter(
     Map<JournalName, UpdateAgent> together = new HashMap<>();
     writes.forEach(
         (agent, write) -> {
-          if (write.kind() != Kind.REPORT) {
+          if (write.kind() != Kind.REPORT && write.lastReport() == null) {
             together.put(agent, write.update());
           }
         });
@@ -66,6 +66,10 @@ record HeldAgentWriter(
         counted,
         (agent, write) -> {
           try {
+            UpdateAgent report = write.lastReport();
+            if (report != null) {
+              transactions.in(through, agent, it -> it.run(report.ifHeldBy(holder)));
+            }
             transactions.in(through, agent, it -> it.run(write.update().ifHeldBy(holder)));
             written.accept(agent);
           } catch (StoreUnreachableException e) {

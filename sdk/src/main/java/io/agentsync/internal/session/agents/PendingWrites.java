@@ -23,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -56,10 +57,23 @@ final class PendingWrites {
     DEREGISTRATION
   }
 
-  record Write(Kind kind, UpdateAgent update) {
+  /**
+   * What is to be written for one agent.
+   *
+   * @param lastReport precedes a deregistration. It tells a program that has returned from one that
+   *     was stopped (JOB-9).
+   */
+  record Write(Kind kind, UpdateAgent update, @Nullable UpdateAgent lastReport) {
 
-    /** Only an agent's latest status matters, and none matters once it has ended. */
+    Write(Kind kind, UpdateAgent update) {
+      this(kind, update, null);
+    }
+
+    /** Only an agent's latest status matters, and nothing follows its end. */
     private Write followedBy(Write next) {
+      if (kind == Kind.REPORT && next.kind == Kind.DEREGISTRATION && next.lastReport == null) {
+        return new Write(next.kind, next.update, update);
+      }
       return kind == Kind.DEREGISTRATION ? this : next;
     }
   }
