@@ -21,7 +21,9 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +48,7 @@ final class JobScript implements AutoCloseable {
   private final Map<ScriptedAgent, String> fanOutWorkers = new LinkedHashMap<>();
   private final List<String> refusals = new ArrayList<>();
   private final AtomicInteger paths = new AtomicInteger();
+  private final Outage outage = new Outage();
   private int restarts;
 
   /** The process of all Java agents, which outlives their failures as a service does. */
@@ -53,11 +56,11 @@ final class JobScript implements AutoCloseable {
 
   private record Member(Scope scope, String name) {}
 
-  private record Wait(Scope scope, String id, boolean gather, String waiter) {}
+  private record Wait(Scope scope, String id, boolean gather, String waiter, Instant deadline) {}
 
   JobScript(Path directory) {
     this.directory = directory;
-    this.service = open(Scope.NONE);
+    this.service = openService();
     // The first writer decides that the store is not flushed to disk.
     service.beginAnew("anyone");
   }
@@ -119,15 +122,22 @@ final class JobScript implements AutoCloseable {
           agents.put(new Member(scope, step.word(1)), start(scope, step));
       case "later" -> {
         clock.pass(duration(step.word(1)));
-        running().forEach(ScriptedAgent::sendHeartbeat);
-        // A session writes its heartbeats in the background.
-        SituationMaker.until("the heartbeats are written", this::haveAllBeenHeard);
+        if (outage.isOver()) {
+          running().forEach(ScriptedAgent::sendHeartbeat);
+          // A session writes its heartbeats in the background.
+          SituationMaker.until("the heartbeats are written", this::haveAllBeenHeard);
+        }
+      }
+      case "outage" -> outage.begin();
+      case "recovery" -> {
+        outage.end();
+        SituationMaker.until("the delayed writes have landed", () -> hasCaughtUp(scope));
       }
       case "kill" -> kill();
       case "mail" -> tool().run("stats", "--check", "--changes");
       case "shutdown" -> {
         close();
-        service = open(Scope.NONE);
+        service = openService();
       }
       case "poll" -> poll(scope, step);
       case "cleanup" -> run(step.arguments());
@@ -144,7 +154,42 @@ final class JobScript implements AutoCloseable {
           run(Tool.plus(step.arguments(), scope.arguments().toArray(String[]::new)));
       default -> order(scope, step);
     }
-    settle();
+    if (outage.isOver()) {
+      settle();
+    } else {
+      settleInOutage();
+    }
+  }
+
+  /** Returns whether the store knows about all agents and waits that have ended. */
+  private boolean hasCaughtUp(Scope scope) {
+    AgentSynchronizer sync = service.in(scope);
+    Set<String> alive = new HashSet<>();
+    running().forEach(it -> alive.add(it.name()));
+    for (Map.Entry<ScriptedAgent, Wait> wait : waits.entrySet()) {
+      if (!isAnswered(wait.getKey())) {
+        alive.add(wait.getValue().waiter());
+      } else if (isRecorded(wait.getValue())) {
+        return false;
+      }
+    }
+    return sync.registry().agents().stream().allMatch(it -> alive.contains(it.agentId()))
+        && fanOutWorkers.entrySet().stream()
+            .filter(it -> it.getKey().hasReturned())
+            .allMatch(it -> hasDelivered(scope, it.getValue(), it.getKey().name()));
+  }
+
+  /** Lets the waits fail whose deadlines have passed. */
+  private void settleInOutage() throws Exception {
+    for (ScriptedAgent agent : running()) {
+      Wait wait = waits.get(agent);
+      if (wait != null && clock.now().wall().isAfter(wait.deadline())) {
+        SituationMaker.until("the wait fails", () -> isAnswered(agent));
+      }
+      if (agent.call().filter(CompletableFuture::isDone).isPresent()) {
+        agent.takeOutcome();
+      }
+    }
   }
 
   private boolean haveAllBeenHeard() {
@@ -184,12 +229,12 @@ final class JobScript implements AutoCloseable {
       case "meets" ->
           beginWait(
               agent,
-              new Wait(scope, step.word(2), false, agent.name()),
+              new Wait(scope, step.word(2), false, agent.name(), deadline(step)),
               () -> agent.meet(step.word(2), Set.copyOf(names(step.word(3)))));
       case "gathers" ->
           beginWait(
               agent,
-              new Wait(scope, step.word(2), true, agent.name()),
+              new Wait(scope, step.word(2), true, agent.name(), deadline(step)),
               () -> planned(agent.gathering(step.word(2)), step, 3).awaitAsync());
       case "fans-out" -> fanOut(scope, agent, step);
       default -> throw new IllegalArgumentException("unknown step: " + step);
@@ -198,7 +243,7 @@ final class JobScript implements AutoCloseable {
       waits.remove(agent);
     }
     String gather = fanOutWorkers.get(agent);
-    if (gather != null && !agent.isRunning()) {
+    if (gather != null && !agent.isRunning() && outage.isOver()) {
       SituationMaker.until("the worker delivers", () -> hasDelivered(scope, gather, agent.name()));
     }
   }
@@ -211,6 +256,10 @@ final class JobScript implements AutoCloseable {
 
   private static Duration timeout(SituationStep step) {
     return step.option("within").map(JobScript::duration).orElse(ScriptedAgent.LONG_WAIT);
+  }
+
+  private Instant deadline(SituationStep step) {
+    return clock.now().wallAfter(timeout(step));
   }
 
   private static Duration duration(String text) {
@@ -238,8 +287,11 @@ final class JobScript implements AutoCloseable {
         step.option("min").map(Integer::parseInt).map(all::atLeast).orElse(all);
     beginWait(
         lead,
-        new Wait(scope, id, true, id + "-lead"),
+        new Wait(scope, id, true, id + "-lead", deadline(step)),
         () -> plan.within(timeout(step)).awaitAsync());
+    if (!outage.isOver()) {
+      return;
+    }
     SituationMaker.until(
         "the workers run",
         () ->
@@ -277,7 +329,9 @@ final class JobScript implements AutoCloseable {
     long before = arrivals(wait);
     agent.beginWait(call);
     SituationMaker.until("the agent arrives", () -> isAnswered(agent) || arrivals(wait) > before);
-    waits.put(agent, wait);
+    if (outage.isOver()) {
+      waits.put(agent, wait);
+    }
   }
 
   private static boolean isAnswered(ScriptedAgent agent) {
@@ -315,6 +369,13 @@ final class JobScript implements AutoCloseable {
       sync.awaitSyncPoint(wait.id(), point.generation(), Duration.ofMillis(1));
       return false;
     }
+    return isRecorded(wait);
+  }
+
+  private boolean isRecorded(Wait wait) {
+    AgentSynchronizer sync = service.in(wait.scope());
+    Optional<GatherStatus> gather = sync.gathers().status(wait.id());
+    SyncStatus point = gather.isPresent() ? gather.get().point() : sync.getSyncStatus(wait.id());
     return point.open()
         && gather.map(GatherStatus::leads).orElse(point.arrived()).contains(wait.waiter());
   }
@@ -334,7 +395,7 @@ final class JobScript implements AutoCloseable {
     }
     close();
     restarts++;
-    service = open(Scope.NONE);
+    service = openService();
   }
 
   private void run(String[] words) {
@@ -366,6 +427,12 @@ final class JobScript implements AutoCloseable {
     }
   }
 
+  private AgentSynchronizer openService() {
+    return outage.open(
+        anotherPath().resolve(store().getFileName()),
+        AgentSynchronizer.builder().environment(Map.of()).sampling(false).time(clock));
+  }
+
   private AgentSynchronizer open(Scope scope) {
     SynchronizerBuilder builder =
         AgentSynchronizer.builder()
@@ -380,6 +447,7 @@ final class JobScript implements AutoCloseable {
 
   @Override
   public void close() {
+    outage.end();
     running().forEach(ScriptedAgent::stop);
     service.close();
   }

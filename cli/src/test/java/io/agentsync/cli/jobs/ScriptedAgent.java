@@ -48,6 +48,7 @@ final class ScriptedAgent {
   private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
   private volatile @Nullable Means means;
   private volatile boolean catches;
+  private volatile boolean returned;
   private volatile Optional<CompletableFuture<?>> call = Optional.empty();
 
   private interface Order {
@@ -322,6 +323,7 @@ final class ScriptedAgent {
       for (Order next = orders.take(); next != RETURN; next = orders.take()) {
         next.run();
       }
+      returned = true;
       return 1;
     } finally {
       call.ifPresent(it -> it.cancel(false));
@@ -339,6 +341,10 @@ final class ScriptedAgent {
 
   boolean isRunning() {
     return begun.isDone() && !ended.isDone();
+  }
+
+  boolean hasReturned() {
+    return returned;
   }
 
   /** Returns the wait that the agent has begun, until it has taken the outcome. */

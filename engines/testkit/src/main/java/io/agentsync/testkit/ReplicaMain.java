@@ -50,6 +50,7 @@ final class ReplicaMain {
   private final List<Thread> callers = new ArrayList<>();
   private final Queue<String> problems = new ConcurrentLinkedQueue<>();
   private volatile long callMillis;
+  private Duration deadline = Duration.ofHours(1);
 
   private ReplicaMain(AgentSynchronizer sync, OutputStream ledger, String name) {
     this.sync = sync;
@@ -81,6 +82,12 @@ final class ReplicaMain {
       case "request" -> List.of(words).subList(1, words.length).forEach(this::accept);
       case "survey" -> everySecond(this::survey);
       case "awaitQueued" -> queued.acquire(Integer.parseInt(words[1]));
+      case "deadline" -> deadline = Duration.ofMillis(Long.parseLong(words[1]));
+      case "interrupt" ->
+          callers.stream()
+              .filter(it -> it.getName().equals("request-" + words[1]))
+              .forEach(Thread::interrupt);
+      case "forget" -> problems.clear();
       case "open" -> {
         return callers.stream().filter(Thread::isAlive).count();
       }
@@ -96,12 +103,13 @@ final class ReplicaMain {
   }
 
   private void accept(String id) {
-    Thread caller = new Thread(() -> serve(id), "request-" + id);
+    Duration within = deadline;
+    Thread caller = new Thread(() -> serve(id, within), "request-" + id);
     callers.add(caller);
     caller.start();
   }
 
-  private void serve(String id) {
+  private void serve(String id, Duration within) {
     try (SyncJob job = sync.job(id)) {
       List<String> notes =
           job.resume(
@@ -109,7 +117,7 @@ final class ReplicaMain {
                   List.copyOf(
                       job.fanOut("notes", CHAPTERS, String.class, (me, it) -> call(id + "/" + it))
                           .on(this::enqueue)
-                          .within(Duration.ofHours(1))
+                          .within(within)
                           .await()
                           .values()
                           .values()));

@@ -98,6 +98,30 @@ public final class ReplicatedService implements AutoCloseable {
       process.ask("request " + jobIds);
     }
 
+    /** Sends further requests, whose fan-outs have this timeout, and waits until all are queued. */
+    public void request(List<String> jobIds, Duration timeout) throws InterruptedException {
+      process.ask("deadline " + timeout.toMillis());
+      request(String.join(" ", jobIds));
+      process.ask("awaitQueued " + jobIds.size() * WORKERS);
+    }
+
+    /** Interrupts the thread of a request, as a server does when its client has gone. */
+    public void interrupt(String jobId) throws InterruptedException {
+      process.ask("interrupt " + jobId);
+    }
+
+    /** Waits until only this many requests are open, however the others have ended. */
+    public void awaitOpenRequests(int open) throws InterruptedException {
+      await("end its requests", () -> Integer.parseInt(process.ask("open")) <= open);
+    }
+
+    /** Sends requests again, and forgets the problems that there have been so far. */
+    public void retry(List<String> jobIds) throws InterruptedException {
+      process.ask("forget");
+      process.ask("deadline " + Duration.ofHours(1).toMillis());
+      request(String.join(" ", jobIds));
+    }
+
     /** Waits until this replica, which has to be the first, has queued the workers of all jobs. */
     public void awaitAllJobs() throws InterruptedException {
       process.ask("awaitQueued " + jobs * WORKERS);

@@ -7,6 +7,7 @@ import io.agentsync.internal.diagnosis.facts.TrackRecord;
 import io.agentsync.internal.diagnosis.rules.Sightings.Sighting;
 import io.agentsync.internal.follow.JournalReader.Reading;
 import io.agentsync.internal.judge.JobWait;
+import io.agentsync.internal.syncpoint.DeadlineClock;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.internal.syncpoint.Generation;
@@ -167,7 +168,11 @@ public record Subject(
   public JobWait forJudge(boolean canceled, Moment now, Predicate<String> dead) {
     Subject wait = decisive();
     return new JobWait(
-        wait.describe(canceled, now, Audience.ANYONE), wait.newest, past.leftOut(), dead);
+        wait.describe(canceled, now, Audience.ANYONE),
+        wait.newest,
+        past.leftOut(),
+        dead,
+        wait.newest.filter(it -> DeadlineClock.hasOutlastedItsWaits(it, now)).isPresent());
   }
 
   /** Returns whether the wait has succeeded and, if it is a gather, has been collected. */

@@ -25,12 +25,14 @@ import java.util.function.Predicate;
  * @param leftOutEarlier the agents without which earlier generations of a sync point have ended,
  *     and when
  * @param dead tests whether a session is proven dead
+ * @param outlasted whether it is so long overdue that no caller is still waiting
  */
 public record JobWait(
     WaitStatus status,
     Optional<Generation> generation,
     Map<String, Instant> leftOutEarlier,
-    Predicate<String> dead) {
+    Predicate<String> dead,
+    boolean outlasted) {
 
   static final Comparator<JobWait> BY_END =
       Comparator.comparing(it -> it.status.status().endedAt().orElse(Instant.MIN));
@@ -40,7 +42,7 @@ public record JobWait(
   }
 
   public JobWait with(WaitStatus other) {
-    return new JobWait(other, generation, leftOutEarlier, dead);
+    return new JobWait(other, generation, leftOutEarlier, dead, outlasted);
   }
 
   Optional<Gather> gather() {
@@ -74,9 +76,10 @@ public record JobWait(
 
   /** Returns whether a live process is waiting here. */
   boolean hasLiveLead() {
-    return generation.filter(Generation::open).stream()
-        .flatMap(it -> it.claims().stream())
-        .anyMatch(it -> it.blocking() && it.session().filter(dead.negate()).isPresent());
+    return !outlasted
+        && generation.filter(Generation::open).stream()
+            .flatMap(it -> it.claims().stream())
+            .anyMatch(it -> it.blocking() && it.session().filter(dead.negate()).isPresent());
   }
 
   /** Returns whether no one was there to end the wait at its deadline. */

@@ -20,4 +20,5 @@ record CallContext(
     Notifications notifications,
     RegisteredAgents agents,
     Executor callbacks,
-    UnnamedPayloads unnamed) {}
+    UnnamedPayloads unnamed,
+    PendingWithdrawals withdrawals) {}

@@ -137,6 +137,7 @@ final class LeadWait implements Withdrawable, PendingOperation.Sink<Optional<Ans
   @Override
   public void failed(AgentSyncException failure) {
     try {
+      context.withdrawals().after(failure, worker.point(), operation);
       stopWaiting();
     } finally {
       answer.completeExceptionally(failure);

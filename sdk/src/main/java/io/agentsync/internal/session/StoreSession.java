@@ -146,7 +146,14 @@ public final class StoreSession {
             (gather, worker) -> agents.held().isHeld(AgentJournals.at(gather, worker)));
     this.work = new OngoingWork(ticker);
     this.calls =
-        new CallContext(time, work, notifications, agents, callbacks, new UnnamedPayloads());
+        new CallContext(
+            time,
+            work,
+            notifications,
+            agents,
+            callbacks,
+            new UnnamedPayloads(),
+            new PendingWithdrawals(this::run));
 
     this.explainer = explainer;
     this.deadlocks = new DeadlockScanner(new CombinedStore(store), time, ticker);
@@ -509,6 +516,7 @@ public final class StoreSession {
       if (!closed) {
         closed = true;
         BestEffort all = new BestEffort();
+        all.run(calls.withdrawals()::close);
         all.run(work::close);
         if (clock != null) {
           all.run(clock::stop);

@@ -235,6 +235,7 @@ public final class SyncFuture extends AwaitedFuture<SyncResult>
 
   @Override
   public void failed(AgentSyncException failure) {
+    context.withdrawals().after(failure, worker.point(), operation);
     settle(() -> super.completeExceptionally(failure));
   }
 

@@ -27,6 +27,9 @@ public final class DeadlineClock {
 
   private static final Duration UNKNOWN = Duration.ofNanos(-1);
 
+  /** Every wait has ended by this time after its deadline (SP-12). */
+  private static final Duration TO_END = Duration.ofSeconds(2);
+
   private final Map<String, Moment> knownSince = new HashMap<>();
 
   /** By the start of a deadline, which an extension keeps. */
@@ -63,6 +66,18 @@ public final class DeadlineClock {
     return next == null || next.in().compareTo(Duration.ZERO) > 0
         ? Optional.empty()
         : Optional.of(next.deadline());
+  }
+
+  /**
+   * Returns whether a generation is so long overdue that no caller is still waiting there, even if
+   * its process is alive and has not been able to withdraw.
+   */
+  public static boolean hasOutlastedItsWaits(Generation generation, Moment now) {
+    return generation.open()
+        && new DeadlineClock()
+            .untilNext(generation, now)
+            .filter(left -> left.plus(TO_END).isNegative())
+            .isPresent();
   }
 
   /** Returns whether only the server's clock says that a deadline has passed. */

@@ -5,6 +5,7 @@ import io.agentsync.internal.syncpoint.ArriveOperation;
 import io.agentsync.internal.syncpoint.CanceledCalls;
 import io.agentsync.internal.syncpoint.DeliverOperation;
 import io.agentsync.internal.syncpoint.Gather;
+import io.agentsync.internal.syncpoint.GatherRecord.Lead;
 import io.agentsync.internal.syncpoint.GatherRecord.Start;
 import io.agentsync.internal.syncpoint.JoinOperation;
 import io.agentsync.internal.syncpoint.JoinOperation.FindGeneration;
@@ -68,6 +69,8 @@ public final class PendingOperation<T> implements Runnable {
   private volatile boolean dropped;
 
   private volatile @Nullable AgentSyncException failure;
+  private volatile @Nullable String claim;
+  private volatile boolean callerHasFailed;
 
   public PendingOperation(Operation<T> operation, Sink<T> sink) {
     this(operation, sink, null, false);
@@ -156,6 +159,7 @@ public final class PendingOperation<T> implements Runnable {
   private void pass(@Nullable T value, @Nullable AgentSyncException reason) {
     try {
       if (reason != null) {
+        callerHasFailed = true;
         sink.failed(reason);
       } else {
         sink.done(Objects.requireNonNull(value));
@@ -174,9 +178,20 @@ public final class PendingOperation<T> implements Runnable {
     return limit;
   }
 
-  /** Returns whether the call has expired, and has left nothing to withdraw. */
+  /**
+   * Returns whether the call has expired, and is to take no further step. It has either left
+   * nothing to withdraw, or is a lead, which must not collect an outcome that its caller will never
+   * get.
+   */
   boolean isAbandoned() {
-    return limit.isAbandoned();
+    return limit.isAbandoned() || (callerHasFailed && operation instanceof LeadOperation);
+  }
+
+  /**
+   * Returns the {@code op} of the call's latest arrival, whether or not its append has succeeded.
+   */
+  public @Nullable String claim() {
+    return claim;
   }
 
   /** Returns the agent that is trying to arrive, if there is one. */
@@ -225,6 +240,11 @@ public final class PendingOperation<T> implements Runnable {
     Step.Append<T> admitted = limit.admit(step, point);
     if (admitted == null) {
       return null;
+    }
+    if (admitted.record() instanceof Arrive arrival) {
+      claim = arrival.op();
+    } else if (admitted.record() instanceof Lead lead) {
+      claim = lead.op();
     }
     continueWith(admitted.then(), false);
     return admitted.record();
