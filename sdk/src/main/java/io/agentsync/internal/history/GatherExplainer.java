@@ -64,7 +64,7 @@ record GatherExplainer(SyncPoint point, Map<String, String> names) {
     boolean retry =
         record instanceof Start it
             && it.inJob()
-            && before.filter(known -> known.arrived().contains(it.agent())).isPresent();
+            && before.filter(known -> known.hasCountedFailure(it.agent())).isPresent();
     point.accept(record);
     Gather gather = point.gather().orElse(null);
     if (gather == null || repeated) {

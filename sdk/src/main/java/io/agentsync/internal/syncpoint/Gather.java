@@ -589,6 +589,11 @@ public final class Gather extends Generation {
     return workers.hasPlace(worker) && workers.hasSucceeded(worker);
   }
 
+  /** Returns whether a worker has delivered a failure that counts. */
+  public boolean hasCountedFailure(String worker) {
+    return workers.hasPlace(worker) && workers.hasFailed(worker);
+  }
+
   /** Returns whether an agent is a worker here that has not come again since the end (G-7). */
   boolean tookPart(String worker) {
     return workers.hasPlace(worker) && !late.contains(worker);

@@ -196,6 +196,11 @@ final class Workers {
     return fate != null && fate.failure().isEmpty();
   }
 
+  boolean hasFailed(String worker) {
+    Fate fate = fates.get(worker);
+    return fate != null && fate.is(FAILED);
+  }
+
   boolean isExcused(String worker) {
     Fate fate = fates.get(worker);
     return fate != null && fate.is(WorkerFailure.Kind.EXCUSED);
