@@ -34,6 +34,7 @@ public final class JobRedoing {
   private final String stage;
   private final boolean dryRun;
   private final Gather found;
+  private final boolean isFanOut;
 
   /** The workers of the last run, without the workers for earlier inputs. */
   private final Set<String> current = new TreeSet<>();
@@ -50,16 +51,13 @@ public final class JobRedoing {
     this.stage = stage;
     this.dryRun = dryRun;
     this.found = reopening.newest(stage);
+    this.isFanOut = FanOutStages.isFanOut(stage, found);
     current.addAll(found.lastLed().orElse(found).spec().required());
-    if (!isFanOut()) {
+    if (!isFanOut) {
       current.addAll(found.allResults().keySet());
       current.addAll(found.redone());
     }
-    this.labels = new WorkerLabels(stage, isFanOut() ? current : Set.of(), found.displayNames());
-  }
-
-  private boolean isFanOut() {
-    return FanOutStages.isFanOut(stage, found);
+    this.labels = new WorkerLabels(stage, isFanOut ? current : Set.of(), found.displayNames());
   }
 
   /** Drops the results of the given workers, or without any, of the whole stage. */
@@ -101,7 +99,7 @@ public final class JobRedoing {
     }
     List<String> fitting = labels.matching(typed);
     String label = WorkerNames.label(stage, typed);
-    if (!fitting.isEmpty() || !isFanOut() || label.equals(WorkerNames.label(stage, null))) {
+    if (!fitting.isEmpty() || !isFanOut || label.equals(WorkerNames.label(stage, null))) {
       return fitting;
     }
     // Someone may give the input itself, such as "solar power".
@@ -116,7 +114,7 @@ public final class JobRedoing {
     Set<String> ids = chosen.stream().map(WorkerNames::idIn).collect(Collectors.toSet());
     Set<String> names = new TreeSet<>(chosen);
     for (String worker : found.allResults().keySet()) {
-      if (wholeStage || (isFanOut() && ids.contains(WorkerNames.idIn(worker)))) {
+      if (wholeStage || (isFanOut && ids.contains(WorkerNames.idIn(worker)))) {
         names.add(worker);
       }
     }
