@@ -67,7 +67,7 @@ class CutOffLeadTest {
   }
 
   @Test
-  void job10_theNextRunGetsAWholeTimeout() throws Exception {
+  void job10_theNextRunFinishesTheJob() throws Exception {
     processes.time.advance(TIMEOUT.plusSeconds(3));
 
     boolean success =

@@ -113,9 +113,7 @@ public final class JobResuming {
   /** Gives an open gather without a live lead a whole timeout again. */
   private boolean renewDeadline(Gather gather, String id, Duration whole) {
     Duration left = new DeadlineClock().untilNext(gather, time.now()).orElse(null);
-    if (left == null
-        || (reopening.isAttended(gather)
-            && !DeadlineClock.hasOutlastedItsWaits(gather, time.now()))) {
+    if (left == null || reopening.isAttended(gather)) {
       return false;
     }
 
