@@ -38,7 +38,8 @@ import picocli.CommandLine.Spec;
         The command runs as under `exec`, with the job in its environment, and `resume` exits with
         its exit code. The job has failed if that code is not 0, or if one of its stages has failed.
         Ctrl-C and SIGTERM stop the command and its descendants, and leave the job abandoned until it
-        is run again. A second copy waits for the first, and then runs the command, which replays the
+        is run again. That includes a `timeout` around `resume`, so put a time limit inside, as in
+        `resume -- timeout 2h sh job.sh`. A second copy waits for the first, and then runs the command, which replays the
         outcomes that the first has stored.
 
         First, a gather or step that has failed, or has only met its --at-least, gets a new attempt,

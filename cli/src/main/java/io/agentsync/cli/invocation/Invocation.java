@@ -221,6 +221,11 @@ public final class Invocation {
     ScopeOption.export(scope(), environment);
   }
 
+  /** Returns the user's directory for files that the tool can create again. */
+  public Optional<Path> cacheDirectory() {
+    return SurveyCache.directory(console.environment());
+  }
+
   /** Restores the password that a child process would have inherited, so that it can log in. */
   public String withInheritedPassword(String location) {
     return DatabaseUrl.withPasswordOf(variable(StoreLocation.VARIABLE).orElse(""), location);

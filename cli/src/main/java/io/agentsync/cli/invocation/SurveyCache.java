@@ -43,15 +43,18 @@ record SurveyCache(Path directory, String build) {
 
   /** Returns nothing if the build is unknown, or the directory cannot be named in this locale. */
   static Optional<SurveyCache> of(Map<String, String> environment) {
-    if (THIS_BUILD.isEmpty()) {
-      return Optional.empty();
-    }
+    return THIS_BUILD.flatMap(
+        build -> directory(environment).map(directory -> new SurveyCache(directory, build)));
+  }
+
+  /** Returns the directory for everything that the tool caches. It may not exist yet. */
+  static Optional<Path> directory(Map<String, String> environment) {
     try {
       return PathSyntax.ofPlatform()
           .cacheDirectory(name -> Optional.ofNullable(environment.get(name)))
           .map(Path::of)
           .or(() -> Location.home(environment).map(home -> Path.of(home, ".cache")))
-          .map(cache -> new SurveyCache(cache.resolve("agent-sync"), THIS_BUILD.get()));
+          .map(cache -> cache.resolve("agent-sync"));
     } catch (InvalidPathException e) {
       return Optional.empty();
     }

@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -100,11 +101,14 @@ public final class TypedArguments {
     return command.stream().anyMatch(TypedArguments::isLost) ? fromBytes(command) : command;
   }
 
+  /** Returns the word that names a command's program, which follows any assignments. */
+  public static Optional<String> program(List<String> command) {
+    return command.stream().skip(assignments(command).size()).findFirst();
+  }
+
   /** env reads any word with "=" as an assignment and "-" as an option, so it cannot run those. */
   private static boolean envCanRun(List<String> command) {
-    return command.stream()
-        .skip(assignments(command).size())
-        .findFirst()
+    return program(command)
         .filter(program -> !program.contains("=") && !program.equals("-"))
         .isPresent();
   }

@@ -54,10 +54,13 @@ public final class BatchRunner implements AutoCloseable {
   public record Command(
       String worker, String name, List<String> words, File stdin, boolean sharesProgram) {}
 
+  private record Started(Process process, boolean programFound) {}
+
   private final Invocation call;
   private final JobAdmin job;
   private final Duration timeout;
   private final BatchSignals signals;
+  private final BlockingNode node;
   private final Path directory;
   private final AtomicInteger pipes = new AtomicInteger();
   private final Queue<CapturedOutput> idle = new ConcurrentLinkedQueue<>();
@@ -87,6 +90,7 @@ public final class BatchRunner implements AutoCloseable {
     this.call = call;
     this.job = job;
     this.timeout = timeout;
+    this.node = new BlockingNode(call);
     try {
       this.directory = TemporaryFiles.directory(call);
       this.signals = new BatchSignals();
@@ -137,14 +141,17 @@ public final class BatchRunner implements AutoCloseable {
 
   private Object run(Command command, CapturedOutput output)
       throws IOException, CommandFailure, InterruptedException {
-    ProcessBuilder builder = new ProcessBuilder(command.words()).redirectInput(command.stdin());
+    ProcessBuilder builder =
+        new ProcessBuilder(node.wrapped(command.words())).redirectInput(command.stdin());
+    node.addTo(builder.environment());
     call.prepareEnvironment(builder.environment(), command.worker());
     CommandProcesses tree = new CommandProcesses(ProcessProbe.ofPlatform());
     tree.mark(builder.environment());
     all.mark(builder.environment());
     Optional.ofNullable(held.get()).ifPresent(HeldOutput::close);
     held.set(new HeldOutput(call));
-    Process process = start(builder, output);
+    Started started = start(builder, output);
+    Process process = started.process();
     latest = process;
     try {
       SampledCommand sampled = job.sample(command.worker(), process);
@@ -158,11 +165,13 @@ public final class BatchRunner implements AutoCloseable {
       }
       boolean complete = output.finish();
       // A command may answer the signal by exiting with 0, halfway through its output.
-      stopAfterSignal();
+      if (signals.haveStopped(process)) {
+        awaitInterrupt();
+      }
       if (!complete) {
         call.messages().printError(PrintedResult.stillOpen("the command for " + command.name()));
       }
-      return result(command, process.exitValue(), output);
+      return result(command, started, output);
     } catch (InterruptedException e) {
       stop(tree, process, command.name());
       output.finish();
@@ -171,25 +180,32 @@ public final class BatchRunner implements AutoCloseable {
   }
 
   /** Tries without {@code env} first, which takes as long to start as a small command. */
-  private Process start(ProcessBuilder builder, CapturedOutput output)
+  private Started start(ProcessBuilder builder, CapturedOutput output)
       throws IOException, InterruptedException {
     List<String> words = builder.command();
+    boolean found;
     // Java knows no assignments, and without a PATH, it would search the current directory.
     if (!words.get(0).contains("=") && builder.environment().containsKey("PATH")) {
       stopAfterSignal();
       try {
-        return output.start(builder, held.get());
+        return new Started(output.start(builder, held.get(), node), true);
       } catch (IOException notStarted) {
         // The second attempt gives the usual message and exit code.
+        found = false;
       }
+    } else {
+      found = TypedArguments.program(words).flatMap(ProgramSearch::find).isPresent();
     }
     stopAfterSignal();
-    return output.start(builder.command(TypedArguments.startingText(words)), held.get());
+    return new Started(
+        output.start(builder.command(TypedArguments.startingText(words)), held.get(), node), found);
   }
 
-  private Object result(Command command, int code, CapturedOutput output)
+  private Object result(Command command, Started started, CapturedOutput output)
       throws CommandFailure, InterruptedException {
-    if (ExitCodes.isFailureToStart(code)) {
+    int code = started.process().exitValue();
+    // A shell that has started exits with the same codes if it cannot run one input.
+    if (!started.programFound() && ExitCodes.isFailureToStart(code)) {
       if (command.sharesProgram() && !programFound) {
         throw new CommandFailure(
             WorkerFailure.exited(code, ExecWorker.describe(code)),
@@ -228,11 +244,15 @@ public final class BatchRunner implements AutoCloseable {
     return new CommandFailure(failure, detail, Optional.empty());
   }
 
-  /** Waits for the fan-out's interrupt, because any other end would count as a failure. */
   private void stopAfterSignal() throws InterruptedException {
     if (signals.anySent()) {
-      new CountDownLatch(1).await();
+      awaitInterrupt();
     }
+  }
+
+  /** Waits for the fan-out's interrupt, because any other end would count as a failure. */
+  private static void awaitInterrupt() throws InterruptedException {
+    new CountDownLatch(1).await();
   }
 
   /** Stops processes on another thread, so that an interrupt cannot leave any of them running. */

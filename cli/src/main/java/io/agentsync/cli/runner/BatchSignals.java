@@ -10,7 +10,7 @@ final class BatchSignals implements AutoCloseable {
   private final Thread lead = Thread.currentThread();
   private final SignalWitness witness;
   private final SignalHandlers handlers;
-  private Optional<String> first = Optional.empty();
+  private final StopSignal first = new StopSignal();
   private boolean listening = true;
 
   BatchSignals() throws IOException {
@@ -20,15 +20,14 @@ final class BatchSignals implements AutoCloseable {
   }
 
   private synchronized void received(String signal) {
-    if (listening && first.isEmpty()) {
-      first = Optional.of(signal);
+    if (listening && first.note(signal)) {
       lead.interrupt();
     }
   }
 
   /** Returns the signal that has been handled, such as {@code INT}. */
   synchronized Optional<String> first() {
-    return first;
+    return first.name();
   }
 
   /** Returns whether a signal has been sent, even if this process has not handled it yet. */
@@ -37,10 +36,15 @@ final class BatchSignals implements AutoCloseable {
     return first().isPresent();
   }
 
+  /** Like {@link #anySent}, for a command that has ended. */
+  boolean haveStopped(Process ended) throws InterruptedException {
+    return anySent() || first.hasStopped(ended);
+  }
+
   /** Stops interrupting the batch's thread, which has to be the caller. */
   synchronized void stopListening() {
     listening = false;
-    if (first.isPresent()) {
+    if (first().isPresent()) {
       Thread.interrupted();
     }
   }

@@ -49,18 +49,24 @@ final class CapturedOutput implements AutoCloseable {
   }
 
   /** Starts a command, and begins to read. */
-  Process start(ProcessBuilder command, HeldOutput output) throws IOException {
+  Process start(ProcessBuilder command, HeldOutput output, BlockingNode node) throws IOException {
     printed = output;
     errors.clear();
     Process process = command.redirectOutput(stdout.file()).redirectError(stderr.file()).start();
-    wasCut = CompletableFuture.supplyAsync(() -> readOutput(output), readers);
+    CutCheck check = stdout.check(CutCheck.Writer.of(process, command.command(), node));
+    wasCut = CompletableFuture.supplyAsync(() -> readOutput(output, check), readers);
     errorsRead = CompletableFuture.runAsync(this::readErrors, readers);
     return process;
   }
 
-  private boolean readOutput(HeldOutput output) {
+  private boolean readOutput(HeldOutput output, CutCheck check) {
     try {
-      return stdout.drainTo(output::append);
+      stdout.drainTo(
+          bytes -> {
+            check.note(bytes.length);
+            output.append(bytes);
+          });
+      return check.mayBeCut();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

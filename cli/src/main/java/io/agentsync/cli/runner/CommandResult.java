@@ -26,7 +26,7 @@ public interface CommandResult extends AutoCloseable {
 
   default void beforeCommand(ProcessBuilder command) throws IOException, InterruptedException {}
 
-  default void commandStarted() {}
+  default void commandStarted(Process command) {}
 
   /** Reports a signal to the process group, including SIGQUIT, if the output is captured. */
   default void onGroupSignal(Consumer<String> action) {}

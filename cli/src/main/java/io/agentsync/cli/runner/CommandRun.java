@@ -24,9 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -60,8 +58,6 @@ public final class CommandRun {
       Duration killAfter,
       AfterSignal afterSignal) {}
 
-  private static final long SIGNAL_DELAY_MILLIS = 250;
-
   private final Invocation call;
   private final AgentSynchronizer synchronizer;
   private final Settings settings;
@@ -70,7 +66,7 @@ public final class CommandRun {
   private final ExecStderr stderr;
   private final Optional<ExecJob> job;
   private final CompletableFuture<Process> started = new CompletableFuture<>();
-  private final CompletableFuture<String> signal = new CompletableFuture<>();
+  private final StopSignal signal = new StopSignal();
   private Optional<ExecWorker> worker = Optional.empty();
   private boolean wasStopped;
 
@@ -93,13 +89,21 @@ public final class CommandRun {
   /**
    * Prepares a command that inherits the streams of this process.
    *
-   * @param showsOutput whether it will write to the standard output of this process
+   * @param showsOutput whether it will write to the standard output of this process, instead of
+   *     having its output captured
    */
   public static ProcessBuilder builder(Invocation call, List<String> command, boolean showsOutput) {
+    BlockingNode node = new BlockingNode(call);
     List<String> words =
         InheritedDescriptors.passedTo(
-            TypedArguments.starting(command), showsOutput, call.messages()::printError);
-    return new ProcessBuilder(words).inheritIO();
+            TypedArguments.starting(showsOutput ? command : node.wrapped(command)),
+            showsOutput,
+            call.messages()::printError);
+    ProcessBuilder builder = new ProcessBuilder(words).inheritIO();
+    if (!showsOutput) {
+      node.addTo(builder.environment());
+    }
+    return builder;
   }
 
   /**
@@ -135,7 +139,7 @@ public final class CommandRun {
       Optional<Stop> stop = await(process, () -> sendHeartbeat(registry, first));
       wasStopped = stop.isPresent();
       finishOutput(process, wasStopped);
-      if (wasStopped || (signal.isDone() && leavesUndone())) {
+      if (wasStopped || (signal.name().isPresent() && leavesUndone())) {
         ExitCode stored =
             worker.map(it -> it.deliverIfFinished(process.exitValue())).orElse(ExitCode.DONE);
         recordEnd(registry, first, any -> registry.deregisterAgent(agent));
@@ -159,7 +163,7 @@ public final class CommandRun {
 
   /** Returns the first signal that this process received during the run, such as {@code INT}. */
   public Optional<String> signal() {
-    return signal.isDone() ? Optional.of(signal.join()) : Optional.empty();
+    return signal.name();
   }
 
   /** Returns whether the command was stopped because its job no longer needed it. */
@@ -203,7 +207,7 @@ public final class CommandRun {
 
   private void signaled(String name) {
     result.signaled(name);
-    signal.complete(name);
+    signal.note(name);
     // The signal may end the parent by which a descendant is found. The command can already have
     // descendants while this process is still recording its start.
     job.ifPresent(it -> it.remember(started.join()));
@@ -226,28 +230,13 @@ public final class CommandRun {
 
   /** Reads the rest of the output, after stopping the writers that a signal has left behind. */
   private void finishOutput(Process process, boolean stopped) throws InterruptedException {
-    boolean killed = ExitCodes.isSignal(process.exitValue());
-    if (killed && !stopped && job.isPresent()) {
-      awaitOwnSignal();
+    if (!stopped && job.isPresent() && signal.hasStopped(process)) {
+      job.get().stop(process);
     }
-    stopAfterSignal(process);
-    stderr.commandEnded(stopped || killed);
+    stderr.commandEnded(stopped || ExitCodes.isSignal(process.exitValue()));
     result.commandEnded();
-    result.signal().ifPresent(signal::complete);
-    stopAfterSignal(process);
-  }
-
-  /** A signal to the process group can end the command before this process has handled it. */
-  private void awaitOwnSignal() throws InterruptedException {
-    try {
-      signal.get(SIGNAL_DELAY_MILLIS, TimeUnit.MILLISECONDS);
-    } catch (TimeoutException | ExecutionException e) {
-      // Only the command has received the signal.
-    }
-  }
-
-  private void stopAfterSignal(Process process) throws InterruptedException {
-    if (signal.isDone() && job.isPresent()) {
+    result.signal().ifPresent(signal::note);
+    if (signal.name().isPresent() && job.isPresent()) {
       job.get().stop(process);
     }
   }

@@ -77,7 +77,7 @@ final class ExecWorker {
     try {
       result.beforeCommand(command);
       Process process = gathers.supervise(starter, role, capabilities, command, this::started);
-      result.commandStarted();
+      result.commandStarted(process);
       signals =
           Optional.of(
               SignalHandlers.forwardingTo(

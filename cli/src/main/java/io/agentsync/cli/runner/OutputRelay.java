@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -31,9 +32,9 @@ import java.util.stream.Stream;
  * which an idle shell holds open too. That standby takes over if this process is killed, or if the
  * command leaves a process behind, and it ends when the last writer has closed the pipe.
  *
- * <p>Node does not wait for a full pipe, and {@code process.exit} drops what has not fit, so the
- * pipe is enlarged. A regular file would always have room, but on Linux, {@code > /dev/stdout}
- * would erase it, and nothing would show when the last writer has finished.
+ * <p>The pipe is enlarged for commands that do not wait when it is full. A regular file would
+ * always have room, but on Linux, {@code > /dev/stdout} would erase it, and nothing would show when
+ * the last writer has finished.
  */
 final class OutputRelay implements AutoCloseable {
 
@@ -56,7 +57,7 @@ final class OutputRelay implements AutoCloseable {
 
   /**
    * The kernel may leave half of each page unused, so this is the capacity at which a full pipe
-   * holds more than a small result. For a larger one, see {@link PipeLevel}.
+   * holds more than a small result. For a larger one, see {@link CutCheck}.
    */
   static final int STDOUT_CAPACITY = 2 * TextSource.LONGEST;
 
@@ -64,11 +65,11 @@ final class OutputRelay implements AutoCloseable {
   private static final int STDERR_CAPACITY = StderrTail.SIZE;
 
   private static final int ULIMIT_BLOCK = 512;
-  private static final int CHUNK = PipeLevel.CHUNK;
+  private static final int CHUNK = CutCheck.CHUNK;
   private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
   private final Path pipe;
-  private final PipeLevel level;
+  private final int capacity;
   private final Process standby;
 
   /** A writer until the command starts, without which opening the pipe for reading would block. */
@@ -85,6 +86,7 @@ final class OutputRelay implements AutoCloseable {
   private final Object reading = new Object();
   private final CompletableFuture<byte[]> remainder = new CompletableFuture<>();
   private volatile boolean ended;
+  private volatile Optional<CutCheck> check = Optional.empty();
 
   private OutputRelay(
       Path pipe,
@@ -94,14 +96,13 @@ final class OutputRelay implements AutoCloseable {
       OutputStream destination)
       throws IOException {
     this.pipe = pipe;
-    int capacity = Pipes.enlarge(pipe, wantedCapacity);
+    this.capacity = Pipes.enlarge(pipe, wantedCapacity);
     this.standby = standby;
     this.observer = observer;
     this.destination = Channels.newChannel(destination);
     this.placeholder = new RandomAccessFile(pipe.toFile(), "rw");
     this.reader = FileChannel.open(pipe);
     this.lastReader = new FileInputStream(pipe.toFile());
-    this.level = new PipeLevel(capacity, lastReader);
   }
 
   /** Shows a command's standard error to an observer, and passes it on. */
@@ -165,6 +166,12 @@ final class OutputRelay implements AutoCloseable {
     }
   }
 
+  /** Like {@link #start}, and checks whether the output is whole. */
+  void startChecking(CutCheck.Writer writer) {
+    check = Optional.of(new CutCheck(capacity, lastReader, writer));
+    start();
+  }
+
   /** Begins to read, once the command has been started. */
   void start() {
     closeQuietly(placeholder);
@@ -195,10 +202,10 @@ final class OutputRelay implements AutoCloseable {
     }
   }
 
-  private void observe(byte[] bytes) throws IOException {
+  private void observe(byte[] bytes) {
     if (bytes.length > 0) {
+      check.ifPresent(it -> it.note(bytes.length));
       observer.accept(bytes);
-      level.note(bytes.length);
     }
   }
 
@@ -241,9 +248,9 @@ final class OutputRelay implements AutoCloseable {
     return ended;
   }
 
-  /** Returns whether the output stopped just where the pipe was full, as it does if it was cut. */
-  boolean endedAtCapacity() {
-    return level.endedAtCapacity();
+  /** See {@link CutCheck}. */
+  boolean mayBeCut() {
+    return check.filter(CutCheck::mayBeCut).isPresent();
   }
 
   /** Waits until the destination has taken what was read. */

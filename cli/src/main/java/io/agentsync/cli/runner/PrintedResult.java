@@ -5,6 +5,7 @@ import io.agentsync.cli.invocation.Invocation;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -31,6 +32,7 @@ public final class PrintedResult implements CommandResult {
   private Optional<String> doubt = Optional.empty();
 
   private Optional<String> signalBeforeEnd = Optional.empty();
+  private List<String> words = List.of();
   private boolean delivered;
 
   private PrintedResult(Invocation call, String agent, boolean ofStep) {
@@ -52,6 +54,7 @@ public final class PrintedResult implements CommandResult {
   public void beforeCommand(ProcessBuilder command) throws IOException {
     SpooledText spool = new SpooledText(call, "its standard output");
     text = Optional.of(spool);
+    words = command.command();
     Consumer<byte[]> observer = spool::append;
     relay =
         Optional.of(
@@ -65,8 +68,8 @@ public final class PrintedResult implements CommandResult {
   }
 
   @Override
-  public void commandStarted() {
-    relay.orElseThrow().start();
+  public void commandStarted(Process command) {
+    relay.orElseThrow().startChecking(CutCheck.Writer.of(command, words, new BlockingNode(call)));
   }
 
   @Override
@@ -86,7 +89,7 @@ public final class PrintedResult implements CommandResult {
     }
     signalBeforeEnd = witness.orElseThrow().finish().or(() -> signal);
     doubt = signalBeforeEnd.map("exec received SIG"::concat);
-    if (doubt.isEmpty() && relay.orElseThrow().endedAtCapacity()) {
+    if (doubt.isEmpty() && relay.orElseThrow().mayBeCut()) {
       doubt = Optional.of(fullPipe(ofStep ? "" : ", or use --text-file"));
     }
   }
@@ -97,7 +100,7 @@ public final class PrintedResult implements CommandResult {
   }
 
   static String fullPipe(String otherWay) {
-    return "it exited just when the pipe was full (in Node, set process.exitCode instead of calling process.exit%s)"
+    return "it did not wait for its reader, and exited when the pipe was full (in Node, call process.stdout._handle.setBlocking(true) first%s)"
         .formatted(otherWay);
   }
 

@@ -35,7 +35,7 @@ public final class ProgramRunner implements ProgramCommand, AutoCloseable {
   private final ExecJob job;
   private final ExecStderr stderr;
   private final CompletableFuture<Process> started = new CompletableFuture<>();
-  private final CompletableFuture<String> signal = new CompletableFuture<>();
+  private final StopSignal signal = new StopSignal();
 
   private Optional<SignalHandlers> handlers = Optional.empty();
   private int exitCode = ExitCode.INTERRUPTED.code();
@@ -91,7 +91,7 @@ public final class ProgramRunner implements ProgramCommand, AutoCloseable {
       synchronizer.admin().job().sample(agent, process);
       witness.onSignal(this::signaled);
       Optional<Stop> stop = job.await(process, Optional.empty(), () -> {});
-      witness.signalSoFar().ifPresent(signal::complete);
+      witness.signalSoFar().ifPresent(signal::note);
       ended(process, stop);
     } catch (IOException e) {
       call.messages().printError("cannot start the command: " + e.getMessage());
@@ -101,7 +101,7 @@ public final class ProgramRunner implements ProgramCommand, AutoCloseable {
   }
 
   private void signaled(String name) {
-    signal.complete(name);
+    signal.note(name);
     // The signal may end the parent by which a descendant is found.
     job.remember(started.join());
     job.giveUp();
@@ -110,7 +110,7 @@ public final class ProgramRunner implements ProgramCommand, AutoCloseable {
   private void ended(Process process, Optional<Stop> stop)
       throws CommandFailure, InterruptedException {
     exitCode = process.exitValue();
-    boolean stopped = signal.isDone() || ExitCodes.isRequestToStop(exitCode);
+    boolean stopped = stop.isEmpty() && signal.hasStopped(process);
     if (stopped) {
       job.stop(process);
     }
@@ -121,7 +121,7 @@ public final class ProgramRunner implements ProgramCommand, AutoCloseable {
     }
     if (stopped) {
       // A script may answer a signal by exiting with 0, halfway through its work.
-      exitCode = exitCode == 0 ? ExitCode.afterSignal(signal.join()) : exitCode;
+      exitCode = exitCode == 0 ? ExitCode.afterSignal(signal.name().orElseThrow()) : exitCode;
       call.messages()
           .printNote(
               "sync-diag: job %s was stopped. To continue, run the same command again."

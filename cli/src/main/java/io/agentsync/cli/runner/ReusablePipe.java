@@ -18,7 +18,7 @@ import java.util.function.Consumer;
  */
 final class ReusablePipe implements AutoCloseable {
 
-  private static final int CHUNK = PipeLevel.CHUNK;
+  private static final int CHUNK = CutCheck.CHUNK;
 
   private final Path path;
   private final FileInputStream reader;
@@ -61,18 +61,15 @@ final class ReusablePipe implements AutoCloseable {
     }
   }
 
-  /**
-   * Passes on everything until the last writer has closed the pipe.
-   *
-   * @return whether the output stopped just where the pipe was full, as it does if it was cut
-   */
-  boolean drainTo(Consumer<byte[]> observer) throws IOException {
-    PipeLevel level = new PipeLevel(capacity, reader);
+  /** Passes on everything until the last writer has closed the pipe. */
+  void drainTo(Consumer<byte[]> observer) throws IOException {
     for (int count = reader.read(buffer); count >= 0; count = reader.read(buffer)) {
-      level.note(count);
       observer.accept(Arrays.copyOf(buffer, count));
     }
-    return level.endedAtCapacity();
+  }
+
+  CutCheck check(CutCheck.Writer writer) {
+    return new CutCheck(capacity, reader, writer);
   }
 
   void unlink() {

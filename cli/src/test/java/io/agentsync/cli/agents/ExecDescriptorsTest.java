@@ -48,6 +48,13 @@ class ExecDescriptorsTest {
 
   @NeedsProc
   @Test
+  void theScriptOfAJobGetsThemToo() throws Exception {
+    assertThat(run("scripts/sync-diag --store \"$PWD/store\" resume --job j -- cat <(echo a)"))
+        .isEqualTo("a\n");
+  }
+
+  @NeedsProc
+  @Test
   void theCallerAndTheCommandShareALogWithoutOverwritingEachOther() throws Exception {
     assertThat(run("{ echo a >&3; agent sh -c 'echo b >&3'; echo c >&3; } 3>log; cat log"))
         .isEqualTo("a\nb\nc\n");

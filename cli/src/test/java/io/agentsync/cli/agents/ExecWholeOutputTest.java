@@ -116,18 +116,21 @@ class ExecWholeOutputTest {
 
   @Test
   void aLargeOutputThatStopsAtAFullPipeIsAFailure() throws Exception {
-    exec("kill -STOP $PPID; %s; kill -CONT $PPID".formatted(writeOnce(2_000_000, "")), Map.of());
+    // Like Node, the writer takes a moment to exit. 0x541B is FIONREAD.
+    String untilRead =
+        "perl -e '1 while ioctl(STDOUT, 0x541B, $n = pack(q(i), 0)) && unpack(q(i), $n)'";
+    exec(
+        "kill -STOP $PPID; %s; kill -CONT $PPID; %s".formatted(writeOnce(2_000_000, ""), untilRead),
+        Map.of());
 
     assertThat(gathered().at("/failures/w/message").asString()).contains("pipe was full");
   }
 
   @Test
-  void outputThatStopsAtAFullPipeIsAFailure() throws Exception {
-    exec(
-        "kill -STOP $PPID; %s; kill -CONT $PPID".formatted(writeOnce(250_000, "")),
-        Map.of("AGENT_SYNC_TEST_PLATFORM", "portable"));
+  void aCompleteOutputThatJustFillsThePipeIsAResult() throws Exception {
+    exec("kill -STOP $PPID; printf %0524288d 0; kill -CONT $PPID", Map.of());
 
-    assertThat(gathered().at("/failures/w/message").asString()).contains("pipe was full");
+    assertThat(gathered().at("/results/w").asString()).hasSize(524_288);
   }
 
   @Test

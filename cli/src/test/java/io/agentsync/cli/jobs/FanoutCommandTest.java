@@ -353,9 +353,33 @@ class FanoutCommandTest {
   }
 
   @Test
-  void anExitWith127DoesNotStopABatchWhoseCommandHasRun() throws IOException {
-    lines("a\nb\nc\n", "[ $1 != b ] || exit 127", "-P1");
+  void aCommandThatIsNotFoundAfterAnAssignmentStopsTheBatch() {
+    assertThat(reading(numbers(30), "fanout", "f", "-P1", "A=1", "no-such-program").err())
+        .contains("29 × was not started");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {126, 127})
+  void aShellThatCannotRunTheFirstInputDoesNotStopTheBatch(int code) throws IOException {
+    lines("a\nb\nc\n", "[ $1 != a ] || exit " + code, "-P1");
     assertThat(calls()).containsExactly("a", "b", "c");
+  }
+
+  @Test
+  void aShellAfterAnAssignmentDoesNotStopTheBatchEither() {
+    assertThat(
+            reading(
+                    "no-such-program\ntrue\n",
+                    "fanout",
+                    "f",
+                    "-P1",
+                    "--at-least=1",
+                    "A=1",
+                    "sh",
+                    "-c",
+                    "{}")
+                .code())
+        .isZero();
   }
 
   @Test

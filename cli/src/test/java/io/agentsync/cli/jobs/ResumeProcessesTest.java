@@ -23,6 +23,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** Real scripts under {@code resume -- COMMAND}, in the job j. */
@@ -123,6 +125,35 @@ class ResumeProcessesTest {
         .isEmpty();
     assertThat(outcome()).isEqualTo("ABANDONED");
     assertThat(Tool.in(store()).run("stats", "--check", "-q").code()).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "exit 130",
+        "timeout --preserve-status 0.1 sleep 600",
+        "timeout --preserve-status 3 sync-diag step s -- sleep 600"
+      })
+  void aScriptThatEndsWithASignalsCodeByItselfHasFailed(String script) throws Exception {
+    start(script).waitFor();
+
+    assertThat(outcome()).isEqualTo("FAILED");
+    assertThat(Tool.in(store()).run("stats", "--check", "-q").code()).isOne();
+  }
+
+  @Test
+  void aShutdownThatReachesTheScriptFirstAbandonsTheJob() throws Exception {
+    assertThat(start("(sleep 0.1; kill $PPID) & kill $$").waitFor()).isEqualTo(143);
+
+    assertThat(outcome()).isEqualTo("ABANDONED");
+  }
+
+  @Test
+  void aShutdownThatReachesACommandFirstStopsItsBatch() throws Exception {
+    start("echo a | sync-diag fanout f -- sh -c '(sleep 0.1; kill $PPID) & kill $$'").waitFor();
+
+    assertThat(read("err0")).contains("f was interrupted by SIGTERM");
+    assertThat(Tool.in(store()).run("explain", "f", "--job", "j").out()).doesNotContain("143");
   }
 
   @Test

@@ -3,7 +3,7 @@ package io.agentsync.internal.machine;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Enlarges the buffers of pipes. Java cannot call {@code fcntl}, so Perl or Python does that. */
+/** Enlarges and examines pipes. Java cannot call {@code fcntl}, so Perl or Python does that. */
 public final class Pipes {
 
   /** The capacity of a new pipe on Linux, and the largest one on macOS. */
@@ -21,7 +21,19 @@ public final class Pipes {
       print(fcntl.fcntl(pipe, 1032))
       """;
 
+  /** {@code O_NONBLOCK} on Linux. */
+  private static final int NON_BLOCKING = 0x800;
+
   private Pipes() {}
+
+  /**
+   * Returns whether writes to the standard output of a running process fail instead of waiting.
+   * Only Linux shows that.
+   */
+  public static boolean hasNonBlockingStdout(long pid) {
+    long octal = ProcFiles.field(ProcFiles.SYSTEM.text(pid + "/fdinfo/1"), "flags");
+    return (Long.parseLong(Long.toString(octal), 8) & NON_BLOCKING) != 0;
+  }
 
   /**
    * Tries to give a named pipe the wanted capacity, and returns the capacity that it has. The

@@ -32,6 +32,9 @@ import picocli.CommandLine.Parameters;
         No shell is involved. If you need one, pass the input as an argument, and never inside the
         script: sh -c 'pdftotext "$1" - | llm' sh {}
 
+        Unlike the command of `exec`, these commands inherit no file descriptors such as 3<file or
+        <(...). Give them a file's path instead.
+
         A result is what the command prints, as for `step`. If the batch succeeds, `fanout` prints all
         results in the order of the inputs. Otherwise, it prints none, lists the failures, and exits
         with 1. The commands' standard error is passed on in whole lines.

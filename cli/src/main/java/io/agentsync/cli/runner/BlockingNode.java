@@ -1,0 +1,178 @@
+package io.agentsync.cli.runner;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.agentsync.cli.invocation.Invocation;
+import io.agentsync.model.text.ShellWord;
+import java.io.File;
+import java.io.FileInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Makes Node wait for a full pipe, as other programs do. By itself, Node queues what does not fit,
+ * and {@code process.exit} drops that queue.
+ *
+ * <p>A command whose output is captured finds a wrapper first on its {@code PATH}, which starts the
+ * real Node with a preload. Both files stay in the user's cache. A process that cannot read them
+ * simply finds the real Node, whereas a preload in {@code NODE_OPTIONS} would crash it. For a Node
+ * that bypasses the wrapper, see {@link CutCheck}. This class is thread-safe.
+ */
+final class BlockingNode {
+
+  private static final String NODE = "node";
+
+  private static final String PRELOAD =
+      """
+      if (require("fs").fstatSync(1).isFIFO() && process.stdout._handle) {
+        process.stdout._handle.setBlocking(true);
+      }
+      """;
+
+  /** Under Node's permission model, reading the preload would be denied. */
+  private static final String WRAPPER =
+      """
+      #!%1$s
+      # Written by sync-diag, so that process.exit cannot cut the output of a command.
+      case " $* $NODE_OPTIONS " in
+        *" --permission "* | *" --experimental-permission "*) exec %2$s "$@" ;;
+      esac
+      exec %2$s %3$s "$@"
+      """;
+
+  /**
+   * Unlike dash, bash passes on variables whose names it cannot use. With -p, it runs no others.
+   */
+  private static final String SHELL =
+      new File("/bin/bash").canExecute() ? "/bin/bash -p" : "/bin/sh";
+
+  private static final Pattern BY_PATH = Pattern.compile("/node(?![\\w./-])");
+  private static final Pattern BY_NAME = Pattern.compile("\\b(node|npx)\\b");
+  private static final Pattern OTHER_PATH =
+      Pattern.compile("\\b(PATH=|nvm\\b|env\\s+-i)|-permission\\s");
+  private static final int LONGEST_SCRIPT = 64 * 1024;
+
+  private final Invocation call;
+  private final Map<String, Optional<Path>> wrappers = new ConcurrentHashMap<>();
+
+  BlockingNode(Invocation call) {
+    this.call = call;
+  }
+
+  /** Returns the same command, started through a wrapper if its program is Node. */
+  List<String> wrapped(List<String> command) {
+    String program = command.get(0);
+    if (!program.equals(NODE) && !program.endsWith("/" + NODE)) {
+      return command;
+    }
+    List<String> words = new ArrayList<>(command);
+    wrapperOf(program).ifPresent(wrapper -> words.set(0, wrapper.toString()));
+    return words;
+  }
+
+  /** Puts the wrapper first on the {@code PATH}, if Node is on it. */
+  void addTo(Map<String, String> environment) {
+    wrapperOf(NODE)
+        .ifPresent(
+            wrapper ->
+                environment.computeIfPresent(
+                    "PATH", (name, path) -> wrapper.getParent() + ":" + path));
+  }
+
+  /**
+   * Returns whether a command, or a script that it names, appears to start Node in a way that
+   * bypasses the wrapper. This reads files, so ask only if the answer matters.
+   */
+  boolean mayBeBypassedBy(List<String> command) {
+    String text =
+        command.stream()
+            .filter(word -> !isWrapper(word))
+            .map(word -> word + "\n" + script(word))
+            .collect(Collectors.joining(" "));
+    return BY_PATH.matcher(text).find()
+        || (BY_NAME.matcher(text).find()
+            && (wrapperOf(NODE).isEmpty() || OTHER_PATH.matcher(text).find()));
+  }
+
+  private boolean isWrapper(String word) {
+    return call.cacheDirectory().filter(cache -> word.startsWith(cache + "/")).isPresent();
+  }
+
+  private static String script(String word) {
+    File file = ProgramSearch.find(word).map(Path::toFile).orElse(new File(word));
+    if (!file.isFile()) {
+      return "";
+    }
+    try (InputStream in = new FileInputStream(file)) {
+      String text = new String(in.readNBytes(LONGEST_SCRIPT), UTF_8);
+      return text.contains("\0") ? "" : text;
+    } catch (IOException e) {
+      return "";
+    }
+  }
+
+  private Optional<Path> wrapperOf(String program) {
+    return wrappers.computeIfAbsent(program, this::install);
+  }
+
+  private Optional<Path> install(String program) {
+    try {
+      Path node = ProgramSearch.find(program).orElse(null);
+      Path cache = call.cacheDirectory().orElse(null);
+      if (node == null || cache == null || cache.toString().contains(":") || !isRealNode(node)) {
+        return Optional.empty();
+      }
+      Path directory =
+          cache.resolve(
+              "node-" + UUID.nameUUIDFromBytes((node + WRAPPER + PRELOAD).getBytes(UTF_8)));
+      Path preload = directory.resolve("blocking-stdout.cjs");
+      Path wrapper = directory.resolve(NODE);
+      write(preload, PRELOAD, "rw-r--r--");
+      write(
+          wrapper,
+          WRAPPER.formatted(
+              SHELL, ShellWord.of(node.toString()), ShellWord.of("--require=" + preload)),
+          "rwxr-xr-x");
+      return Optional.of(wrapper).filter(Files::isExecutable);
+    } catch (IOException | InvalidPathException | UnsupportedOperationException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** Another wrapper, such as a version manager's, may search the PATH and come back to ours. */
+  private static boolean isRealNode(Path node) throws IOException {
+    try (InputStream in = Files.newInputStream(node)) {
+      return in.read() != '#' && node.toRealPath().toFile().getName().startsWith(NODE);
+    }
+  }
+
+  /** Compares the contents, because a power cut may have left an empty file. */
+  private static void write(Path file, String text, String permissions) throws IOException {
+    byte[] content = text.getBytes(UTF_8);
+    if (Files.isRegularFile(file) && Arrays.equals(Files.readAllBytes(file), content)) {
+      return;
+    }
+    Path next = Files.createTempFile(Files.createDirectories(file.getParent()), "", ".new");
+    try {
+      Files.write(next, content);
+      Files.setPosixFilePermissions(next, PosixFilePermissions.fromString(permissions));
+      Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+    } finally {
+      Files.deleteIfExists(next);
+    }
+  }
+}
