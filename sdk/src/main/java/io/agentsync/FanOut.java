@@ -1,6 +1,7 @@
 package io.agentsync;
 
 import io.agentsync.admin.CommandBatch;
+import io.agentsync.admin.DelayedWrites;
 import io.agentsync.admin.JobAdmin.StoredWorkers;
 import io.agentsync.admin.StageRerun;
 import io.agentsync.internal.codec.ResultWriter;
@@ -144,7 +145,8 @@ public final class FanOut<I extends @Nullable Object, T> {
 
   /**
    * Runs at most this many workers at the same time, for example to stay within a rate limit. They
-   * start in the order of the inputs. With {@link #on}, the fan-out occupies up to this many of the
+   * start in the order of the inputs, except that after a run which gave up early, the inputs that
+   * have not been tried come first. With {@link #on}, the fan-out occupies up to this many of the
    * executor's threads.
    *
    * <p>Unless you call {@link #within}, time in the queue does not count: the fan-out takes as long
@@ -367,7 +369,16 @@ public final class FanOut<I extends @Nullable Object, T> {
     boolean queueIsFree = atATime.isPresent() && timeout.isEmpty();
     Optional<Duration> each =
         queueIsFree ? Optional.of(workerTimeout.orElse(shared.timeout)) : workerTimeout;
-    FanOutWork work = new FanOutWork(tasks, executor, each, atATime, batch.isPresent(), results);
+    FanOutWork work =
+        new FanOutWork(
+            tasks,
+            executor,
+            each,
+            atATime,
+            batch.isPresent(),
+            results,
+            batch.map(CommandBatch::delayedWrites).orElseGet(DelayedWrites::new),
+            stored.lastTried());
     FanOutLead<T> lead = new FanOutLead<>(job, gatherId, type, work, replaces);
     if (queueIsFree) {
       lead.gathering.withoutCountingQueue(each.orElseThrow());

@@ -103,13 +103,13 @@ final class FanOutTeam implements Need {
     this.running = synchronizer.gathers().handle.workers();
     this.parent = running.ofThisThread();
     this.decorators = synchronizer.gathers().shared.decorators;
-    this.storeIsFailing = () -> isFailing(synchronizer.gathers(), gatherId);
+    this.storeIsFailing = () -> work.delays().any() || isFailing(synchronizer.gathers(), gatherId);
     this.lanes =
         Math.min(
             work.tasks().size(),
             work.atATime().orElse(executor.isPresent() ? Integer.MAX_VALUE : MOST_THREADS));
-    this.starts = new WorkerStarts(synchronizer.gathers(), this, lanes);
-    List<String> names = List.copyOf(work.tasks().keySet());
+    this.starts = new WorkerStarts(synchronizer.gathers(), this, lanes, work.delays());
+    List<String> names = work.queue();
     Map<String, String> displayNames = new HashMap<>();
     work.tasks()
         .forEach((name, task) -> task.displayName().ifPresent(it -> displayNames.put(name, it)));

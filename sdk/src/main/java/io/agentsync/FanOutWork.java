@@ -1,9 +1,12 @@
 package io.agentsync;
 
 import io.agentsync.admin.CommandBatch;
+import io.agentsync.admin.DelayedWrites;
 import io.agentsync.model.text.FreeText;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -16,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param limit the timeout of each worker
  * @param atATime how many workers may run at the same time
  * @param commands whether the workers run the commands of a {@link CommandBatch}
+ * @param lastTried the workers that start after the others, in the order of these numbers
  */
 record FanOutWork(
     Map<String, Task> tasks,
@@ -23,7 +27,9 @@ record FanOutWork(
     Optional<Duration> limit,
     Optional<Integer> atATime,
     boolean commands,
-    ResultCheck results) {
+    ResultCheck results,
+    DelayedWrites delays,
+    Map<String, Long> lastTried) {
 
   /** The work for the input at a position. */
   record Task(int index, Optional<String> displayName, Block block) {}
@@ -45,6 +51,13 @@ record FanOutWork(
   }
 
   FanOutWork withTasks(Map<String, Task> others) {
-    return new FanOutWork(others, executor, limit, atATime, commands, results);
+    return new FanOutWork(others, executor, limit, atATime, commands, results, delays, lastTried);
+  }
+
+  /** Returns the workers in the order in which they start. */
+  List<String> queue() {
+    return tasks.keySet().stream()
+        .sorted(Comparator.comparingLong(worker -> lastTried.getOrDefault(worker, 0L)))
+        .toList();
   }
 }

@@ -86,6 +86,7 @@ final class FanOutWorker {
             label,
             label + " (index " + task.index() + ")",
             need,
+            work.delays(),
             this::judge);
   }
 

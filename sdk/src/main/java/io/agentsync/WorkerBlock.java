@@ -2,6 +2,7 @@ package io.agentsync;
 
 import io.agentsync.admin.CommandFailure;
 import io.agentsync.admin.Courier;
+import io.agentsync.admin.DelayedWrites;
 import io.agentsync.internal.registry.AgentFailure;
 import io.agentsync.model.Delivery;
 import io.agentsync.model.ErrorDetail;
@@ -28,6 +29,7 @@ record WorkerBlock(
     String label,
     String inFailures,
     Need need,
+    DelayedWrites delays,
     Function<Throwable, Optional<AgentFailure>> failure) {
 
   WorkerBlock(
@@ -36,7 +38,7 @@ record WorkerBlock(
       String worker,
       Need need,
       Function<Throwable, Optional<AgentFailure>> failure) {
-    this(gathers, gatherId, worker, worker, worker, need, failure);
+    this(gathers, gatherId, worker, worker, worker, need, new DelayedWrites(), failure);
   }
 
   private static final Logger LOG = LoggerFactory.getLogger(WorkerBlock.class);
@@ -119,7 +121,7 @@ record WorkerBlock(
   }
 
   Courier courier() {
-    return gathers.courier(gatherId, worker, label);
+    return gathers.courier(gatherId, worker, label).countedIn(delays);
   }
 
   void log(Throwable thrown) {

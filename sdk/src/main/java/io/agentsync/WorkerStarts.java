@@ -1,6 +1,7 @@
 package io.agentsync;
 
 import io.agentsync.admin.Courier;
+import io.agentsync.admin.DelayedWrites;
 import io.agentsync.internal.session.AgentLease;
 import io.agentsync.internal.thread.Threads;
 import io.agentsync.model.AgentStatus;
@@ -17,20 +18,26 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Records the starts of a fan-out's workers. Those that get a thread together share their writes.
+ * No worker starts while the store is full or failing, because its result could not be stored
+ * either.
  */
 final class WorkerStarts {
 
   /** How long the first workers wait for an executor to start the others, to save round trips. */
   private static final long FOR_OTHERS_NANOS = Duration.ofMillis(10).toNanos();
 
+  private static final Duration NEED_POLL = Duration.ofMillis(100);
+
   private final Need need;
+  private final DelayedWrites delays;
   private final BlockingQueue<FanOutWorker> ready = new LinkedBlockingQueue<>();
   private final CountDownLatch allReady;
   private final AtomicReference<@Nullable CompletableFuture<Boolean>> writing =
       new AtomicReference<>();
   private boolean waitsForOthers;
 
-  WorkerStarts(Gathers gathers, Need need, int workers) {
+  WorkerStarts(Gathers gathers, Need need, int workers, DelayedWrites delays) {
+    this.delays = delays;
     this.need = need;
     this.allReady = new CountDownLatch(workers);
     this.waitsForOthers = !gathers.shared.store.onOneMachine();
@@ -38,10 +45,20 @@ final class WorkerStarts {
 
   /** Starts workers that have never been queued. */
   void startAll(List<FanOutWorker> workers) {
-    List<Delivery> receipts =
-        Courier.startAll(workers.stream().map(FanOutWorker::courier).toList());
+    note(workers, Courier.startAll(couriers(workers)));
+  }
+
+  private static List<Courier> couriers(List<FanOutWorker> workers) {
+    return workers.stream().map(FanOutWorker::courier).toList();
+  }
+
+  /** A worker without a receipt is not to run. */
+  private static void note(List<FanOutWorker> workers, List<Delivery> receipts) {
     for (int i = 0; i < workers.size(); i++) {
-      workers.get(i).start.complete(receipts.get(i).status() == Delivery.Status.RECORDED);
+      workers
+          .get(i)
+          .start
+          .complete(i < receipts.size() && receipts.get(i).status() == Delivery.Status.RECORDED);
     }
   }
 
@@ -81,15 +98,22 @@ final class WorkerStarts {
     List<FanOutWorker> batch = new ArrayList<>();
     ready.drainTo(batch);
     try {
-      if (need.isNeeded()) {
+      awaitDeliveries();
+      if (!batch.isEmpty() && need.isNeeded()) {
         AgentLease.updateAll(
             batch.stream().map(it -> it.lease).toList(), AgentStatus.ACTIVE, "started");
-        startAll(batch);
+        note(batch, Courier.startAllWhile(need::isNeeded, couriers(batch)));
       } else {
-        batch.forEach(it -> it.start.complete(false));
+        note(batch, List.of());
       }
     } catch (RuntimeException | Error e) {
       batch.forEach(it -> it.start.completeExceptionally(e));
+    }
+  }
+
+  private void awaitDeliveries() {
+    while (delays.any() && need.isNeeded()) {
+      Threads.uninterruptibly(NEED_POLL.toNanos(), delays::awaitNone);
     }
   }
 }

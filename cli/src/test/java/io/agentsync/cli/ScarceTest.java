@@ -63,6 +63,55 @@ class ScarceTest {
     assertThat(leftovers(store)).isEmpty();
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {10, 70_000})
+  void aBatchWaitsForSpace_withOneNote(int size) throws Exception {
+    Said said = batchOnAFullDisk(size, "30m", "1");
+
+    assertThat(said.out()).hasLineCount(2).contains("the store is full").endsWith("\n0 0 60\n");
+  }
+
+  @Test
+  @Tag("slow")
+  void aBatchKeepsItsResultsForLongerThanItsTimeout() throws Exception {
+    assertThat(batchOnAFullDisk(70_000, "5s", "40").out())
+        .doesNotContain("\tat ")
+        .endsWith("\n0 0 60\n");
+  }
+
+  /**
+   * Runs 60 commands, of which the fifth fills the disk. The last line has the exit code, the calls
+   * while the disk was full, and all calls.
+   */
+  private Said batchOnAFullDisk(int size, String timeout, String seconds) throws Exception {
+    tmpfs("size=16m");
+    String script =
+        """
+        cd '%s'; : >err
+        seq 60 | "$@" 2>err >/dev/null &
+        until grep -q 'is full' err; do sleep 0.1; done
+        before=$(wc -l <calls); sleep %s; meanwhile=$(($(wc -l <calls) - before))
+        rm disk/ballast; wait $!; code=$?
+        cat err; echo $code $meanwhile $(wc -l <calls)
+        """;
+    String work =
+        "echo $1 >>calls; [ $1 != 5 ] || cat /dev/zero 2>&- >disk/ballast; yes | head -c $0";
+    return java(
+        script.formatted(directory, seconds),
+        MAIN,
+        "fanout",
+        "b",
+        "--store=disk/store",
+        "--job=j",
+        "-P1",
+        "--timeout",
+        timeout,
+        "sh",
+        "-c",
+        work,
+        size);
+  }
+
   @Test
   void aJournalThatAFullDiskLeftEmptyIsNotDamaged() throws Exception {
     Path disk = tmpfs("size=256k");

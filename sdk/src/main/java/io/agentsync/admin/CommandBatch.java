@@ -25,4 +25,7 @@ public interface CommandBatch {
    * @param rerun present if the batch has run before, and has work to do
    */
   void begins(List<String> workers, int stored, Optional<StageRerun> rerun);
+
+  /** Returns where the workers count the writes that they are retrying. */
+  DelayedWrites delayedWrites();
 }

@@ -53,6 +53,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -67,7 +68,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Courier {
 
-  private static final Duration RETRY_TIME = Duration.ofMinutes(10);
+  /** For how long a write is retried in any case. */
+  public static final Duration RETRY_TIME = Duration.ofMinutes(10);
 
   private static final Receipt EXPIRED = Receipt.late();
 
@@ -92,6 +94,7 @@ public final class Courier {
   private final Consumer<String> notes;
   private Consumer<String> recoveries;
   private String label;
+  private String verb = "deliver to";
   private final DeliveryRetries retries;
   private final ResultValues values;
   private boolean expectsReplay;
@@ -136,6 +139,12 @@ public final class Courier {
   public Courier inNotes(String label, Consumer<String> recoveries) {
     this.label = label;
     this.recoveries = recoveries;
+    return this;
+  }
+
+  /** Counts this courier's retries among the delayed writes of a fan-out. */
+  public Courier countedIn(DelayedWrites delays) {
+    retries.countIn(delays);
     return this;
   }
 
@@ -231,6 +240,15 @@ public final class Courier {
     return IntStream.range(0, couriers.size())
         .mapToObj(i -> couriers.get(i).started(session, receipts.get(i)))
         .toList();
+  }
+
+  /**
+   * Like {@link #startAll}, but retries as a delivery does. Returns nothing if no longer needed.
+   */
+  public static List<Delivery> startAllWhile(BooleanSupplier needed, List<Courier> couriers) {
+    Courier first = couriers.get(0);
+    first.verb = "start on";
+    return first.retries.run(() -> needed.getAsBoolean() ? startAll(couriers) : List.of());
   }
 
   /** Returns why the worker's result would be refused, if its start has shown that. */
@@ -533,9 +551,10 @@ public final class Courier {
     @Override
     public void announce(StoreException failure) {
       notes.accept(
-          "%s cannot deliver to \"%s\" yet, and is retrying for %s. Cause: %s"
+          "%s cannot %s \"%s\" yet, and is retrying for %s. Cause: %s"
               .formatted(
                   label,
+                  verb,
                   id,
                   limit
                       .map(Durations::format)

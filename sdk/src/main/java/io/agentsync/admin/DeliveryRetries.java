@@ -23,8 +23,10 @@ final class DeliveryRetries {
   private static final long LONGEST_PAUSE_MILLIS = 1_000;
 
   /** The JDK has no type for these errors, and PostgreSQL passes on the system's words too. */
-  private static final String EXHAUSTED =
-      "(?is).*(no space left|not enough space|quota exceeded|too many open files|could not extend file).*";
+  private static final String FULL =
+      "(?is).*(no space left|not enough space|quota exceeded|could not extend file).*";
+
+  private static final String TOO_MANY_FILES = "(?is).*too many open files.*";
 
   /** The delivery that is being retried. */
   interface Target {
@@ -44,6 +46,7 @@ final class DeliveryRetries {
   private final Duration limit;
   private final Target target;
   private final CountDownLatch stopped = new CountDownLatch(1);
+  private DelayedWrites delays = new DelayedWrites();
   private @Nullable Moment firstFailure;
   private Instant deadline = Instant.MIN;
 
@@ -53,21 +56,46 @@ final class DeliveryRetries {
     this.target = target;
   }
 
+  void countIn(DelayedWrites shared) {
+    delays = shared;
+  }
+
   /** Runs a step until it succeeds, or throws its last error. An interrupt stays set. */
   <T> T run(Supplier<T> step) {
-    boolean unreachable = false;
-    for (long pause = 50; ; pause = Math.min(2 * pause, LONGEST_PAUSE_MILLIS)) {
+    try {
+      return step.get();
+    } catch (StoreException e) {
+      throwUnlessWorthRetrying(e);
+      delays.begin(e, hasCause(e, FULL));
       try {
-        if (unreachable) {
+        return retry(step, e);
+      } finally {
+        delays.end();
+      }
+    }
+  }
+
+  private <T> T retry(Supplier<T> step, StoreException first) {
+    StoreException last = first;
+    for (long pause = 50; ; pause = Math.min(2 * pause, LONGEST_PAUSE_MILLIS)) {
+      if (isStoppedWithin(pause)) {
+        throw last;
+      }
+      try {
+        if (last instanceof StoreUnreachableException) {
           target.probe();
         }
         return step.get();
       } catch (StoreException e) {
-        if (!mayPass(e) || isStoppedWithin(0) || !hasTimeAfter(e) || isStoppedWithin(pause)) {
-          throw e;
-        }
-        unreachable = e instanceof StoreUnreachableException;
+        throwUnlessWorthRetrying(e);
+        last = e;
       }
+    }
+  }
+
+  private void throwUnlessWorthRetrying(StoreException failure) {
+    if (!mayPass(failure) || isStoppedWithin(0) || !hasTimeAfter(failure)) {
+      throw failure;
     }
   }
 
@@ -116,8 +144,13 @@ final class DeliveryRetries {
       return true;
     }
     // A failed write is a plain IOException, whereas a file that cannot be opened has a subclass.
-    return cause != null
-        && (cause.getClass() == IOException.class
-            || String.valueOf(cause.getMessage()).matches(EXHAUSTED));
+    return (cause != null && cause.getClass() == IOException.class)
+        || hasCause(error, FULL)
+        || hasCause(error, TOO_MANY_FILES);
+  }
+
+  private static boolean hasCause(StoreException error, String pattern) {
+    Throwable cause = error.getCause();
+    return cause != null && String.valueOf(cause.getMessage()).matches(pattern);
   }
 }

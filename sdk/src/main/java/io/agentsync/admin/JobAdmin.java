@@ -324,6 +324,18 @@ public final class JobAdmin {
       return newest.flatMap(it -> StageRerun.of(id, it, workers, copied, unfit, keepsPartial));
     }
 
+    /**
+     * If the last run gave up before it had started all workers, returns the newest attempt in
+     * which each worker was tried. Otherwise, returns an empty map.
+     */
+    public Map<String, Long> lastTried() {
+      return newest
+          .flatMap(Gather::lastLed)
+          .filter(last -> last.failedWorkers().stream().anyMatch(it -> last.startOf(it).isEmpty()))
+          .map(Gather::lastStarts)
+          .orElse(Map.of());
+    }
+
     /** Returns whether an attempt with these workers is likely to refuse further results too. */
     public boolean isFullWith(Set<String> workers) {
       long bytes =

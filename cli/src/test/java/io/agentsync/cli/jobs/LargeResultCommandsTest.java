@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.cli.testing.Installed;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.cli.testing.Tool.Ran;
 import java.io.ByteArrayInputStream;
@@ -290,15 +289,18 @@ class LargeResultCommandsTest {
   }
 
   @Test
-  void outputThatNodeCutsByExitingIsNeverAResult() {
-    Installed.assumeInstalled("node");
-    String script = "console.log('x'.repeat(3e6)); process.exit(0)";
+  void afterGivingUp_eachRunBeginsWithTheInputsThatHaveNotBeenTried() throws IOException {
+    Path calls = directory.resolve("calls");
 
-    Ran ran =
-        pipe("1\n2\n3\n4\n5\n".getBytes(UTF_8), "fanout f --job j -P 1 --json -- node -e", script);
+    for (int run = 0; run < 3; run++) {
+      pipe(
+          "1\n2\n3\n4\n5\n6\n7\n".getBytes(UTF_8),
+          "fanout f --job j -P 1 -- sh -c",
+          "printf $1 >>\"$0\"; [ $1 = 7 ] || { " + OVERSIZED + "; }",
+          calls.toString());
+    }
 
-    assertThat(ran.json().get("results").valueStream().map(it -> it.asString().length()).toList())
-        .allMatch(length -> length == 3_000_001);
+    assertThat(calls).hasContent("123" + "456" + "7123456");
   }
 
   private Ran execInFullGather() {

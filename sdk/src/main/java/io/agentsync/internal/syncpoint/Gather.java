@@ -233,6 +233,14 @@ public final class Gather extends Generation {
     return workers.startOf(worker).map(Start::op);
   }
 
+  /** Returns the number of the newest attempt in which each worker has started. */
+  public Map<String, Long> lastStarts() {
+    Map<String, Long> numbers = new HashMap<>();
+    attempts.forEach(
+        it -> it.workers.started().forEach(worker -> numbers.put(worker, it.number())));
+    return numbers;
+  }
+
   /** Returns when a worker last started. */
   public Optional<Moment> startTimeOf(String worker) {
     return workers.startOf(worker).map(Start::at);
@@ -519,7 +527,7 @@ public final class Gather extends Generation {
 
   /** If other workers record their starts, this one probably would have done so too. */
   boolean isUnstarted(String worker) {
-    return workers.isAwaited(worker) && startOf(worker).isEmpty() && workers.anyStarted();
+    return workers.isAwaited(worker) && startOf(worker).isEmpty() && !workers.started().isEmpty();
   }
 
   /** Omits results that were only carried over, because a new attempt may have other workers. */

@@ -178,8 +178,8 @@ final class Workers {
     }
   }
 
-  boolean anyStarted() {
-    return !starts.isEmpty();
+  Set<String> started() {
+    return starts.keySet();
   }
 
   void forgetResults() {

@@ -6,6 +6,8 @@ import io.agentsync.FanOut;
 import io.agentsync.SyncJob;
 import io.agentsync.admin.CommandBatch;
 import io.agentsync.admin.CommandFailure;
+import io.agentsync.admin.Courier;
+import io.agentsync.admin.DelayedWrites;
 import io.agentsync.admin.StageRerun;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
@@ -17,8 +19,10 @@ import io.agentsync.cli.render.GatherReport;
 import io.agentsync.cli.render.JobAdvice;
 import io.agentsync.cli.runner.BatchRunner;
 import io.agentsync.cli.text.Pieces;
+import io.agentsync.model.Durations;
 import io.agentsync.model.Gathered;
 import io.agentsync.model.InvalidRequestException;
+import io.agentsync.model.StoreException;
 import io.agentsync.model.report.Cancellation;
 import io.agentsync.model.text.Phrases;
 import java.nio.file.attribute.FileTime;
@@ -27,6 +31,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /** One run of {@code fanout}. It gives the inputs to the SDK's fan-out, and prints the outcome. */
@@ -46,6 +51,7 @@ final class FanoutRun implements CommandBatch {
   private final String id;
   private final List<FanoutInput> inputs;
   private final BatchProgress progress;
+  private final DelayedWrites delays = new DelayedWrites(this::reportDelay);
   private List<FanoutReport.Input> named = List.of();
   private int stored;
   private boolean announced;
@@ -109,12 +115,47 @@ final class FanoutRun implements CommandBatch {
       return fanOut.awaitOutcome();
     }
     try {
-      return fanOut.awaitCommands(this);
+      return awaitDespiteDelays(fanOut);
     } catch (InvalidRequestException e) {
       Cancellation canceled = synchronizer.admin().job().cancellation().orElseThrow(() -> e);
       throw new CommandException(
           ExitCode.FINDINGS, JobAdvice.canceled(canceled) + " No command was run.");
     }
+  }
+
+  /**
+   * A failing store ends the lead's wait at its deadline, but the results that the workers are
+   * still trying to deliver would end with this process.
+   */
+  private Gathered<Object> awaitDespiteDelays(FanOut<Integer, Object> fanOut)
+      throws InterruptedException {
+    while (true) {
+      try {
+        return fanOut.awaitCommands(this);
+      } catch (StoreException e) {
+        if (!delays.any() || !delays.awaitNone(1, TimeUnit.DAYS)) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  @Override
+  public DelayedWrites delayedWrites() {
+    return delays;
+  }
+
+  private void reportDelay(StoreException cause, boolean full) {
+    call.messages()
+        .printTrouble(
+            List.of(
+                "the store is %s, so %s starts no more commands. Its finished results are kept until %s, for at least %s. Cause: %s"
+                    .formatted(
+                        full ? "full" : "failing",
+                        id,
+                        full ? "there is space" : "the store is back",
+                        Durations.format(Courier.RETRY_TIME),
+                        cause.getMessage())));
   }
 
   /** Prints one result. Without a reader, the batch stops, and stays open as a gather would. */

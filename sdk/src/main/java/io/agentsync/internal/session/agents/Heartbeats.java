@@ -9,7 +9,7 @@ import io.agentsync.internal.thread.Threads;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore.Session;
 import io.agentsync.model.Moment;
-import io.agentsync.model.StoreUnreachableException;
+import io.agentsync.model.StoreException;
 import io.agentsync.model.TimeSource;
 import java.time.Duration;
 import java.util.HashMap;
@@ -288,8 +288,8 @@ final class Heartbeats {
       plan(next.map(Duration::toNanos).orElse(NEVER));
       failing = false;
     } catch (RuntimeException | Error e) {
-      if (!failing && e instanceof StoreUnreachableException) {
-        // This is usually temporary, for example while a suspended process reconnects.
+      if (!failing && e instanceof StoreException) {
+        // This is usually temporary, as when a suspended process reconnects, or the disk is full.
         LOG.warn(
             "Heartbeats cannot be written and will be retried every second: {}", e.getMessage());
       } else if (!failing) {
