@@ -42,6 +42,7 @@ public final class CommandRun {
   /**
    * How to run the command.
    *
+   * @param label what messages call the agent
    * @param command the words by which a later run recognizes the same command; empty for a step,
    *     whose worker is named after them
    * @param gatherId the gather that receives the result
@@ -49,6 +50,7 @@ public final class CommandRun {
    */
   public record Settings(
       String agent,
+      String label,
       List<String> command,
       String role,
       Set<String> capabilities,

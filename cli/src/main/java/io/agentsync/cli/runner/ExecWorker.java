@@ -33,6 +33,7 @@ final class ExecWorker {
   private final Gathers gathers;
   private final String id;
   private final String agent;
+  private final String label;
   private final CommandResult result;
   private final ExecStderr stderr;
   private final Courier courier;
@@ -57,9 +58,10 @@ final class ExecWorker {
     this.gathers = synchronizer.gathers();
     this.id = id;
     this.agent = agent;
+    this.label = settings.label();
     this.result = result;
     this.stderr = stderr;
-    this.courier = synchronizer.admin().courier(id, agent, call.messages()::printError);
+    this.courier = synchronizer.admin().courier(id, agent, call.messages()::printError).inNotes(label, call.messages()::printError);
     this.starter = synchronizer.admin().courier(id, agent, note -> {});
     starter.running(settings.command(), settings.stopWhenEnded());
   }
@@ -129,7 +131,7 @@ final class ExecWorker {
   private void started(Delivery start) {
     Optional<String> noRoom = noRoom();
     if (noRoom.isPresent()) {
-      throw new CommandException(ExitCode.FINDINGS, "%s %s.".formatted(agent, noRoom.get()));
+      throw new CommandException(ExitCode.FINDINGS, "%s %s.".formatted(label, noRoom.get()));
     }
     if (start.status() == Delivery.Status.ALREADY_DELIVERED) {
       throw new CommandException(ExitCode.DONE, whySkipped(start));
@@ -188,7 +190,7 @@ final class ExecWorker {
       call.messages()
           .printError(
               "cannot deliver for %s to %s: %s. %s"
-                  .formatted(agent, id, e.getMessage(), redelivery(exitCode)));
+                  .formatted(label, id, e.getMessage(), redelivery(exitCode)));
       undelivered = true;
       return ExitCode.STORE;
     } finally {
@@ -241,7 +243,7 @@ final class ExecWorker {
       return judge(delivery, late -> late.message(false));
     } catch (CommandException | InvalidRequestException e) {
       String reason = NO_RESULT + e.getMessage();
-      call.messages().printError(agent + " " + reason);
+      call.messages().printError(label + " " + reason);
       judge(courier.fail(WorkerFailure.exited(0, reason), stderr.detail(0)), JobReceipt::reason);
       return ExitCode.FINDINGS;
     }
@@ -278,7 +280,7 @@ final class ExecWorker {
       courier.fail(failure);
     } catch (AgentSyncException e) {
       call.messages()
-          .printError("cannot deliver for %s to %s: %s".formatted(agent, id, e.getMessage()));
+          .printError("cannot deliver for %s to %s: %s".formatted(label, id, e.getMessage()));
     }
   }
 

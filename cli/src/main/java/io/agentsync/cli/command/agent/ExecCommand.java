@@ -169,6 +169,7 @@ public final class ExecCommand extends Subcommand<Integer> {
     CommandRun.Settings settings =
         new CommandRun.Settings(
             agent,
+            agent,
             TypedArguments.identifying(command),
             role,
             capabilities,

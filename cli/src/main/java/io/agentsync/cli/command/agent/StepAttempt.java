@@ -140,6 +140,7 @@ final class StepAttempt {
     CommandRun.Settings settings =
         new CommandRun.Settings(
             agents.worker(),
+            id,
             List.of(),
             "",
             Set.of(),
@@ -148,7 +149,7 @@ final class StepAttempt {
             /* stopWhenEnded= */ true,
             ExecJob.KILL_AFTER,
             CommandRun.AfterSignal.LEAVE_UNDONE);
-    try (CommandResult result = PrintedResult.ofStep(call, agents.worker());
+    try (CommandResult result = PrintedResult.ofStep(call, id);
         ExecStderr stderr = new ExecStderr(call, result::endOfOutput)) {
       CommandRun own = new CommandRun(call, synchronizer, settings, result, stderr);
       // The command has the file open by then, and SIGKILL would leave the file behind.
