@@ -3,6 +3,7 @@ package io.agentsync;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.agentsync.admin.DelayedWrites;
 import io.agentsync.internal.codec.ResultWriter;
 import io.agentsync.internal.syncpoint.LeadOperation.Request;
 import io.agentsync.model.Gathered;
@@ -68,7 +69,9 @@ class FanOutRetryTest extends SyncJobTestBase {
                 Optional.empty(),
                 Optional.empty(),
                 false,
-                new ResultCheck("g", ResultType.of(String.class), ResultWriter.BUILT_IN)),
+                new ResultCheck("g", ResultType.of(String.class), ResultWriter.BUILT_IN),
+                new DelayedWrites(),
+                Map.of()),
             false);
     GatherOwner overtaken =
         new GatherOwner() {

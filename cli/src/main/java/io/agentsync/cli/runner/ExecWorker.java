@@ -61,7 +61,11 @@ final class ExecWorker {
     this.label = settings.label();
     this.result = result;
     this.stderr = stderr;
-    this.courier = synchronizer.admin().courier(id, agent, call.messages()::printError).inNotes(label, call.messages()::printError);
+    this.courier =
+        synchronizer
+            .admin()
+            .courier(id, agent, call.messages()::printError)
+            .inNotes(label, call.messages()::printError);
     this.starter = synchronizer.admin().courier(id, agent, note -> {});
     starter.running(settings.command(), settings.stopWhenEnded());
   }
