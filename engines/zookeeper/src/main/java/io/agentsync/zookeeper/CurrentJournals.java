@@ -1,6 +1,8 @@
 package io.agentsync.zookeeper;
 
+import io.agentsync.journal.Journal;
 import io.agentsync.journal.JournalName;
+import io.agentsync.journal.Space;
 import io.agentsync.model.StoreUnreachableException;
 import io.agentsync.zookeeper.ZnodeRequest.Znode;
 import java.nio.charset.StandardCharsets;
@@ -14,6 +16,7 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.NoNodeException;
 import org.apache.zookeeper.KeeperException.NodeExistsException;
+import org.apache.zookeeper.Op;
 
 /** Opens and creates the current journal of each name. */
 final class CurrentJournals {
@@ -30,6 +33,14 @@ final class CurrentJournals {
 
   /** Names without a journal, each with the ZooKeeper session in which that was read. */
   private final Map<JournalName, Long> absentIn = new ConcurrentHashMap<>();
+
+  private record NewJournal(JournalName name, String token, String path, RecordZnode records) {
+
+    /** The journal takes four znodes. */
+    int bytes() {
+      return 4 * Znodes.creationBytes(path) + records.data().length;
+    }
+  }
 
   /**
    * Prepares to open journals.
@@ -77,6 +88,73 @@ final class CurrentJournals {
             null);
       }
       createUnlessExists(name);
+    }
+  }
+
+  /** Implements {@link io.agentsync.journal.JournalStore#createNew}, many in each transaction. */
+  List<Journal> createNew(Map<JournalName, List<byte[]>> records) {
+    beforeAppend.run();
+    long session = client.sessionId();
+    ReadBatch before = new ReadBatch(client);
+    for (JournalName name : records.keySet()) {
+      before.addData(paths.journals(name)).addData(paths.tombstone(name));
+    }
+    before.send();
+    List<NewJournal> wanted = new ArrayList<>();
+    records.forEach(
+        (name, lines) -> {
+          if (before.data(paths.journals(name)).isEmpty()
+              && before.data(paths.tombstone(name)).isEmpty()) {
+            String token = Znodes.newToken();
+            String path = paths.journals(name) + "/" + token;
+            List<RecordZnode> packed = RecordZnode.pack(client.addressOf(path), lines);
+            if (packed.size() == 1) {
+              wanted.add(new NewJournal(name, token, path, packed.get(0)));
+            }
+          }
+        });
+    for (List<NewJournal> some : Znodes.transactions(wanted, NewJournal::bytes)) {
+      // As in create, the tombstones have to be read again after the session has expired.
+      if (session == client.sessionId()) {
+        createTogether(some);
+      }
+    }
+    // The tokens show which journals this call has created, even if an answer was lost.
+    ReadBatch after = new ReadBatch(client);
+    wanted.forEach(it -> after.addData(paths.currentJournal(it.name())));
+    after.send();
+    List<Journal> created = new ArrayList<>();
+    for (NewJournal each : wanted) {
+      after
+          .data(paths.currentJournal(each.name()))
+          .map(current -> named(each.name(), current))
+          .filter(journal -> journal.token().equals(each.token()))
+          .ifPresent(created::add);
+    }
+    return created;
+  }
+
+  private void createTogether(List<NewJournal> some) {
+    List<Op> changes = new ArrayList<>();
+    for (NewJournal each : some) {
+      changes.add(znodes.creation(paths.journals(each.name()), new byte[0], CreateMode.PERSISTENT));
+      changes.addAll(creations(each.name(), each.token()));
+      changes.add(JournalAppender.asChange(client, each.path(), each.records()));
+    }
+    try {
+      try {
+        znodes.change(changes);
+      } catch (NoNodeException e) {
+        for (Space space : some.stream().map(it -> it.name().space()).distinct().toList()) {
+          znodes.createWithParents(paths.journals(space));
+          znodes.createWithParents(paths.currentJournals(space));
+        }
+        znodes.change(changes);
+      }
+    } catch (NodeExistsException | NoNodeException e) {
+      // Another process was faster, or this one has lost an answer.
+    } catch (KeeperException e) {
+      throw client.failure(some.get(0).path(), e);
     }
   }
 
@@ -130,23 +208,29 @@ final class CurrentJournals {
   }
 
   private void createUnlessExists(JournalName name) {
-    String token = Znodes.newToken();
-    String current = paths.currentJournal(name);
     try {
-      znodes.change(
-          znodes.creation(
-              paths.journals(name) + "/" + token,
-              ZooKeeperJournal.State.ACTIVE.data(),
-              CreateMode.PERSISTENT),
-          znodes.creation(current, token.getBytes(StandardCharsets.UTF_8), CreateMode.PERSISTENT));
+      znodes.change(creations(name, Znodes.newToken()));
     } catch (NodeExistsException e) {
       // Created by another process, or by this one before its answer was lost.
     } catch (NoNodeException e) {
       znodes.createWithParents(paths.journals(name));
       znodes.createWithParents(paths.currentJournals(name.space()));
     } catch (KeeperException e) {
-      throw client.failure(current, e);
+      throw client.failure(paths.currentJournal(name), e);
     }
+  }
+
+  /** Returns the changes that create an empty journal, and make it the current one. */
+  private List<Op> creations(JournalName name, String token) {
+    return List.of(
+        znodes.creation(
+            paths.journals(name) + "/" + token,
+            ZooKeeperJournal.State.ACTIVE.data(),
+            CreateMode.PERSISTENT),
+        znodes.creation(
+            paths.currentJournal(name),
+            token.getBytes(StandardCharsets.UTF_8),
+            CreateMode.PERSISTENT));
   }
 
   private ZooKeeperJournal journal(JournalName name, String token, long identity) {

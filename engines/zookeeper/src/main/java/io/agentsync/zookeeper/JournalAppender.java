@@ -9,6 +9,7 @@ import java.util.Optional;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.NoNodeException;
+import org.apache.zookeeper.Op;
 import org.apache.zookeeper.data.Stat;
 
 /**
@@ -83,6 +84,34 @@ record JournalAppender(
         znode.data(),
         client.acl(),
         CreateMode.PERSISTENT_SEQUENTIAL);
+  }
+
+  /** Returns the same creation as part of a transaction. */
+  static Op asChange(EnsembleClient client, String journal, RecordZnode znode) {
+    return Op.create(
+        journal + "/" + ZnodePaths.RECORDS,
+        znode.data(),
+        client.acl(),
+        CreateMode.PERSISTENT_SEQUENTIAL);
+  }
+
+  /**
+   * Sends a transaction once, and returns whether it has taken effect.
+   *
+   * @param znode what the transaction appends to this journal
+   */
+  boolean appendAmong(List<Op> changes, RecordZnode znode, int known) {
+    beforeAppend.run();
+    try {
+      client.callOnce(client.transfer(client.readings().transaction(changes)), System.nanoTime());
+      return true;
+    } catch (UnansweredException e) {
+      return exists(znode, known, e);
+    } catch (NoNodeException e) {
+      return false;
+    } catch (KeeperException e) {
+      throw client.failure(journal, e);
+    }
   }
 
   /** Returns whether a znode is in the journal after the connection was lost. */

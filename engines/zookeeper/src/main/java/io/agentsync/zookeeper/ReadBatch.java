@@ -24,7 +24,7 @@ final class ReadBatch {
   private static final int READS_PER_REQUEST = 512;
 
   /** A server that can store the largest record accepts requests of this size (jute.maxbuffer). */
-  private static final int MAX_REQUEST_BYTES = 192 * 1024;
+  static final int MAX_REQUEST_BYTES = 192 * 1024;
 
   /** The length of a read in a request, apart from its path. */
   private static final int BYTES_PER_READ = 16;

@@ -124,8 +124,11 @@ record ZnodePaths(String root) {
 
   /** Returns the parent of all journals of one name, the current and the archived ones. */
   String journals(JournalName name) {
-    return "%s/journals/%s/%s"
-        .formatted(base(name.space().run()), name.space().kind(), encode(name.id()));
+    return journals(name.space()) + "/" + encode(name.id());
+  }
+
+  String journals(Space space) {
+    return base(space.run()) + "/journals/" + space.kind();
   }
 
   String tombstones(Space space) {

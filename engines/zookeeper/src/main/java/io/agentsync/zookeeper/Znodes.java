@@ -1,12 +1,14 @@
 package io.agentsync.zookeeper;
 
 import io.agentsync.zookeeper.ZnodeRequest.Znode;
+import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.ToIntFunction;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.NoNodeException;
@@ -31,6 +33,12 @@ record Znodes(EnsembleClient client, boolean guarded) {
   static final int MAX_READS = 128;
 
   private static final int MAX_DELETES = 200;
+
+  /** How many journals one transaction changes at most. Other calls queue behind it. */
+  private static final int MAX_CHANGED = 128;
+
+  /** Leaves room for an ACL. */
+  private static final int BYTES_PER_CREATION = 256;
 
   /** 13 letters and digits that no other process has. */
   private static final String PROCESS =
@@ -118,6 +126,17 @@ record Znodes(EnsembleClient client, boolean guarded) {
     return portions;
   }
 
+  /** Splits a list into portions that fit into one transaction, given the size of each change. */
+  static <T> List<List<T>> transactions(List<T> all, ToIntFunction<T> bytes) {
+    int largest = all.stream().mapToInt(bytes).max().orElse(1);
+    return portions(all, Math.max(1, Math.min(MAX_CHANGED, ReadBatch.MAX_REQUEST_BYTES / largest)));
+  }
+
+  /** Returns at most how long the creation of a znode is in a request, apart from its data. */
+  static int creationBytes(String path) {
+    return path.getBytes(StandardCharsets.UTF_8).length + BYTES_PER_CREATION;
+  }
+
   /** Creates a znode and its parents, as far as they do not exist. */
   void createWithParents(String path) {
     try {
@@ -134,7 +153,11 @@ record Znodes(EnsembleClient client, boolean guarded) {
 
   /** Does all changes in one transaction, or none. */
   List<OpResult> change(Op... changes) throws KeeperException {
-    return client.call(client.readings().transaction(List.of(changes)));
+    return change(List.of(changes));
+  }
+
+  List<OpResult> change(List<Op> changes) throws KeeperException {
+    return client.call(client.readings().transaction(changes));
   }
 
   /** Returns the creation of a znode in the namespace, for {@link #change}. */

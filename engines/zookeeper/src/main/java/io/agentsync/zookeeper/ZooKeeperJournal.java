@@ -9,10 +9,14 @@ import io.agentsync.zookeeper.ZnodeRequest.Znode;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.NoNodeException;
+import org.apache.zookeeper.Op;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -55,6 +59,12 @@ final class ZooKeeperJournal implements Journal {
   private boolean wasCurrentWhenRead = true;
   private long position;
   private long bytes;
+
+  private record Append(ZooKeeperJournal journal, RecordZnode znode) {
+    int bytes() {
+      return Znodes.creationBytes(journal.path) + znode.data().length;
+    }
+  }
 
   /** The data of a journal's znode. Readers ask for it after they have read the records. */
   enum State {
@@ -180,6 +190,69 @@ final class ZooKeeperJournal implements Journal {
     return new AppendResult(wasCurrentWhenRead, entries);
   }
 
+  /** Implements {@link io.agentsync.journal.JournalStore#appendAll}, many in each transaction. */
+  static Map<Journal, AppendResult> appendAll(Map<Journal, List<byte[]>> records) {
+    List<Append> appends = new ArrayList<>();
+    records.forEach(
+        (journal, lines) -> {
+          ZooKeeperJournal own = (ZooKeeperJournal) journal;
+          List<RecordZnode> packed = own.pack(lines);
+          if (packed.size() == 1) {
+            appends.add(new Append(own, packed.get(0)));
+          }
+        });
+    Map<Journal, AppendResult> results = new HashMap<>();
+    for (List<Append> some : Znodes.transactions(appends, Append::bytes)) {
+      if (some.size() > 1) {
+        results.putAll(some.get(0).journal().appendTogether(some));
+      }
+    }
+    records.forEach(
+        (journal, lines) -> results.computeIfAbsent(journal, it -> it.appendAndRead(lines)));
+    return results;
+  }
+
+  /** Appends to all journals, of which this is the first, or returns nothing and writes nothing. */
+  private Map<Journal, AppendResult> appendTogether(List<Append> appends) {
+    List<Op> changes =
+        appends.stream()
+            .map(it -> JournalAppender.asChange(client, it.journal().path, it.znode()))
+            .toList();
+    if (!appender(0).appendAmong(changes, appends.get(0).znode(), next)) {
+      return Map.of();
+    }
+    List<ZooKeeperJournal> journals = appends.stream().map(Append::journal).toList();
+    ReadBatch read = new ReadBatch(client);
+    journals.forEach(it -> read.addData(it.currentPath).addData(it.path));
+    read.send();
+    journals.forEach(it -> it.unread(read).forEach(read::addData));
+    read.sendForRecords();
+    Map<Journal, AppendResult> results = new HashMap<>();
+    for (ZooKeeperJournal journal : journals) {
+      List<Entry> entries = journal.take(journal.snapshotIn(read), System.nanoTime());
+      results.put(journal, new AppendResult(journal.wasCurrentWhenRead, entries));
+    }
+    return results;
+  }
+
+  private JournalSnapshot snapshotIn(ReadBatch read) {
+    return new JournalSnapshot(
+        read.data(currentPath).map(znode -> znode.stat().getCzxid()).orElse(-1L),
+        endIn(read),
+        unread(read).stream().map(read::data).toList());
+  }
+
+  /** Returns the paths of the first unread record znodes. */
+  private List<String> unread(ReadBatch read) {
+    return IntStream.range(next, Math.min(endIn(read), next + Znodes.MAX_READS))
+        .mapToObj(number -> path + "/" + ZnodePaths.record(number))
+        .toList();
+  }
+
+  private int endIn(ReadBatch read) {
+    return read.data(path).map(znode -> znode.stat().getCversion()).orElse(0);
+  }
+
   @Override
   public void appendUnconfirmed(List<byte[]> records) {
     beforeAppend.run();
@@ -224,8 +297,11 @@ final class ZooKeeperJournal implements Journal {
   }
 
   private JournalSnapshot append(List<byte[]> records, int ahead) {
-    return new JournalAppender(client, path, beforeAppend, snapshot(ahead))
-        .append(pack(records), next);
+    return appender(ahead).append(pack(records), next);
+  }
+
+  private JournalAppender appender(int ahead) {
+    return new JournalAppender(client, path, beforeAppend, snapshot(ahead));
   }
 
   private List<RecordZnode> pack(List<byte[]> records) {

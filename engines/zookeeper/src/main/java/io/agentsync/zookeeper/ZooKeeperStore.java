@@ -155,6 +155,20 @@ final class ZooKeeperStore implements JournalStore, StoreCheckup {
   }
 
   @Override
+  public List<Journal> createNew(Map<JournalName, List<byte[]>> records) {
+    if (records.size() < 2) {
+      return List.of();
+    }
+    format.create();
+    return journals.createNew(records);
+  }
+
+  @Override
+  public Map<Journal, Journal.AppendResult> appendAll(Map<Journal, List<byte[]>> records) {
+    return ZooKeeperJournal.appendAll(records);
+  }
+
+  @Override
   public List<JournalName> list(Space space) {
     return names(space, paths.currentJournals(space));
   }

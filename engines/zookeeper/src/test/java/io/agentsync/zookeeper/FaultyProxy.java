@@ -26,6 +26,9 @@ final class FaultyProxy implements Closeable {
   /** The type of a request that creates a znode and returns its metadata. */
   static final int CREATE = 15;
 
+  /** The type of a request that makes several changes. */
+  static final int TRANSACTION = 14;
+
   /** The type of a request that reads several znodes. */
   static final int READ_SEVERAL = 22;
 
