@@ -130,6 +130,9 @@ final class FanOutLead<T> implements GatherOwner {
   private CompletableFuture<Gathered<T>> begin() {
     if (outcome == null) {
       outcome = gathering.awaitAsync();
+      if (team.filter(it -> !it.isComplete()).isPresent() && !job.isCanceled()) {
+        outcome.completeExceptionally(gathering.stopped());
+      }
       // As a step of its own, this comes after the observers have been told.
       outcome
           .minimalCompletionStage()
@@ -171,7 +174,13 @@ final class FanOutLead<T> implements GatherOwner {
   public Request prepare(Request request) {
     job.attempts.refuseSecondRound(request.id());
     Optional<GatherSnapshot> known = job.view.admin().gather(request.id());
-    team = Optional.of(job.register(request, known, work));
+    FanOutTeam own = job.register(request, known, work);
+    team = Optional.of(own);
+    if (!own.isComplete()) {
+      // The lead still joins, so that the job counts as abandoned. It must lose no worker through
+      // a registration that it has not replaced.
+      gathering.waitForLost();
+    }
     // The team was chosen for this attempt, and may lack the workers that a later one needs.
     return request.forAttempt(known.map(it -> it.status().point().generation()).orElse(0L));
   }

@@ -2,17 +2,12 @@ package io.agentsync;
 
 import io.agentsync.admin.CommandFailure;
 import io.agentsync.internal.naming.WorkerNames;
-import io.agentsync.internal.registry.Assignment;
-import io.agentsync.internal.registry.Profile;
 import io.agentsync.internal.session.AgentLease;
 import io.agentsync.internal.session.RunningWorkers;
 import io.agentsync.internal.session.RunningWorkers.Run;
 import io.agentsync.internal.session.context.Ticker;
 import io.agentsync.internal.thread.LimitedPool;
 import io.agentsync.internal.thread.Threads;
-import io.agentsync.model.AgentConflictException;
-import io.agentsync.model.AgentInfo;
-import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Arguments;
 import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.StopWatcher;
@@ -21,7 +16,6 @@ import io.agentsync.model.text.WorkerLabels;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -73,6 +67,7 @@ final class FanOutTeam implements Need {
   private final List<UnaryOperator<Runnable>> decorators;
   private final BooleanSupplier storeIsFailing;
   private final List<FanOutWorker> workers;
+  private final boolean complete;
   private final String gatherId;
   private final Optional<AgentLease> lead;
   private final WorkerStarts starts;
@@ -95,8 +90,14 @@ final class FanOutTeam implements Need {
    *
    * @param open whether the attempt is open. Any number of leads may replay one that has ended, so
    *     they register no agent.
+   * @param stopping whether to leave out the workers that have not been registered yet
    */
-  FanOutTeam(AgentSynchronizer synchronizer, String gatherId, boolean open, FanOutWork work) {
+  FanOutTeam(
+      AgentSynchronizer synchronizer,
+      String gatherId,
+      boolean open,
+      FanOutWork work,
+      BooleanSupplier stopping) {
     this.gatherId = gatherId;
     this.executor = work.executor();
     this.results = work.results();
@@ -120,11 +121,12 @@ final class FanOutTeam implements Need {
     }
     List<AgentLease> leases =
         open
-            ? register(synchronizer, gatherId, names, executor.isPresent() ? 0 : lanes)
+            ? new FanOutAgents(synchronizer, gatherId, executor.isPresent() ? 0 : lanes)
+                .register(names, stopping)
             : List.of();
     this.lead = leases.stream().findFirst();
     this.workers =
-        IntStream.range(0, names.size())
+        IntStream.range(0, leases.size() - 1)
             .mapToObj(
                 i ->
                     new FanOutWorker(
@@ -136,6 +138,8 @@ final class FanOutTeam implements Need {
                         this,
                         work))
             .toList();
+    this.complete = workers.size() == names.size();
+    this.stopped = !complete;
     this.watcher = synchronizer.admin().job().watch(Optional.of(gatherId), why -> stop());
   }
 
@@ -147,31 +151,9 @@ final class FanOutTeam implements Need {
         .isPresent();
   }
 
-  /** Returns the lease of the lead, followed by the leases of the workers. */
-  private static List<AgentLease> register(
-      AgentSynchronizer synchronizer, String gatherId, List<String> workers, int threads) {
-    Optional<Assignment> toJob = Optional.of(Assignment.in(synchronizer.run()));
-    Optional<Assignment> toGather =
-        Optional.of(new Assignment(synchronizer.run(), Optional.of(gatherId)));
-    Map<String, Profile> profiles = new LinkedHashMap<>();
-    profiles.put(
-        WorkerNames.ofLead(gatherId),
-        SynchronizedAgentRegistry.profile("lead", List.of(), Map.of()).assigned(toJob));
-    for (int i = 0; i < workers.size(); i++) {
-      Map<String, String> mark = i < threads ? Map.of() : Map.of(AgentInfo.QUEUED, gatherId);
-      profiles.put(
-          workers.get(i),
-          SynchronizedAgentRegistry.profile("worker", List.of(), mark).assigned(toGather));
-    }
-    List<AgentLease> leases;
-    try {
-      leases = synchronizer.registry().leaseAll(profiles);
-    } catch (AgentConflictException e) {
-      throw e.ofFanOut(gatherId, synchronizer.scope().id());
-    }
-    AgentLease.updateAll(
-        leases.stream().skip(1L + threads).toList(), AgentStatus.INACTIVE, "queued");
-    return leases;
+  /** Returns false if a stop has ended the registrations. No worker runs then. */
+  boolean isComplete() {
+    return complete;
   }
 
   @Override

@@ -386,7 +386,6 @@ public final class Gathering<T> {
 
   /** Checks the options before it begins a session, so that an invalid call creates no store. */
   private LeadCall call(boolean stays) {
-    SyncOptions settings = options.build();
     GatherPlan plan = plan();
     Request request =
         new Request(
@@ -404,7 +403,8 @@ public final class Gathering<T> {
             owner.inputs());
     return new LeadCall(
         owner.prepare(request),
-        settings.lossGrace(),
+        // The owner may just have changed this option.
+        options.build().lossGrace(),
         owner.steps(),
         owner::begun,
         success -> stream.orElseThrow().pass(readable(success)));

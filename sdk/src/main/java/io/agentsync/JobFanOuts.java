@@ -90,7 +90,8 @@ final class JobFanOuts {
       work.results().noteUsable();
     }
     boolean ended = known.filter(it -> !it.status().point().open()).isPresent();
-    FanOutTeam team = new FanOutTeam(lasting, lead.id(), !ended, work.withTasks(left));
+    FanOutTeam team =
+        new FanOutTeam(lasting, lead.id(), !ended, work.withTasks(left), this::isStopping);
     teams.removeIf(FanOutTeam::isOver);
     teams.add(team);
     try {
@@ -102,6 +103,17 @@ final class JobFanOuts {
       Failures.inSpiteOf(e, team::end);
       throw e;
     }
+  }
+
+  private boolean isStopping() {
+    return Thread.currentThread().isInterrupted()
+        || closed.get()
+        || lasting.gathers().handle.workers().isDraining()
+        || isCanceled();
+  }
+
+  boolean isCanceled() {
+    return lasting.admin().job().cancellation().isPresent();
   }
 
   /** Lets a worker deliver the failure that the program has accepted, instead of doing its work. */

@@ -7,6 +7,7 @@ import io.agentsync.internal.session.worker.SyncPointWorker;
 import io.agentsync.internal.syncpoint.LeadOperation;
 import io.agentsync.internal.syncpoint.LeadOperation.Answer;
 import io.agentsync.internal.syncpoint.Success;
+import io.agentsync.internal.thread.Threads;
 import io.agentsync.model.AgentSyncException;
 import java.time.Duration;
 import java.util.List;
@@ -72,11 +73,13 @@ final class LeadWait implements Withdrawable, PendingOperation.Sink<Optional<Ans
 
   /** Waits for the background thread that writes the lead's record, if the store is on a server. */
   void awaitJoining() {
-    try {
-      operation.limit().awaitUnderway(TO_JOIN);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    // Even after an interrupt: without the record, nothing would show that the job is unfinished.
+    Threads.uninterruptibly(
+        TO_JOIN.toNanos(),
+        (nanos, unit) -> {
+          operation.limit().awaitUnderway(Duration.of(nanos, unit.toChronoUnit()));
+          return true;
+        });
   }
 
   /** Runs an action, which must not block, when the wait is over. */
