@@ -46,6 +46,8 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
+ * <p>If the team runs for a long time, and its members may be restarted, use {@link #joinPhases}.
+ *
  * <p>Use {@link #at} to change the team or the timeout for one arrival, or to exchange data:
  *
  * <pre>{@code
@@ -127,6 +129,30 @@ public final class Agent implements AutoCloseable {
    */
   public Arrival at(String syncId) {
     return new Arrival(this, Names.require("sync point ID", syncId));
+  }
+
+  /**
+   * Joins the team of {@link Builder#with}, which goes through these phases again and again, at the
+   * first phase that the team has not completed. If this agent's earlier process has already
+   * finished that phase, this waits for the others first, as {@link Phases#advance} does.
+   *
+   * @throws InvalidRequestException if there is no phase, or a name is invalid or repeated
+   * @throws AgentSyncException if the store's numbers of rounds do not fit this list of phases
+   * @throws InterruptedException if the thread is interrupted while it waits
+   */
+  public Phases joinPhases(String... phases) throws InterruptedException {
+    if (others.isEmpty()) {
+      throw new InvalidRequestException(
+          "Agent \"%s\" has no team to join. Name its members in with(...).".formatted(name));
+    }
+    return Phases.join(
+        new PhaseWaits(
+            synchronizer,
+            name,
+            others,
+            joined::requireOpen,
+            (phase, wait) -> joined.cancelOnClose(wait)),
+        phases);
   }
 
   /**

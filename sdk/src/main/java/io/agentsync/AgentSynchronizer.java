@@ -9,6 +9,8 @@ import io.agentsync.internal.session.StoreHandle;
 import io.agentsync.internal.session.StoreSession;
 import io.agentsync.internal.syncpoint.DeclareOperation;
 import io.agentsync.internal.syncpoint.Gather;
+import io.agentsync.internal.syncpoint.Lookback;
+import io.agentsync.internal.syncpoint.NamedRound;
 import io.agentsync.internal.syncpoint.Spec;
 import io.agentsync.internal.syncpoint.WithdrawOperation;
 import io.agentsync.internal.view.SyncSpaces;
@@ -430,7 +432,26 @@ public final class AgentSynchronizer implements AutoCloseable {
       SyncOptions options,
       Consumer<CompletableFuture<SyncResult>> begun)
       throws InterruptedException {
-    return joinAndWait(syncId, agent, options, () -> expecting(agent, agents, options), begun);
+    return joinAndWait(
+        syncId, agent, options, () -> expecting(agent, agents, options), Optional.empty(), begun);
+  }
+
+  /** Like {@link #meet}, for a round of a phase, which needs no job or run. */
+  SyncResult meetInRound(
+      String syncId,
+      String agent,
+      Set<String> agents,
+      long round,
+      Consumer<CompletableFuture<SyncResult>> begun)
+      throws InterruptedException {
+    SyncOptions none = SyncOptions.none();
+    return joinAndWait(
+        syncId,
+        agent,
+        none,
+        () -> expecting(agent, agents, none),
+        Optional.of(NamedRound.withoutFailures(round)),
+        begun);
   }
 
   private SyncResult joinAndWait(
@@ -438,6 +459,7 @@ public final class AgentSynchronizer implements AutoCloseable {
       String agent,
       SyncOptions options,
       Supplier<Optional<Spec>> spec,
+      Optional<Lookback> lookback,
       Consumer<CompletableFuture<SyncResult>> begun)
       throws InterruptedException {
     Call<SyncResult, InterruptedException> call =
@@ -445,7 +467,8 @@ public final class AgentSynchronizer implements AutoCloseable {
           JournalName point = point(syncId);
           Optional<Spec> expected = spec.get();
           return session()
-              .joinAndWait(handle, point, agent, expected, options.whileBlocking(), begun);
+              .joinAndWait(
+                  handle, point, agent, expected, options.whileBlocking(), lookback, begun);
         };
     return waits.blocking(syncId, agent, () -> arrivals.meet(syncId, agent, call));
   }
@@ -458,7 +481,8 @@ public final class AgentSynchronizer implements AutoCloseable {
    */
   public SyncResult meetAsDeclared(String syncId, String agent, SyncOptions options)
       throws InterruptedException {
-    return joinAndWait(syncId, agent, options, () -> asDeclared(agent, options), call -> {});
+    return joinAndWait(
+        syncId, agent, options, () -> asDeclared(agent, options), Optional.empty(), call -> {});
   }
 
   /** Like {@link #meet(String, String, Set, SyncOptions)}, with the default options. */

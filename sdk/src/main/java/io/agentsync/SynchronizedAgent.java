@@ -58,6 +58,9 @@ import org.jspecify.annotations.Nullable;
  * interrupted, its synchronizer is closed or the JVM shuts down is deregistered instead. In a job,
  * a failed agent is deregistered too, and its exception ends the waits that need it.
  *
+ * <p><b>Long-lived teams.</b> Agents that go through the same phases again and again use {@link
+ * #joinPhases}, which lets any of them be restarted.
+ *
  * <p><b>Jobs and gathers.</b> To put the agent into a job, construct it with {@link
  * SyncJob#synchronizer}. It can be a worker, with {@link #deliverToGather}, or a lead, with {@link
  * #gatherAsLead}.
@@ -228,6 +231,35 @@ public abstract class SynchronizedAgent {
         : synchronizer.meet(syncId, name, agents, blocking, call -> results.remember(syncId, call));
   }
 
+  /**
+   * Joins a team that goes through these phases again and again, at the first phase that the team
+   * has not completed. If this agent's earlier process has already finished that phase, this waits
+   * for the others first, as {@link Phases#advance} does.
+   *
+   * @param agents the team, to which this agent is added if necessary
+   * @throws InvalidRequestException if there is no phase, or a name is invalid or repeated
+   * @throws AgentSyncException if the store's numbers of rounds do not fit this list of phases, or
+   *     the agent is not executing
+   * @throws InterruptedException if the thread is interrupted while it waits
+   */
+  public Phases joinPhases(Set<String> agents, String... phases) throws InterruptedException {
+    Names.requireAll("agent ID", Arguments.require("agents", agents));
+    if (agents.isEmpty()) {
+      throw new InvalidRequestException(
+          "Agent \"%s\" has no team to join. Name its members.".formatted(name));
+    }
+    AgentExecution joined = execution;
+    Runnable requireExecuting =
+        () -> {
+          if (joined == null || !joined.equals(execution)) {
+            throw notExecuting("its team's phases");
+          }
+        };
+    return Phases.join(
+        new PhaseWaits(synchronizer, name, Set.copyOf(agents), requireExecuting, results::remember),
+        phases);
+  }
+
   // Like reportDoing, these have long names, so that they do not clash with methods of subclasses.
 
   /**
@@ -272,11 +304,15 @@ public abstract class SynchronizedAgent {
   private AgentExecution current() {
     AgentExecution current = execution;
     if (current == null) {
-      throw new AgentSyncException(
-          "Agent \"%s\" is not executing, so it cannot participate in a gather. Make this call from its run() method."
-              .formatted(name));
+      throw notExecuting("a gather");
     }
     return current;
+  }
+
+  private AgentSyncException notExecuting(String what) {
+    return new AgentSyncException(
+        "Agent \"%s\" is not executing, so it cannot participate in %s. Make this call from its run() method."
+            .formatted(name, what));
   }
 
   private static boolean overridesSyncWithAgents(Class<?> type) {

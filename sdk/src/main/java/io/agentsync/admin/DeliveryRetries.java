@@ -1,18 +1,15 @@
 package io.agentsync.admin;
 
+import io.agentsync.internal.session.StoreErrors;
 import io.agentsync.model.Moment;
-import io.agentsync.model.NotDurableException;
-import io.agentsync.model.StoreBusyException;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.StoreUnreachableException;
 import io.agentsync.model.TimeSource;
-import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -21,12 +18,6 @@ final class DeliveryRetries {
 
   /** Short, so that the result arrives before a lead gives up on a worker that was cut off. */
   private static final long LONGEST_PAUSE_MILLIS = 1_000;
-
-  /** The JDK has no type for these errors, and PostgreSQL passes on the system's words too. */
-  private static final String FULL =
-      "(?is).*(no space left|not enough space|quota exceeded|could not extend file).*";
-
-  private static final String TOO_MANY_FILES = "(?is).*too many open files.*";
 
   /** The delivery that is being retried. */
   interface Target {
@@ -66,7 +57,7 @@ final class DeliveryRetries {
       return step.get();
     } catch (StoreException e) {
       throwUnlessWorthRetrying(e);
-      delays.begin(e, hasCause(e, FULL));
+      delays.begin(e, StoreErrors.isFull(e));
       try {
         return retry(step, e);
       } finally {
@@ -94,7 +85,7 @@ final class DeliveryRetries {
   }
 
   private void throwUnlessWorthRetrying(StoreException failure) {
-    if (!mayPass(failure) || isStoppedWithin(0) || !hasTimeAfter(failure)) {
+    if (!StoreErrors.mayPass(failure) || isStoppedWithin(0) || !hasTimeAfter(failure)) {
       throw failure;
     }
   }
@@ -132,25 +123,5 @@ final class DeliveryRetries {
       Thread.currentThread().interrupt();
       return true;
     }
-  }
-
-  /** Returns false for errors such as a wrong path, password or permission. */
-  private static boolean mayPass(StoreException error) {
-    Throwable cause = error.getCause();
-    if (error instanceof StoreUnreachableException
-        || error instanceof StoreBusyException
-        || error instanceof NotDurableException
-        || cause instanceof TimeoutException) {
-      return true;
-    }
-    // A failed write is a plain IOException, whereas a file that cannot be opened has a subclass.
-    return (cause != null && cause.getClass() == IOException.class)
-        || hasCause(error, FULL)
-        || hasCause(error, TOO_MANY_FILES);
-  }
-
-  private static boolean hasCause(StoreException error, String pattern) {
-    Throwable cause = error.getCause();
-    return cause != null && String.valueOf(cause.getMessage()).matches(pattern);
   }
 }

@@ -187,7 +187,7 @@ public final class JobJournals {
     }
   }
 
-  private static void makeDurable(JournalStore store, Journal journal) {
+  static void makeDurable(JournalStore store, Journal journal) {
     if (store.durability() == Durability.POWER) {
       // Only the records that have been read are covered.
       List<byte[]> unused = ActivityJournals.readOn(journal);

@@ -26,6 +26,7 @@ public final class StoreFormats implements RecordFormats {
     ACTIVITY,
     RESULT,
     JOB,
+    PHASE,
     QUESTION
   }
 
@@ -57,6 +58,8 @@ public final class StoreFormats implements RecordFormats {
     } else if (List.of(JobJournals.CURRENT, JobJournals.CANCELED, JobJournals.PAST)
         .contains(space)) {
       return Optional.of(Format.JOB);
+    } else if (PhaseMarks.uses(space)) {
+      return Optional.of(Format.PHASE);
     }
     return space.equals(Statement.QUESTION.space())
         ? Optional.of(Format.QUESTION)
@@ -97,6 +100,7 @@ public final class StoreFormats implements RecordFormats {
         case AGENT -> AgentJournals.KIND.decode(line) != null;
         case RESULT -> ResultPartCodec.decode(line) != null;
         case JOB -> JobRecordCodec.decode(line) != null;
+        case PHASE -> PhaseMarks.isRecord(line);
         case ACTIVITY ->
             !ActivityRecordCodec.decode(line).isEmpty()
                 || Arrays.equals(line, ActivityRecordCodec.encodeSummary(List.of()));

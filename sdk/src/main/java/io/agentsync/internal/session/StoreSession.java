@@ -285,7 +285,8 @@ public final class StoreSession {
       SyncOptions options) {
     SyncPointWorker worker = enter(point);
     try {
-      SyncFuture future = newFuture(worker, owner, agent, expected, options, null);
+      SyncFuture future =
+          newFuture(worker, owner, agent, expected, options, Optional.empty(), null);
       future.arrive();
       return future;
     } finally {
@@ -298,6 +299,8 @@ public final class StoreSession {
    * thread can share an append with other agents ({@code GroupCommit}) and receive notifications
    * itself ({@link Notifications}). An interrupt withdraws the arrival.
    *
+   * @param lookback which generation the call is for, if the options and the agent's past do not
+   *     say
    * @param begun receives the future before the thread blocks, so that others can cancel it
    * @return the result; with the interrupt flag set if the end was faster than the interrupt
    * @throws InterruptedException if the arrival was withdrawn
@@ -309,12 +312,13 @@ public final class StoreSession {
       String agent,
       Optional<Spec> expected,
       SyncOptions options,
+      Optional<Lookback> lookback,
       Consumer<CompletableFuture<SyncResult>> begun)
       throws InterruptedException {
     SyncPointWorker worker = enter(point);
     try {
       SyncFuture future =
-          newFuture(worker, owner, agent, expected, options, Thread.currentThread());
+          newFuture(worker, owner, agent, expected, options, lookback, Thread.currentThread());
       future.arrive();
       begun.accept(future);
       return future.await();
@@ -346,12 +350,18 @@ public final class StoreSession {
       String agent,
       Optional<Spec> expected,
       SyncOptions options,
+      Optional<Lookback> lookback,
       @Nullable Thread caller) {
     delivered.continueIn(id());
     DeliveredOutcomes.Told told = delivered.of(worker.point(), agent);
     JoinRequest request =
         request(
-            worker.point(), agent, Optional.of(id()), told.lookback(options), expected, options);
+            worker.point(),
+            agent,
+            Optional.of(id()),
+            lookback.orElseGet(() -> told.lookback(options)),
+            expected,
+            options);
     return new SyncFuture(calls, worker, owner, request, told, options, caller);
   }
 

@@ -31,6 +31,11 @@ public interface Lookback {
    */
   Past past(SyncPoint point, JoinRequest request);
 
+  /** Returns whether the call asks for the latest completed round by its number. */
+  default boolean namesLatest(SyncPoint point) {
+    return false;
+  }
+
   /** Returns the lookback that applies, given what is known of the sync point. */
   default Lookback in(SyncPoint point) {
     return this;

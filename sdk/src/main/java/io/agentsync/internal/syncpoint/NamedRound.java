@@ -12,11 +12,21 @@ import java.util.Optional;
  * @param round 1 for the first
  * @param received the last generation of which the agent has the outcome; 0 if none
  */
-public record NamedRound(int round, long received) implements Lookback {
+public record NamedRound(long round, long received) implements Lookback {
 
   @Override
   public boolean needsHistory(Head head) {
     return round <= head.completed();
+  }
+
+  /** Returns the lookback of a call that has no use for the failures before its round. */
+  public static NamedRound withoutFailures(long round) {
+    return new NamedRound(round, Long.MAX_VALUE);
+  }
+
+  @Override
+  public boolean namesLatest(SyncPoint point) {
+    return round == point.completed();
   }
 
   /** The failures between this round and the one before are mentioned, too. */
@@ -34,7 +44,8 @@ public record NamedRound(int round, long received) implements Lookback {
               .formatted(round, request.syncId(), request.store(), completed + 1, completed + 1));
     }
     List<EndedGeneration> missed = new ArrayList<>();
-    List<EndedGeneration> known = point.endedAfter(0);
+    // The next round is the usual one, and must not cost as much as the whole journal.
+    List<EndedGeneration> known = point.endedAfter(round > completed ? received : 0);
     long at = completed - known.stream().filter(EndedGeneration::completed).count();
     for (EndedGeneration past : known) {
       if (past.completed() && ++at == round) {

@@ -47,6 +47,7 @@ public final class SyncPoint implements JournalState<SyncRecord> {
   /** Arrivals that were ignored because their generation could not be opened by them. */
   private final Set<String> ignored = new HashSet<>();
 
+  private long completedInOutlined;
   private List<EndedGeneration> past = List.of();
   private @Nullable Head oldestRecalled;
   private @Nullable Generation readAgain;
@@ -139,6 +140,7 @@ public final class SyncPoint implements JournalState<SyncRecord> {
         return;
       }
       outlined.add(EndedGeneration.of(oldest));
+      completedInOutlined += oldest.completed() ? 1 : 0;
       generations.remove(0);
     }
   }
@@ -264,7 +266,7 @@ public final class SyncPoint implements JournalState<SyncRecord> {
   /** Returns how many generations have been completed, in this journal and before. */
   public long completed() {
     return head().orElse(Head.FIRST).completed()
-        + outlined.stream().filter(EndedGeneration::completed).count()
+        + completedInOutlined
         + generations.stream().filter(Generation::completed).count();
   }
 

@@ -39,6 +39,11 @@ public record UnlessRestarted(Received last, Lookback usual, Lookback restarted)
   }
 
   @Override
+  public boolean namesLatest(SyncPoint point) {
+    return usual.namesLatest(point);
+  }
+
+  @Override
   public Lookback asOf(Moment now) {
     return new UnlessRestarted(last, usual.asOf(now), restarted.asOf(now));
   }

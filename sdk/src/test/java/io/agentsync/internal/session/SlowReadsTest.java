@@ -255,7 +255,13 @@ class SlowReadsTest {
     SyncPointWorker worker = session.workers.enter(POINT);
     SyncFuture future =
         session.newFuture(
-            worker, owner, "a", team("a", "b", timeout), within(timeout), Thread.currentThread());
+            worker,
+            owner,
+            "a",
+            team("a", "b", timeout),
+            within(timeout),
+            Optional.empty(),
+            Thread.currentThread());
     future.arrive();
     worker.runQueued();
     worker.leave();

@@ -94,6 +94,7 @@ class StoreSessionTest {
                         agent,
                         Optional.of(more),
                         SyncOptions.none(),
+                        Optional.empty(),
                         call -> {})));
       }
       session.close();

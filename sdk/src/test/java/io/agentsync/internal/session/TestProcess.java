@@ -201,7 +201,13 @@ public final class TestProcess {
     StoreHandle owner =
         new StoreHandle(real.context.store(), real.time(), Duration.ZERO, Optional.empty());
     return real.newFuture(
-        worker, owner, agent, view(agent, others), SyncOptions.none(), Thread.currentThread());
+        worker,
+        owner,
+        agent,
+        view(agent, others),
+        SyncOptions.none(),
+        Optional.empty(),
+        Thread.currentThread());
   }
 
   private static Optional<Spec> view(String agent, String... others) {

@@ -127,7 +127,8 @@ class WakeUpStressTest {
       Optional<Spec> spec,
       Consumer<CompletableFuture<SyncResult>> begun)
       throws InterruptedException {
-    return process.joinAndWait(owner, point, agent, spec, SyncOptions.none(), begun);
+    return process.joinAndWait(
+        owner, point, agent, spec, SyncOptions.none(), Optional.empty(), begun);
   }
 
   private static JournalName point(String id) {

@@ -5,11 +5,13 @@ import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.JobJournals;
 import io.agentsync.internal.follow.JournalFollower;
 import io.agentsync.internal.follow.JournalKind;
+import io.agentsync.internal.follow.PhaseMarks;
 import io.agentsync.internal.follow.ResultValues;
 import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.state.JournalState;
 import io.agentsync.internal.state.JournalState.JournalHead;
 import io.agentsync.internal.view.StoreView;
+import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Space;
@@ -89,6 +91,7 @@ record JobRemnantCleanup(JournalStore store, TombstoneNeeds needs, CleanupLog lo
             }
             journals.addAll(results.getOrDefault(job, List.of()));
             journals.addAll(view.list(ActivityJournals.in(Scope.ofJob(job))));
+            journals.addAll(view.list(PhaseMarks.of(SyncSpaces.syncPoints(Scope.ofJob(job)))));
             List<JournalName> its =
                 JobJournals.spaces(job).stream()
                     .flatMap(it -> view.tombstones(it).stream())

@@ -3,10 +3,12 @@ package io.agentsync.internal.inspect.cleanup;
 import io.agentsync.internal.engine.SharedDirectory;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.JournalKind;
+import io.agentsync.internal.follow.PhaseMarks;
 import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.inspect.cleanup.TombstoneNeeds.Pass;
 import io.agentsync.internal.state.JournalState;
 import io.agentsync.internal.view.StoreView;
+import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Space;
@@ -18,9 +20,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Deletes the tombstones outside jobs that neither a running process nor the history needs (J-7).
+ * The tombstone of a phase stays, because it has the number of rounds (SP-23).
  *
  * @param spaces the spaces of the sync points and gathers
  */
@@ -77,15 +81,17 @@ record TombstoneCleanup(JournalStore store, Set<Space> spaces, CleanupLog log) {
       Function<Space, List<JournalName>> history) {
     Set<JournalName> listed = Set.copyOf(view.list(space));
     Set<JournalName> archived = Set.copyOf(history.apply(space));
+    List<JournalName> tombstones = view.tombstones(space);
+    Set<String> phases = tombstones.isEmpty() ? Set.of() : phases(view, space);
     List<JournalName> unneeded = new ArrayList<>();
-    for (JournalName name : view.tombstones(space)) {
+    for (JournalName name : tombstones) {
       try {
         R head = kind.expectedHead(view, name);
         // After a rotation, and until the next record, only the tombstone has the state.
         boolean hasState = kind.startingAt(head).known() && !listed.contains(name);
         // Without a tombstone, the next generation would get a number that is in the history.
         boolean hasNumbers = archived.contains(name) && !space.equals(AgentJournals.SPACE);
-        if (hasState || hasNumbers) {
+        if (hasState || hasNumbers || phases.contains(name.id())) {
           continue;
         }
         boolean kept =
@@ -100,5 +106,11 @@ record TombstoneCleanup(JournalStore store, Set<Space> spaces, CleanupLog log) {
       }
     }
     return unneeded;
+  }
+
+  private static Set<String> phases(StoreView view, Space space) {
+    return space.kind().equals(SyncSpaces.SYNC_POINTS)
+        ? view.list(PhaseMarks.of(space)).stream().map(JournalName::id).collect(Collectors.toSet())
+        : Set.of();
   }
 }

@@ -17,6 +17,7 @@ public final class CauseListeners {
 
   private final CopyOnWriteArrayList<ToldCauses> listeners = new CopyOnWriteArrayList<>();
   private final Set<Scope> resumed = ConcurrentHashMap.newKeySet();
+  private final List<JournalName> muted = new CopyOnWriteArrayList<>();
   private volatile @Nullable Supplier<String> storeDescription;
 
   /** Adds the listeners that are not here yet. */
@@ -43,6 +44,16 @@ public final class CauseListeners {
 
   boolean expectsReplays(Scope scope) {
     return resumed.contains(scope);
+  }
+
+  /** Keeps the causes at a sync point out of the log, until the returned action is run. */
+  public Runnable mute(JournalName point) {
+    muted.add(point);
+    return () -> muted.remove(point);
+  }
+
+  boolean isMuted(JournalName point) {
+    return muted.contains(point);
   }
 
   public void describeStoreAs(Supplier<String> description) {

@@ -203,6 +203,9 @@ public final class WaitCauses {
   }
 
   private void log(Cause cause) {
+    if (listeners.isMuted(point)) {
+      return;
+    }
     LOG.warn(
         "This process is still waiting at {}: {}",
         SyncSpaces.scopeOf(point.space()).inLog(point.id()),
@@ -378,7 +381,7 @@ public final class WaitCauses {
     }
     boolean replay = cause.kind() == CauseKind.RUN_USED_AGAIN;
     boolean known = replayLogged || listeners.expectsReplays(SyncSpaces.scopeOf(point.space()));
-    if (call != null && cause.urgent() && !(replay && known)) {
+    if (call != null && cause.urgent() && !(replay && known) && !listeners.isMuted(point)) {
       replayLogged |= replay;
       LOG.warn(
           "{} wait at {} ended with {}: {}",
@@ -414,6 +417,7 @@ public final class WaitCauses {
         && result.late()
         && scope.run().isPresent()
         && result.arrived().contains(call.agent())
+        && !call.lookback().namesLatest(state)
         && !collects(call.agent(), ended, now)) {
       return Optional.of(
               RootCause.of(new RunReused(point.id(), Optional.of(end.due())), Set.of(call.agent())))

@@ -1,0 +1,55 @@
+package io.agentsync.internal.follow;
+
+import io.agentsync.internal.view.StoreView;
+import io.agentsync.journal.Journal;
+import io.agentsync.journal.JournalName;
+import io.agentsync.journal.JournalStore;
+import io.agentsync.journal.Space;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The journals that mark sync points as the phases of a team (SP-23). Only their existence counts.
+ */
+public final class PhaseMarks {
+
+  private static final String KIND = "phases";
+  private static final String OF_JOBS = "jobphases";
+  private static final byte[] RECORD = "{\"kind\":\"phase\"}".getBytes(StandardCharsets.UTF_8);
+
+  private PhaseMarks() {}
+
+  /** Returns the space of the marks for a space of sync points. */
+  public static Space of(Space syncPoints) {
+    return new Space(syncPoints.inJob() ? OF_JOBS : KIND, syncPoints.run());
+  }
+
+  static boolean uses(Space space) {
+    return space.kind().equals(space.inJob() ? OF_JOBS : KIND);
+  }
+
+  static boolean isRecord(byte[] line) {
+    return Arrays.equals(line, RECORD);
+  }
+
+  /** Returns whether the agents at a sync point use {@code Phases}, and so rejoin by themselves. */
+  public static boolean contains(StoreView store, JournalName point) {
+    Optional<Journal> mark = store.open(of(point.space()).journal(point.id()));
+    mark.ifPresent(Journal::close);
+    return mark.isPresent();
+  }
+
+  /** Marks the sync points that have no mark yet, durably. */
+  public static void add(JournalStore store, List<JournalName> points) {
+    for (JournalName point : points) {
+      try (Journal mark = store.create(of(point.space()).journal(point.id()))) {
+        if (ActivityJournals.readOn(mark).isEmpty()) {
+          mark.append(List.of(RECORD));
+          JobJournals.makeDurable(store, mark);
+        }
+      }
+    }
+  }
+}
