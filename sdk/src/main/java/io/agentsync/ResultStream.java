@@ -50,12 +50,14 @@ final class ResultStream {
     }
   }
 
-  /** Passes the results that have come together with the end. */
+  /** Passes the results that have come together with the end, in the order of their workers. */
   void finish(Gathered<?> outcome) {
     if (outcome.result().outcome().ofGeneration()) {
       Map<String, Object> stored = Payloads.exact(outcome.result().payloads());
-      for (String worker : outcome.status().succeeded()) {
-        pass(new Success(worker, Optional.ofNullable((StoredPayload) stored.get(worker))));
+      for (String worker : outcome.workers()) {
+        if (outcome.status().succeeded().contains(worker)) {
+          pass(new Success(worker, Optional.ofNullable((StoredPayload) stored.get(worker))));
+        }
       }
     }
   }

@@ -7,6 +7,7 @@ import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.Gathered;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.StoryLine;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -143,6 +144,16 @@ class CurrentInputsTest extends SyncJobTestBase {
                 .await()
                 .list())
         .containsExactly("A", "B");
+  }
+
+  @Test
+  void aReplayPassesItsResultsToTheCallbackInTheOrderOfTheInputs() throws Exception {
+    List<Integer> positions = new ArrayList<>();
+    run("z=A y=B x=C");
+
+    job.resume(lead -> batch("z=A y=B x=C").onResultAt((at, result) -> positions.add(at)).await());
+
+    assertThat(positions).containsExactly(0, 1, 2);
   }
 
   @Test
