@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.CleanupOptions;
+import io.agentsync.model.Durability;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.SyncFailedException;
@@ -16,6 +17,7 @@ import io.agentsync.model.SyncStatus;
 import io.agentsync.model.text.Scope;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,6 +31,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -287,6 +290,23 @@ class PhasesTest {
 
     assertThat(openIn(scope).listActiveSyncPoints()).isEmpty();
     assertThat(join(openIn(scope), "ann")).hasToString("b in round 2");
+  }
+
+  @Test
+  @Tag("ci")
+  void aRestartReadsAtMostAboutOneMibOfEachPhase_andKeepsTheRoundAcrossRotations()
+      throws Exception {
+    AgentSynchronizer sync = open(AgentSynchronizer.builder().durability(Durability.PROCESS));
+    Agent ann = sync.agent("ann").with("ann").join();
+    Phases phases = ann.joinPhases("a");
+    while (!Files.exists(store.resolve("history/syncpoints/a/2.jsonl"))) {
+      phases.advance();
+    }
+    ann.close();
+
+    assertThat(Files.size(store.resolve("history/syncpoints/a/1.jsonl"))).isLessThan(1_100_000);
+    assertThat(open().agent("ann").with("ann").join().joinPhases("a").round())
+        .isEqualTo(phases.round());
   }
 
   @Test

@@ -299,8 +299,7 @@ public final class StoreSession {
    * thread can share an append with other agents ({@code GroupCommit}) and receive notifications
    * itself ({@link Notifications}). An interrupt withdraws the arrival.
    *
-   * @param lookback which generation the call is for, if the options and the agent's past do not
-   *     say
+   * @param phase the round of a call that {@code Phases} makes (SP-23)
    * @param begun receives the future before the thread blocks, so that others can cancel it
    * @return the result; with the interrupt flag set if the end was faster than the interrupt
    * @throws InterruptedException if the arrival was withdrawn
@@ -312,13 +311,16 @@ public final class StoreSession {
       String agent,
       Optional<Spec> expected,
       SyncOptions options,
-      Optional<Lookback> lookback,
+      Optional<Lookback> phase,
       Consumer<CompletableFuture<SyncResult>> begun)
       throws InterruptedException {
     SyncPointWorker worker = enter(point);
     try {
+      if (phase.isPresent()) {
+        worker.usedAsPhase();
+      }
       SyncFuture future =
-          newFuture(worker, owner, agent, expected, options, lookback, Thread.currentThread());
+          newFuture(worker, owner, agent, expected, options, phase, Thread.currentThread());
       future.arrive();
       begun.accept(future);
       return future.await();
@@ -350,7 +352,7 @@ public final class StoreSession {
       String agent,
       Optional<Spec> expected,
       SyncOptions options,
-      Optional<Lookback> lookback,
+      Optional<Lookback> phase,
       @Nullable Thread caller) {
     delivered.continueIn(id());
     DeliveredOutcomes.Told told = delivered.of(worker.point(), agent);
@@ -359,7 +361,7 @@ public final class StoreSession {
             worker.point(),
             agent,
             Optional.of(id()),
-            lookback.orElseGet(() -> told.lookback(options)),
+            phase.orElseGet(() -> told.lookback(options)),
             expected,
             options);
     return new SyncFuture(calls, worker, owner, request, told, options, caller);

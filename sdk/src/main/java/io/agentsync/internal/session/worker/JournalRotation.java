@@ -42,21 +42,29 @@ final class JournalRotation {
   private final JournalFollower<SyncRecord, SyncPoint> journal;
   private final TimeSource time;
   private final OperationIds ids;
-  private final long longest;
+  private final long usualLength;
   private final long full;
+  private volatile long longest;
+
+  /** The length at which a postponed rotation is tried again. */
   private long rotateAtBytes;
 
   JournalRotation(SessionContext context, JournalFollower<SyncRecord, SyncPoint> journal) {
     this.journal = journal;
     this.time = context.time();
     this.ids = context.ids();
-    this.longest = context.limits().longestJournal();
+    this.usualLength = context.limits().longestJournal();
+    this.longest = usualLength;
     this.full = context.limits().fullJournal();
-    this.rotateAtBytes = longest;
+  }
+
+  /** Keeps the journal of a phase short, because an agent that restarts reads several of them. */
+  void shorten() {
+    longest = usualLength / 4;
   }
 
   boolean isDue() {
-    return journal.bytes() >= rotateAtBytes;
+    return journal.bytes() >= Math.max(longest, rotateAtBytes);
   }
 
   /**
@@ -77,7 +85,7 @@ final class JournalRotation {
 
   /** Starts over with a new journal. */
   void reset() {
-    rotateAtBytes = longest;
+    rotateAtBytes = 0;
   }
 
   /**

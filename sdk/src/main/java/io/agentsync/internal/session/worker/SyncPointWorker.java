@@ -263,6 +263,11 @@ public final class SyncPointWorker {
     }
   }
 
+  /** Notes that this sync point is a phase of a team (SP-23). */
+  public void usedAsPhase() {
+    rotation.shorten();
+  }
+
   private Optional<Generation> readNewest() {
     return new SyncPointReader(store).read(point).flatMap(reading -> reading.state().newest());
   }
