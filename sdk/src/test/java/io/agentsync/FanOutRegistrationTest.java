@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.internal.follow.AgentJournals;
+import io.agentsync.internal.naming.WorkerNames;
 import io.agentsync.journal.Engines;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.AgentConflictException;
@@ -68,6 +69,14 @@ class FanOutRegistrationTest {
   @Test
   void anInterruptedJobIsAbandoned() {
     interruptFirstRun();
+
+    assertThat(observer.job("j").status().orElseThrow().outcome())
+        .isEqualTo(JobStatus.Outcome.ABANDONED);
+  }
+
+  @Test
+  void job09_aBatchThatIsStoppedBeforeItsGatherIsAbandoned() {
+    job.agent(WorkerNames.ofBatch("g")).join().close();
 
     assertThat(observer.job("j").status().orElseThrow().outcome())
         .isEqualTo(JobStatus.Outcome.ABANDONED);

@@ -10,6 +10,7 @@ import io.agentsync.model.report.JobOutcome;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.report.WaitStatus.Standing;
 import io.agentsync.model.text.ExitCodes;
+import io.agentsync.model.text.Programs;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -129,9 +130,19 @@ public final class JobJudge {
     if (anyWorking || anyWait(it -> it.countsAs(SyncState.READY))) {
       return JobOutcome.RUNNING;
     }
+    if (program.isEmpty() && job.agents().stream().anyMatch(this::wasStoppedBeforeItsGather)) {
+      return JobOutcome.ABANDONED;
+    }
     return waits(it -> it.isHandled() || (it.status().partial() && !it.isUnused())).isEmpty()
         ? JobOutcome.GOOD
         : JobOutcome.PARTIAL;
+  }
+
+  /** A large batch takes seconds to read its inputs, and until then has no gather to abandon. */
+  private boolean wasStoppedBeforeItsGather(JobAgent agent) {
+    return agent.name().startsWith(Programs.BATCH)
+        && agent.latest().endingOfProgram(agent.info()) instanceof Ending.Stopped
+        && waits(it -> agent.name().equals(Programs.BATCH + it.id())).isEmpty();
   }
 
   /** Returns whether anything has gone wrong after the last {@code redo}. */
