@@ -99,6 +99,10 @@ record PhaseWaits(
           Runnable earlier = unmute;
           unmute = session().causeListeners().mute(point(phase));
           earlier.run();
+          if (result.outcome() == SyncOutcome.TIMED_OUT) {
+            // Members that pause for longer than they wait could miss each other forever.
+            retries.resetInterval();
+          }
           retries.after(
               result.cause().map(it -> it.summary().get(0)).orElse(result.outcome().name()));
         } catch (StoreException e) {
@@ -203,6 +207,10 @@ record PhaseWaits(
 
     Retries(String place) {
       this.place = place;
+    }
+
+    void resetInterval() {
+      interval = SHORTEST_PAUSE.toNanos();
     }
 
     void after(StoreException failure) throws InterruptedException {

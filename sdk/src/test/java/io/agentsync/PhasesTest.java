@@ -177,6 +177,17 @@ class PhasesTest {
     assertThat(wait.get().outcome()).isEqualTo(SyncOutcome.COMPLETED);
   }
 
+  /** With pauses that grow to 5 seconds, ann would be away when bob comes, and he when she does. */
+  @Test
+  void sp23_thePauseAfterATimeoutDoesNotGrow() throws Exception {
+    AgentSynchronizer sync = open(AgentSynchronizer.builder().timeout(Duration.ofMillis(1)));
+    Future<SyncResult> wait = threads.submit(join(sync, "ann")::advance);
+
+    await(sync, "a", it -> it.generation() > 20);
+
+    assertThat(wait).isNotDone();
+  }
+
   @Test
   void advanceKeepsWaitingThroughAFailingStore() throws Exception {
     AtomicInteger failures = new AtomicInteger();
