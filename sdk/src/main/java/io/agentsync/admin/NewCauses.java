@@ -63,6 +63,7 @@ public final class NewCauses {
         cause.syncIds().stream().map(where::concat).collect(Collectors.toSet()),
         Severity.ERROR,
         Set.of(),
+        Set.of(),
         cause.over() ? cause.since() : Optional.empty(),
         cause.message());
   }

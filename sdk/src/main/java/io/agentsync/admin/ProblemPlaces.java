@@ -1,6 +1,7 @@
 package io.agentsync.admin;
 
 import io.agentsync.admin.KnownProblems.Current;
+import io.agentsync.model.CauseKind;
 import io.agentsync.model.Severity;
 import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.HealthProblem.Kind;
@@ -16,6 +17,15 @@ public final class ProblemPlaces {
   /** Separates the place of a sync point from its topic; no name contains it. */
   public static final String TOPIC = ": ";
 
+  /** An agent that is merely late goes through these kinds as time passes. They are one reason. */
+  private static final Set<CauseKind> LATE =
+      Set.of(
+          CauseKind.BUSY,
+          CauseKind.DEADLINE_NEAR,
+          CauseKind.DEADLINE_PASSED,
+          CauseKind.TIMEOUT_TOO_SHORT,
+          CauseKind.FAILS_REPEATEDLY);
+
   private ProblemPlaces() {}
 
   public static Current current(HealthProblem problem) {
@@ -27,13 +37,24 @@ public final class ProblemPlaces {
         problem.ids().stream().map(key).collect(Collectors.toSet()),
         problem.severity(),
         problem.agents(),
+        reasons(problem),
         problem.failedAt(),
         problem.message());
   }
 
+  /** Pairs the reason with each agent, so that one agent's death does not hide another's. */
+  private static Set<String> reasons(HealthProblem problem) {
+    boolean late = problem.cause().filter(it -> LATE.contains(it.kind())).isPresent();
+    String reason = late ? "LATE" : problem.reason().strip();
+    return problem.agents().isEmpty()
+        ? Set.of(reason)
+        : problem.agents().stream().map(it -> it + TOPIC + reason).collect(Collectors.toSet());
+  }
+
   /** Returns the problem of a store, or a part of it, that cannot be read. */
   public static Current unreadable(String place, String reason) {
-    return new Current(place, Set.of(place), Severity.ERROR, Set.of(), Optional.empty(), reason);
+    return new Current(
+        place, Set.of(place), Severity.ERROR, Set.of(), Set.of(), Optional.empty(), reason);
   }
 
   /** Returns the key of a sync point or agent. */

@@ -26,12 +26,18 @@ class KnownProblemsTest {
 
   private static Current waiting(Severity severity, Set<String> agents, String... places) {
     return new Current(
-        places[0], Set.of(places), severity, agents, Optional.empty(), "2 agents wait");
+        places[0], Set.of(places), severity, agents, Set.of(), Optional.empty(), "2 agents wait");
   }
 
   private Current failed(String... places) {
     return new Current(
-        places[0], Set.of(places), Severity.ERROR, Set.of("b"), Optional.of(now), "timed out");
+        places[0],
+        Set.of(places),
+        Severity.ERROR,
+        Set.of("b"),
+        Set.of(),
+        Optional.of(now),
+        "timed out");
   }
 
   /** Looks every ten minutes, and returns at which looks a problem began or ended. */
@@ -93,6 +99,25 @@ class KnownProblemsTest {
     assertThat(known.add(waiting(Severity.ERROR, Set.of("b", "c"), "p"), now)).isTrue();
     assertThat(known.add(waiting(Severity.ERROR, Set.of("c"), "p"), now)).isFalse();
     assertThat(known.add(waiting(Severity.ERROR, Set.of("d"), "p"), now)).isTrue();
+  }
+
+  private boolean isNew(String... reasons) {
+    return known.add(
+        new Current(
+            "p", Set.of("p"), Severity.ERROR, Set.of("b"), Set.of(reasons), Optional.empty(), ""),
+        now);
+  }
+
+  @Test
+  void eachReasonIsNewOnce() {
+    assertThat(List.of(isNew("deadlock"), isNew("died"), isNew("deadlock"), isNew("died")))
+        .containsExactly(true, true, false, false);
+  }
+
+  @Test
+  void aProblemThatWasSavedWithoutReasonsTakesOnThoseOfTheNextCheck() {
+    assertThat(List.of(isNew(), isNew("deadlock"), isNew("died")))
+        .containsExactly(true, false, true);
   }
 
   @Test

@@ -307,7 +307,14 @@ final class ChangesCheck {
         (place, it) ->
             unnamed.contains(place) && !named.contains(place)
                 ? new Known(
-                    it.severity(), it.agents(), it.told(), it.seen(), it.ended(), it.relapsed(), "")
+                    it.severity(),
+                    it.agents(),
+                    it.reasons(),
+                    it.told(),
+                    it.seen(),
+                    it.ended(),
+                    it.relapsed(),
+                    "")
                 : it);
     return places;
   }

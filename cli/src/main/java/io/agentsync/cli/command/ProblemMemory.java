@@ -8,6 +8,7 @@ import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.OutputFile;
 import io.agentsync.cli.text.JsonText;
 import io.agentsync.internal.machine.PathSyntax;
+import io.agentsync.model.Severity;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
@@ -18,9 +19,12 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 
 /**
@@ -29,7 +33,7 @@ import java.util.UUID;
  */
 final class ProblemMemory implements AutoCloseable {
 
-  /** Increment this whenever {@link Known} changes. A file with another version is ignored. */
+  /** Increment this if a field of {@link Known} changes. A file with another version is ignored. */
   private static final int VERSION = 1;
 
   private static final Duration LOCK_TIMEOUT = Duration.ofMinutes(1);
@@ -37,8 +41,27 @@ final class ProblemMemory implements AutoCloseable {
   /** The content of the file. */
   record Saved(int version, Map<String, Known> problems, ReportedReasons.State reasons) {}
 
-  /** The part of the file that every version writes. */
+  /** The part of the file that is always written. */
   record Places(int version, Map<String, Known> problems) {}
+
+  /** A problem as the versions without {@link Known#reasons} have saved it. */
+  record OldProblem(
+      Severity severity,
+      Set<String> agents,
+      Instant told,
+      Instant seen,
+      boolean ended,
+      boolean relapsed,
+      String message) {
+
+    Known upgraded() {
+      return new Known(severity, agents, Set.of(), told, seen, ended, relapsed, message);
+    }
+  }
+
+  record OldPlaces(int version, Map<String, OldProblem> problems) {}
+
+  record Reasons(ReportedReasons.State reasons) {}
 
   private final Path file;
   private final FileChannel lock;
@@ -131,18 +154,31 @@ final class ProblemMemory implements AutoCloseable {
   /** Returns the saved problems, or none if the file is damaged, so that all are reported again. */
   Map<String, Known> read() {
     try {
-      Places saved = JsonText.read(Files.readString(file), Places.class);
+      Places saved = places(Files.readString(file));
       return saved.version() == VERSION ? saved.problems() : Map.of();
     } catch (IOException | IllegalArgumentException e) {
       return Map.of();
     }
   }
 
+  private static Places places(String text) {
+    try {
+      return JsonText.read(text, Places.class);
+    } catch (IllegalArgumentException withoutReasons) {
+      OldPlaces old = JsonText.read(text, OldPlaces.class);
+      Map<String, Known> problems = new HashMap<>();
+      old.problems().forEach((place, problem) -> problems.put(place, problem.upgraded()));
+      return new Places(old.version(), problems);
+    }
+  }
+
   /** Returns the saved reasons, unless the file is damaged or was written by an older version. */
   Optional<ReportedReasons.State> readReasons() {
     try {
-      Saved saved = JsonText.read(Files.readString(file), Saved.class);
-      return saved.version() == VERSION ? Optional.of(saved.reasons()) : Optional.empty();
+      String text = Files.readString(file);
+      return places(text).version() == VERSION
+          ? Optional.of(JsonText.read(text, Reasons.class).reasons())
+          : Optional.empty();
     } catch (IOException | IllegalArgumentException e) {
       return Optional.empty();
     }
