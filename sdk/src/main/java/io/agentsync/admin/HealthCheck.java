@@ -88,11 +88,20 @@ public record HealthCheck(Optional<Duration> warnAfter, Optional<Duration> failA
 
   /** Returns the agents that fail their job or run, unless an urgent cause already names them. */
   public static List<AgentTrouble> failedAgents(Diagnoses found) {
+    return withoutCause(found, Concern.FAILS_ITS_JOB);
+  }
+
+  /** Returns the other agents that need attention, unless an urgent cause already names them. */
+  public static List<AgentTrouble> unhealthyAgents(Diagnoses found) {
+    return withoutCause(found, Concern.UNHEALTHY);
+  }
+
+  private static List<AgentTrouble> withoutCause(Diagnoses found, Concern concern) {
     return unexplained(
             found.agents(),
             new LeftBehind(found.agents())
                 .others(found.explanations()).stream().filter(it -> it.cause().urgent()).toList())
-        .filter(it -> it.concern() == Concern.FAILS_ITS_JOB)
+        .filter(it -> it.concern() == concern)
         .toList();
   }
 

@@ -75,8 +75,7 @@ class GatherCausesTest {
     assertThat(found.status().arrived()).containsExactly("w1");
     assertThat(found.causes().get(0).blocked()).containsExactly("lead");
     assertThat(found.causes().get(0).waits()).containsExactly("lead is waiting at g for w2");
-    assertThat(found.issues())
-        .contains("w2 has not delivered yet; w2 is missing: 1 of 2 workers has delivered");
+    assertThat(found.issues()).contains("w2 has not delivered yet; 1 of 2 workers has delivered");
     assertThat(sync.admin().waitingAgents()).containsOnlyKeys("lead");
   }
 

@@ -160,6 +160,7 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
             now,
             brief ? ownProblems(found) : found.explanations(),
             HealthCheck.failedAgents(found),
+            HealthCheck.unhealthyAgents(found),
             call.forPeople() ? quietPrograms(reports, found) : QuietPrograms.NONE,
             all ? Integer.MAX_VALUE : 1,
             inOrder,

@@ -247,6 +247,7 @@ final class AgentTools {
             now(),
             CheckIns.optional(found.explanations()),
             HealthCheck.failedAgents(found),
+            HealthCheck.unhealthyAgents(found),
             QuietPrograms.NONE,
             MOST_CAUSES,
             stuck,

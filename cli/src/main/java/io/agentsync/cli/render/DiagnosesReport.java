@@ -26,6 +26,8 @@ import java.util.stream.Stream;
  *
  * @param causes why agents are waiting, or why their waits failed, the worst first
  * @param failedAgents the agents that have failed their job or run, and that no cause names
+ * @param unhealthyAgents the other agents that have died, failed or stopped responding, and that no
+ *     cause names; they hold up no wait, so they do not count for {@link #healthy}
  * @param most how many causes the text shows in full
  * @param problems what kept further sync points from being diagnosed
  * @param verbose whether to show whole stacks
@@ -35,6 +37,7 @@ public record DiagnosesReport(
     Instant now,
     List<Explanation> causes,
     List<AgentTrouble> failedAgents,
+    List<AgentTrouble> unhealthyAgents,
     QuietPrograms quiet,
     int most,
     List<WaitDiagnosis> diagnoses,
@@ -59,7 +62,10 @@ public record DiagnosesReport(
 
   @Override
   public List<String> table(TextStyle ofTerminal) {
-    if (diagnoses.isEmpty() && failedAgents.isEmpty() && quiet.isEmpty()) {
+    if (diagnoses.isEmpty()
+        && failedAgents.isEmpty()
+        && unhealthyAgents.isEmpty()
+        && quiet.isEmpty()) {
       return List.of();
     }
     List<WaitStatus> points = diagnoses.stream().map(WaitDiagnosis::point).toList();
@@ -88,6 +94,12 @@ public record DiagnosesReport(
       lines.add("");
     }
     lines.addAll(agents().table(Math.max(most, BusyStore.EXAMPLES), now, style));
+    // An agent's error often follows from a cause that is shown above, but its death does not.
+    boolean healthy = healthy();
+    UnhealthyAgentLines unhealthy =
+        new UnhealthyAgentLines(
+            store, unhealthyAgents.stream().filter(it -> healthy || it.died()).toList());
+    lines.addAll(unhealthy.table(Math.max(most, BusyStore.EXAMPLES), now, style));
     for (WaitDiagnosis diagnosis : diagnoses) {
       if (!Verdict.of(List.of(), List.of(diagnosis)).healthy()) {
         lines.add(style.paint(Tone.STRONG, scopes.label(diagnosis.point().name())));
@@ -105,7 +117,10 @@ public record DiagnosesReport(
       lines.add("");
     }
     lines.addAll(
-        style.wrap(style.paint(verdict().tone(), verdict().sentence() + alreadyOver(manyRuns))));
+        style.wrap(
+            healthy && !unhealthyAgents.isEmpty()
+                ? style.paint(Tone.BAD, unhealthy.verdict())
+                : style.paint(verdict().tone(), verdict().sentence() + alreadyOver(manyRuns))));
     return lines;
   }
 

@@ -92,6 +92,7 @@ class ScreensTest {
             ScreenStore.NOW,
             diagnosis.explanations(),
             List.of(),
+            List.of(),
             QuietPrograms.NONE,
             1,
             diagnosis.points(),

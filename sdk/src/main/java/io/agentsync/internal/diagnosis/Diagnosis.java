@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -45,6 +46,8 @@ public final class Diagnosis {
 
   /** The remarks that add nothing once the sync point has a cause. */
   private static final Set<String> COVERED_BY_ANY_CAUSE = Set.of("ended-badly", "damaged-records");
+
+  private static final String MISSING = "missing-agents";
 
   private Diagnosis() {}
 
@@ -210,10 +213,7 @@ public final class Diagnosis {
     return traits
         .code()
         .filter(code -> !code.equals("never-registered") || facts.registryIsComplete())
-        .orElse(
-            facts.overdue()
-                ? "overdue"
-                : facts.nearDeadline() ? "deadline-near" : "missing-agents");
+        .orElse(facts.overdue() ? "overdue" : facts.nearDeadline() ? "deadline-near" : MISSING);
   }
 
   /** Describes the progress of an open generation, with the remedy for its first cause. */
@@ -229,12 +229,7 @@ public final class Diagnosis {
             ? GatherRemarks.waited(status)
             : status.arrived().isEmpty()
                 ? "no agent has arrived in generation %d".formatted(status.generation())
-                : "%s %s been waiting for %s in generation %d"
-                    .formatted(
-                        some(status.arrived()),
-                        status.arrived().size() == 1 ? "has" : "have",
-                        time(status.waited()),
-                        status.generation());
+                : waited(facts);
     String left = time(facts.untilDeadline().orElse(Duration.ZERO));
     boolean unlikely =
         first.urgent()
@@ -263,6 +258,7 @@ public final class Diagnosis {
     if (!first.circular()
         && first.syncIds().size() > 1
         && !first.agents().isEmpty()
+        && !first.blocked().isEmpty()
         && first.kind() != CauseKind.DIED_WAITING
         && !code(first, facts).equals("can-never-complete")) {
       String blocks =
@@ -276,17 +272,53 @@ public final class Diagnosis {
               remedy,
               first.agents()));
     }
-    String missing =
+    String count =
         facts.gather().isPresent()
-            ? GatherRemarks.missing(facts)
-            : "%s missing: %d of %s %s arrived"
+            ? GatherRemarks.delivered(facts)
+            : "%d of %s %s arrived"
                 .formatted(
-                    list(status.missing(), "is", "are"),
                     status.arrived().size(),
                     Phrases.count(status.required().size(), "agent"),
                     status.arrived().size() == 1 || status.required().size() == 1 ? "has" : "have");
-    state.add(new Finding("missing-agents", severity, missing, waited, remedy, status.missing()));
+    String who =
+        facts.gather().isPresent()
+            ? GatherRemarks.missing(facts)
+            : list(status.missing(), "is", "are") + " missing";
+    // The causes with the same code come first in the message, and may have named them all.
+    List<Cause> same =
+        Explanation.causes(causes).stream().filter(it -> code(it, facts).equals(MISSING)).toList();
+    Set<String> named = new HashSet<>();
+    same.forEach(it -> named.addAll(it.agents()));
+    boolean said =
+        !same.isEmpty()
+            && named.containsAll(status.missing())
+            && (facts.unnamed() == 0 || same.stream().anyMatch(it -> it.agents().isEmpty()));
+    state.add(
+        new Finding(
+            MISSING,
+            severity,
+            said ? count : who + ": " + count,
+            waited,
+            remedy,
+            status.missing()));
     return state;
+  }
+
+  /** Says who is waiting at a barrier where agents have arrived. */
+  private static String waited(Facts facts) {
+    SyncStatus status = facts.status();
+    if (facts.deserted()) {
+      return "%s died after arriving in generation %d"
+          .formatted(some(status.arrived()), status.generation());
+    }
+    Set<String> alive = new TreeSet<>(status.arrived());
+    alive.removeAll(facts.diedWaiting());
+    return "%s %s been waiting for %s in generation %d"
+        .formatted(
+            some(alive),
+            alive.size() == 1 ? "has" : "have",
+            time(status.waited()),
+            status.generation());
   }
 
   /** Damage, and the failed workers of an open gather, have findings of their own. */

@@ -63,17 +63,20 @@ record GatherRemarks(Facts facts, GatherSnapshot snapshot, GatherStatus gather, 
   /** Returns which workers are missing, and how many. */
   static String missing(Facts facts) {
     Set<String> named = facts.status().missing();
-    int size = facts.gather().flatMap(Gather::plan).map(GatherPlan::size).orElse(0);
-    int delivered = facts.shown().arrived().size();
-    return "%s %s missing: %d of %s %s delivered"
+    return "%s %s missing"
         .formatted(
             named.isEmpty()
                 ? Phrases.count(facts.unnamed(), "worker")
                 : Phrases.some(named, facts.unnamed()),
-            named.size() + facts.unnamed() == 1 ? "is" : "are",
-            delivered,
-            Phrases.count(size, "worker"),
-            delivered == 1 || size == 1 ? "has" : "have");
+            named.size() + facts.unnamed() == 1 ? "is" : "are");
+  }
+
+  static String delivered(Facts facts) {
+    int size = facts.gather().flatMap(Gather::plan).map(GatherPlan::size).orElse(0);
+    int delivered = facts.shown().arrived().size();
+    return "%d of %s %s delivered"
+        .formatted(
+            delivered, Phrases.count(size, "worker"), delivered == 1 || size == 1 ? "has" : "have");
   }
 
   private Optional<Finding> failed() {

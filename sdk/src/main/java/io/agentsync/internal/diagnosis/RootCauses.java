@@ -6,8 +6,15 @@ import io.agentsync.internal.deadlock.WaitingAgents;
 import io.agentsync.internal.diagnosis.facts.Facts;
 import io.agentsync.internal.diagnosis.facts.Spellings;
 import io.agentsync.internal.diagnosis.reason.Activity.Outlook;
+import io.agentsync.internal.diagnosis.reason.AfterRestart;
+import io.agentsync.internal.diagnosis.reason.EndedAgent;
+import io.agentsync.internal.diagnosis.reason.Reason;
 import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.Busy;
+import io.agentsync.internal.diagnosis.reason.RunningAgent.CatchingUp;
+import io.agentsync.internal.diagnosis.reason.RunningAgent.FailsRepeatedly;
+import io.agentsync.internal.diagnosis.reason.RunningAgent.NoHeartbeat;
+import io.agentsync.internal.diagnosis.reason.RunningAgent.Stuck;
 import io.agentsync.internal.diagnosis.reason.Timing;
 import io.agentsync.internal.diagnosis.reason.Traits.Trait;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.AwaitingThread;
@@ -16,6 +23,7 @@ import io.agentsync.internal.diagnosis.reason.WaitProblem.Deadlock;
 import io.agentsync.internal.diagnosis.rules.Absence;
 import io.agentsync.internal.diagnosis.rules.AbsentAgents;
 import io.agentsync.internal.diagnosis.rules.GatherRules;
+import io.agentsync.internal.diagnosis.rules.LoopRules;
 import io.agentsync.internal.diagnosis.rules.ProgressRules;
 import io.agentsync.internal.diagnosis.rules.Sightings;
 import io.agentsync.internal.diagnosis.rules.UnknownAgentRules;
@@ -71,6 +79,7 @@ public final class RootCauses {
 
   private final Map<String, Facts> points = new TreeMap<>();
   private final AbsentAgents absent;
+  private final LoopRules loops;
   private final Map<Boolean, List<Root>> knownRoots = new TreeMap<>();
 
   /** A cause, and the waits that it holds up. */
@@ -85,6 +94,7 @@ public final class RootCauses {
   public RootCauses(Collection<Facts> syncPoints, Sightings sightings, Instant horizon) {
     syncPoints.forEach(facts -> points.put(facts.status().syncId(), facts));
     this.absent = new AbsentAgents(points, sightings, horizon);
+    this.loops = new LoopRules(sightings, horizon);
   }
 
   /** Returns all causes, in any order. */
@@ -100,7 +110,7 @@ public final class RootCauses {
                 ? it
                 : byDeadlines(it));
     OtherRoots others = new OtherRoots(points);
-    roots.addAll(others.deaths(roots));
+    roots.addAll(others.deaths(roots).stream().map(this::withRestart).toList());
     roots.addAll(others.damage());
     return roots.stream().map(this::cause).toList();
   }
@@ -123,6 +133,9 @@ public final class RootCauses {
   /** Lets the deadline name the cause, if nothing else is wrong. */
   private static RootCause at(Timing timing, Root root) {
     RootCause cause = root.cause();
+    if (cause.reason() instanceof CatchingUp it) {
+      return cause.because(new CatchingUp(timing, it.rounds(), it.work()));
+    }
     if (!isVague(root)) {
       return cause;
     }
@@ -397,6 +410,7 @@ public final class RootCauses {
     }
     return together.values().stream()
         .map(this::merged)
+        .map(this::withRestart)
         .sorted(Comparator.comparing(RootCauses::outlook).reversed())
         .toList();
   }
@@ -419,6 +433,27 @@ public final class RootCauses {
     return new Root(all, first.cause().about(agents, waits), first.severity());
   }
 
+  /** Notes what a restart would do, if the advice may be to restart the agents. */
+  private Root withRestart(Root root) {
+    RootCause cause = root.cause();
+    Reason reason = cause.reason();
+    if (!(reason instanceof EndedAgent
+        || reason instanceof Stuck
+        || reason instanceof NoHeartbeat
+        || reason instanceof FailsRepeatedly)) {
+      return root;
+    }
+    return cause.agents().stream()
+        .limit(1)
+        .flatMap(
+            agent ->
+                root.where().syncIds().stream().map(id -> loops.afterRestart(agent, point(id))))
+        .filter(it -> it != AfterRestart.UNKNOWN)
+        .findFirst()
+        .map(it -> new Root(root.where(), cause.with(it), root.severity()))
+        .orElse(root);
+  }
+
   private Root circle(WaitRoot blocker) {
     Spellings spellings = new Spellings(blocker.syncIds());
     for (String one : blocker.syncIds()) {
@@ -429,9 +464,13 @@ public final class RootCauses {
         return new Root(blocker, cause.about(blocker.agents(), waits(blocker)), Severity.ERROR);
       }
     }
+    Reason reason =
+        loops
+            .outOfStep(blocker.agents(), blocker.syncIds().stream().map(this::point).toList())
+            .orElseGet(Deadlock::new);
     return new Root(
         blocker,
-        RootCause.of(new Deadlock(), blocker.agents()).about(blocker.agents(), waits(blocker)),
+        RootCause.of(reason, blocker.agents()).about(blocker.agents(), waits(blocker)),
         blocker.kind() == WaitRoot.Kind.DEADLOCK ? Severity.ERROR : Severity.WARNING);
   }
 
@@ -473,14 +512,17 @@ public final class RootCauses {
     Facts first = point(where.syncId());
     CauseText text =
         new CauseText(
-            root.cause(),
+            root.cause()
+                .about(
+                    root.cause().agents(),
+                    root.cause().waits().stream().map(this::withoutTheDead).toList()),
             root.severity(),
             first.scope(),
             first.now(),
             CauseText.Occasion.OPEN_WAIT,
             Optional.empty(),
             first.nextRun(),
-            first.renewed());
+            first.renewed() || first.deserted());
     List<String> waits = new ArrayList<>(text.waits(this::isOver));
     if (waits.size() == MOST_WAITS && where.syncIds().size() > MOST_WAITS) {
       waits.add(
@@ -513,13 +555,20 @@ public final class RootCauses {
     return root.cause().is(Trait.SECONDARY) && !cause.urgent() ? found.asSecondary() : found;
   }
 
-  /** Leaves out dead leads. At a barrier, the arrival of a dead agent still counts. */
+  /** Leaves out the agents that have died while they were waiting, unless all of them have. */
+  private Wait withoutTheDead(Wait wait) {
+    if (isOver(wait)) {
+      return wait;
+    }
+    Set<String> alive = new TreeSet<>(wait.arrived());
+    alive.removeAll(point(wait.syncId()).diedWaiting());
+    return new Wait(wait.syncId(), alive, wait.missing());
+  }
+
+  /** Leaves out the dead, who are not waiting, although their arrivals at a barrier still count. */
   private Set<String> blockedBy(WaitRoot where) {
     Set<String> blocked = new TreeSet<>(where.blocked());
-    where.syncIds().stream()
-        .map(this::point)
-        .filter(it -> it.gather().isPresent())
-        .forEach(it -> blocked.removeAll(it.diedWaiting()));
+    where.syncIds().stream().map(this::point).forEach(it -> blocked.removeAll(it.diedWaiting()));
     return blocked;
   }
 

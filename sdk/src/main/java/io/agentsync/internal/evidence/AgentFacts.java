@@ -9,6 +9,7 @@ import io.agentsync.internal.follow.ActivityReader;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.AgentReader;
 import io.agentsync.internal.follow.JournalReader;
+import io.agentsync.internal.follow.PhaseMarks;
 import io.agentsync.internal.follow.SignsOfLifeReader;
 import io.agentsync.internal.machine.ProcessTable;
 import io.agentsync.internal.registry.ActivityRecord.Sampled;
@@ -21,6 +22,7 @@ import io.agentsync.internal.registry.Stint;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.internal.view.StoreView;
+import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.Space;
 import io.agentsync.model.AgentActivity;
@@ -378,6 +380,11 @@ public final class AgentFacts implements Facts.Registry {
       }
 
       @Override
+      public boolean isPhase(Scope where, String syncId) {
+        return AgentFacts.this.isPhase(where, syncId);
+      }
+
+      @Override
       public boolean isStopped(AgentInfo agent) {
         return false;
       }
@@ -427,6 +434,14 @@ public final class AgentFacts implements Facts.Registry {
   @Override
   public Set<String> died(Generation generation) {
     return generation.died(statuses::dead);
+  }
+
+  @Override
+  public boolean isPhase(Scope where, String syncId) {
+    return all.read(
+        List.of(),
+        () -> PhaseMarks.contains(store, SyncSpaces.syncPoints(where).journal(syncId)),
+        false);
   }
 
   boolean isDead(String session) {

@@ -86,7 +86,8 @@ public record CauseFacts(
     FRAME,
     STDERR,
     RETRY,
-    STOPPED
+    STOPPED,
+    RESTART
   }
 
   /** The agents that wait at a sync point, and those that they wait for. */

@@ -135,6 +135,11 @@ public record Facts(
       return Set.of();
     }
 
+    /** Returns whether the agents at a sync point rejoin their team after a restart (SP-23). */
+    default boolean isPhase(Scope scope, String syncId) {
+      return false;
+    }
+
     /** Returns the IDs of all registered agents, and perhaps of earlier ones. */
     Set<String> names();
 
@@ -282,6 +287,11 @@ public record Facts(
   /** Returns how its job is run again. */
   public Action nextRun() {
     return Action.nextRun(scope, gather.filter(Gather::isInProgram).isPresent());
+  }
+
+  /** Returns whether this is a barrier at which every agent that has arrived has died. */
+  public boolean deserted() {
+    return gather.isEmpty() && haveDiedWaiting(status.arrived());
   }
 
   /** Returns whether there are such agents, and all of them have died while they were waiting. */

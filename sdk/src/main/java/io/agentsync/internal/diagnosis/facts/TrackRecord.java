@@ -4,6 +4,7 @@ import io.agentsync.internal.syncpoint.Barrier;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncPoint;
+import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.model.SyncOutcome;
 import java.time.Duration;
 import java.time.Instant;
@@ -51,13 +52,33 @@ public record TrackRecord(
    * @param passes the number of completed generations in which each agent had arrived
    * @param since the first generation that was counted; earlier ones are archived
    * @param declared whether a declaration binds its team
+   * @param completed how many generations have completed, archived ones included
+   * @param latest the last time that each agent has passed, unless that is archived
    */
-  public record Usage(Map<String, Integer> passes, long since, boolean declared) {
-    public static final Usage NONE = new Usage(Map.of(), 1, false);
+  public record Usage(
+      Map<String, Integer> passes,
+      long since,
+      boolean declared,
+      long completed,
+      Map<String, Pass> latest) {
+    public static final Usage NONE = new Usage(Map.of(), 1, false, 0, Map.of());
 
     /** Returns about how often it has completed, archived generations included. */
     public long rounds() {
       return since - 1 + passes.values().stream().max(Integer::compare).orElse(0);
+    }
+  }
+
+  /**
+   * An agent's arrival in a generation that has completed.
+   *
+   * @param looping whether any one session of the agent has passed twice in a row
+   */
+  public record Pass(Instant at, Optional<String> session, boolean looping) {
+
+    private Pass after(Pass earlier) {
+      return new Pass(
+          at, session, earlier.looping || (session.isPresent() && session.equals(earlier.session)));
     }
   }
 
@@ -112,8 +133,15 @@ public record TrackRecord(
       return this;
     }
     Map<String, Integer> passes = new HashMap<>();
+    Map<String, Pass> latest = new HashMap<>();
     for (Generation generation : point.generations()) {
       if (generation.completed()) {
+        for (Arrive claim : generation.claims()) {
+          latest.merge(
+              claim.agent(),
+              new Pass(claim.at().wall(), claim.session(), false),
+              (earlier, next) -> next.after(earlier));
+        }
         generation.arrived().forEach(agent -> passes.merge(agent, 1, Integer::sum));
       }
     }
@@ -124,7 +152,7 @@ public record TrackRecord(
         usual,
         previous,
         leftOut,
-        new Usage(passes, since, point.boundSpec().isPresent()));
+        new Usage(passes, since, point.boundSpec().isPresent(), point.completed(), latest));
   }
 
   /** Returns whether an agent is missing repeatedly, counting {@code more} further failures. */

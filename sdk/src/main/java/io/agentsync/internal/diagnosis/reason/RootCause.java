@@ -28,6 +28,7 @@ import java.util.stream.Stream;
  * @param foreign the other run in which the chain of waits begins
  * @param others the stored note on agents with other reasons, since a failed wait has only one
  *     cause
+ * @param afterRestart what the first agent would do if it alone were restarted
  */
 public record RootCause(
     Reason reason,
@@ -37,7 +38,8 @@ public record RootCause(
     Optional<String> gather,
     Optional<String> pool,
     Optional<ForeignWaits> foreign,
-    Optional<String> others) {
+    Optional<String> others,
+    AfterRestart afterRestart) {
 
   /** Says how many of the first waits are in another run, or outside any run. */
   public record ForeignWaits(long count, Optional<String> run) {}
@@ -56,7 +58,8 @@ public record RootCause(
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        AfterRestart.UNKNOWN);
   }
 
   /** Merges the causes that share a reason, and keeps their order. */
@@ -121,11 +124,12 @@ public record RootCause(
   }
 
   public RootCause because(Reason other) {
-    return new RootCause(other, agents, more, waits, gather, pool, foreign, others);
+    return new RootCause(other, agents, more, waits, gather, pool, foreign, others, afterRestart);
   }
 
   public RootCause about(Set<String> otherAgents, List<Wait> theirWaits) {
-    return new RootCause(reason, otherAgents, more, theirWaits, gather, pool, foreign, others);
+    return new RootCause(
+        reason, otherAgents, more, theirWaits, gather, pool, foreign, others, afterRestart);
   }
 
   public RootCause leadingTo(Wait next) {
@@ -143,21 +147,27 @@ public record RootCause(
   /** Notes that the agents belong to a gather, unless the cause comes from another wait. */
   public RootCause inGather(String id) {
     return waits.isEmpty() && gather.isEmpty()
-        ? new RootCause(reason, agents, more, waits, Optional.of(id), pool, foreign, others)
+        ? new RootCause(
+            reason, agents, more, waits, Optional.of(id), pool, foreign, others, afterRestart)
         : this;
   }
 
   public RootCause inPool(Optional<String> name) {
-    return new RootCause(reason, agents, more, waits, gather, name, foreign, others);
+    return new RootCause(reason, agents, more, waits, gather, name, foreign, others, afterRestart);
   }
 
   /** Notes that the waits so far are in another run, unless a run is already noted. */
   public RootCause fromRun(Optional<String> run) {
     ForeignWaits first = foreign.orElse(new ForeignWaits(waits.size(), run));
-    return new RootCause(reason, agents, more, waits, gather, pool, Optional.of(first), others);
+    return new RootCause(
+        reason, agents, more, waits, gather, pool, Optional.of(first), others, afterRestart);
   }
 
   public RootCause withOthers(Optional<String> note) {
-    return new RootCause(reason, agents, more, waits, gather, pool, foreign, note);
+    return new RootCause(reason, agents, more, waits, gather, pool, foreign, note, afterRestart);
+  }
+
+  public RootCause with(AfterRestart next) {
+    return new RootCause(reason, agents, more, waits, gather, pool, foreign, others, next);
   }
 }

@@ -37,6 +37,30 @@ public sealed interface RunningAgent extends Reason {
     }
   }
 
+  /** It was restarted in a job or run, and has to repeat the completed rounds first (SP-4). */
+  record CatchingUp(Timing timing, long rounds, Work work) implements RunningAgent {
+    @Override
+    public Traits traits() {
+      Repairs repairs = timing == Timing.IN_TIME ? Repairs.NONE : Repairs.ONLY_MORE_TIME;
+      return Traits.of(timing.traits().kind(), repairs, Trait.EXPLAINS_LOSS);
+    }
+
+    @Override
+    public List<?> key() {
+      return List.of(rounds, work.key());
+    }
+
+    @Override
+    public List<?> news() {
+      return List.of(rounds);
+    }
+
+    @Override
+    public <T> T accept(Visitor<T> visitor) {
+      return visitor.visit(this);
+    }
+  }
+
   /** There is a reason for an alarm about its progress. */
   record Stuck(Alarm alarm, Work work) implements RunningAgent {
     @Override
@@ -179,6 +203,8 @@ public sealed interface RunningAgent extends Reason {
   /** Handles every reason of this topic. */
   interface Visitor<T> {
     T visit(Busy reason);
+
+    T visit(CatchingUp reason);
 
     T visit(Stuck reason);
 

@@ -21,6 +21,7 @@ import io.agentsync.internal.diagnosis.reason.EndedAgent.PassedOn;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.ResultTooLarge;
 import io.agentsync.internal.diagnosis.reason.RootCause.ForeignWaits;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.Busy;
+import io.agentsync.internal.diagnosis.reason.RunningAgent.CatchingUp;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.FailsRepeatedly;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.NeedsPerson;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.NoHeartbeat;
@@ -46,6 +47,7 @@ import io.agentsync.internal.diagnosis.reason.WaitProblem.Canceled;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Damaged;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Deadlock;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Incomplete;
+import io.agentsync.internal.diagnosis.reason.WaitProblem.OutOfStep;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Outage;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Paused;
 import io.agentsync.internal.syncpoint.CauseFacts;
@@ -93,6 +95,11 @@ public final class StoredReasons {
             .with(Fact.MORE, Optional.of(cause.more()).filter(more -> more > 0))
             .with(Fact.GATHER, cause.gather())
             .with(Fact.POOL, cause.pool())
+            .with(
+                Fact.RESTART,
+                Optional.of(cause.afterRestart())
+                    .filter(it -> it != AfterRestart.UNKNOWN)
+                    .map(StoredReasons::word))
             .with(Fact.FOREIGN, cause.foreign().map(ForeignWaits::count))
             .with(Fact.RUN, cause.foreign().flatMap(ForeignWaits::run));
     return cause
@@ -113,7 +120,8 @@ public final class StoredReasons {
         facts.get(Fact.GATHER),
         facts.get(Fact.POOL),
         in.number(Fact.FOREIGN).map(count -> new ForeignWaits(count, facts.get(Fact.RUN))),
-        facts.get(Fact.OTHERS));
+        facts.get(Fact.OTHERS),
+        in.constant(Fact.RESTART, AfterRestart.values()).orElse(AfterRestart.UNKNOWN));
   }
 
   /** Returns the cause for the {@code abort} record of a wait whose job is canceled (JOB-5). */
@@ -263,6 +271,11 @@ public final class StoredReasons {
     @Override
     public CauseFacts visit(Busy it) {
       return work(it);
+    }
+
+    @Override
+    public CauseFacts visit(CatchingUp it) {
+      return work(it).with(Fact.COUNT, it.rounds());
     }
 
     @Override
@@ -422,6 +435,11 @@ public final class StoredReasons {
     }
 
     @Override
+    public CauseFacts visit(OutOfStep it) {
+      return bare.with(Fact.POINT, it.syncId()).with(Fact.NAMES, unlessEmpty(it.restarted()));
+    }
+
+    @Override
     public CauseFacts visit(Aborted it) {
       return bare.with(Fact.NAME, it.actor()).with(Fact.TEXT, it.note());
     }
@@ -566,7 +584,8 @@ public final class StoredReasons {
         case DIFFERENT_SETS -> refusal();
         case GONE_ON -> earlierWait();
         case RUN_USED_AGAIN -> new RunReused(text(Fact.POINT), time(Fact.SINCE));
-        case DEADLOCK -> new Deadlock();
+        case DEADLOCK ->
+            has(Fact.POINT) ? new OutOfStep(names(Fact.NAMES), text(Fact.POINT)) : new Deadlock();
         case ABORTED ->
             has(Fact.CANCELED)
                 ? new Canceled(text(Fact.NAME), facts.get(Fact.TEXT))
@@ -605,8 +624,11 @@ public final class StoredReasons {
     }
 
     private Reason late(Timing timing) {
-      return facts.agents().isEmpty() && has(Fact.GATHER)
-          ? new UnnamedWorkers(timing, number(Fact.COUNT).orElse(0L))
+      if (facts.agents().isEmpty() && has(Fact.GATHER)) {
+        return new UnnamedWorkers(timing, number(Fact.COUNT).orElse(0L));
+      }
+      return number(Fact.COUNT).isPresent()
+          ? new CatchingUp(timing, count(Fact.COUNT), work())
           : new Busy(timing, work());
     }
 

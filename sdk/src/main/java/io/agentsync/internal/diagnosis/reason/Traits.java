@@ -20,6 +20,8 @@ public record Traits(CauseKind kind, Repairs repairs, Set<Trait> flags) {
     CONTINUE_WITHOUT,
     /** Extends the deadline if there is a sign of progress, or else continues without the agent. */
     MORE_TIME,
+    /** Extends the deadline. Continuing without the agent would leave it further behind. */
+    ONLY_MORE_TIME,
     BREAK_DEADLOCK,
     ABORT_ONE_SPELLING,
     DOCTOR

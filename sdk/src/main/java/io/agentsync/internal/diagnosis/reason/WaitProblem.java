@@ -33,6 +33,35 @@ public sealed interface WaitProblem extends Reason {
     }
   }
 
+  /**
+   * The agents are waiting for each other in a loop. No repair ends that: an agent that is left out
+   * of a wait receives its outcome later (SP-3), so the agents stay as far apart as they are.
+   *
+   * @param restarted the agents that have begun again, if that is known to be the reason
+   * @param syncId where those agents are waiting, or else any sync point of the loop
+   */
+  record OutOfStep(NameList restarted, String syncId) implements WaitProblem {
+    @Override
+    public Traits traits() {
+      return Traits.of(
+          CauseKind.DEADLOCK,
+          Repairs.NONE,
+          Trait.PROVEN,
+          Trait.EXPLAINS_CYCLE,
+          Trait.EXPLAINS_LOSS);
+    }
+
+    @Override
+    public List<?> key() {
+      return List.of(restarted);
+    }
+
+    @Override
+    public <T> T accept(Visitor<T> visitor) {
+      return visitor.visit(this);
+    }
+  }
+
   /** An operator, or agent-sync itself, has ended the wait. */
   record Aborted(Optional<String> actor, Optional<String> note) implements WaitProblem {
     @Override
@@ -153,6 +182,8 @@ public sealed interface WaitProblem extends Reason {
   /** Handles every reason of this topic. */
   interface Visitor<T> {
     T visit(Deadlock reason);
+
+    T visit(OutOfStep reason);
 
     T visit(Aborted reason);
 

@@ -139,7 +139,8 @@ public final class AbsentAgents {
     if (upstream.isPresent() || own.urgent()) {
       return upstream.orElse(own);
     }
-    return TrackRecordRules.failsRepeatedly(agent, own, ending)
+    return LoopRules.catchingUp(agent, own)
+        .or(() -> TrackRecordRules.failsRepeatedly(agent, own, ending))
         .or(() -> TrackRecordRules.timeoutTooShort(agent, own))
         .orElse(own);
   }

@@ -5,12 +5,12 @@ import io.agentsync.internal.diagnosis.reason.EarlierWait.GoneOn;
 import io.agentsync.internal.diagnosis.reason.EarlierWait.Refusal;
 import io.agentsync.internal.diagnosis.reason.EarlierWait.Withdrew;
 import io.agentsync.internal.diagnosis.reason.NameList;
-import io.agentsync.internal.diagnosis.reason.WaitProblem.Deadlock;
 import io.agentsync.internal.diagnosis.rules.Sightings.Sighting;
 import io.agentsync.internal.registry.AgentLiveness;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
+import io.agentsync.model.CauseKind;
 import io.agentsync.model.Moment;
 import io.agentsync.model.SyncStatus;
 import java.time.Duration;
@@ -95,7 +95,7 @@ final class EarlierWaitRules {
         // That an agent of this wait was missing there explains nothing, except in a deadlock.
         .filter(
             cause ->
-                cause.reason() instanceof Deadlock
+                cause.kind() == CauseKind.DEADLOCK
                     || Collections.disjoint(cause.agents(), here.arrived()))
         .filter(cause -> refused(agent).or(() -> cameEarlier(agent)).isEmpty())
         .map(Absence::error);

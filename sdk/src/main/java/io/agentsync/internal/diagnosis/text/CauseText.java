@@ -1,10 +1,13 @@
 package io.agentsync.internal.diagnosis.text;
 
+import io.agentsync.internal.diagnosis.reason.AfterRestart;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.ArrivedFailed;
 import io.agentsync.internal.diagnosis.reason.NameList;
 import io.agentsync.internal.diagnosis.reason.Reason;
 import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.reason.RootCause.ForeignWaits;
+import io.agentsync.internal.diagnosis.reason.RunningAgent.CatchingUp;
+import io.agentsync.internal.diagnosis.reason.WaitProblem.OutOfStep;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Paused;
 import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.internal.syncpoint.CauseFacts.Wait;
@@ -31,8 +34,8 @@ import java.util.function.Predicate;
  *     wait never changes
  * @param ownPause how long the reader's own process did not run while the deadline passed
  * @param nextAttempt what repeats the gather that has ended, if it is in a job
- * @param renewed whether the wait is a gather whose lead renews the deadline, so that more time
- *     would not help (G-16)
+ * @param renewed whether more time would not help, because the wait is a gather whose lead renews
+ *     the deadline (G-16), or an open barrier at which no agent is waiting any more
  */
 public record CauseText(
     RootCause cause,
@@ -50,6 +53,10 @@ public record CauseText(
   /** Takes the place of "then retry" (G-7). */
   private static final String SPENT =
       "A gather ID is used only once, so repeat the work with a new ID. In a job (AGENT_SYNC_JOB), a failed gather can be reopened and keeps its results.";
+
+  /** Ends the advice for a team in a loop that does not use {@code Phases}. */
+  static final String USE_PHASES =
+      "With Phases, one agent can be restarted alone: see \"Long-lived teams\" in docs/teams.md";
 
   private static final int FIRST_OF_MANY = 5;
   private static final int SHORT_LIST = 3;
@@ -123,8 +130,38 @@ public record CauseText(
           ? Advice.runAgain(nextAttempt).after(first.strip())
           : new Advice(first + SPENT, advice.action());
     }
-    String end = over() && severity == Severity.ERROR ? retry() : ".";
+    String end = end();
     return step.isEmpty() ? advice : new Advice(step + end, advice.action());
+  }
+
+  /** Returns what follows the step. A team in a loop retries by itself. */
+  private String end() {
+    String they = agree("it", "they");
+    return switch (cause.afterRestart()) {
+      case REJOINS ->
+          ". After a restart, %s %s where the team is, and the others keep waiting."
+              .formatted(they, agree("rejoins", "rejoin"));
+      case STARTS_OVER ->
+          ". Restarted alone, %s would begin again at the first sync point, which can deadlock the team, so stop every agent before you start any. %s."
+              .formatted(again(), USE_PHASES);
+      case REPLAYS ->
+          ". Restarted in the same %1$s, %2$s will repeat all completed rounds while the others wait. To avoid that, restart the whole team in a new %1$s. %3$s."
+              .formatted(scope.noun(), again(), USE_PHASES);
+      case UNKNOWN -> {
+        boolean inLoop =
+            cause.reason() instanceof OutOfStep || cause.reason() instanceof CatchingUp;
+        yield over() && severity == Severity.ERROR && !inLoop ? retry() : ".";
+      }
+    };
+  }
+
+  /** Returns who has to be restarted, given the words for the agents of the cause. */
+  String toRestart(String agents) {
+    return startsOver() ? "the whole team" : agents;
+  }
+
+  boolean startsOver() {
+    return cause.afterRestart() == AfterRestart.STARTS_OVER;
   }
 
   /** The agents of a job usually exit when their wait fails, so restarting one is not enough. */

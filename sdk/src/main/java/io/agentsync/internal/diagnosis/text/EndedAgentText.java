@@ -1,5 +1,6 @@
 package io.agentsync.internal.diagnosis.text;
 
+import io.agentsync.internal.diagnosis.reason.AfterRestart;
 import io.agentsync.internal.diagnosis.reason.EndedAgent;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.ArrivedFailed;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.AwaitingRetry;
@@ -112,7 +113,7 @@ public record EndedAgentText(CauseText text) implements EndedAgent.Visitor<Wordi
               .formatted(text.first(), text.when(reason.sign().at()), text.lastAction()),
           isTooLateToRestart()
               ? "That happens when a process is shut down or interrupted, so there may be nothing to fix"
-              : "Restart " + text.agents() + orResume());
+              : "Restart " + toRestart() + orResume());
     }
     String arrives = text.kind().arrive() + text.agree("s", "");
     return new Wording(
@@ -121,7 +122,7 @@ public record EndedAgentText(CauseText text) implements EndedAgent.Visitor<Wordi
         isTooLateToRestart()
             ? "Make sure that %s %s before exiting".formatted(text.agents(), arrives)
             : "Restart %s and make sure that %s %s before exiting"
-                .formatted(text.agents(), text.agree("it", "they"), arrives));
+                .formatted(toRestart(), afterRestarting(), arrives));
   }
 
   @Override
@@ -165,11 +166,13 @@ public record EndedAgentText(CauseText text) implements EndedAgent.Visitor<Wordi
         text.agree(
             "its process is no longer running, but its arrival still counts",
             "their processes are no longer running, but their arrivals still count"),
-        "Restart %s; the others will continue either way".formatted(text.agents()));
+        text.cause().afterRestart() == AfterRestart.UNKNOWN && !text.renewed()
+            ? "Restart %s; the others will continue either way".formatted(text.agents())
+            : "Restart " + toRestart());
   }
 
   private Wording died(Death death) {
-    String advice = "Restart " + text.agents();
+    String advice = "Restart " + toRestart();
     if (!printed(death).isEmpty() && death.leftRunning().isEmpty()) {
       advice = fixTheError();
     } else if (isTooLateToRestart()) {
@@ -179,9 +182,9 @@ public record EndedAgentText(CauseText text) implements EndedAgent.Visitor<Wordi
     } else if (death.leftRunning().isPresent()) {
       advice =
           "Stop the processes that %s left running before you restart %s"
-              .formatted(text.agents(), text.them());
+              .formatted(text.agents(), text.toRestart(text.them()));
     } else if (mayLackMemory(death)) {
-      advice += " and check whether %s ran out of memory".formatted(text.agree("it", "they"));
+      advice += " and check whether %s ran out of memory".formatted(afterRestarting());
     }
     return new Wording(
         text.headline("died" + printed(death)),
@@ -275,6 +278,10 @@ public record EndedAgentText(CauseText text) implements EndedAgent.Visitor<Wordi
 
   /** The signal may have come from a shutdown, or from a time limit around {@code exec}. */
   private String afterStop(String signal) {
+    if (text.startsOver()) {
+      return "%s %s stopped by %s. Restart %s"
+          .formatted(text.agents(), text.were(), signal, toRestart());
+    }
     return isTooLateToRestart()
         ? "%s %s stopped by %s, so there may be nothing to fix"
             .formatted(text.agents(), text.were(), signal)
@@ -284,8 +291,17 @@ public record EndedAgentText(CauseText text) implements EndedAgent.Visitor<Wordi
 
   private String fixTheError() {
     return (isTooLateToRestart() ? "Fix the error in " : "Fix the error and restart ")
-        + text.agents()
+        + toRestart()
         + orResume();
+  }
+
+  private String toRestart() {
+    return text.toRestart(text.agents());
+  }
+
+  /** Returns the agents as the subject of a clause that follows {@link #toRestart}. */
+  private String afterRestarting() {
+    return text.startsOver() ? text.agents() : text.agree("it", "they");
   }
 
   private String orResume() {

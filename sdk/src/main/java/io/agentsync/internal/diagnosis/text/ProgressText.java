@@ -160,12 +160,13 @@ record ProgressText(CauseText text, Work work) {
           "Find out where that thread is waiting. If it runs several agents, give each agent its own thread";
       case THREAD_ENDED ->
           "Unless another thread has taken over, find out why the thread ended and restart "
-              + agents;
+              + text.toRestart(agents);
       case GARBAGE_COLLECTION ->
           "Restart %s with a larger heap (-Xmx), or look for a memory leak".formatted(agents);
       case LOCK -> "Find out which thread holds the lock, and why it is not released";
       case DEADLOCKED ->
-          "Make sure that the threads take their locks in the same order and restart " + agents;
+          "Make sure that the threads take their locks in the same order and restart "
+              + text.toRestart(agents);
       case STANDARD_INPUT ->
           "Give %s the input, or close standard input by starting %s with < /dev/null"
               .formatted(agents, text.them());
@@ -180,7 +181,7 @@ record ProgressText(CauseText text, Work work) {
     String how =
         work.progress().isPresent() || work.sign().began().isPresent()
             ? "have %s report each step (Agent.doing in Java, or the status subcommand with --action)"
-            : "register %s (as an Agent in Java, or with the exec subcommand)";
+            : "register %s (with Agent or SynchronizedAgent.execute() in Java, or the exec subcommand)";
     return "Nothing shows whether %s %s working or hung. To find out, %s"
         .formatted(text.agents(), text.be(), how.formatted(text.them()));
   }

@@ -59,6 +59,11 @@ public final class Remedies {
     if (remedies.isEmpty() && !cause.advice().text().isEmpty()) {
       remedies.add(cause.advice());
     }
+    Facts first = points.apply(where.syncId());
+    if (remedies.isEmpty() && first.deserted()) {
+      String words = "Nobody is waiting at %s any more, because %s died after arriving.";
+      remedies.add(Advice.manual(words.formatted(where.syncId(), some(first.status().arrived()))));
+    }
     for (Advice next : commands(cause, where)) {
       if (!next.hasCommand()
           || remedies.stream().noneMatch(earlier -> earlier.action().equals(next.action()))) {
@@ -158,6 +163,7 @@ public final class Remedies {
       case MORE_TIME ->
           unlessOverdue(
               cause, where, () -> isProgressing(cause) ? extendOrContinue(where) : without(where));
+      case ONLY_MORE_TIME -> unlessOverdue(cause, where, () -> extensions(where));
       case BREAK_DEADLOCK ->
           unlessOverdue(
               cause, where, () -> DeadlockExits.of(where.agents(), facts(where), MOST_COMMANDS));
@@ -186,15 +192,19 @@ public final class Remedies {
   }
 
   private List<Advice> extendOrContinue(WaitRoot where) {
+    return Stream.concat(extensions(where).stream(), without(where).stream()).toList();
+  }
+
+  private List<Advice> extensions(WaitRoot where) {
     List<Facts> pressed = facts(where).stream().filter(Facts::nearDeadline).toList();
     List<Advice> remedies = new ArrayList<>();
     for (Facts point : pressed.isEmpty() ? List.of(points.apply(where.syncId())) : pressed) {
-      if (!point.renewed()) {
+      if (!point.renewed() && !point.deserted()) {
         remedies.add(
             extend(remedies.isEmpty() ? "Extend the deadline:" : andAt(point.status()), point));
       }
     }
-    return Stream.concat(firstOf(remedies).stream(), without(where).stream()).toList();
+    return firstOf(remedies);
   }
 
   private List<Facts> facts(WaitRoot where) {
@@ -228,7 +238,7 @@ public final class Remedies {
         String words =
             "The lead of %s has stopped renewing its deadline. Unless that lead is only suspended, run the job again with the same ID.";
         found.add(Advice.manual(words.formatted(syncId)));
-      } else if (overdue(syncId)) {
+      } else if (overdue(syncId) && !points.apply(syncId).deserted()) {
         String words = found.isEmpty() ? first : "Do the same at %s:";
         found.add(extend(words.formatted(syncId), points.apply(syncId)));
       }
@@ -258,7 +268,9 @@ public final class Remedies {
     for (Facts facts : facts(where).stream().sorted(GATHERS_LAST).toList()) {
       String syncId = facts.status().syncId();
       List<String> missing = missing(facts.status(), where);
-      String words = found.isEmpty() ? "Or continue without %s:" : "Do the same at %2$s:";
+      String extent = facts.gather().isPresent() ? "" : ", for this wait only";
+      String words =
+          found.isEmpty() ? "Or continue without %s" + extent + ":" : "Do the same at %2$s:";
       if (where.agents().isEmpty() && facts.gather().isPresent()) {
         found.add(
             new Advice(

@@ -4,6 +4,7 @@ import io.agentsync.internal.diagnosis.reason.Activity;
 import io.agentsync.internal.diagnosis.reason.Reason;
 import io.agentsync.internal.diagnosis.reason.RunningAgent;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.Busy;
+import io.agentsync.internal.diagnosis.reason.RunningAgent.CatchingUp;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.FailsRepeatedly;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.NeedsPerson;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.NoHeartbeat;
@@ -31,6 +32,21 @@ record RunningAgentText(CauseText text) implements RunningAgent.Visitor<Wording>
       case PASSED ->
           late(reason, "did not " + text.kind().arrive() + " in time", moreTime(ONLY_A_COMMAND));
     };
+  }
+
+  @Override
+  public Wording visit(CatchingUp reason) {
+    return new Wording(
+        text.headline("%s restarted and %s catching up".formatted(text.were(), text.be())),
+        "in a %s, a restarted agent begins again at round 1, so %s %s to repeat %s; %s"
+            .formatted(
+                text.scope().noun(),
+                text.first(),
+                text.over() ? "had" : "has",
+                Phrases.count(reason.rounds(), "round"),
+                progress().evidence()),
+        "Wait for %s, or restart the whole team in a new %s. %s"
+            .formatted(text.agents(), text.scope().noun(), CauseText.USE_PHASES));
   }
 
   @Override
@@ -63,7 +79,7 @@ record RunningAgentText(CauseText text) implements RunningAgent.Visitor<Wording>
     Advice check =
         Advice.manual(
             "Check whether %s %s hanging. If so, restart %s"
-                .formatted(text.located(), text.are(), text.them()));
+                .formatted(text.located(), text.are(), text.toRestart(text.them())));
     return new Wording(
         text.headline("stopped sending heartbeats" + action(reason)),
         evidence,
@@ -111,8 +127,10 @@ record RunningAgentText(CauseText text) implements RunningAgent.Visitor<Wording>
                         whether + "skipping this sync point. If not, use a longer timeout"))
             : Advice.manual(
                 whether
-                    + "hanging or skipping this sync point. Restart %1$s or remove %1$s from the team"
-                        .formatted(text.them())));
+                    + "hanging or skipping this sync point. Restart %s or remove %s from the team"
+                        .formatted(
+                            text.toRestart(text.them()),
+                            text.startsOver() ? text.agents() : text.them())));
   }
 
   @Override

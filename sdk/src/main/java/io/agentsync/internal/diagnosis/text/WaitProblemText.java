@@ -6,11 +6,15 @@ import io.agentsync.internal.diagnosis.reason.WaitProblem.Canceled;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Damaged;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Deadlock;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Incomplete;
+import io.agentsync.internal.diagnosis.reason.WaitProblem.OutOfStep;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Outage;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Paused;
 import io.agentsync.internal.syncpoint.CauseFacts;
+import io.agentsync.internal.syncpoint.CauseFacts.Wait;
 import io.agentsync.model.Severity;
 import io.agentsync.model.text.Phrases;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 
 /** Words the reasons of a {@link WaitProblem}. */
@@ -19,19 +23,55 @@ record WaitProblemText(CauseText text) implements WaitProblem.Visitor<Wording> {
   /** The actor in records that agent-sync writes on its own, for example after a reboot. */
   private static final String NO_OPERATOR = "agent-sync";
 
+  private static final String SAME_ORDER =
+      "Make sure that all agents use these sync points in the same order and the same number of times";
+
   @Override
   public Wording visit(Deadlock reason) {
-    boolean certain = text.over() || text.severity() == Severity.ERROR;
     return new Wording(
-        "%s: %s %s waiting for each other"
-            .formatted(certain ? "deadlock" : "possible deadlock", text.agents(), text.be()),
+        waitingForEachOther(),
         "each %s blocked at a sync point that needs %s"
             .formatted(
                 text.isOrWas(),
                 text.cause().agents().size() == 2 ? "the other" : "one of the others"),
-        text.over()
-            ? "Make sure that all agents use these sync points in the same order and the same number of times"
-            : "");
+        text.over() ? SAME_ORDER : "");
+  }
+
+  @Override
+  public Wording visit(OutOfStep reason) {
+    if (reason.restarted().isEmpty()) {
+      return new Wording(
+          waitingForEachOther(),
+          "they %s at different places in a loop, so a repair would last for one round only"
+              .formatted(text.be()),
+          SAME_ORDER + ", and restart the whole team");
+    }
+    List<String> restarted = reason.restarted().known();
+    boolean one = restarted.size() == 1 && !reason.restarted().cut();
+    List<String> places =
+        text.cause().waits().stream()
+            .filter(it -> !Collections.disjoint(it.missing(), restarted))
+            .map(Wait::syncId)
+            .toList();
+    return new Wording(
+        "%s: %s %s restarted and began again at %s"
+            .formatted(
+                deadlock(), text.some(reason.restarted()), one ? "was" : "were", reason.syncId()),
+        "the rest of the team %s waiting for %s %s"
+            .formatted(
+                text.isOrWas(),
+                one ? "it" : "them",
+                places.isEmpty() ? "at another sync point" : "at " + Phrases.some(places)),
+        "Restart the whole team, and stop every agent before you start any. Forcing a wait would not put the agents back in step. "
+            + CauseText.USE_PHASES);
+  }
+
+  private String waitingForEachOther() {
+    return "%s: %s %s waiting for each other".formatted(deadlock(), text.agents(), text.be());
+  }
+
+  private String deadlock() {
+    return text.over() || text.severity() == Severity.ERROR ? "deadlock" : "possible deadlock";
   }
 
   @Override

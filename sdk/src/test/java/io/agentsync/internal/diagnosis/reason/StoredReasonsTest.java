@@ -21,6 +21,7 @@ import io.agentsync.internal.diagnosis.reason.EndedAgent.Left;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.PassedOn;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.ResultTooLarge;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.Busy;
+import io.agentsync.internal.diagnosis.reason.RunningAgent.CatchingUp;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.FailsRepeatedly;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.NeedsPerson;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.NoHeartbeat;
@@ -45,6 +46,7 @@ import io.agentsync.internal.diagnosis.reason.WaitProblem.Canceled;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Damaged;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Deadlock;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Incomplete;
+import io.agentsync.internal.diagnosis.reason.WaitProblem.OutOfStep;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Outage;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Paused;
 import io.agentsync.internal.syncpoint.CauseFacts;
@@ -146,12 +148,23 @@ class StoredReasonsTest {
         new Latecomer(gone, TEAM, LATER),
         new RunReused("p", THEN),
         new Deadlock(),
+        new OutOfStep(TEAM, "p"),
+        new OutOfStep(NameList.EMPTY, "p"),
+        new CatchingUp(Timing.PASSED, 40, WORK),
         new Aborted(Optional.of("ops"), TEXT),
         new Canceled("ops", TEXT),
         new Damaged("p", "line 3"),
         new Paused(MINUTE, TEAM),
         new Outage(MINUTE, TEAM),
         new Incomplete(CauseKind.MISSPELT_AGENT));
+  }
+
+  @Test
+  void aCauseKeepsWhatARestartWouldDo() {
+    for (AfterRestart each : AfterRestart.values()) {
+      RootCause cause = RootCause.of(new Left(SIGN), Set.of("b")).with(each);
+      assertThat(StoredReasons.read(StoredReasons.write(cause))).isEqualTo(cause);
+    }
   }
 
   @Test

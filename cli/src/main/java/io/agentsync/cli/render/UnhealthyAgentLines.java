@@ -1,0 +1,60 @@
+package io.agentsync.cli.render;
+
+import io.agentsync.cli.text.AdviceLines;
+import io.agentsync.cli.text.ScopeOption;
+import io.agentsync.cli.text.TextStyle;
+import io.agentsync.cli.text.TimeText;
+import io.agentsync.cli.text.Tone;
+import io.agentsync.model.report.AgentTrouble;
+import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.ShellWord;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Shows the agents that have died, failed or stopped responding while they hold up no wait. */
+record UnhealthyAgentLines(String store, List<AgentTrouble> agents) {
+
+  /** Returns a line for each of the first few agents, or nothing if there is none. */
+  List<String> table(int most, Instant now, TextStyle style) {
+    if (agents.isEmpty()) {
+      return List.of();
+    }
+    List<String> lines = new ArrayList<>();
+    for (AgentTrouble agent : agents.subList(0, Math.min(most, agents.size()))) {
+      String what = agent.died() ? " is dead" : ": " + agent.message();
+      String when =
+          agent
+              .endedAt()
+              .filter(any -> agent.died())
+              .map(it -> ", last seen " + TimeText.ago(it, now))
+              .orElse("");
+      lines.addAll(
+          style.wrap(
+              style.paint(Tone.BAD, "! " + agent.name().label() + what) + style.plain(when)));
+    }
+    if (agents.size() > most) {
+      lines.add("and %d more, which --all shows".formatted(agents.size() - most));
+    }
+    lines.add("");
+    lines.addAll(
+        AdviceLines.of(
+            "",
+            "To see the agents: sync-diag --store %s registry%s"
+                .formatted(ShellWord.of(store), ScopeOption.of(agents.get(0).name().scope())),
+            style));
+    lines.add("");
+    return lines;
+  }
+
+  /** Returns the last line for a store whose waits have no problem. */
+  String verdict() {
+    boolean one = agents.size() == 1;
+    String state =
+        agents.stream().allMatch(AgentTrouble::died)
+            ? (one ? "is" : "are") + " dead"
+            : (one ? "needs" : "need") + " attention";
+    return "No wait has a problem, but %s %s"
+        .formatted(Phrases.count(agents.size(), "agent"), state);
+  }
+}

@@ -1,0 +1,135 @@
+package io.agentsync.cli.health;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.agentsync.cli.testing.NeedsProc;
+import io.agentsync.cli.testing.ShortPath;
+import io.agentsync.cli.testing.SituationMaker;
+import io.agentsync.cli.testing.Tool;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What the diagnosis and the health check say when the processes of a team have died. */
+@NeedsProc
+@Tag("ci")
+class DeadTeamTest {
+  @TempDir(factory = ShortPath.class)
+  private Path directory;
+
+  private SituationMaker maker;
+
+  @BeforeEach
+  void open() {
+    maker = new SituationMaker(directory.resolve("store"));
+  }
+
+  @AfterEach
+  void close() {
+    maker.close();
+  }
+
+  private void given(String... steps) throws Exception {
+    maker.makeInLockstep(List.of(steps));
+  }
+
+  private Tool.Ran run(String... args) {
+    return Tool.in(
+            Map.of(
+                "AGENT_SYNC_STORE",
+                maker.store().toString(),
+                "XDG_STATE_HOME",
+                directory.toString()))
+        .by(maker::now)
+        .run(args);
+  }
+
+  private String mail() {
+    return run("stats", "--changes").out();
+  }
+
+  @Test
+  void aDeadTeamWithoutAnOpenWaitIsNamed_andTheExitCodeIs0() throws Exception {
+    given(
+        "start a",
+        "start b",
+        "arrive p --agent a --with b",
+        "arrive p --agent b --with a",
+        "kill a",
+        "kill b");
+
+    Tool.Ran ran = run("diagnose");
+
+    assertThat(ran.out()).contains("a is dead", "b is dead");
+    assertThat(ran.lastLine()).isEqualTo("No wait has a problem, but 2 agents are dead");
+    assertThat(ran.code()).isZero();
+  }
+
+  @Test
+  void aDeathIsMailedAlthoughADeadlockHasNamedTheAgent() throws Exception {
+    given(
+        "start a",
+        "start b",
+        "arrive p --agent a --with b --timeout 1h",
+        "arrive q --agent b --with a --timeout 1h",
+        "later 2h");
+    assertThat(mail()).contains("deadlock");
+
+    given("kill b");
+
+    assertThat(mail()).contains("New: sync point p: b died");
+    assertThat(mail()).isEmpty();
+  }
+
+  @Test
+  void aStateFileWithoutReasonsRepeatsNoMail() throws Exception {
+    given("start b", "arrive p --agent a --with b --timeout 1h", "kill b");
+    assertThat(mail()).contains("b died");
+    try (Stream<Path> files = Files.list(directory.resolve("sync-diag"))) {
+      Path file = files.filter(it -> it.toString().endsWith(".json")).findFirst().orElseThrow();
+      String saved = Files.readString(file);
+      String older = saved.replaceAll("\"reasons\":\\[[^]]*],", "");
+      assertThat(older).isNotEqualTo(saved);
+      Files.writeString(file, older);
+    }
+
+    assertThat(mail()).isEmpty();
+  }
+
+  @Test
+  void deadAgentsAreNotWaiting_andTheirWaitIsNotToBeExtended() throws Exception {
+    given(
+        "start a",
+        "start b",
+        "arrive p --agent a --with b --timeout 1m",
+        "kill a",
+        "kill b",
+        "later 5m");
+
+    assertThat(run("diagnose", "--all").out() + run("diagnose", "p", "--json").out() + mail())
+        .contains("b died")
+        .doesNotContain("agent waiting", "is waiting", "been waiting", "extend");
+  }
+
+  @Test
+  void onlyTheSurvivorsAreWaiting() throws Exception {
+    given(
+        "start a",
+        "start b",
+        "start c",
+        "arrive p --agent a --with b,c --timeout 1h",
+        "arrive p --agent b --with a,c --timeout 1h",
+        "kill a",
+        "kill c");
+
+    assertThat(run("diagnose").out())
+        .contains("c died: 1 agent waiting", "  b is waiting at p for c");
+  }
+}

@@ -1,0 +1,13 @@
+package io.agentsync.internal.diagnosis.reason;
+
+/** What an agent would do if it were restarted while the rest of its team keeps running. */
+public enum AfterRestart {
+  /** Nothing shows that its team is in a loop. */
+  UNKNOWN,
+  /** It continues where its team is (SP-23). */
+  REJOINS,
+  /** It begins at its first sync point, while the others may be waiting at a later one. */
+  STARTS_OVER,
+  /** It goes through all rounds that its job or run has completed (SP-4). */
+  REPLAYS
+}

@@ -1,0 +1,202 @@
+package io.agentsync.internal.diagnosis.rules;
+
+import io.agentsync.internal.diagnosis.facts.Facts;
+import io.agentsync.internal.diagnosis.facts.TrackRecord.Pass;
+import io.agentsync.internal.diagnosis.facts.TrackRecord.Usage;
+import io.agentsync.internal.diagnosis.reason.AfterRestart;
+import io.agentsync.internal.diagnosis.reason.NameList;
+import io.agentsync.internal.diagnosis.reason.Reason;
+import io.agentsync.internal.diagnosis.reason.RunningAgent.Busy;
+import io.agentsync.internal.diagnosis.reason.RunningAgent.CatchingUp;
+import io.agentsync.internal.diagnosis.reason.Timing;
+import io.agentsync.internal.diagnosis.reason.WaitProblem.OutOfStep;
+import io.agentsync.internal.diagnosis.rules.Sightings.Sighting;
+import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
+import io.agentsync.model.AgentInfo;
+import io.agentsync.model.Severity;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Rules for a team that goes through the same barriers again and again.
+ *
+ * @param horizon the time after which nothing counts
+ */
+public record LoopRules(Sightings sightings, Instant horizon) {
+
+  /** Fewer rounds than this are not a pattern. */
+  private static final int LOOP = 3;
+
+  /** Applies if a running agent has been restarted in a job or run, and has not arrived since. */
+  static Optional<Absence> catchingUp(MissingAgent agent, Absence own) {
+    Facts at = agent.at();
+    Pass pass = usage(at).latest().get(agent.id());
+    boolean replaying =
+        own.reason() instanceof Busy
+            && pass != null
+            && pass.looping()
+            && agent.startedAfter(agent.lastSighting().map(Sighting::at).orElse(pass.at()))
+            && at.scope().run().isPresent()
+            && !isPhase(at);
+    if (!replaying) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        agent.because(
+            new CatchingUp(Timing.IN_TIME, usage(at).completed(), own.reason().work()),
+            at.past().missing().contains(agent.id()) ? Severity.WARNING : Severity.INFO));
+  }
+
+  /** Returns what a member of the team at an open sync point would do if it were restarted. */
+  public AfterRestart afterRestart(String agent, Facts at) {
+    if (at.gather().isPresent()
+        || usage(at).completed() == 0
+        || !at.status().required().contains(agent)) {
+      return AfterRestart.UNKNOWN;
+    }
+    if (isPhase(at)) {
+      return AfterRestart.REJOINS;
+    }
+    if (at.scope().run().isPresent()) {
+      Pass pass = usage(at).latest().get(agent);
+      return pass != null && pass.looping() ? AfterRestart.REPLAYS : AfterRestart.UNKNOWN;
+    }
+    return hasMetElsewhere(agent, at) ? AfterRestart.STARTS_OVER : AfterRestart.UNKNOWN;
+  }
+
+  /** Returns whether an agent shares another barrier with a teammate, since one of them began. */
+  private boolean hasMetElsewhere(String agent, Facts at) {
+    Set<String> team = at.status().required();
+    Instant began =
+        Stream.concat(Stream.of(agent), at.status().arrived().stream())
+            .flatMap(it -> registeredAt(it, at).stream())
+            .min(Comparator.naturalOrder())
+            .orElse(Instant.MAX);
+    for (Sighting seen : sightings.upTo(agent, horizon)) {
+      if (seen.at().isBefore(began)) {
+        break;
+      }
+      if (!seen.syncId().equals(at.status().syncId())
+          && seen.workerOf().isEmpty()
+          && team.stream().anyMatch(it -> !it.equals(agent) && wasAt(it, seen.syncId()))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private boolean wasAt(String agent, String syncId) {
+    for (Sighting seen : sightings.upTo(agent, horizon)) {
+      if (seen.syncId().equals(syncId)) {
+        return seen.workerOf().isEmpty();
+      }
+    }
+    return false;
+  }
+
+  /**
+   * Applies to a deadlock that would come back after any repair.
+   *
+   * @param agents the agents that are waiting for each other
+   * @param blocked the sync points that the deadlock blocks
+   */
+  public Optional<Reason> outOfStep(Set<String> agents, List<Facts> blocked) {
+    List<Facts> cycle =
+        blocked.stream()
+            .filter(it -> !Collections.disjoint(agents, it.status().arrived()))
+            .filter(it -> !Collections.disjoint(agents, it.status().missing()))
+            .toList();
+    if (cycle.isEmpty() || cycle.stream().anyMatch(it -> it.gather().isPresent())) {
+      return Optional.empty();
+    }
+    Facts first = cycle.get(0);
+    boolean inRun = first.scope().run().isPresent();
+    boolean sameProcess = agents.stream().anyMatch(it -> isSameProcess(it, cycle));
+    if (!inRun && (sameProcess || agents.stream().anyMatch(it -> isStillRegistered(it, cycle)))) {
+      for (Facts point : cycle) {
+        List<String> restarted =
+            point.status().arrived().stream().filter(it -> wasRestarted(it, cycle)).toList();
+        if (!restarted.isEmpty() && usage(point).completed() > 0 && !isPhase(point)) {
+          return Optional.of(new OutOfStep(NameList.of(restarted), point.status().syncId()));
+        }
+      }
+    }
+    // Outside a run, a new process does not receive the outcome of a wait that it has missed.
+    return (inRun || sameProcess) && isLoop(cycle)
+        ? Optional.of(new OutOfStep(NameList.EMPTY, first.status().syncId()))
+        : Optional.empty();
+  }
+
+  /**
+   * After only a few rounds, the program may be about to end, so a first repair is worth trying.
+   */
+  private boolean isLoop(List<Facts> cycle) {
+    long rounds = cycle.stream().mapToLong(it -> usage(it).completed()).min().orElse(0);
+    return rounds >= LOOP || (rounds > 0 && cycle.stream().anyMatch(this::hasRelapsed));
+  }
+
+  /** Returns whether an agent that the last generation left out has moved on to miss this one. */
+  private boolean hasRelapsed(Facts at) {
+    Generation last = at.past().previous().filter(Generation::completed).orElse(null);
+    if (last == null) {
+      return false;
+    }
+    Instant repaired = last.end().orElseThrow().at().wall();
+    return at.status().missing().stream()
+        .filter(it -> !last.arrived().contains(it))
+        .flatMap(it -> sightings.lastArrival(it, horizon).stream())
+        .anyMatch(seen -> !seen.at().isBefore(repaired));
+  }
+
+  private boolean wasRestarted(String agent, List<Facts> cycle) {
+    Pass pass = lastPass(agent, cycle).orElse(null);
+    if (pass == null) {
+      return false;
+    }
+    // A script has a new session for each call, so a session proves a restart only after a loop.
+    return registeredAt(agent, cycle.get(0))
+        .map(pass.at()::isBefore)
+        .orElseGet(() -> pass.looping() && !isSameProcess(agent, cycle));
+  }
+
+  private static boolean isStillRegistered(String agent, List<Facts> cycle) {
+    return lastPass(agent, cycle)
+        .flatMap(pass -> registeredAt(agent, cycle.get(0)).filter(it -> !it.isAfter(pass.at())))
+        .isPresent();
+  }
+
+  /** Returns whether an agent is waiting in the session in which it has last passed a barrier. */
+  private boolean isSameProcess(String agent, List<Facts> cycle) {
+    Optional<String> session = lastPass(agent, cycle).flatMap(Pass::session);
+    return session.isPresent()
+        && sightings.lastArrival(agent, horizon).flatMap(Sighting::generation).stream()
+            .flatMap(it -> it.claims().stream())
+            .filter(claim -> claim.agent().equals(agent))
+            .map(Arrive::session)
+            .anyMatch(session::equals);
+  }
+
+  private static Optional<Pass> lastPass(String agent, List<Facts> cycle) {
+    return cycle.stream()
+        .flatMap(it -> Stream.ofNullable(usage(it).latest().get(agent)))
+        .max(Comparator.comparing(Pass::at));
+  }
+
+  private static Optional<Instant> registeredAt(String agent, Facts at) {
+    return at.registry().agent(agent).map(AgentInfo::registeredAt);
+  }
+
+  private static boolean isPhase(Facts at) {
+    return at.registry().isPhase(at.scope(), at.status().syncId());
+  }
+
+  private static Usage usage(Facts at) {
+    return at.past().usage();
+  }
+}
