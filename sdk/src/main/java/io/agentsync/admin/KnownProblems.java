@@ -41,7 +41,7 @@ public final class KnownProblems {
    * @param places all places that the problem affects
    * @param severity how serious the problem is
    * @param agents the agents that are causing it
-   * @param reasons what is wrong with each of them, as keys that stay the same while it lasts
+   * @param causes what is wrong with each of them, as keys that stay the same while it lasts
    * @param failedAt when the wait failed, or empty if agents are still waiting
    * @param message the description to use when reporting that the problem has ended
    */
@@ -50,7 +50,7 @@ public final class KnownProblems {
       Set<String> places,
       Severity severity,
       Set<String> agents,
-      Set<String> reasons,
+      Set<String> causes,
       Optional<Instant> failedAt,
       String message) {}
 
@@ -60,7 +60,7 @@ public final class KnownProblems {
    *
    * @param severity how serious the problem was when it was reported
    * @param agents the agents that have caused it
-   * @param reasons the reasons that it has had; empty if an older version has not saved them
+   * @param causes the keys that it has had; empty if an older version has not saved them
    * @param told when it was reported or, for a failure, when the reported failure occurred
    * @param seen when it was last seen
    * @param ended whether its end has been reported
@@ -70,7 +70,7 @@ public final class KnownProblems {
   public record Known(
       Severity severity,
       Set<String> agents,
-      Set<String> reasons,
+      Set<String> causes,
       Instant told,
       Instant seen,
       boolean ended,
@@ -79,27 +79,27 @@ public final class KnownProblems {
 
     public Known {
       agents = Names.sorted(agents);
-      reasons = Names.sorted(reasons);
+      causes = Names.sorted(causes);
     }
 
     private Known at(Instant now) {
-      return new Known(severity, agents, reasons, told, now, ended, relapsed, message);
+      return new Known(severity, agents, causes, told, now, ended, relapsed, message);
     }
 
-    private Known withReasonsOf(Current problem) {
-      return reasons.isEmpty()
-          ? new Known(severity, agents, problem.reasons(), told, seen, ended, relapsed, message)
+    private Known withCausesOf(Current problem) {
+      return causes.isEmpty()
+          ? new Known(severity, agents, problem.causes(), told, seen, ended, relapsed, message)
           : this;
     }
 
     private Known noMilderThan(Known other) {
       return severity.compareTo(other.severity) >= 0
           ? this
-          : new Known(other.severity, agents, reasons, told, seen, ended, relapsed, other.message);
+          : new Known(other.severity, agents, causes, told, seen, ended, relapsed, other.message);
     }
 
     private Known end() {
-      return new Known(severity, agents, reasons, told, seen, true, relapsed, message);
+      return new Known(severity, agents, causes, told, seen, true, relapsed, message);
     }
   }
 
@@ -146,7 +146,7 @@ public final class KnownProblems {
         || before.ended()
         || problem.severity().compareTo(before.severity()) > 0
         || !before.agents().containsAll(problem.agents())
-        || (!before.reasons().isEmpty() && !before.reasons().containsAll(problem.reasons()))
+        || (!before.causes().isEmpty() && !before.causes().containsAll(problem.causes()))
         || problem
             .failedAt()
             .filter(failed -> failed.isAfter(before.told().plus(delays.failure())))
@@ -156,20 +156,20 @@ public final class KnownProblems {
   private static Known next(
       @Nullable Known before, Current problem, boolean isNew, String message, Instant now) {
     if (before != null && !isNew) {
-      return before.at(now).withReasonsOf(problem);
+      return before.at(now).withCausesOf(problem);
     }
     Set<String> agents = new HashSet<>(problem.agents());
-    Set<String> reasons = new HashSet<>(problem.reasons());
+    Set<String> causes = new HashSet<>(problem.causes());
     boolean relapsed = before != null;
     if (before != null && !before.ended()) {
       agents.addAll(before.agents());
-      reasons.addAll(before.reasons());
+      causes.addAll(before.causes());
       relapsed = before.relapsed();
     }
     return new Known(
         problem.severity(),
         agents,
-        reasons,
+        causes,
         problem.failedAt().orElse(now),
         now,
         false,

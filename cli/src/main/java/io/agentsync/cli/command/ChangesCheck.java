@@ -309,7 +309,7 @@ final class ChangesCheck {
                 ? new Known(
                     it.severity(),
                     it.agents(),
-                    it.reasons(),
+                    it.causes(),
                     it.told(),
                     it.seen(),
                     it.ended(),

@@ -44,7 +44,7 @@ final class ProblemMemory implements AutoCloseable {
   /** The part of the file that is always written. */
   record Places(int version, Map<String, Known> problems) {}
 
-  /** A problem as the versions without {@link Known#reasons} have saved it. */
+  /** A problem as the versions without {@link Known#causes} have saved it. */
   record OldProblem(
       Severity severity,
       Set<String> agents,
@@ -164,7 +164,7 @@ final class ProblemMemory implements AutoCloseable {
   private static Places places(String text) {
     try {
       return JsonText.read(text, Places.class);
-    } catch (IllegalArgumentException withoutReasons) {
+    } catch (IllegalArgumentException withoutCauses) {
       OldPlaces old = JsonText.read(text, OldPlaces.class);
       Map<String, Known> problems = new HashMap<>();
       old.problems().forEach((place, problem) -> problems.put(place, problem.upgraded()));

@@ -89,13 +89,13 @@ class DeadTeamTest {
   }
 
   @Test
-  void aStateFileWithoutReasonsRepeatsNoMail() throws Exception {
+  void aStateFileWithoutCausesRepeatsNoMail() throws Exception {
     given("start b", "arrive p --agent a --with b --timeout 1h", "kill b");
     assertThat(mail()).contains("b died");
     try (Stream<Path> files = Files.list(directory.resolve("sync-diag"))) {
       Path file = files.filter(it -> it.toString().endsWith(".json")).findFirst().orElseThrow();
       String saved = Files.readString(file);
-      String older = saved.replaceAll("\"reasons\":\\[[^]]*],", "");
+      String older = saved.replaceAll("\"causes\":\\[[^]]*],", "");
       assertThat(older).isNotEqualTo(saved);
       Files.writeString(file, older);
     }
