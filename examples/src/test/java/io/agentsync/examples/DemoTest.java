@@ -15,29 +15,42 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("isolated")
 class DemoTest {
 
+  @TempDir Path directory;
+
   @Test
-  void theDemoShowsAHungAgent_andAJobThatRunsAgain(@TempDir Path directory) throws Exception {
+  void theDemoShowsAHungAgent_andAJobThatRunsAgain() throws Exception {
+    assertThat(demo("basics"))
+        .contains("called from HungReviewer.askModel")
+        .containsSubsequence(
+            "sync-diag fanout findings",
+            "explain --job",
+            "exited with code 1: Error: 429 Too Many Requests",
+            "researching wind",
+            "- There are 4 sources about wind.")
+        .containsOnlyOnce("researching solar");
+  }
+
+  @Test
+  void theTeamLosesAMember_whichContinuesWhereTheTeamIs() throws Exception {
+    assertThat(demo("crash"))
+        .containsSubsequence("kill -9", " diagnose", "scorer", "started again", "scorer begins")
+        .doesNotContain("in round 1\n");
+  }
+
+  private String demo(String name) throws Exception {
     // Otherwise the demo would start a build of its own.
     assumeTrue(Files.exists(Path.of("../cli/target/sync-diag.jar")), "needs the packaged tool");
     Path output = directory.resolve("output");
     Process demo =
-        new ProcessBuilder("../scripts/demo", "--store", directory.resolve("store").toString())
+        new ProcessBuilder(
+                "../scripts/demo", name, "--store", directory.resolve("store").toString())
             .redirectErrorStream(true)
             .redirectOutput(output.toFile())
             .start();
     try {
       assertThat(demo.waitFor(3, TimeUnit.MINUTES)).isTrue();
       assertThat(demo.exitValue()).as("%s", Files.readString(output)).isZero();
-      assertThat(output).content().contains("called from HungReviewer.askModel");
-      assertThat(output)
-          .content()
-          .containsSubsequence(
-              "sync-diag fanout findings",
-              "explain --job",
-              "exited with code 1: Error: 429 Too Many Requests",
-              "researching wind",
-              "- There are 4 sources about wind.");
-      assertThat(output).content().containsOnlyOnce("researching solar");
+      return Files.readString(output);
     } finally {
       demo.destroy();
     }
