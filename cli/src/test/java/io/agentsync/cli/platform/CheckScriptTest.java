@@ -176,7 +176,7 @@ class CheckScriptTest {
   @ParameterizedTest
   @CsvSource({
     "--ci, lint tests isolated packages",
-    "--all, lint tests isolated packages slow torture clients windows release speed",
+    "--all, lint tests isolated packages slow torture soak clients windows release speed",
     "slow windows, slow windows",
     "windows, build windows",
     "tests -pl sdk, tests"

@@ -85,11 +85,6 @@ public interface TortureContract {
   }
 
   private static Duration duration() {
-    String said = System.getProperty("agentsync.torture", "short");
-    return switch (said) {
-      case "short" -> Duration.ofSeconds(12);
-      case "full" -> Duration.ofMinutes(10);
-      default -> Duration.parse(said);
-    };
+    return TortureLength.or(Duration.ofSeconds(12));
   }
 }

@@ -1,0 +1,20 @@
+package io.agentsync.testkit;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("ci")
+@Tag("isolated")
+@Tag("soak")
+class DirectorySoakTest implements SoakContract {
+
+  @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+  Path directory;
+
+  @Override
+  public String location() {
+    return directory.resolve("store").toString();
+  }
+}

@@ -1,0 +1,64 @@
+package io.agentsync.testkit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.agentsync.Agent;
+import io.agentsync.AgentSynchronizer;
+import io.agentsync.Phases;
+import io.agentsync.model.CleanupOptions;
+import io.agentsync.model.SyncState;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Tests that a team finds its position in its {@link Phases}, which is the same on every engine.
+ */
+public interface PhasesContract extends StoreOfTest {
+
+  /** A team that has been stopped continues where it was. */
+  @Test
+  default void sp23_aRestartedTeamContinuesWhereItWas() throws Exception {
+    assertThat(runTeamThrough(4)).containsOnly("process in round 2");
+    assertThat(runTeamThrough(2)).containsOnly("collect in round 3");
+  }
+
+  /** A cleanup that deletes all history keeps the number of rounds. */
+  @Test
+  default void sp23_aCleanupKeepsThePositionOfATeamThatIsDown() throws Exception {
+    runTeamThrough(4);
+    for (int i = 0; i < 2; i++) {
+      try (AgentSynchronizer cleaner = synchronizer()) {
+        cleaner.cleanup(
+            new CleanupOptions(
+                Duration.ZERO,
+                Set.of(SyncState.COMPLETED, SyncState.ERROR),
+                Optional.of(Duration.ZERO),
+                Optional.of(Duration.ZERO),
+                false));
+      }
+    }
+    assertThat(runTeamThrough(1)).containsOnly("publish in round 2");
+  }
+
+  /** Starts two members, lets them pass some phases, stops them, and returns their positions. */
+  private List<String> runTeamThrough(int count) throws Exception {
+    try (AgentSynchronizer sync = synchronizer();
+        Agent a = sync.agent("a").with("b").join();
+        Agent b = sync.agent("b").with("a").join()) {
+      List<Agent> team = List.of(a, b);
+      return Parallel.run(
+          team.size(),
+          member ->
+              () -> {
+                Phases phases = team.get(member).joinPhases("collect", "process", "publish");
+                for (int i = 0; i < count; i++) {
+                  phases.advance();
+                }
+                return phases.toString();
+              });
+    }
+  }
+}

@@ -1,0 +1,123 @@
+package io.agentsync.testkit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.agentsync.AgentSynchronizer;
+import io.agentsync.internal.follow.ActivityJournals;
+import io.agentsync.internal.follow.AgentJournals;
+import io.agentsync.internal.session.StoreErrors;
+import io.agentsync.internal.thread.Threads;
+import io.agentsync.internal.view.SyncSpaces;
+import io.agentsync.journal.Engines;
+import io.agentsync.journal.Journal;
+import io.agentsync.journal.JournalName;
+import io.agentsync.journal.JournalStore;
+import io.agentsync.journal.Space;
+import io.agentsync.model.CleanupOptions;
+import io.agentsync.model.Durability;
+import io.agentsync.model.StoreException;
+import io.agentsync.model.SyncState;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** Cleans up a team's store twice a second, with a history of at most a second. */
+final class SoakCleanups implements AutoCloseable {
+
+  /** What a running team needs, however long it has run. A round takes about 20 records. */
+  private static final Size LEVEL = new Size(300, 3 * SoakTeam.MEMBERS.size(), 10);
+
+  /**
+   * The size of a store.
+   *
+   * @param phaseRecords the records of the phases, including their history
+   * @param agentJournals the agents' journals, including archived ones. Rotation limits each.
+   */
+  private record Size(int phaseRecords, int agentJournals, int sessions) {
+    boolean isWithin(Size limit) {
+      return phaseRecords <= limit.phaseRecords
+          && agentJournals <= limit.agentJournals
+          && sessions <= limit.sessions;
+    }
+  }
+
+  private final ScheduledExecutorService thread = Threads.scheduler("testkit-cleanup");
+  private final AgentSynchronizer sync;
+  private final JournalStore store;
+  private final Random random;
+  private final Future<?> repeated;
+
+  SoakCleanups(String location, long seed) {
+    sync = AgentSynchronizer.open(location);
+    store = Engines.open(location, Durability.PROCESS);
+    random = new Random(seed);
+    repeated = thread.scheduleWithFixedDelay(this::cleanUp, 500, 500, TimeUnit.MILLISECONDS);
+  }
+
+  private void cleanUp() {
+    try {
+      sync.cleanup(
+          new CleanupOptions(
+              Duration.ZERO,
+              Set.of(SyncState.COMPLETED, SyncState.ERROR),
+              Optional.of(Duration.ZERO),
+              Optional.of(Duration.ofSeconds(random.nextInt(2))),
+              false));
+    } catch (StoreException e) {
+      if (!StoreErrors.mayPass(e)) {
+        throw e;
+      }
+    }
+  }
+
+  /** Waits until the cleanups have caught up with the running team, and describes the size. */
+  String requireLevel() throws ExecutionException, InterruptedException {
+    long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
+    while (true) {
+      if (repeated.isDone()) {
+        repeated.get();
+      }
+      Size size = size();
+      if (size.isWithin(LEVEL)) {
+        return size.toString();
+      }
+      assertThat(System.nanoTime() - end)
+          .withFailMessage("The store has grown to %s, beyond %s", size, LEVEL)
+          .isNegative();
+      Thread.sleep(200);
+    }
+  }
+
+  private Size size() {
+    AtomicInteger records = new AtomicInteger();
+    for (Space space : store.spaces(SyncSpaces.SYNC_POINTS)) {
+      for (String phase : SoakLedger.PHASES) {
+        JournalName name = space.journal(phase);
+        store.history(name, archived -> records.addAndGet(archived.read().size()));
+        Optional<Journal> current = store.open(name);
+        current.ifPresent(journal -> records.addAndGet(journal.read().size()));
+        current.ifPresent(Journal::close);
+      }
+    }
+    AtomicInteger journals = new AtomicInteger();
+    for (Space space : List.of(AgentJournals.SPACE, ActivityJournals.SPACE)) {
+      journals.addAndGet(store.list(space).size());
+      store.archived(space).forEach(name -> store.history(name, any -> journals.incrementAndGet()));
+    }
+    return new Size(records.get(), journals.get(), store.sessions().size());
+  }
+
+  @Override
+  public void close() {
+    Threads.stop(thread);
+    sync.close();
+    store.close();
+  }
+}
