@@ -1,7 +1,10 @@
 package io.agentsync.model;
 
+import io.agentsync.model.text.FreeText;
 import io.agentsync.model.text.PayloadReader;
 import io.agentsync.model.text.Payloads;
+import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.SafeText;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -44,6 +47,8 @@ public record SyncResult(
     Optional<String> actor,
     Duration waited,
     Optional<Cause> cause) {
+
+  private static final int LONGEST_REASON = 200;
 
   /** Creates a result without a cause. */
   public SyncResult(
@@ -134,6 +139,39 @@ public record SyncResult(
   /** Returns a copy of this result with the given cause. */
   public SyncResult withCause(Cause why) {
     return with(waited, Optional.of(why));
+  }
+
+  /**
+   * Returns one line for a log, without the payloads. The text is for people, and may change
+   * between releases.
+   */
+  @Override
+  public String toString() {
+    StringBuilder line =
+        new StringBuilder(
+            "%s #%s: %s after %s, %s of %s arrived"
+                .formatted(
+                    syncId,
+                    generation,
+                    outcome,
+                    Phrases.time(waited),
+                    arrived.size(),
+                    required.size()));
+    if (late) {
+      line.append("; the generation had already ended");
+    }
+    if (!missing.isEmpty()) {
+      line.append("; missing: ").append(Phrases.few(missing));
+    }
+    if (!excused.isEmpty()) {
+      line.append("; excused: ").append(Phrases.few(excused));
+    }
+    actor.ifPresent(who -> line.append("; ended by ").append(who));
+    // The cause of an operator's abort only repeats who it was.
+    Optional<String> diagnosed = cause.map(Cause::message);
+    (actor.isPresent() ? reason.or(() -> diagnosed) : diagnosed.or(() -> reason))
+        .ifPresent(why -> line.append("; ").append(FreeText.truncate(why, LONGEST_REASON)));
+    return SafeText.of(line.toString());
   }
 
   private SyncResult with(Duration time, Optional<Cause> why) {
