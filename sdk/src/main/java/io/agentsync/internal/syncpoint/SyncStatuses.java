@@ -23,7 +23,7 @@ public final class SyncStatuses {
   }
 
   public static SyncStatus status(String syncId, Generation generation, Moment now) {
-    Optional<Moment> start = generation.first().map(Arrive::at);
+    Optional<Moment> start = start(generation);
     Optional<End> end = generation.end();
     Moment until = end.map(End::at).orElse(now);
     return new SyncStatus(
@@ -67,6 +67,13 @@ public final class SyncStatuses {
         gather.waited(),
         gather.reason(),
         gather.actor());
+  }
+
+  /** A barrier that everyone has left has no arrivals, but the first of them has opened it. */
+  private static Optional<Moment> start(Generation generation) {
+    return generation instanceof Barrier barrier && barrier.withdrawn()
+        ? Optional.of(barrier.openedAt())
+        : generation.first().map(Arrive::at);
   }
 
   /** Returns a generation that is ready, but that no record has opened yet. */

@@ -375,6 +375,17 @@ class TakingPartRulesTest {
   }
 
   @Test
+  void sp06_aGenerationThatEveryoneHasLeftKeepsItsLength() {
+    records.arrive("a1", 1, "a", AB);
+    Moment start = records.generation(1).first().orElseThrow().at();
+    records.withdraw("w", 1, "a1", "a1");
+
+    assertThat(SyncStatuses.status("p", records.generation(1), records.now()).waited())
+        .isPositive()
+        .isEqualTo(start.elapsedUntil(records.generation(1).end().orElseThrow().at()));
+  }
+
+  @Test
   void sp06_theLastWithdrawalMakesADeclaredGenerationReadyAgain() {
     records.declare("d", 1, AB).arriveLike("a1", 1, "a", "d").withdraw("w", 1, "d", "a1");
 
