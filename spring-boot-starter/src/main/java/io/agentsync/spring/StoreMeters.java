@@ -34,7 +34,7 @@ final class StoreMeters implements MeterBinder {
           .tag("state", label(state))
           .register(registry);
     }
-    gauge("waiting.agents", StoreSurvey::syncPoints, StoreMeters::waiting)
+    gauge("waiting.agents", StoreMeters::waiting, agents -> agents.distinct().count())
         .description("Number of agents that are waiting at a sync point.")
         .register(registry);
     for (CauseKind kind : CauseKind.values()) {
@@ -59,12 +59,23 @@ final class StoreMeters implements MeterBinder {
                 : Double.NaN);
   }
 
-  private static long waiting(Stream<SyncStatus> syncPoints) {
-    return syncPoints
+  static List<String> waiting(StoreSurvey survey) {
+    List<Cause> deaths =
+        survey.causes().stream()
+            .filter(it -> it.kind() == CauseKind.DIED || it.kind() == CauseKind.DIED_WAITING)
+            .filter(it -> !it.over())
+            .toList();
+    return survey.syncPoints().stream()
         .filter(SyncStatus::open)
-        .flatMap(each -> each.arrived().stream())
-        .distinct()
-        .count();
+        .flatMap(point -> point.arrived().stream().filter(agent -> !hasDied(agent, point, deaths)))
+        .toList();
+  }
+
+  /** An agent that has died after its arrival may have been restarted, and be waiting elsewhere. */
+  private static boolean hasDied(String agent, SyncStatus point, List<Cause> deaths) {
+    return deaths.stream()
+        .filter(it -> it.agents().contains(agent) && it.run().equals(point.run()))
+        .anyMatch(it -> it.kind() == CauseKind.DIED || it.concerns(point));
   }
 
   private static long blocked(Stream<Cause> causes) {
