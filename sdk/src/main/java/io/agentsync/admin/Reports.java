@@ -12,6 +12,7 @@ import io.agentsync.model.Arguments;
 import io.agentsync.model.Names;
 import io.agentsync.model.SyncRepair;
 import io.agentsync.model.TimeSource;
+import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.Diagnoses;
 import io.agentsync.model.report.Roster;
 import io.agentsync.model.report.ScopedName;
@@ -109,6 +110,11 @@ public final class Reports {
   /** Returns the activities of agents in any jobs. */
   public Map<ScopedName, AgentActivity> activities(Collection<ScopedName> agents) {
     return inspector.agents().activities(agents);
+  }
+
+  /** Returns those of some agents whose processes are known to be suspended. */
+  public Set<ScopedName> suspended(Collection<AgentEntry> agents) {
+    return inspector.agents().suspended(agents);
   }
 
   /** Returns where the agents of some jobs are blocked. {@link Scope#NONE} stands for all runs. */

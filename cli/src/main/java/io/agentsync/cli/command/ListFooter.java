@@ -4,6 +4,7 @@ import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.render.BusyStore;
 import io.agentsync.cli.render.ListReport;
+import io.agentsync.cli.render.RoutineWaits;
 import io.agentsync.model.Problem;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.report.Explanation;
@@ -31,13 +32,14 @@ record ListFooter(Invocation call, ListReport list) {
     return call.messages().printProblems(problems);
   }
 
-  /** Returns the sync point with the worst cause, or else the first of the list. */
+  /** Returns the sync point with the worst cause, or else the first that is not routine. */
   private Optional<WaitStatus> next() {
+    RoutineWaits routine = new RoutineWaits(list.all(), list.causes());
     return new BusyStore(list.points())
-        .currentFirst(list.causes()).stream()
+        .currentFirst(routine.otherCauses()).stream()
             .flatMap(cause -> list.points().stream().filter(point -> isAt(point, cause)))
             .findFirst()
-            .or(() -> list.points().stream().findFirst());
+            .or(() -> list.points().stream().filter(it -> !routine.contains(it)).findFirst());
   }
 
   private static boolean isAt(WaitStatus point, Explanation found) {

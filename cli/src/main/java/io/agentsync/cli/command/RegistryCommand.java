@@ -40,7 +40,7 @@ import picocli.CommandLine.Option;
     footer =
         """
         Problems come first. Agents that have ended in a job or run without an open wait come last.
-        An agent that is alive gets a check mark only if it has not failed, stalled or asked for input.
+        An agent that is alive gets a check mark only if it has not failed, stalled, been suspended or asked for input.
         The agents that the library starts for a job are shown as its program and its running workers.
         With -v, each has a row under its stored name.
         In a run, `registry` shows the agents that were registered in it, are named after it, or

@@ -55,7 +55,7 @@ import picocli.CommandLine.Option;
         Otherwise, they begin with how generations ended, which agent costs the most waiting time,
         and which workers fail most, with their most common errors. A gather that only met its
         minimum counts as PARTIAL, not as a success. Names are shown without their job or run, and
-        the later tables group agents that have the same role.
+        the later tables group agents by role if there are too many to name.
         With -o nagios, `stats` always runs the health check and uses the Nagios exit codes.
         """)
 final class StatsCommand extends Subcommand<Object> {
@@ -234,7 +234,7 @@ final class StatsCommand extends Subcommand<Object> {
         Explanation.stillRelevant(causes, points),
         List.copyOf(problems),
         unhealthy,
-        WaitStatus.gathers(points),
+        points,
         call.forPeople() && !(unhealthy.isPresent() && call.quiet())
             ? jobs(synchronizer, reports, history)
             : List.of(),

@@ -53,6 +53,9 @@ record TimelineAgents(List<AgentEntry> agents, ProgressMark progress, Instant no
     if (agent.canceled()) {
       return "its job was canceled";
     }
+    if (progress.isSuspended(agent)) {
+      return ProgressMark.SUSPENDED;
+    }
     String liveness =
         agent.info().liveness() == Liveness.ALIVE ? "" : agent.info().liveness() + ", ";
     return liveness

@@ -134,13 +134,12 @@ record TimelineCauses(
         card.places().size() > 1 ? times(card.places().size()) + ", most recently on " : "";
     return Html.of(
         """
-        <article class='%s'><h3>%s</h3><p class='cost'><b>%s</b> %s</p>
+        <article class='%s'><h3>%s</h3><p class='cost'>%s</p>
         <dl><dt>Evidence</dt><dd>%s%s</dd>%s
         <dt>When</dt><dd>%s</dd><dt>Where</dt><dd class='places'>%s</dd></dl></article>""",
         card.style(),
         cause.message(),
-        TimeText.exact(card.cost()),
-        cause.over() ? "lost" : "spent waiting so far",
+        cost(card),
         cause.evidence(),
         cause.waits().size() < 2
             ? Html.NONE
@@ -153,6 +152,16 @@ record TimelineCauses(
         card.places().isEmpty()
             ? Phrases.first(cause.syncIds(), MOST_PLACES)
             : Html.folded(card.places(), MOST_PLACES, "generation", place -> place));
+  }
+
+  private static Html cost(Card card) {
+    Cause cause = card.cause();
+    if (!cause.over() && cause.waiting() == 0) {
+      return Html.of("No agent is waiting.");
+    }
+    return Html.of(
+        "<b>%s</b> %s",
+        TimeText.exact(card.cost()), cause.over() ? "lost" : "spent waiting so far");
   }
 
   private static Html whatToDo(List<Remedy> remedies) {

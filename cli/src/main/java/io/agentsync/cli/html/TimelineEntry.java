@@ -84,6 +84,10 @@ record TimelineEntry(
     return Html.of("<a href='#g%d'>%s</a>", index, name());
   }
 
+  private boolean isDeserted() {
+    return !causes.isEmpty() && causes.stream().allMatch(cause -> cause.waiting() == 0);
+  }
+
   /** Returns how the generation ended, and why. */
   String result() {
     if (standing.calledOff()) {
@@ -92,7 +96,8 @@ record TimelineEntry(
     return times
             .outcome()
             .map(outcome -> (partial ? Outcomes.PARTIAL : outcome.name()) + " after ")
-            .orElse(to().isBefore(now) ? "overdue after " : "waiting for ")
+            .orElse(
+                to().isBefore(now) ? "overdue after " : isDeserted() ? "open for " : "waiting for ")
         + waitedSince(from())
         + causes.stream()
             .findFirst()

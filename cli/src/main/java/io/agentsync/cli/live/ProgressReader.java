@@ -21,7 +21,8 @@ import java.util.stream.Collectors;
 public record ProgressReader(Reports reports, Instant now) {
 
   public ProgressMark ofAgents(Collection<AgentEntry> agents) {
-    return read(agents.stream().map(AgentEntry::name).toList());
+    return read(agents.stream().map(AgentEntry::name).toList())
+        .withSuspended(reports.suspended(agents));
   }
 
   /** Reads the progress of the registered participants, and of the agents behind the causes. */
@@ -59,6 +60,7 @@ public record ProgressReader(Reports reports, Instant now) {
       return ProgressMark.NONE;
     }
     Whereabouts found = reports.waitingAgents(registries);
-    return new ProgressMark(now, activities, found.waiting(), Scope.NONE, found.gathers());
+    return new ProgressMark(
+        now, activities, found.waiting(), Scope.NONE, found.gathers(), Set.of());
   }
 }

@@ -102,20 +102,21 @@ record AgentsView(
 
   private Comparator<AgentEntry> urgentFirst() {
     return Comparator.comparing(this::isPast)
-        .thenComparing(AgentsView::calm)
+        .thenComparing(this::calm)
         .thenComparing(agent -> !blamed.contains(agent.name()))
         .thenComparing(agent -> !progress.stalled(agent))
         .thenComparing(agent -> agent.info().agentId());
   }
 
-  private static boolean calm(AgentEntry agent) {
+  private boolean calm(AgentEntry agent) {
     if (agent.canceled()) {
       return true;
     }
     return agent.info().liveness() != Liveness.DEAD
         && agent.info().liveness() != Liveness.SUSPECT
         && agent.info().status() != AgentStatus.ERROR
-        && agent.info().needs().isEmpty();
+        && agent.info().needs().isEmpty()
+        && !progress.isSuspended(agent);
   }
 
   private boolean isPast(AgentEntry agent) {
@@ -159,6 +160,9 @@ record AgentsView(
     }
     if (agent.info().liveness() == Liveness.DEAD) {
       return "died, last seen " + TimeText.ago(agent.info().lastSeen(), now);
+    }
+    if (progress.isSuspended(agent)) {
+      return ProgressMark.SUSPENDED;
     }
     if (agent.info().needs().isPresent()) {
       return "needs input: " + agent.info().needs().get();

@@ -4,6 +4,7 @@ import io.agentsync.cli.monitor.StoreChange.Kind;
 import io.agentsync.cli.render.GatherPhrases;
 import io.agentsync.cli.render.ModelFields;
 import io.agentsync.cli.render.SyncPointMark;
+import io.agentsync.cli.render.WaitingFor;
 import io.agentsync.cli.text.TimeText;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Liveness;
@@ -26,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the changes between two snapshots of a store, and describes them. */
 final class ChangeDetector {
@@ -36,6 +38,7 @@ final class ChangeDetector {
   private final PollResult.Snapshot after;
   private final Instant at;
   private final List<StoreChange> changes = new ArrayList<>();
+  private @Nullable WaitingFor waits;
 
   private ChangeDetector(PollResult.Snapshot before, PollResult.Snapshot after, Instant at) {
     this.before = before;
@@ -47,6 +50,11 @@ final class ChangeDetector {
   static List<StoreChange> past(PollResult.Snapshot first) {
     List<StoreChange> past = new ArrayList<>();
     for (WaitStatus point : first.survey().points()) {
+      for (SyncStatus setback : point.setbacks()) {
+        ChangeDetector earlier = new ChangeDetector(first, first, setback.endedAt().orElseThrow());
+        earlier.ended(point.with(setback, Optional.empty()), 0);
+        past.addAll(earlier.changes);
+      }
       point
           .status()
           .endedAt()
@@ -110,6 +118,7 @@ final class ChangeDetector {
           if (known != null) {
             compare(known, point);
           } else if (healed.isEmpty()) {
+            setbacks(point, 1);
             begun(point, 0);
           } else {
             // It may have existed all the time, in the journal that was unreadable.
@@ -131,7 +140,9 @@ final class ChangeDetector {
     SyncStatus old = earlier.status();
     SyncStatus current = wait.status();
     if (old.generation() != current.generation()) {
-      begun(wait, current.generation() - old.generation() - 1 + (old.open() ? 1 : 0));
+      long firstUnseen = old.generation() + (old.open() ? 0 : 1);
+      int reported = setbacks(wait, firstUnseen);
+      begun(wait, current.generation() - firstUnseen - reported);
       return;
     }
     Optional<GatherChanges> gather =
@@ -151,6 +162,14 @@ final class ChangeDetector {
       overdue(wait);
     }
     gather.ifPresent(it -> changes.addAll(it.afterTheEnd()));
+  }
+
+  /** Reports the failures from a generation on that a retry has replaced, and counts them. */
+  private int setbacks(WaitStatus wait, long from) {
+    List<SyncStatus> missed =
+        wait.setbacks().stream().filter(it -> it.generation() >= from).toList();
+    missed.forEach(it -> ended(wait.with(it, Optional.empty()), 0));
+    return missed.size();
   }
 
   private void compareArrivals(SyncStatus old, WaitStatus wait) {
@@ -213,11 +232,11 @@ final class ChangeDetector {
   }
 
   private void overdue(WaitStatus wait) {
-    add(
-        Kind.OVERDUE,
-        wait,
-        wait.status().missing(),
-        "overdue" + missing("; still waiting for ", wait));
+    if (waits == null) {
+      waits = new WaitingFor(after.survey().points(), after.survey().explanations());
+    }
+    String still = waits.hasWaitingAgents(wait) ? "; still waiting for " : "; still missing ";
+    add(Kind.OVERDUE, wait, wait.status().missing(), "overdue" + missing(still, wait));
   }
 
   private void ended(WaitStatus wait, long unseen) {
@@ -225,8 +244,7 @@ final class ChangeDetector {
     boolean timedOut = point.outcome().equals(Optional.of(SyncOutcome.TIMED_OUT));
     String words =
         SyncPointMark.of(wait, at).word(point)
-            + " after "
-            + TimeText.length(point.waited())
+            + (point.startedAt().isPresent() ? " after " + TimeText.length(point.waited()) : "")
             + missing(" without ", wait)
             + point.actor().map(actor -> ", by " + actor).orElse("")
             // The reason of a sync point's timeout would only repeat the missing agents.

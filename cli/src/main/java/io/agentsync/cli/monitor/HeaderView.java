@@ -4,6 +4,7 @@ import io.agentsync.cli.render.BriefErrors;
 import io.agentsync.cli.render.BusyStore;
 import io.agentsync.cli.render.CauseLines;
 import io.agentsync.cli.render.CauseSections;
+import io.agentsync.cli.render.RoutineWaits;
 import io.agentsync.cli.render.ScopeLabels;
 import io.agentsync.cli.render.StateCounts;
 import io.agentsync.cli.render.SyncPointMark;
@@ -115,13 +116,17 @@ record HeaderView(
     return String.join(style.unicode() ? " · " : ", ", modes);
   }
 
+  private List<Explanation> news() {
+    return new RoutineWaits(state.points(), state.causes()).otherCauses();
+  }
+
   private int causesShown() {
     return size.rows() < 10 ? 0 : size.rows() < 20 ? 1 : 3;
   }
 
   /** Returns the line below the header: empty, unless some causes did not fit. */
   private String furtherCauses() {
-    List<List<Explanation>> groups = CauseSections.withSameFailures(state.causes());
+    List<List<Explanation>> groups = CauseSections.withSameFailures(news());
     int hidden = groups.size() - causesShown();
     BusyStore store = new BusyStore(state.points());
     long past = Math.min(hidden, groups.stream().filter(same -> store.isPast(same.get(0))).count());
@@ -144,7 +149,7 @@ record HeaderView(
     int spare = shown ? size.rows() / ROWS_PER_EVIDENCE_LINE : 0;
     boolean crowded = state.points().size() > size.rows() / 3;
     BusyStore store = new BusyStore(state.points());
-    List<Explanation> causes = new ArrayList<>(store.currentFirst(state.causes()));
+    List<Explanation> causes = new ArrayList<>(store.currentFirst(news()));
     causes.sort(Comparator.comparing(store::isPast));
     for (List<Explanation> same :
         CauseSections.withSameFailures(causes).stream().limit(causesShown()).toList()) {

@@ -4,6 +4,7 @@ import io.agentsync.cli.text.TextStyle;
 import io.agentsync.cli.text.TextWrapper;
 import io.agentsync.cli.text.Tone;
 import java.util.List;
+import java.util.Optional;
 
 /** The help for keys: the last row of each page, and the help page. */
 record KeyHelp(ViewControls controls, ScreenSize size, TextStyle style) {
@@ -50,11 +51,27 @@ record KeyHelp(ViewControls controls, ScreenSize size, TextStyle style) {
 
   private static final int KEY_COLUMN = 10;
 
-  /** Returns the last row, with the most useful keys first. */
-  String row() {
+  /** Returns the line that shows the command that the last key has copied. */
+  Optional<String> copied() {
+    return controls
+        .copied()
+        .map(
+            command ->
+                new ScreenRow(size, style)
+                    .put(Tone.GOOD, "copied: ")
+                    .put(Tone.PLAIN, command)
+                    .text());
+  }
+
+  /**
+   * Returns the last row, with the most useful keys first.
+   *
+   * @param confirms whether it has to confirm a copy, because no other line is free
+   */
+  String row(boolean confirms) {
     ScreenRow row = new ScreenRow(size, style);
-    if (controls.copied().isPresent()) {
-      return row.put(Tone.GOOD, "copied: ").put(Tone.PLAIN, controls.copied().get()).text();
+    if (confirms && controls.copied().isPresent()) {
+      row.put(Tone.GOOD, "copied").gap(ScreenRow.GAP);
     }
     for (Hint hint : hints()) {
       if (row.room() >= hint.key().length() + hint.does().length() + 1) {

@@ -7,11 +7,14 @@ import io.agentsync.cli.text.TextStyle;
 import io.agentsync.cli.text.TextWidth;
 import io.agentsync.cli.text.Tone;
 import io.agentsync.model.report.WaitStatus;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The latest changes, the newest at the bottom. */
-record LogView(List<StoreChange> log, ScopeLabels labels, ScreenSize size, TextStyle style) {
+/** The latest changes, the newest at the bottom. Only newer failures push a failure out. */
+record LogView(
+    List<StoreChange> log, ScopeLabels labels, Instant now, ScreenSize size, TextStyle style) {
 
   private static final int LONGEST_ID = 32;
 
@@ -19,7 +22,7 @@ record LogView(List<StoreChange> log, ScopeLabels labels, ScreenSize size, TextS
     List<String> lines = new ArrayList<>();
     lines.add(rule("recent changes", size, style));
     int room = height - 1;
-    List<StoreChange> shown = log.subList(Math.max(0, log.size() - room), log.size());
+    List<StoreChange> shown = StoreChange.latest(log, room, Math.max(1, room - 1));
     if (shown.isEmpty() && room > 0) {
       lines.add(new ScreenRow(size, style).put(Tone.MUTED, "no changes yet").text());
     }
@@ -43,7 +46,7 @@ record LogView(List<StoreChange> log, ScopeLabels labels, ScreenSize size, TextS
 
   private String line(StoreChange change, int id, int number) {
     ScreenRow row = new ScreenRow(size, style);
-    row.put(Tone.MUTED, HeaderView.clock(change.at())).gap(ScreenRow.GAP);
+    row.put(Tone.MUTED, time(change)).gap(ScreenRow.GAP);
     if (change.point().isPresent()) {
       row.cell(Tone.PLAIN, label(change), id).gap(ScreenRow.GAP);
       if (size.columns() >= 60) {
@@ -60,6 +63,12 @@ record LogView(List<StoreChange> log, ScopeLabels labels, ScreenSize size, TextS
       words = ShortNames.inText(BriefErrors.withoutPackages(words), change.agents(), row.room());
     }
     return row.cell(change.tone(), words, row.room()).text();
+  }
+
+  /** After a day, the time of day would be misleading. */
+  private String time(StoreChange change) {
+    long days = Duration.between(change.at(), now).toDays();
+    return days > 0 ? "%-8s".formatted(days + "d ago") : HeaderView.clock(change.at());
   }
 
   private static String number(StoreChange change) {

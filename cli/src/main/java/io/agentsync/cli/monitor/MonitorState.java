@@ -133,7 +133,7 @@ public record MonitorState(
     latest.stream().filter(change -> change.kind() != StoreChange.Kind.FOUND).forEach(news::add);
     List<StoreChange> all = new ArrayList<>(log);
     all.addAll(ShownChanges.of(news, snapshot.map(it -> it.survey().points()).orElse(List.of())));
-    List<StoreChange> kept = all.subList(Math.max(0, all.size() - MAX_LOG), all.size());
-    return new MonitorState(store, snapshot, failure, List.copyOf(latest), List.copyOf(kept));
+    List<StoreChange> kept = StoreChange.latest(all, MAX_LOG, MAX_LOG / 2);
+    return new MonitorState(store, snapshot, failure, List.copyOf(latest), kept);
   }
 }

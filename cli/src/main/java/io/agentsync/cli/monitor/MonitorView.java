@@ -83,7 +83,10 @@ public final class MonitorView {
     while (lines.size() < size.rows() - 1) {
       lines.add("");
     }
-    lines.add(keys().row());
+    if (size.rows() >= ROOMY) {
+      keys().copied().ifPresent(line -> lines.set(lines.size() - 1, line));
+    }
+    lines.add(keys().row(size.rows() < ROOMY));
     return lines;
   }
 
@@ -128,7 +131,7 @@ public final class MonitorView {
     lines.addAll(agents);
     if (log > 0) {
       lines.add("");
-      lines.addAll(new LogView(log(), labels, size, style).lines(height - lines.size()));
+      lines.addAll(new LogView(log(), labels, now, size, style).lines(height - lines.size()));
     }
     return lines;
   }
@@ -136,7 +139,7 @@ public final class MonitorView {
   /** Returns the table of {@code list}, scrolled to the selected sync point. */
   private List<String> table(List<WaitStatus> points, int height) {
     // On a short screen, a sync point is worth more than a header.
-    boolean header = height >= 6;
+    boolean header = height > points.size() || height >= (size.rows() >= ROOMY ? 3 : 6);
     int room = height - (header ? 1 : 0);
     boolean scrolls = points.size() > room && room > 1;
     room -= scrolls ? 1 : 0;

@@ -17,6 +17,7 @@ import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Scope;
 import java.time.Instant;
+import java.util.BitSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -118,6 +119,33 @@ public record StoreChange(
 
   Optional<GatherStatus> gather() {
     return about.flatMap(WaitStatus::gather);
+  }
+
+  /** Returns whether a wait, a worker or an agent has failed. */
+  boolean isFailure() {
+    return (kind == Kind.ENDED || kind == Kind.FAILED || kind == Kind.DIED) && tone() == Tone.BAD;
+  }
+
+  /**
+   * Returns the latest changes, in order. Up to {@code failures} of them are the latest failures,
+   * however old.
+   */
+  static List<StoreChange> latest(List<StoreChange> log, int most, int failures) {
+    BitSet kept = new BitSet();
+    int count = 0;
+    for (int i = log.size() - 1; i >= 0 && count < Math.min(failures, most); i--) {
+      if (log.get(i).isFailure()) {
+        kept.set(i);
+        count++;
+      }
+    }
+    for (int i = log.size() - 1; i >= 0 && count < most; i--) {
+      if (!kept.get(i)) {
+        kept.set(i);
+        count++;
+      }
+    }
+    return kept.stream().mapToObj(log::get).toList();
   }
 
   Tone tone() {

@@ -7,6 +7,7 @@ import io.agentsync.model.report.CommonNames;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.WaitHistory;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -27,6 +28,9 @@ public record AgentLabels(
     ShownNames shown) {
 
   private static final int MOST_ONE_OFFS = 5;
+
+  /** The number of rows that a table of the statistics shows. */
+  private static final int MOST_NAMES = 10;
 
   public static AgentLabels of(WaitHistory history, AgentRoles roles) {
     return new AgentLabels(
@@ -81,7 +85,10 @@ public record AgentLabels(
     return (place != null && place.worker() ? "workers of " : "agents of ") + wait;
   }
 
-  /** Does the same, but different names with one role become {@code researcher (40 agents)}. */
+  /**
+   * Does the same, but if there are too many names, those with one role become {@code researcher
+   * (40 agents)}.
+   */
   public Function<ScopedName, String> byRole(Collection<ScopedName> table) {
     Map<String, Set<String>> shared = sharedRoles(table);
     Function<ScopedName, String> byName = byName(table);
@@ -98,13 +105,32 @@ public record AgentLabels(
     return !sharedRoles(table).isEmpty();
   }
 
+  /** Groups the roles of many one-off names, and then the largest roles until the table fits. */
   private Map<String, Set<String>> sharedRoles(Collection<ScopedName> table) {
     Map<String, Set<String>> members = new HashMap<>();
     table.forEach(
         agent -> members.computeIfAbsent(role(agent), any -> new HashSet<>()).add(names.of(agent)));
+    int rows = members.values().stream().mapToInt(Set::size).sum();
     members.remove("");
     members.values().removeIf(it -> it.size() < 2);
-    return members;
+    List<ScopedName> oneOffs = table.stream().filter(this::isOneOff).distinct().toList();
+    Set<String> nameless = new HashSet<>();
+    if (oneOffs.size() > MOST_ONE_OFFS) {
+      oneOffs.forEach(agent -> nameless.add(role(agent)));
+    }
+    List<Map.Entry<String, Set<String>>> candidates = new ArrayList<>(members.entrySet());
+    candidates.sort(
+        Comparator.comparing((Map.Entry<String, Set<String>> it) -> !nameless.contains(it.getKey()))
+            .thenComparing(it -> -it.getValue().size())
+            .thenComparing(Map.Entry::getKey));
+    Map<String, Set<String>> shared = new HashMap<>();
+    for (Map.Entry<String, Set<String>> role : candidates) {
+      if (rows > MOST_NAMES || nameless.contains(role.getKey())) {
+        shared.put(role.getKey(), role.getValue());
+        rows -= role.getValue().size() - 1;
+      }
+    }
+    return shared;
   }
 
   private String role(ScopedName agent) {

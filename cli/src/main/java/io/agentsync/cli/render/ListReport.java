@@ -82,8 +82,9 @@ public record ListReport(
     }
     List<String> lines = style.pageOf(store);
     BusyStore order = new BusyStore(points);
-    if (!causes.isEmpty()) {
-      lines.addAll(new CauseSections(causes, all, now, style).aboveList());
+    List<Explanation> news = new RoutineWaits(all, causes).otherCauses();
+    if (!news.isEmpty()) {
+      lines.addAll(new CauseSections(news, all, now, style).aboveList());
       lines.add("");
     }
     if (!order.busy()) {

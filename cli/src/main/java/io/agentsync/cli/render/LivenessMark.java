@@ -33,6 +33,9 @@ public enum LivenessMark {
   /** A hung agent is alive too, so being alive is not enough for a check mark. */
   public static LivenessMark of(AgentEntry agent, ProgressMark progress) {
     AgentInfo info = agent.info();
+    if (progress.isSuspended(agent)) {
+      return SUSPECT;
+    }
     if (info.liveness() != Liveness.ALIVE) {
       return of(info.liveness());
     }

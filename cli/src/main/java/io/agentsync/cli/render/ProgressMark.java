@@ -6,18 +6,21 @@ import io.agentsync.cli.text.Tone;
 import io.agentsync.model.AgentActivity;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
+import io.agentsync.model.CauseKind;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.ProcessEvidence;
 import io.agentsync.model.ThreadEvidence;
 import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.WaitStatus;
+import io.agentsync.model.text.CauseTraits;
 import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -30,20 +33,25 @@ import java.util.stream.Stream;
  * @param waits the sync point at which each agent is blocked
  * @param scope where the agents are that it is asked about
  * @param gathers the gathers of the agents' jobs
+ * @param suspended the agents whose processes are known to be suspended
  */
 public record ProgressMark(
     Instant readAt,
     Map<ScopedName, AgentActivity> activities,
     Map<ScopedName, String> waits,
     Scope scope,
-    List<WaitStatus> gathers) {
+    List<WaitStatus> gathers,
+    Set<ScopedName> suspended) {
+
+  /** The word that the diagnosis uses for such an agent. */
+  public static final String SUSPENDED = CauseTraits.of(CauseKind.STOPPED).label(true);
 
   public ProgressMark(
       Instant readAt,
       Map<ScopedName, AgentActivity> activities,
       Map<ScopedName, String> waits,
       Scope scope) {
-    this(readAt, activities, waits, scope, List.of());
+    this(readAt, activities, waits, scope, List.of(), Set.of());
   }
 
   public static final ProgressMark NONE =
@@ -54,7 +62,16 @@ public record ProgressMark(
 
   /** Returns the progress of the agents of a job, or of those outside jobs. */
   public ProgressMark in(Scope other) {
-    return new ProgressMark(readAt, activities, waits, other, gathers);
+    return new ProgressMark(readAt, activities, waits, other, gathers, suspended);
+  }
+
+  public ProgressMark withSuspended(Set<ScopedName> agents) {
+    return new ProgressMark(readAt, activities, waits, scope, gathers, agents);
+  }
+
+  /** Returns whether an agent's process is suspended, which matters more than what it was doing. */
+  public boolean isSuspended(AgentEntry agent) {
+    return !agent.canceled() && suspended.contains(agent.name());
   }
 
   /** Returns the progress to ask about an agent. None is expected in a canceled job. */

@@ -161,6 +161,7 @@ public record RegistryReport(
   private int urgency(AgentEntry agent) {
     if (!agent.canceled()
         && (agent.info().status() == AgentStatus.ERROR
+            || progress.isSuspended(agent)
             || LivenessMark.of(agent.info().liveness()).tone() == Tone.BAD)) {
       return 0;
     }
@@ -208,7 +209,7 @@ public record RegistryReport(
   private List<String> evidence(TextStyle style) {
     Map<String, List<String>> alike = new LinkedHashMap<>();
     for (AgentEntry agent : agents) {
-      if (progress.stalled(agent)) {
+      if (progress.stalled(agent) && !progress.isSuspended(agent)) {
         progress
             .around(agent)
             .evidence(agent.info())
@@ -300,9 +301,9 @@ public record RegistryReport(
           new Column<>(
               "RUN", agent -> scope(agent.scope().isJob() ? Scope.NONE : agent.worksIn())));
     }
-    columns.add(new Column<>("STATUS", RegistryReport::status));
+    columns.add(new Column<>("STATUS", this::status));
     columns.add(new Column<>("LAST SEEN", this::lastSeen));
-    columns.add(new Column<>("PROGRESS", agent -> progress.around(agent).cell(agent.info())));
+    columns.add(new Column<>("PROGRESS", this::progressCell));
     if (any(AgentInfo::waitingAt)) {
       columns.add(
           new Column<>(
@@ -372,13 +373,20 @@ public record RegistryReport(
         : LivenessMark.of(agent, progress).cell(liveness, style);
   }
 
-  private static Table.Cell status(AgentEntry agent) {
+  private Table.Cell progressCell(AgentEntry agent) {
+    return progress.isSuspended(agent)
+        ? Table.cell(Tone.BAD, ProgressMark.SUSPENDED)
+        : progress.around(agent).cell(agent.info());
+  }
+
+  private Table.Cell status(AgentEntry agent) {
     if (agent.canceled()) {
       return Table.cell(Tone.MUTED, "canceled");
     }
-    if (agent.scope().isJob()
-        && agent.info().liveness() == Liveness.DEAD
-        && agent.info().status() == AgentStatus.ACTIVE) {
+    boolean halted =
+        progress.isSuspended(agent)
+            || (agent.scope().isJob() && agent.info().liveness() == Liveness.DEAD);
+    if (halted && agent.info().status() == AgentStatus.ACTIVE) {
       // That is only what it last reported.
       return Table.cell("-");
     }
@@ -402,9 +410,11 @@ public record RegistryReport(
             .filter(liveness -> count(liveness) > 0)
             .map(liveness -> count(liveness) + " " + liveness)
             .collect(Collectors.joining(", "));
+    long suspended = agents.stream().filter(progress::isSuspended).count();
     return Phrases.count(agents.size(), "agent")
         + ": "
         + byLiveness
+        + (suspended == 0 ? "" : "; " + suspended + " " + ProgressMark.SUSPENDED)
         + (queued == 0 ? "" : "; " + Phrases.count(queued, "worker") + " queued");
   }
 

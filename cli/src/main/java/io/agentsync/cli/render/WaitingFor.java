@@ -41,6 +41,8 @@ public final class WaitingFor {
   private final Set<ScopedName> blocked = new HashSet<>();
   private final Set<ScopedName> failed = new HashSet<>();
   private final Set<ScopedName> culprits = new HashSet<>();
+  private final Set<ScopedName> dead = new HashSet<>();
+  private final Map<ScopedName, Set<String>> diedAt = new HashMap<>();
 
   /**
    * Indexes the causes by sync point and by agent.
@@ -55,6 +57,9 @@ public final class WaitingFor {
       if (cause.severity() == Severity.ERROR && !cause.over()) {
         cause.syncIds().forEach(id -> blocked.add(new ScopedName(id, found.scope())));
         cause.agents().forEach(id -> culprits.add(new ScopedName(id, found.scope())));
+      }
+      if (!cause.over()) {
+        noteDeaths(found);
       }
       if (found.isFailure()) {
         cause.syncIds().forEach(id -> failed.add(new ScopedName(id, found.scope())));
@@ -72,6 +77,32 @@ public final class WaitingFor {
         }
       }
     }
+  }
+
+  private void noteDeaths(Explanation found) {
+    Cause cause = found.cause();
+    if (cause.kind() == CauseKind.DIED) {
+      cause.agents().forEach(id -> dead.add(new ScopedName(id, found.scope())));
+    } else if (cause.kind() == CauseKind.DIED_WAITING) {
+      // Such an agent may have been restarted, and be waiting elsewhere.
+      for (String id : cause.syncIds()) {
+        diedAt
+            .computeIfAbsent(new ScopedName(id, found.scope()), any -> new HashSet<>())
+            .addAll(cause.agents());
+      }
+    }
+  }
+
+  /**
+   * Returns whether an agent is waiting at a sync point. The arrivals of dead agents stay there.
+   */
+  public boolean hasWaitingAgents(WaitStatus point) {
+    Set<String> diedHere = diedAt.getOrDefault(point.name(), Set.of());
+    return point.status().open()
+        && !point.calledOff()
+        && point.waiting().stream()
+            .anyMatch(
+                it -> !diedHere.contains(it) && !dead.contains(new ScopedName(it, point.scope())));
   }
 
   /** Returns whether a sync point is held up by a deadlock. */

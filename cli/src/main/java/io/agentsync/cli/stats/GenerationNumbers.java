@@ -38,7 +38,8 @@ record GenerationNumbers(WaitHistory history, SyncStatistics numbers, Map<String
     return new GenerationNumbers(history, history.statistics(), calledOff);
   }
 
-  List<String> lines(TextStyle style, Instant now, AgentRoles roles) {
+  List<String> lines(
+      TextStyle style, Instant now, AgentRoles roles, Optional<Instant> waitingSince) {
     List<String> lines = new ArrayList<>(counts().lines(style, "READY"));
     if (!calledOff.isEmpty()) {
       lines.add(
@@ -57,10 +58,8 @@ record GenerationNumbers(WaitHistory history, SyncStatistics numbers, Map<String
                                 TimeText.exact(waits.median()),
                                 TimeText.exact(waits.p95()),
                                 TimeText.exact(waits.longest())))));
-    numbers
-        .waitingSince()
-        .ifPresent(
-            since -> lines.add(style.plain("Longest current wait: " + TimeText.since(since, now))));
+    waitingSince.ifPresent(
+        since -> lines.add(style.plain("Longest current wait: " + TimeText.since(since, now))));
     AgentLabels labels = AgentLabels.of(history, roles);
     lines.addAll(CostliestAgent.lines(history, labels, style));
     lines.addAll(workers().lines(style, labels));

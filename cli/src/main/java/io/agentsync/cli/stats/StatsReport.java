@@ -7,6 +7,7 @@ import io.agentsync.cli.render.ModelFields;
 import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.cli.render.Report;
 import io.agentsync.cli.render.ShownAgents;
+import io.agentsync.cli.render.WaitingFor;
 import io.agentsync.cli.text.JsonFields;
 import io.agentsync.cli.text.Table;
 import io.agentsync.cli.text.TextStyle;
@@ -22,6 +23,7 @@ import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -33,7 +35,7 @@ import java.util.Optional;
  * @param causes why agents are waiting, or why their waits failed
  * @param problems what could not be read
  * @param unhealthy unhealthy sync points and agents; empty if health was not checked
- * @param gathers the gathers that have not been cleaned up
+ * @param points the sync points and gathers that have not been cleaned up
  * @param jobs all jobs, which only the table shows
  * @param verbose whether the table has all figures even if there are jobs
  */
@@ -47,7 +49,7 @@ public record StatsReport(
     List<Explanation> causes,
     List<Problem> problems,
     Optional<List<HealthProblem>> unhealthy,
-    List<WaitStatus> gathers,
+    List<WaitStatus> points,
     List<JobSummary> jobs,
     boolean verbose)
     implements Report {
@@ -63,7 +65,7 @@ public record StatsReport(
   List<String> body(TextStyle ofTerminal) {
     TextStyle style = ofTerminal.naming(generations.agents().names());
     List<String> dead =
-        DeadAgents.lines(new ShownAgents(agents.agents(), progress, gathers), now, style);
+        DeadAgents.lines(new ShownAgents(agents.agents(), progress, gathers()), now, style);
     List<String> lines = new ArrayList<>();
     if (!jobs.isEmpty()) {
       lines.addAll(style.wrap(style.paint(Tone.STRONG, JobsReport.tally(jobs))));
@@ -72,7 +74,7 @@ public record StatsReport(
     if (ofJobs) {
       lines.addAll(dead);
       lines.addAll(new JobNumbers(generations, jobs, style).lines());
-      if (!verbose && gathers.stream().anyMatch(WaitStatus::uncollected)) {
+      if (!verbose && gathers().stream().anyMatch(WaitStatus::uncollected)) {
         lines.add("");
         lines.addAll(style.wrap(style.plain(gatherCounts())));
       }
@@ -87,12 +89,12 @@ public record StatsReport(
 
   private List<String> allFigures(List<String> dead, TextStyle style) {
     List<String> lines =
-        new ArrayList<>(GenerationNumbers.of(generations).lines(style, now, roles));
+        new ArrayList<>(GenerationNumbers.of(generations).lines(style, now, roles, waitingSince()));
     lines.add("");
     lines.addAll(new AgentNumbers(agents).lines(style));
     lines.addAll(dead);
     lines.add("");
-    if (!gathers.isEmpty()) {
+    if (!gathers().isEmpty()) {
       lines.addAll(style.wrap(style.plain(gatherCounts())));
       lines.add("");
     }
@@ -125,7 +127,7 @@ public record StatsReport(
             unhealthy.map(List::size),
             now)
         .withAgents(generations.agents(), agents.agents(), progress)
-        .withGathers(gathers);
+        .withGathers(gathers());
   }
 
   JsonFields content() {
@@ -141,7 +143,19 @@ public record StatsReport(
         .put("problems", ModelFields.json(problems));
   }
 
+  private List<WaitStatus> gathers() {
+    return WaitStatus.gathers(points);
+  }
+
+  private Optional<Instant> waitingSince() {
+    return points.stream()
+        .filter(new WaitingFor(points, causes)::hasWaitingAgents)
+        .flatMap(point -> point.status().startedAt().stream())
+        .min(Comparator.naturalOrder());
+  }
+
   private String gatherCounts() {
+    List<WaitStatus> gathers = gathers();
     long open =
         gathers.stream().filter(gather -> gather.status().open() && !gather.calledOff()).count();
     return "%s: %d open, %d with deliveries that no lead has collected"

@@ -186,10 +186,11 @@ class ManyJobsTest {
 
   @Test
   void rolesOutlastTheCleanupOfAgents(@TempDir Path other) {
-    run(other, 1, true);
-    run(other, 2, true);
-    assertThat(Tool.on(other).run("cleanup", "--stale-agents", "0s").out()).contains("2 agents");
-    assertThat(Tool.on(other).run("stats").out()).contains("researcher (2 agents)");
+    for (int job = 1; job <= 6; job++) {
+      run(other, job, true);
+    }
+    assertThat(Tool.on(other).run("cleanup", "--stale-agents", "0s").out()).contains("6 agents");
+    assertThat(Tool.on(other).run("stats").out()).contains("researcher (6 agents)");
   }
 
   @Test

@@ -130,6 +130,37 @@ class MonitorViewTest {
   }
 
   @Test
+  void healthyRoundsDoNotPushAFailureOut() {
+    MonitorState state =
+        MonitorState.of("/srv/agents")
+            .take(seen(ended("p", 1, "a,b", "a", SyncOutcome.TIMED_OUT, 0)));
+    for (int round = 2; round <= 700; round++) {
+      state = state.take(seen(ended("p", round, "a,b", "a,b", SyncOutcome.COMPLETED, 0)));
+    }
+    assertThat(screen(state, 80, 24))
+        .containsSubsequence(
+            "12:04:31  p  #1    TIMED_OUT after 2s without b",
+            "12:04:31  p  #700  COMPLETED after 2s");
+  }
+
+  @Test
+  void anOldFailureShowsItsAgeInDays() {
+    MonitorState state =
+        MonitorState.of("/srv/agents")
+            .take(seen(ended("p", 1, "a,b", "a", SyncOutcome.TIMED_OUT, 3 * 86_400)));
+    assertThat(screen(state, 80, 24)).contains("3d ago    p  #1  TIMED_OUT after 2s without b");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"24, copied: sync-diag x", "10, copied"})
+  void aCopyDoesNotHideTheKeys(int rows, String confirmation) {
+    ViewControls copied = ViewControls.initial().copying(Optional.of("sync-diag x"));
+    List<String> lines = screen(busy(), copied, 80, rows, UNICODE);
+    assertThat(lines).anyMatch(line -> line.startsWith(confirmation));
+    assertThat(lines.get(rows - 1)).contains("q quit", "? help");
+  }
+
+  @Test
   void anAsciiTerminalGetsAsciiSymbols() throws IOException {
     List<String> lines = screen(busy(), ViewControls.initial(), 80, 24, ASCII);
     check("80x24-ascii", lines);

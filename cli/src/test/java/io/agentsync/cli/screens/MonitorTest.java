@@ -178,7 +178,7 @@ class MonitorTest {
     try (TestStore points = new TestStore(directory)) {
       points.waiting("p");
       Ran ran = runWhile(() -> points.aborted("q", "for a reason").completed("r"), "--count", "3");
-      assertThat(ran.out()).contains("q #1  ABORTED after", ": for a reason", "r #1  COMPLETED");
+      assertThat(ran.out()).contains("q #1  ABORTED without", ": for a reason", "r #1  COMPLETED");
     }
   }
 

@@ -7,6 +7,7 @@ import io.agentsync.internal.diagnosis.facts.TrackRecord;
 import io.agentsync.internal.diagnosis.rules.Sightings.Sighting;
 import io.agentsync.internal.follow.JournalReader.Reading;
 import io.agentsync.internal.judge.JobWait;
+import io.agentsync.internal.syncpoint.Barrier;
 import io.agentsync.internal.syncpoint.DeadlineClock;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherSnapshot;
@@ -18,12 +19,14 @@ import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.model.Moment;
 import io.agentsync.model.Problem;
+import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.Audience;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.report.WaitStatus.Standing;
 import io.agentsync.model.text.Scope;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +44,7 @@ import java.util.function.Predicate;
  * @param seen the last sighting of each agent there
  * @param problems the records that cannot be read
  * @param torn what is left of failed writes
+ * @param setbacks see {@link WaitStatus#setbacks}
  */
 public record Subject(
     JournalName name,
@@ -49,7 +53,22 @@ public record Subject(
     TrackRecord past,
     Map<String, Sighting> seen,
     List<Problem> problems,
-    List<Problem> torn) {
+    List<Problem> torn,
+    List<SyncStatus> setbacks) {
+
+  private static final int MOST_SETBACKS = 10;
+
+  /** Creates a sync point whose earlier generations are not listed. */
+  public Subject(
+      JournalName name,
+      SyncStatus status,
+      Optional<Generation> newest,
+      TrackRecord past,
+      Map<String, Sighting> seen,
+      List<Problem> problems,
+      List<Problem> torn) {
+    this(name, status, newest, past, seen, problems, torn, List.of());
+  }
 
   /** Returns a sync point; empty if it was never opened, or was cleaned up. */
   public static Optional<Subject> of(JournalName name, Reading<SyncPoint> reading, Moment now) {
@@ -65,7 +84,8 @@ public record Subject(
                         .withUsageOf(reading.state()),
                     seen(name, generations),
                     reading.problems(),
-                    reading.torn()));
+                    reading.torn(),
+                    setbacks(name, generations, now)));
   }
 
   /** Returns one generation by itself, which need not be the newest. */
@@ -73,6 +93,18 @@ public record Subject(
     SyncStatus status = SyncStatuses.status(name.id(), generation, now).inRun(name.space().run());
     return new Subject(
         name, status, Optional.of(generation), TrackRecord.NONE, Map.of(), List.of(), List.of());
+  }
+
+  private static List<SyncStatus> setbacks(
+      JournalName name, List<Generation> generations, Moment now) {
+    List<SyncStatus> found = new ArrayList<>();
+    for (int i = generations.size() - 2; i >= 0 && found.size() < MOST_SETBACKS; i--) {
+      if (generations.get(i) instanceof Barrier earlier
+          && earlier.end().filter(end -> end.outcome() != SyncOutcome.COMPLETED).isPresent()) {
+        found.add(0, SyncStatuses.status(name.id(), earlier, now).inRun(name.space().run()));
+      }
+    }
+    return List.copyOf(found);
   }
 
   private static Map<String, Sighting> seen(JournalName name, List<Generation> generations) {
@@ -112,7 +144,7 @@ public record Subject(
     return newest
         .filter(Generation::open)
         .map(open -> SyncStatuses.status(name.id(), open, now).inRun(name.space().run()))
-        .map(later -> new Subject(name, later, newest, past, seen, problems, torn))
+        .map(later -> new Subject(name, later, newest, past, seen, problems, torn, setbacks))
         .orElse(this);
   }
 
@@ -136,7 +168,8 @@ public record Subject(
         gather.map(GatherSnapshot::awaitedRetries).orElse(Set.of()),
         attemptToRepeat().isPresent(),
         gather.flatMap(GatherSnapshot::stage),
-        Optional.empty());
+        Optional.empty(),
+        setbacks);
   }
 
   /**

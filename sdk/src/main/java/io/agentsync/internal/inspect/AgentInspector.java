@@ -2,10 +2,13 @@ package io.agentsync.internal.inspect;
 
 import io.agentsync.internal.evidence.Registries;
 import io.agentsync.internal.follow.ActivityReader;
+import io.agentsync.internal.machine.ProcessTable;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.model.AgentActivity;
+import io.agentsync.model.Liveness;
 import io.agentsync.model.TimeSource;
+import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.Roster;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.text.Scope;
@@ -13,6 +16,8 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Reads the agents of any number of jobs for a report, along with those outside jobs. */
 public record AgentInspector(StoreView store, TimeSource time) {
@@ -21,6 +26,22 @@ public record AgentInspector(StoreView store, TimeSource time) {
   public Roster roster(JobIndex jobs) {
     List<Scope> registries = jobs.registries();
     return new Registries(jobs.view(), time).roster(registries, jobs::isCanceled);
+  }
+
+  /** Returns those of some agents whose processes are known to be suspended. */
+  public Set<ScopedName> suspended(Collection<AgentEntry> agents) {
+    Map<String, Boolean> processes = new HashMap<>();
+    return agents.stream()
+        .filter(agent -> agent.info().liveness() != Liveness.DEAD)
+        .filter(
+            agent ->
+                agent
+                    .info()
+                    .process()
+                    .filter(it -> processes.computeIfAbsent(it, ProcessTable::isStopped))
+                    .isPresent())
+        .map(AgentEntry::name)
+        .collect(Collectors.toSet());
   }
 
   /** Returns the activities of agents, without those that are not registered or cannot be read. */

@@ -17,6 +17,7 @@ import java.util.Set;
  * @param awaitsRerun whether it has been reopened, and no worker or lead has come since
  * @param stage present for a step or a fan-out
  * @param death present if the program has died at this stage; see {@link DeadPrograms}
+ * @param setbacks the latest earlier generations of a barrier that did not complete, oldest first
  */
 public record WaitStatus(
     SyncStatus status,
@@ -26,11 +27,20 @@ public record WaitStatus(
     Set<String> awaitedRetries,
     boolean awaitsRerun,
     Optional<FanOutStage> stage,
-    Optional<Explanation> death) {
+    Optional<Explanation> death,
+    List<SyncStatus> setbacks) {
 
   public WaitStatus withDeath(Explanation event) {
     return new WaitStatus(
-        status, gather, scope, standing, awaitedRetries, awaitsRerun, stage, Optional.of(event));
+        status,
+        gather,
+        scope,
+        standing,
+        awaitedRetries,
+        awaitsRerun,
+        stage,
+        Optional.of(event),
+        setbacks);
   }
 
   public WaitStatus(
@@ -40,7 +50,15 @@ public record WaitStatus(
       Standing standing,
       Set<String> awaitedRetries) {
     this(
-        status, gather, scope, standing, awaitedRetries, false, Optional.empty(), Optional.empty());
+        status,
+        gather,
+        scope,
+        standing,
+        awaitedRetries,
+        false,
+        Optional.empty(),
+        Optional.empty(),
+        List.of());
   }
 
   /** Says whether anyone still needs the agents that are missing. */
@@ -68,7 +86,15 @@ public record WaitStatus(
   /** Returns the same wait from another read. */
   public WaitStatus with(SyncStatus otherStatus, Optional<GatherStatus> otherGather) {
     return new WaitStatus(
-        otherStatus, otherGather, scope, standing, awaitedRetries, awaitsRerun, stage, death);
+        otherStatus,
+        otherGather,
+        scope,
+        standing,
+        awaitedRetries,
+        awaitsRerun,
+        stage,
+        death,
+        setbacks);
   }
 
   /** Returns the number of the generation whose outcome counts for the job (G-15). */

@@ -144,7 +144,8 @@ final class JobFactsReader {
             Set.of(),
             false,
             wait.stage(),
-            Optional.empty())
+            Optional.empty(),
+            wait.setbacks())
         : wait;
   }
 
