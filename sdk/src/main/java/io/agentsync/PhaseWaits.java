@@ -181,7 +181,7 @@ record PhaseWaits(
 
   private AgentSyncException startAfresh(String problem) {
     return new AgentSyncException(
-        "%s To start afresh at round 1, stop the whole team, and start it %s, or with other names for the phases. The store is %s."
+        "%s To start afresh at round 1, stop the whole team, and start it with other names for the phases, or %s. The store is %s."
             .formatted(
                 problem,
                 synchronizer.scope().isJob()
