@@ -405,7 +405,12 @@ public final class AgentSynchronizer implements AutoCloseable {
 
   /** Runs a step that prepares an arrival, and records it if the step rejects the arrival. */
   <T> T prepareArrival(String syncId, String agent, Supplier<T> step) {
-    return arrivals.attempt(syncId, agent, step::get);
+    try {
+      return step.get();
+    } catch (RuntimeException e) {
+      arrivals.rejectIfInvalid(syncId, agent, e);
+      throw e;
+    }
   }
 
   /**

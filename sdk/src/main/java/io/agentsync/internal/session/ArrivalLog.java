@@ -160,7 +160,12 @@ public final class ArrivalLog {
     }
   }
 
-  private void rejectIfInvalid(@Nullable String syncId, @Nullable String agent, Throwable failure) {
+  /**
+   * Records a rejection, if an exception is one. Small steps of an arrival call this instead of
+   * {@link #attempt}, which they would make hot enough for a new JVM to compile the whole arrival
+   * into it.
+   */
+  public void rejectIfInvalid(@Nullable String syncId, @Nullable String agent, Throwable failure) {
     if (syncId != null
         && agent != null
         && (failure instanceof InvalidRequestException
@@ -174,11 +179,11 @@ public final class ArrivalLog {
     if (agent == null) {
       return false;
     }
+    JournalName journal = journalOf(agent);
     Optional<StoreSession> session = handle.present();
-    return followed.contains(journalOf(agent))
-        || rejected.contains(journalOf(agent))
-        || (session.isPresent()
-            && session.get().agents().activity().arrivals().areWanted(journalOf(agent)));
+    return followed.contains(journal)
+        || rejected.contains(journal)
+        || (session.isPresent() && session.get().agents().activity().arrivals().areWanted(journal));
   }
 
   private void arrived(String agent) {
