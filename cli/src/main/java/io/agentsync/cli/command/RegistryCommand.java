@@ -152,6 +152,13 @@ final class RegistryCommand extends Subcommand<ExitCode> {
                   : "Check and restart the %d agents that have died, failed or gone silent. If an agent is no longer needed, stop it and deregister it, for example:"
                       .formatted(unhealthy.size()));
       call.messages().printNote(call.inCommands("  sync-diag deregister " + agent.inCommand()));
+      if (agents.stream()
+          .anyMatch(it -> it.info().waitingAt().isPresent() && !HealthCheck.isUnhealthy(it))) {
+        call.messages()
+            .printNote(
+                call.inCommands(
+                    "Others are waiting. To see whether the whole team has to be restarted: sync-diag diagnose"));
+      }
     }
   }
 

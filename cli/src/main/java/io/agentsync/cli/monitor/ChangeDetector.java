@@ -242,10 +242,12 @@ final class ChangeDetector {
   private void ended(WaitStatus wait, long unseen) {
     SyncStatus point = wait.status();
     boolean timedOut = point.outcome().equals(Optional.of(SyncOutcome.TIMED_OUT));
+    // At a barrier that everyone has left, even those who had arrived count as missing.
+    boolean deserted = wait.gather().isEmpty() && point.arrived().isEmpty();
     String words =
         SyncPointMark.of(wait, at).word(point)
             + (point.startedAt().isPresent() ? " after " + TimeText.length(point.waited()) : "")
-            + missing(" without ", wait)
+            + (deserted ? "" : missing(" without ", wait))
             + point.actor().map(actor -> ", by " + actor).orElse("")
             // The reason of a sync point's timeout would only repeat the missing agents.
             + point

@@ -2,6 +2,8 @@ package io.agentsync.cli.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.Agent;
+import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.testing.NeedsProc;
 import io.agentsync.cli.testing.ShortPath;
 import io.agentsync.cli.testing.SituationMaker;
@@ -116,6 +118,20 @@ class DeadTeamTest {
     assertThat(run("diagnose", "--all").out() + run("diagnose", "p", "--json").out() + mail())
         .contains("b died")
         .doesNotContain("agent waiting", "is waiting", "been waiting", "extend");
+  }
+
+  @Test
+  void theRegistrySendsToTheDiagnosis_beforeOneMemberIsRestartedAlone() throws Exception {
+    given("start b", "kill b");
+    try (AgentSynchronizer sync = AgentSynchronizer.open(maker.store());
+        Agent a = sync.agent("a").with("b").join()) {
+      var unused = a.at("p").meetAsync();
+
+      SituationMaker.until(
+          "the note appears", () -> run("registry").err().contains("Others are waiting"));
+
+      assertThat(run("registry").err()).contains("whole team", "diagnose");
+    }
   }
 
   @Test

@@ -61,6 +61,16 @@ class ChangeDetectorTest {
   }
 
   @Test
+  void aBarrierThatEveryoneHasLeftBlamesNoOne() {
+    assertThat(
+            last(
+                seen(open("p", 1, "a,b", "a", 5, 30)),
+                seen(ended("p", 1, "a,b", "", SyncOutcome.ABORTED, 0))))
+        .anyMatch(it -> it.startsWith("ended p: ABORTED"))
+        .noneMatch(it -> it.contains("without"));
+  }
+
+  @Test
   void theLastArrivalAndTheEndAreTwoChanges() {
     assertThat(
             last(
