@@ -184,7 +184,9 @@ class LargeResultsTest {
     try (SyncJob job = sync.job("j")) {
       Gathered<String> found = fanOut(job, 3, LargeResultsTest::book).awaitOutcome();
 
-      assertThat(found.result().toString()).contains(" KiB)").hasSizeLessThan(2_000);
+      assertThat(found.result() + " " + found.result().payloads())
+          .contains(" KiB)")
+          .hasSizeLessThan(2_000);
       assertThat(found.result().payloads().values().size()).isEqualTo(2);
     }
   }
