@@ -94,6 +94,7 @@ class OutputSizesTest {
   }
 
   @ParameterizedTest
+  @Tag("slow")
   @EnumSource(names = {"EXEC", "STEP"})
   void outputsAroundEveryMultipleOf64KibAreStoredWhole(Way way) {
     for (int multiple = 1; multiple <= 32; multiple++) {
