@@ -243,7 +243,8 @@ final class ChangeDetector {
     SyncStatus point = wait.status();
     boolean timedOut = point.outcome().equals(Optional.of(SyncOutcome.TIMED_OUT));
     // At a barrier that everyone has left, even those who had arrived count as missing.
-    boolean deserted = wait.gather().isEmpty() && point.arrived().isEmpty();
+    boolean deserted =
+        wait.gather().isEmpty() && point.startedAt().isPresent() && point.arrived().isEmpty();
     String words =
         SyncPointMark.of(wait, at).word(point)
             + (point.startedAt().isPresent() ? " after " + TimeText.length(point.waited()) : "")
