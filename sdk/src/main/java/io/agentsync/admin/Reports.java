@@ -112,7 +112,7 @@ public final class Reports {
     return inspector.agents().activities(agents);
   }
 
-  /** Returns those of some agents whose processes are known to be suspended. */
+  /** Returns which of the given agents are known to be suspended. */
   public Set<ScopedName> suspended(Collection<AgentEntry> agents) {
     return inspector.agents().suspended(agents);
   }

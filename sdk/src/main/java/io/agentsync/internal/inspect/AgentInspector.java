@@ -28,7 +28,7 @@ public record AgentInspector(StoreView store, TimeSource time) {
     return new Registries(jobs.view(), time).roster(registries, jobs::isCanceled);
   }
 
-  /** Returns those of some agents whose processes are known to be suspended. */
+  /** Returns which of the given agents are known to be suspended. */
   public Set<ScopedName> suspended(Collection<AgentEntry> agents) {
     Map<String, Boolean> processes = new HashMap<>();
     return agents.stream()
