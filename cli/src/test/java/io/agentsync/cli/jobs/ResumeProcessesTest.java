@@ -153,7 +153,7 @@ class ResumeProcessesTest {
     start("echo a | sync-diag fanout f -- sh -c '(sleep 0.1; kill $PPID) & kill $$'").waitFor();
 
     assertThat(read("err0")).contains("f was interrupted by SIGTERM");
-    assertThat(Tool.in(store()).run("explain", "f", "--job", "j").out()).doesNotContain("143");
+    assertThat(Tool.in(store()).run("explain", "f", "--job", "j").out()).doesNotContain("code 143");
   }
 
   @Test

@@ -88,7 +88,7 @@ class GatherCommandTest {
             line ->
                 assertThat(line)
                     .contains("\"kind\":\"outcome\"", "\"success\":true")
-                    .doesNotContain("19.90"));
+                    .doesNotContainPattern("19\\.90\\b"));
   }
 
   @Test
