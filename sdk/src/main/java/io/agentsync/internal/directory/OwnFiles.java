@@ -60,7 +60,9 @@ final class OwnFiles {
       return formats.holdsOutcomes(space) ? Origin.UNKNOWN : Origin.FOREIGN;
     }
     try {
-      if (formats.originOf(space, beginning(file, FIRST_BYTES)) == Origin.OWN) {
+      // An empty file is common: another process has just created it.
+      byte[] first = found.get().size() == 0 ? new byte[0] : beginning(file, FIRST_BYTES);
+      if (formats.originOf(space, first) == Origin.OWN) {
         return Origin.OWN;
       }
       boolean flushed = FlushMark.of(file) > 0;

@@ -9,6 +9,7 @@ import io.agentsync.internal.codec.ResultPartCodec;
 import io.agentsync.internal.codec.StatementCodec;
 import io.agentsync.internal.codec.UnknownFormatException;
 import io.agentsync.internal.engine.RecordFormats;
+import io.agentsync.internal.syncpoint.SyncRecord.Head;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.Space;
 import java.util.Arrays;
@@ -19,6 +20,10 @@ import java.util.Optional;
 public final class StoreFormats implements RecordFormats {
   private static final String KIND = "\"kind\"";
   private static final String START = "{" + KIND + ":\"";
+
+  /** How nearly every journal of a wait begins. Recognizing it needs no decoding. */
+  private static final String FIRST_HEAD =
+      "\n" + new String(SyncPointJournals.KIND.encode(Head.FIRST), ISO_8859_1) + "\n";
 
   private enum Format {
     WAIT,
@@ -74,6 +79,9 @@ public final class StoreFormats implements RecordFormats {
     }
     // This charset keeps every byte.
     String text = new String(beginning, ISO_8859_1);
+    if (format == Format.WAIT && text.startsWith(FIRST_HEAD)) {
+      return Origin.OWN;
+    }
     for (String line : text.split("\n", -1)) {
       if (line.contains(KIND) && isRecord(format, line.getBytes(ISO_8859_1))) {
         return Origin.OWN;

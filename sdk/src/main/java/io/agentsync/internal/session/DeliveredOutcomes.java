@@ -39,6 +39,8 @@ final class DeliveredOutcomes {
   /** A job that has only used gathers has no outcomes here, so few such jobs are remembered. */
   private static final int RECENT_JOBS_WITHOUT_OUTCOMES = 64;
 
+  // Each arrival looks up the next two keys. A record's own methods are slow in a cold JVM.
+
   private record AgentAtPoint(JournalName point, String agent) {
     @Override
     public boolean equals(Object other) {
@@ -53,7 +55,17 @@ final class DeliveredOutcomes {
     }
   }
 
-  private record AgentInRun(Space run, String agent) {}
+  private record AgentInRun(Space run, String agent) {
+    @Override
+    public boolean equals(Object other) {
+      return other instanceof AgentInRun key && agent.equals(key.agent) && run.equals(key.run);
+    }
+
+    @Override
+    public int hashCode() {
+      return 31 * run.hashCode() + agent.hashCode();
+    }
+  }
 
   private record RunKey(Scope scope) {}
 
