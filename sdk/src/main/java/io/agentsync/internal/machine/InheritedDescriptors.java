@@ -66,19 +66,13 @@ public final class InheritedDescriptors {
    *
    * @param file a path, or a name such as {@code pipe:[42]}
    * @param type the file type, as in inode(7)
-   * @param access the access mode, as in open(2)
    */
   private record Descriptor(
-      String number, String file, int type, int access, boolean appends, long position) {
+      String number, String file, int type, DescriptorFlags flags, long position) {
 
     private static final int TYPE_BITS = 0170000;
     private static final int FIFO = 0010000;
     private static final int REGULAR = 0100000;
-
-    private static final int ACCESS_BITS = 3;
-    private static final int READ_ONLY = 0;
-    private static final int WRITE_ONLY = 1;
-    private static final int APPEND = 02000;
 
     static Optional<Descriptor> read(String number) {
       if (OperatingSystem.CURRENT != OperatingSystem.LINUX) {
@@ -88,15 +82,13 @@ public final class InheritedDescriptors {
       if (info.isEmpty()) {
         return Optional.empty();
       }
-      int flags = Integer.parseInt(Long.toString(ProcFiles.field(info, "flags")), 8);
       try {
         return Optional.of(
             new Descriptor(
                 number,
                 ProcFiles.SYSTEM.link("self/fd/" + number),
                 (Integer) Files.getAttribute(Path.of(path(number)), "unix:mode") & TYPE_BITS,
-                flags & ACCESS_BITS,
-                (flags & APPEND) != 0,
+                DescriptorFlags.in(info),
                 ProcFiles.field(info, "pos")));
       } catch (IOException e) {
         return Optional.empty();
@@ -139,15 +131,15 @@ public final class InheritedDescriptors {
     /** Recognizes {@code 3>&1}. Two readers of one file each keep their own position, though. */
     private boolean canBeCopiedFrom(Descriptor other) {
       return file.equals(other.file)
-          && access == other.access
-          && (type != REGULAR || access == WRITE_ONLY);
+          && flags.accessMode() == other.flags.accessMode()
+          && (type != REGULAR || flags.isWriteOnly());
     }
 
     private String operator() {
-      if (access == READ_ONLY) {
+      if (flags.isReadOnly()) {
         return "<";
       }
-      return access == WRITE_ONLY || (appends && type == REGULAR) ? ">>" : "<>";
+      return flags.isWriteOnly() || (flags.appends() && type == REGULAR) ? ">>" : "<>";
     }
 
     /** Without {@code command}, a failure would end a shell that is in POSIX mode. */

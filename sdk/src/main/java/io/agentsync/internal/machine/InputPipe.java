@@ -90,9 +90,8 @@ public final class InputPipe {
   private void noteEnds(long pid) {
     for (long number : ProcFiles.SYSTEM.numbers(pid + "/fd")) {
       if (ProcFiles.SYSTEM.link(pid + "/fd/" + number).equals(name)) {
-        // The last digit of the octal flags is the access mode, in which 1 is write-only.
-        long flags = ProcFiles.field(ProcFiles.SYSTEM.text(pid + "/fdinfo/" + number), "flags");
-        (flags % 10 == 1 ? writers : readers).add(pid);
+        String info = ProcFiles.SYSTEM.text(pid + "/fdinfo/" + number);
+        (DescriptorFlags.in(info).isWriteOnly() ? writers : readers).add(pid);
       }
     }
   }

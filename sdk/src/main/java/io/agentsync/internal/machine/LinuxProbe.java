@@ -32,10 +32,6 @@ final class LinuxProbe implements ProcessProbe {
   /** How often to check, at intervals of 2 ms, whether a process has loaded its program. */
   private static final int LOADING_CHECKS = 250;
 
-  // The access mode in the flags of /proc/PID/fdinfo.
-  private static final int ACCESS_MODE = 3;
-  private static final int WRITE_ONLY = 1;
-
   // The fields of /proc/PID/stat, counted from the one after the program's name.
   private static final int PARENT = 1;
   private static final int REAPED_FAULTS = 8;
@@ -241,9 +237,7 @@ final class LinuxProbe implements ProcessProbe {
 
   /** A named pipe that is open in both directions may just be an inherited standard input. */
   private boolean isWriteOnly(long pid, long descriptor) {
-    // The flags are in octal, and their last digit contains the access mode.
-    long lastDigit = field(proc.text(pid + "/fdinfo/" + descriptor), "flags") % 10;
-    return (lastDigit & ACCESS_MODE) == WRITE_ONLY;
+    return DescriptorFlags.in(proc.text(pid + "/fdinfo/" + descriptor)).isWriteOnly();
   }
 
   @Override

@@ -21,9 +21,6 @@ public final class Pipes {
       print(fcntl.fcntl(pipe, 1032))
       """;
 
-  /** {@code O_NONBLOCK} on Linux. */
-  private static final int NON_BLOCKING = 0x800;
-
   private Pipes() {}
 
   /**
@@ -31,8 +28,7 @@ public final class Pipes {
    * Only Linux shows that.
    */
   public static boolean hasNonBlockingStdout(long pid) {
-    long octal = ProcFiles.field(ProcFiles.SYSTEM.text(pid + "/fdinfo/1"), "flags");
-    return (Long.parseLong(Long.toString(octal), 8) & NON_BLOCKING) != 0;
+    return DescriptorFlags.in(ProcFiles.SYSTEM.text(pid + "/fdinfo/1")).isNonBlocking();
   }
 
   /**
