@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.model.text.ShellWord;
 import java.io.File;
-import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -20,8 +19,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * Makes Node wait for a full pipe, as other programs do. By itself, Node queues what does not fit,
@@ -60,12 +57,6 @@ final class BlockingNode {
   private static final String SHELL =
       new File("/bin/bash").canExecute() ? "/bin/bash -p" : "/bin/sh";
 
-  private static final Pattern BY_PATH = Pattern.compile("/node(?![\\w./-])");
-  private static final Pattern BY_NAME = Pattern.compile("\\b(node|npx)\\b");
-  private static final Pattern OTHER_PATH =
-      Pattern.compile("\\b(PATH=|nvm\\b|env\\s+-i)|-permission\\s");
-  private static final int LONGEST_SCRIPT = 64 * 1024;
-
   private final Invocation call;
   private final Map<String, Optional<Path>> wrappers = new ConcurrentHashMap<>();
 
@@ -93,36 +84,13 @@ final class BlockingNode {
                     "PATH", (name, path) -> wrapper.getParent() + ":" + path));
   }
 
-  /**
-   * Returns whether a command, or a script that it names, appears to start Node in a way that
-   * bypasses the wrapper. This reads files, so ask only if the answer matters.
-   */
-  boolean mayBeBypassedBy(List<String> command) {
-    String text =
-        command.stream()
-            .filter(word -> !isWrapper(word))
-            .map(word -> word + "\n" + script(word))
-            .collect(Collectors.joining(" "));
-    return BY_PATH.matcher(text).find()
-        || (BY_NAME.matcher(text).find()
-            && (wrapperOf(NODE).isEmpty() || OTHER_PATH.matcher(text).find()));
+  /** Returns whether a command finds the wrapper if it starts Node by its name. */
+  boolean isOnPath() {
+    return wrapperOf(NODE).isPresent();
   }
 
-  private boolean isWrapper(String word) {
+  boolean isWrapper(String word) {
     return call.cacheDirectory().filter(cache -> word.startsWith(cache + "/")).isPresent();
-  }
-
-  private static String script(String word) {
-    File file = ProgramSearch.find(word).map(Path::toFile).orElse(new File(word));
-    if (!file.isFile()) {
-      return "";
-    }
-    try (InputStream in = new FileInputStream(file)) {
-      String text = new String(in.readNBytes(LONGEST_SCRIPT), UTF_8);
-      return text.contains("\0") ? "" : text;
-    } catch (IOException e) {
-      return "";
-    }
   }
 
   private Optional<Path> wrapperOf(String program) {

@@ -1,10 +1,17 @@
 package io.agentsync.cli.runner;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.agentsync.internal.machine.Pipes;
+import java.io.File;
+import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Notices an output that may have been cut, because its writer does not wait for a full pipe. That
@@ -19,6 +26,12 @@ final class CutCheck {
   /** A full pipe holds less than its capacity if small writes have left pages partly unused. */
   private static final int UNUSED = 8 * 1024;
 
+  private static final Pattern BY_PATH = Pattern.compile("/node(?![\\w./-])");
+  private static final Pattern BY_NAME = Pattern.compile("\\b(node|npx)\\b");
+  private static final Pattern OTHER_PATH =
+      Pattern.compile("\\b(PATH=|nvm\\b|env\\s+-i)|-permission\\s");
+  private static final int LONGEST_SCRIPT = 64 * 1024;
+
   /**
    * The process whose standard output is read.
    *
@@ -27,7 +40,7 @@ final class CutCheck {
   record Writer(long pid, BooleanSupplier mayBeNode) {
 
     static Writer of(Process process, List<String> command, BlockingNode node) {
-      return new Writer(process.pid(), () -> node.mayBeBypassedBy(command));
+      return new Writer(process.pid(), () -> mayBypass(command, node));
     }
   }
 
@@ -68,5 +81,32 @@ final class CutCheck {
 
   synchronized boolean mayBeCut() {
     return total == lastFullAt && (nonBlocking || writer.mayBeNode().getAsBoolean());
+  }
+
+  /**
+   * Returns whether a command, or a script that it names, appears to start Node in a way that
+   * bypasses the wrapper. This reads files, so ask only if the answer matters.
+   */
+  private static boolean mayBypass(List<String> command, BlockingNode node) {
+    String text =
+        command.stream()
+            .filter(word -> !node.isWrapper(word))
+            .map(word -> word + "\n" + script(word))
+            .collect(Collectors.joining(" "));
+    return BY_PATH.matcher(text).find()
+        || (BY_NAME.matcher(text).find() && (!node.isOnPath() || OTHER_PATH.matcher(text).find()));
+  }
+
+  private static String script(String word) {
+    File file = ProgramSearch.find(word).map(Path::toFile).orElse(new File(word));
+    if (!file.isFile()) {
+      return "";
+    }
+    try (InputStream in = new FileInputStream(file)) {
+      String text = new String(in.readNBytes(LONGEST_SCRIPT), UTF_8);
+      return text.contains("\0") ? "" : text;
+    } catch (IOException e) {
+      return "";
+    }
   }
 }
