@@ -102,8 +102,8 @@ public final class Phases {
    * @throws SyncFailedException if the wait is aborted, the job is canceled, or the agents name
    *     different teams
    * @throws StoreException if the store fails in a way that retrying cannot fix
-   * @throws AgentSyncException if the agent has been closed, or the store no longer has the team's
-   *     position
+   * @throws AgentSyncException if the agent has been closed, another process has taken over its
+   *     name, or the store no longer has the team's position
    * @throws InterruptedException if the thread is interrupted, which withdraws the arrival
    */
   public SyncResult advance() throws InterruptedException {
