@@ -158,6 +158,14 @@ final class SituationAgents {
     client.inputReader().readLine();
   }
 
+  /** Returns whether the agent of a call is registered, and has made no progress at this time. */
+  boolean lacksProgress(SituationStep call) {
+    return call.option("--agent")
+        .flatMap(inRun(call).registry()::activity)
+        .filter(it -> it.lastProgress().isBefore(clock.now().wall()))
+        .isPresent();
+  }
+
   void killAll() {
     processes.keySet().forEach(this::kill);
     namesakes.forEach(it -> it.destroyForcibly().onExit().join());

@@ -308,6 +308,10 @@ public final class SituationMaker implements AutoCloseable {
     if (waits().isEmpty()) {
       call.await();
     }
+    if (step.word(0).equals("sync")) {
+      // A registered agent's arrival becomes its progress after a second of real time.
+      until("the arrival is progress", () -> call.result().isDone() || !agents.lacksProgress(step));
+    }
   }
 
   private List<String> arrivals(SituationStep step) throws IOException {
