@@ -96,13 +96,22 @@ public record HealthCheck(Optional<Duration> warnAfter, Optional<Duration> failA
     return withoutCause(found, Concern.UNHEALTHY);
   }
 
+  /** Returns the dead agents that still matter, unless an urgent cause already names them. */
+  public static List<AgentTrouble> deadAgents(Survey found) {
+    return withoutCause(found.agents(), found.explanations()).filter(AgentTrouble::died).toList();
+  }
+
   private static List<AgentTrouble> withoutCause(Diagnoses found, Concern concern) {
-    return unexplained(
-            found.agents(),
-            new LeftBehind(found.agents())
-                .others(found.explanations()).stream().filter(it -> it.cause().urgent()).toList())
+    return withoutCause(found.agents(), found.explanations())
         .filter(it -> it.concern() == concern)
         .toList();
+  }
+
+  private static Stream<AgentTrouble> withoutCause(
+      List<AgentTrouble> agents, List<Explanation> causes) {
+    return unexplained(
+        agents,
+        new LeftBehind(agents).others(causes).stream().filter(it -> it.cause().urgent()).toList());
   }
 
   private static Stream<AgentTrouble> unexplained(

@@ -86,7 +86,8 @@ public final class Reports {
     return surveyor.survey(index());
   }
 
-  Survey surveyWithAgents() {
+  /** Also finds the agents that are in trouble, from the registries that any survey reads. */
+  public Survey surveyWithAgents() {
     return surveyor.surveyWithAgents(index());
   }
 

@@ -1,6 +1,8 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.admin.HealthCheck;
+import io.agentsync.admin.Reports;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.EmptyReport;
 import io.agentsync.cli.invocation.ExitCode;
@@ -77,7 +79,11 @@ final class ListCommand extends Subcommand<ExitCode> {
       throw CommandException.usage("--limit must be at least 1, but is " + most());
     }
     try (AgentSynchronizer synchronizer = call.store().openForReport()) {
-      Survey survey = call.forReader(synchronizer.admin().reports().survey());
+      Reports reports = synchronizer.admin().reports();
+      boolean unfiltered = states.isEmpty() && agent.isEmpty();
+      Survey survey =
+          call.forReader(
+              call.forPeople() && unfiltered ? reports.surveyWithAgents() : reports.survey());
       Instant now = call.now();
       List<WaitStatus> sorted = order.sort(survey.points(), survey.explanations(), now);
       boolean byProblems = order == SyncPointOrder.PROBLEMS;
@@ -97,7 +103,7 @@ final class ListCommand extends Subcommand<ExitCode> {
               survey.problems(),
               summarize,
               survey.points(),
-              states.isEmpty() && agent.isEmpty() && !call.scope().isJob() && !call.verbose());
+              unfiltered && !call.scope().isJob() && !call.verbose());
       call.answers().print(list);
       if (shown.size() < matching.size()) {
         call.messages()
@@ -105,7 +111,7 @@ final class ListCommand extends Subcommand<ExitCode> {
                 "Showing %d of %d sync points because of --limit"
                     .formatted(shown.size(), matching.size()));
       }
-      return new ListFooter(call, list)
+      return new ListFooter(call, list, HealthCheck.deadAgents(survey))
           .print(
               survey.points().isEmpty()
                   ? new EmptyReport(call, synchronizer).noSyncPoints()

@@ -5,18 +5,27 @@ import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.render.BusyStore;
 import io.agentsync.cli.render.ListReport;
 import io.agentsync.cli.render.RoutineWaits;
+import io.agentsync.cli.text.ScopeOption;
 import io.agentsync.model.Problem;
 import io.agentsync.model.SyncState;
+import io.agentsync.model.report.AgentTrouble;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.WaitStatus;
+import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Scope;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
-/** Prints, on stderr, why a list is empty, what could not be read, and what to do next. */
-record ListFooter(Invocation call, ListReport list) {
+/**
+ * Prints, on stderr, why a list is empty, what could not be read, and what to do next.
+ *
+ * @param dead the dead agents that the output does not show otherwise
+ */
+record ListFooter(Invocation call, ListReport list, List<AgentTrouble> dead) {
 
   /** Prints the footer, including each unreadable item from the list or {@code further} once. */
   ExitCode print(String ifEmpty, List<Problem> further) {
@@ -27,9 +36,31 @@ record ListFooter(Invocation call, ListReport list) {
           .filter(point -> point.status().state() != SyncState.COMPLETED && !point.calledOff())
           .ifPresent(this::hint);
     }
+    noteDeaths();
     Set<Problem> problems = new LinkedHashSet<>(list.problems());
     problems.addAll(further);
     return call.messages().printProblems(problems);
+  }
+
+  /** Leaves out a job or run that has an urgent cause, because the list shows it already. */
+  private void noteDeaths() {
+    Set<Scope> explained =
+        list.causes().stream()
+            .filter(it -> it.cause().urgent())
+            .map(Explanation::scope)
+            .filter(it -> it.run().isPresent())
+            .collect(Collectors.toSet());
+    long number = dead.stream().filter(it -> !explained.contains(it.worksIn())).count();
+    if (number > 0) {
+      call.messages()
+          .printNote(
+              call.inCommands(
+                  "%s %s dead. To see what to do: sync-diag diagnose%s"
+                      .formatted(
+                          Phrases.count(number, "agent"),
+                          number == 1 ? "is" : "are",
+                          ScopeOption.of(call.scope()))));
+    }
   }
 
   /** Returns the sync point with the worst cause, or else the first that is not routine. */

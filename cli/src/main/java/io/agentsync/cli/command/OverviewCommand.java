@@ -73,7 +73,7 @@ final class OverviewCommand extends Subcommand<ExitCode> {
               points,
               call);
       call.answers().print(new OverviewReport(stats, list, progress));
-      return new ListFooter(call, list)
+      return new ListFooter(call, list, List.of())
           .print(new EmptyReport(call, synchronizer).noSyncPoints(), stats.problems());
     }
   }

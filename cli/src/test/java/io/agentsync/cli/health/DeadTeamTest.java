@@ -18,6 +18,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the diagnosis and the health check say when the processes of a team have died. */
 @NeedsProc
@@ -71,6 +73,23 @@ class DeadTeamTest {
 
     assertThat(ran.out()).contains("a is dead", "b is dead");
     assertThat(ran.lastLine()).isEqualTo("No wait has a problem, but 2 agents are dead");
+    assertThat(ran.code()).isZero();
+  }
+
+  private void givenATeamBetweenTwoWaits(String options) throws Exception {
+    given("for a,b,c start %" + options, "for a,b,c arrive p --agent % --with a,b,c" + options);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", " --run r", " --job j"})
+  void theListSaysThatAgentsAreDead_althoughNoWaitIsOpen(String options) throws Exception {
+    givenATeamBetweenTwoWaits(options);
+    assertThat(run("list").err()).doesNotContain("dead");
+    given("for a,b,c kill %");
+
+    Tool.Ran ran = run("list");
+
+    assertThat(ran.err()).contains("3 agents are dead", "diagnose");
     assertThat(ran.code()).isZero();
   }
 
