@@ -44,7 +44,7 @@ record KeyHelp(ViewControls controls, ScreenSize size, TextStyle style) {
           "",
           "ARRIVED   Agents that have arrived, out of those required.",
           "SINCE     Time since the first arrival, or since the generation ended.",
-          "LEFT      Time left until the deadline.",
+          "LEFT      Time left until the deadline. A lost agent can end the wait sooner.",
           "BLOCKED   The sync point is held up by an error, such as a dead agent.",
           "",
           "The monitor never changes the store.");

@@ -70,10 +70,7 @@ public record ListColumns(
     columns.add(
         new Column<>("WAITING FOR", row -> besideRun(row, waits.cell(row.first(), style.names()))));
     columns.add(column("SINCE", point -> Table.cell(since(point))));
-    columns.add(
-        new Column<>(
-            "LEFT",
-            row -> Table.cell(row.first().calledOff() ? "-" : left(row.first().status(), now))));
+    columns.add(new Column<>("LEFT", row -> Table.cell(left(row.first()))));
     return Table.of(columns, rows);
   }
 
@@ -120,6 +117,17 @@ public record ListColumns(
     return SyncPointOrder.since(point)
         .map(then -> point.open() ? TimeText.since(then, now) : TimeText.ago(then, now))
         .orElse("-");
+  }
+
+  private String left(WaitStatus wait) {
+    if (wait.calledOff()) {
+      return "-";
+    }
+    boolean mayEndSooner =
+        wait.status().deadline().filter(it -> !it.isBefore(now)).isPresent()
+            && waits.mayLoseAgent(wait);
+    String atMost = style.unicode() ? "≤" : "<=";
+    return (mayEndSooner ? atMost : "") + left(wait.status(), now);
   }
 
   static String left(SyncStatus point, Instant now) {

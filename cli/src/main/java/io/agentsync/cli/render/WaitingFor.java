@@ -42,6 +42,7 @@ public final class WaitingFor {
   private final Set<ScopedName> failed = new HashSet<>();
   private final Set<ScopedName> culprits = new HashSet<>();
   private final Set<ScopedName> dead = new HashSet<>();
+  private final Set<ScopedName> ended = new HashSet<>();
   private final Map<ScopedName, Set<String>> diedAt = new HashMap<>();
 
   /**
@@ -81,6 +82,9 @@ public final class WaitingFor {
 
   private void noteDeaths(Explanation found) {
     Cause cause = found.cause();
+    if (CauseTraits.of(cause.kind()).is(CauseTraits.Trait.ENDED)) {
+      cause.agents().forEach(id -> ended.add(new ScopedName(id, found.scope())));
+    }
     if (cause.kind() == CauseKind.DIED) {
       cause.agents().forEach(id -> dead.add(new ScopedName(id, found.scope())));
     } else if (cause.kind() == CauseKind.DIED_WAITING) {
@@ -103,6 +107,16 @@ public final class WaitingFor {
         && point.waiting().stream()
             .anyMatch(
                 it -> !diedHere.contains(it) && !dead.contains(new ScopedName(it, point.scope())));
+  }
+
+  /**
+   * Returns whether a wait may end before its deadline, because a missing agent has ended (SP-13).
+   * Only the waiting processes know their grace period, and whether it applies.
+   */
+  boolean mayLoseAgent(WaitStatus point) {
+    return hasWaitingAgents(point)
+        && point.missing().stream()
+            .anyMatch(it -> ended.contains(new ScopedName(it, point.scope())));
   }
 
   /** Returns whether a sync point is held up by a deadlock. */

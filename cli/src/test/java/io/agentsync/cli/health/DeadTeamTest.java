@@ -94,6 +94,15 @@ class DeadTeamTest {
   }
 
   @Test
+  void theTimeLeftIsAnUpperLimitOnceAMissingAgentIsDead() throws Exception {
+    given("start b", "sync p --agent a --with b --timeout 10m", "later 1s");
+    assertThat(run("list").out()).contains(" 9m58s");
+    given("kill b");
+
+    assertThat(run("list").out()).containsPattern(" (≤|<=)9m58s");
+  }
+
+  @Test
   void aDeathIsMailedAlthoughADeadlockHasNamedTheAgent() throws Exception {
     given(
         "start a",
