@@ -18,7 +18,7 @@ import java.util.Map;
 /** Names the agents that have died, with one line for each process, the latest first. */
 final class DeadAgents {
 
-  private static final int MOST_PROCESSES = 2;
+  private static final int MOST_LINES = 3;
 
   private DeadAgents() {}
 
@@ -40,7 +40,9 @@ final class DeadAgents {
                         List.of(it.worksIn(), it.info().process()), any -> new ArrayList<>())
                     .add(it));
     List<String> lines = new ArrayList<>();
-    for (List<AgentEntry> same : byProcess.values().stream().limit(MOST_PROCESSES).toList()) {
+    // The count of the others takes a line, too.
+    int shown = byProcess.size() > MOST_LINES ? MOST_LINES - 1 : byProcess.size();
+    for (List<AgentEntry> same : byProcess.values().stream().limit(shown).toList()) {
       AgentEntry first = same.get(0);
       List<String> names =
           same.stream()
@@ -62,11 +64,10 @@ final class DeadAgents {
                               first.info().process().map(" (%s)"::formatted).orElse(""),
                               TimeText.ago(first.info().lastSeen(), now)))));
     }
-    if (byProcess.size() > MOST_PROCESSES) {
+    if (byProcess.size() > shown) {
       lines.add(
           style.paint(
-              Tone.MUTED,
-              "and %d more, which registry lists".formatted(byProcess.size() - MOST_PROCESSES)));
+              Tone.MUTED, "and %d more, which registry lists".formatted(byProcess.size() - shown)));
     }
     return lines;
   }

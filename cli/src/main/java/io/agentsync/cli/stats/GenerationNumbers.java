@@ -65,6 +65,7 @@ record GenerationNumbers(WaitHistory history, SyncStatistics numbers, Map<String
     lines.addAll(workers().lines(style, labels));
     List<ScopedName> charged = FailureCosts.charged(history.failures());
     lines.addAll(new FailureCosts(history.failures(), labels.byRole(charged)).lines(style));
+    lines.addAll(withoutCause(style));
     List<AgentFigures.Delay> delays = history.agents().delays();
     List<Straggler> stragglers = labels.stragglers(delays);
     if (!stragglers.isEmpty()) {
@@ -80,6 +81,20 @@ record GenerationNumbers(WaitHistory history, SyncStatistics numbers, Map<String
       String note = "Agents are grouped by role (use -o plain to see each agent)";
       lines.addAll(style.wrap(style.paint(Tone.MUTED, note)));
     }
+    return lines;
+  }
+
+  /** Accounts for the difference between the number of errors and the table of causes. */
+  private List<String> withoutCause(TextStyle style) {
+    long number = numbers.in(SyncState.ERROR) - history.failures().size();
+    if (number <= 0) {
+      return List.of();
+    }
+    String note =
+        "No cause for %s, as when a wait is aborted because all agents withdraw"
+            .formatted(Phrases.count(number, "error"));
+    List<String> lines = new ArrayList<>(List.of(""));
+    lines.addAll(style.wrap(style.plain(note)));
     return lines;
   }
 

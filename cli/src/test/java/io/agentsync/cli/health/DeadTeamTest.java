@@ -94,6 +94,16 @@ class DeadTeamTest {
   }
 
   @Test
+  void theStatisticsNameThreeDeadProcesses() throws Exception {
+    givenATeamBetweenTwoWaits("");
+    given("for a,b,c kill %");
+
+    assertThat(run("stats").out())
+        .contains("Dead: a", "Dead: b", "Dead: c")
+        .doesNotContain("more,");
+  }
+
+  @Test
   void theTimeLeftIsAnUpperLimitOnceAMissingAgentIsDead() throws Exception {
     given("start b", "sync p --agent a --with b --timeout 10m", "later 1s");
     assertThat(run("list").out()).contains(" 9m58s");

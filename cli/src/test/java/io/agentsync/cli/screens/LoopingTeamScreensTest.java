@@ -11,6 +11,7 @@ import io.agentsync.cli.monitor.ScreenSize;
 import io.agentsync.cli.monitor.StoreChange;
 import io.agentsync.cli.monitor.ViewControls;
 import io.agentsync.cli.testing.NeedsProc;
+import io.agentsync.cli.testing.SituationMaker;
 import io.agentsync.cli.testing.TestStore;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.cli.testing.Tool.Ran;
@@ -227,6 +228,19 @@ class LoopingTeamScreensTest {
                     state, ViewControls.initial(), Instant.now(), "", new ScreenSize(80, 24), style)
                 .lines())
         .anyMatch(line -> line.contains("WAITING FOR"));
+  }
+
+  @Test
+  void theStatisticsAccountForAWaitFromWhichAllHaveWithdrawn() throws Exception {
+    store.timedOut("p");
+    assertThat(tool.run("stats").out()).doesNotContain("No cause");
+    CompletableFuture<SyncResult> wait =
+        store.synchronizer().joinOrCreateSyncPoint("q", "a", TestStore.AB);
+    store.awaitArrival("q", "a");
+    wait.cancel(false);
+    SituationMaker.until("the wait ends", () -> !store.synchronizer().getSyncStatus("q").open());
+
+    assertThat(tool.run("stats").out()).contains("No cause for 1 error");
   }
 
   @Test
