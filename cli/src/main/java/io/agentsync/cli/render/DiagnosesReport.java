@@ -100,6 +100,11 @@ public record DiagnosesReport(
         new UnhealthyAgentLines(
             store, unhealthyAgents.stream().filter(it -> healthy || it.died()).toList());
     lines.addAll(unhealthy.table(Math.max(most, BusyStore.EXAMPLES), now, style));
+    lines.addAll(
+        DeadTeams.lines(
+            Stream.concat(failedAgents.stream(), unhealthyAgents.stream()).toList(),
+            points,
+            style));
     for (WaitDiagnosis diagnosis : diagnoses) {
       if (!Verdict.of(List.of(), List.of(diagnosis)).healthy()) {
         lines.add(style.paint(Tone.STRONG, scopes.label(diagnosis.point().name())));

@@ -8,6 +8,12 @@ import io.agentsync.cli.testing.NeedsProc;
 import io.agentsync.cli.testing.ShortPath;
 import io.agentsync.cli.testing.SituationMaker;
 import io.agentsync.cli.testing.Tool;
+import io.agentsync.internal.follow.PhaseMarks;
+import io.agentsync.internal.view.SyncSpaces;
+import io.agentsync.journal.Engines;
+import io.agentsync.journal.JournalStore;
+import io.agentsync.model.Durability;
+import io.agentsync.model.text.Scope;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -91,6 +97,32 @@ class DeadTeamTest {
 
     assertThat(ran.err()).contains("3 agents are dead", "diagnose");
     assertThat(ran.code()).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", " --run r", " --job j"})
+  void aTeamIsToBeRestartedOnceEveryMemberIsDead(String options) throws Exception {
+    givenATeamBetweenTwoWaits(options);
+    given("for a,b kill %");
+    assertThat(run("diagnose").out()).doesNotContain("whole team");
+    given("kill c");
+
+    assertThat(run("diagnose").out()).containsOnlyOnce("Restart the whole team");
+  }
+
+  @Test
+  void withPhasesTheAdviceForAnOpenWaitIsToRestartAllOnceAllAreDead() throws Exception {
+    givenATeamBetweenTwoWaits("");
+    try (JournalStore store = Engines.open(maker.store().toString(), Durability.PROCESS)) {
+      PhaseMarks.add(store, List.of(SyncSpaces.syncPoints(Scope.NONE).journal("p")));
+    }
+    given("for a,b arrive p --agent % --with a,b,c --after 1", "kill c");
+    assertThat(run("diagnose").out()).contains("Restart c.");
+    given("for a,b kill %");
+
+    assertThat(run("diagnose").out())
+        .containsOnlyOnce("Restart the whole team")
+        .doesNotContain("keep waiting");
   }
 
   @Test

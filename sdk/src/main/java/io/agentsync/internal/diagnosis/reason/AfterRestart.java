@@ -9,5 +9,7 @@ public enum AfterRestart {
   /** It begins at its first sync point, while the others may be waiting at a later one. */
   STARTS_OVER,
   /** It goes through all rounds that its job or run has completed (SP-4). */
-  REPLAYS
+  REPLAYS,
+  /** It rejoins, but waits for the rest of its team, none of which is running either. */
+  WAITS_ALONE
 }

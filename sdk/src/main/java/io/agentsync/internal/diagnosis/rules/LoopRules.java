@@ -14,6 +14,7 @@ import io.agentsync.internal.diagnosis.rules.Sightings.Sighting;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.model.AgentInfo;
+import io.agentsync.model.Liveness;
 import io.agentsync.model.Severity;
 import java.time.Instant;
 import java.util.Collections;
@@ -61,13 +62,21 @@ public record LoopRules(Sightings sightings, Instant horizon) {
       return AfterRestart.UNKNOWN;
     }
     if (isPhase(at)) {
-      return AfterRestart.REJOINS;
+      return isTeamDown(at) ? AfterRestart.WAITS_ALONE : AfterRestart.REJOINS;
     }
     if (at.scope().run().isPresent()) {
       Pass pass = usage(at).latest().get(agent);
       return pass != null && pass.looping() ? AfterRestart.REPLAYS : AfterRestart.UNKNOWN;
     }
     return hasMetElsewhere(agent, at) ? AfterRestart.STARTS_OVER : AfterRestart.UNKNOWN;
+  }
+
+  /** A member that uses {@code Phases} is registered for as long as it is running. */
+  private static boolean isTeamDown(Facts at) {
+    return at.status().open()
+        && at.status().required().stream()
+            .flatMap(it -> at.registry().agent(it).stream())
+            .allMatch(it -> it.liveness() == Liveness.DEAD);
   }
 
   /** Returns whether an agent shares another barrier with a teammate, since one of them began. */

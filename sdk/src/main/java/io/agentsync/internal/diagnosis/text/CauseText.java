@@ -141,6 +141,8 @@ public record CauseText(
       case REJOINS ->
           ". After a restart, %s %s where the team is, and the others keep waiting."
               .formatted(they, agree("rejoins", "rejoin"));
+      case WAITS_ALONE ->
+          ". No member is running. After a restart, the team continues where it was.";
       case STARTS_OVER ->
           ". Restarted alone, %s would begin again at the first sync point, which can deadlock the team, so stop every agent before you start any. %s."
               .formatted(again(), USE_PHASES);
@@ -157,11 +159,12 @@ public record CauseText(
 
   /** Returns who has to be restarted, given the words for the agents of the cause. */
   String toRestart(String agents) {
-    return startsOver() ? "the whole team" : agents;
+    return concernsWholeTeam() ? "the whole team" : agents;
   }
 
-  boolean startsOver() {
-    return cause.afterRestart() == AfterRestart.STARTS_OVER;
+  boolean concernsWholeTeam() {
+    return cause.afterRestart() == AfterRestart.STARTS_OVER
+        || cause.afterRestart() == AfterRestart.WAITS_ALONE;
   }
 
   /** The agents of a job usually exit when their wait fails, so restarting one is not enough. */

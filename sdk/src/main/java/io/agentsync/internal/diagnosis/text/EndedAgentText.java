@@ -278,7 +278,7 @@ public record EndedAgentText(CauseText text) implements EndedAgent.Visitor<Wordi
 
   /** The signal may have come from a shutdown, or from a time limit around {@code exec}. */
   private String afterStop(String signal) {
-    if (text.startsOver()) {
+    if (text.concernsWholeTeam()) {
       return "%s %s stopped by %s. Restart %s"
           .formatted(text.agents(), text.were(), signal, toRestart());
     }
@@ -301,7 +301,7 @@ public record EndedAgentText(CauseText text) implements EndedAgent.Visitor<Wordi
 
   /** Returns the agents as the subject of a clause that follows {@link #toRestart}. */
   private String afterRestarting() {
-    return text.startsOver() ? text.agents() : text.agree("it", "they");
+    return text.concernsWholeTeam() ? text.agents() : text.agree("it", "they");
   }
 
   private String orResume() {

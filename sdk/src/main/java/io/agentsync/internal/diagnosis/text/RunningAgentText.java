@@ -130,7 +130,7 @@ record RunningAgentText(CauseText text) implements RunningAgent.Visitor<Wording>
                     + "hanging or skipping this sync point. Restart %s or remove %s from the team"
                         .formatted(
                             text.toRestart(text.them()),
-                            text.startsOver() ? text.agents() : text.them())));
+                            text.concernsWholeTeam() ? text.agents() : text.them())));
   }
 
   @Override
