@@ -91,12 +91,10 @@ record HeaderView(
       row.gap(ScreenRow.GAP);
       row.put(Tone.PLAIN, matching + " of " + state.points().size());
     } else {
-      if (overdue() > 0) {
-        row.put(Tone.BAD, overdue() + " overdue").put(Tone.PLAIN, " of ");
-      }
       int room = row.room() - (modes.isEmpty() ? 0 : TextWidth.of(modes) + ScreenRow.GAP);
       String counts = counts();
-      row.cell(Tone.PLAIN, counts, Math.min(room, TextWidth.of(counts)));
+      row.cell(
+          isAnyOverdue() ? Tone.BAD : Tone.PLAIN, counts, Math.min(room, TextWidth.of(counts)));
     }
     return row.right(controls.paused() ? Tone.WAITING : Tone.MUTED, modes).text();
   }
@@ -212,14 +210,11 @@ record HeaderView(
       // An unreadable journal may belong to a sync point.
       return state.troubled() ? "no readable sync points" : "no sync points yet";
     }
-    // Runs leave old failures behind, which must not push the open waits out of this line.
-    return points.stream().anyMatch(it -> it.scope().run().isPresent() || it.partial())
-        ? new StateCounts(points).sentence(new WaitingFor(points, state.causes()), now)
-        : new StateCounts(points).sentence();
+    return new StateCounts(points).sentence(new WaitingFor(points, state.causes()), now);
   }
 
-  private long overdue() {
-    return state.points().stream().filter(point -> SyncPointMark.overdue(point, now)).count();
+  private boolean isAnyOverdue() {
+    return state.points().stream().anyMatch(point -> SyncPointMark.overdue(point, now));
   }
 
   private List<String> problemLines() {

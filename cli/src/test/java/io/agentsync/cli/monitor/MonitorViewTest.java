@@ -264,7 +264,7 @@ class MonitorViewTest {
     assertThat(never.get(1)).startsWith("no data yet");
     assertThat(never.get(2)).isEqualTo("! cannot read the store: no permission");
     List<String> later = screen(busy().take(failed("no permission")), 80, 24);
-    assertThat(later.get(1)).startsWith("1 overdue of 7 sync points");
+    assertThat(later.get(1)).startsWith("7 sync points: 1 OVERDUE");
     assertThat(later.get(2))
         .isEqualTo("! cannot read the store: no permission; showing data from 0s ago");
     assertThat(later).anyMatch(line -> line.contains("nightly-merge"));

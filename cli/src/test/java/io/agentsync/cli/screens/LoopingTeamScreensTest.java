@@ -16,6 +16,7 @@ import io.agentsync.cli.testing.TestStore;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.cli.testing.Tool.Ran;
 import io.agentsync.cli.text.TextStyle;
+import io.agentsync.model.AgentStatus;
 import io.agentsync.model.SyncResult;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -228,6 +229,26 @@ class LoopingTeamScreensTest {
                     state, ViewControls.initial(), Instant.now(), "", new ScreenSize(80, 24), style)
                 .lines())
         .anyMatch(line -> line.contains("WAITING FOR"));
+  }
+
+  @Test
+  void theMonitorsHeaderCountsInTheWordsOfItsRows() {
+    store.timedOut("p").waiting("q");
+    store.synchronizer().registry().registerUnattended("b", "", List.of());
+    store.synchronizer().registry().updateAgentStatus("b", AgentStatus.ERROR, "out of disk");
+    TextStyle style = new TextStyle(false, true, OptionalInt.of(80));
+
+    assertThat(
+            new MonitorView(
+                    monitor(poll()),
+                    ViewControls.initial(),
+                    Instant.now(),
+                    "",
+                    new ScreenSize(80, 24),
+                    style)
+                .lines())
+        .anyMatch(line -> line.startsWith("2 sync points: 1 BLOCKED, 1 TIMED_OUT"))
+        .noneMatch(line -> line.contains("SYNCING"));
   }
 
   @Test
