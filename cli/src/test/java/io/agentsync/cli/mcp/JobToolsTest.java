@@ -8,6 +8,7 @@ import io.agentsync.model.AgentStatus;
 import io.agentsync.model.text.Scope;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -79,6 +80,37 @@ class JobToolsTest {
 
     assertThat(TestClient.text(gather("from", String.join(",", workers))))
         .containsSubsequence("\"z\"", "\"a\"");
+  }
+
+  /** Follows "Using results as they arrive" in the guide to coding agents. */
+  @Test
+  void withAGatherForEachWorker_theLeadGetsAResultWhileAnotherIsMissing() {
+    JsonNode first = gatherFrom("api");
+    JsonNode second = gatherFrom("web");
+
+    deliverToOwnGather("web");
+    JsonNode stillOpen = gatherFrom("api", "cursor", cursor(first));
+    assertThat(TestClient.text(stillOpen)).contains("Still waiting");
+    assertThat(TestClient.text(gatherFrom("web", "cursor", cursor(second), "wait_seconds", 30)))
+        .contains("Go on", "findings of web");
+
+    deliverToOwnGather("api");
+    assertThat(TestClient.text(gatherFrom("api", "cursor", cursor(stillOpen), "wait_seconds", 30)))
+        .contains("Go on", "findings of api");
+  }
+
+  private JsonNode gatherFrom(String worker, Object... more) {
+    List<Object> arguments =
+        new ArrayList<>(List.of("sync_point", "audit-" + worker, "from", worker, "timeout", "1h"));
+    arguments.addAll(List.of(more));
+    return gather(arguments.toArray());
+  }
+
+  private void deliverToOwnGather(String worker) {
+    String result = "findings of " + worker;
+    client.ask(
+        "deliver",
+        Map.of("job", "j", "sync_point", "audit-" + worker, "agent", worker, "result", result));
   }
 
   @Test
