@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 
-/** An agent bean that uses {@link Phases}, as the guide shows. */
+/** An agent bean that uses {@link Phases}, as the guide advises. */
 class PhasedBeanTest {
 
   @TempDir Path store;
