@@ -63,16 +63,17 @@ import org.jspecify.annotations.Nullable;
  * {@linkplain io.agentsync package documentation} explains these concepts and compares the three
  * styles of API.
  *
- * <p><b>Creating agents.</b> Most programs open one synchronizer, open a {@link SyncJob} for each
- * piece of work, and create their {@link Agent}s in that job:
+ * <p><b>Creating agents.</b> Open one synchronizer for the application, and pass it to each {@link
+ * SynchronizedAgent}. Code that does not extend that class joins as an {@link Agent}:
  *
  * <pre>{@code
  * try (AgentSynchronizer sync = AgentSynchronizer.open(Path.of("shared-state"));
- *     SyncJob job = sync.job("nightly-42");
- *     Agent builder = job.agent("builder").with("tester").join()) {
+ *     Agent builder = sync.agent("builder").with("tester").join()) {
  *   builder.meet("built");
  * }
  * }</pre>
+ *
+ * <p>To keep one piece of work apart from others, and to store its results, open a {@link SyncJob}.
  *
  * <p><b>Low-level calls.</b> {@link #meet(String, String, Set, SyncOptions) meet} blocks, and
  * {@link #joinOrCreateSyncPoint(String, String, Set, SyncOptions) joinOrCreateSyncPoint} returns a

@@ -23,9 +23,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A base class for agents with a managed life cycle. A subclass implements {@link #validateConfig}
- * and {@link #run}, and the application or a framework calls {@link #execute}. If you do not need
- * the life cycle, {@link Agent} is simpler.
+ * The base class of an agent that waits for other agents at sync points. A subclass implements
+ * {@link #validateConfig} and {@link #run}, and the application or a framework calls {@link
+ * #execute}.
  *
  * <pre>{@code
  * class Writer extends SynchronizedAgent {
@@ -37,8 +37,8 @@ import org.jspecify.annotations.Nullable;
  *     return true;
  *   }
  *
- *   protected Map<String, Object> run() throws InterruptedException {
- *     meet("drafted", Set.of("critic")).orThrow();
+ *   protected Map<String, Object> run() throws Exception {
+ *     syncWithAgents("drafted", Set.of("writer", "critic")).get().orThrow();
  *     return Map.of("words", 800);
  *   }
  * }

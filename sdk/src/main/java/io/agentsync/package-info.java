@@ -71,12 +71,10 @@
  * <h2 id="styles">Which API to use</h2>
  *
  * <ul>
- *   <li>{@link io.agentsync.Agent} is the recommended API. It registers the agent, so that the
- *       others can tell when it has died, and its {@code meet} throws an exception if the
- *       generation fails.
- *   <li>{@link io.agentsync.SynchronizedAgent} is a base class that adds a life cycle of
- *       validation, setup and cleanup. Use it when a framework such as Spring Boot runs your
- *       agents.
+ *   <li>{@link io.agentsync.SynchronizedAgent} is a base class with a life cycle of validation,
+ *       setup and cleanup. It registers the agent, so that the others can tell when it has died.
+ *   <li>{@link io.agentsync.Agent} registers an agent in the same way, without a base class. Its
+ *       {@code meet} throws an exception if the generation fails.
  *   <li>{@link io.agentsync.AgentSynchronizer#meet(String, String, java.util.Set,
  *       io.agentsync.model.SyncOptions) AgentSynchronizer.meet} and its asynchronous form, {@code
  *       joinOrCreateSyncPoint}, are the low-level API. They accept every option, such as a quorum,

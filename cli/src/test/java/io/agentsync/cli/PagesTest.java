@@ -91,7 +91,7 @@ class PagesTest {
   @Test
   void commandsAreFound() {
     assertThat(typed(Page.of("docs/getting-started.md")))
-        .contains("sync-diag diagnose", "sync-diag exec reviewer -- sh author.sh");
+        .contains("sync-diag --diagnose", "sync-diag jobs");
   }
 
   @ParameterizedTest

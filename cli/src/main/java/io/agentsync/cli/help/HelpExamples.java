@@ -10,13 +10,12 @@ final class HelpExamples {
   /** A command and its description on each line. */
   private static final String OF_TOOL =
       """
-      export AGENT_SYNC_JOB=j1                                  Name the job
-      sync-diag fanout notes --files *.txt -- ./work            Run ./work for each file
-      sync-diag resume -- ./work                                Run it, or continue it
-      sync-diag step plan --timeout 2m -- ./plan                Run ./plan only once
       sync-diag sync build --agent a --with b --timeout 5m      As a, wait for b
+      sync-diag --list                                          Who is missing?
       sync-diag --diagnose                                      What is stuck? Why?
-      sync-diag explain                                         What has happened?
+      sync-diag explain build                                   What has happened?
+      sync-diag fanout notes --job j1 --files *.txt -- ./work   Run it for each file
+      sync-diag resume --job j1 -- ./work                       Run it, or continue
       """;
 
   /** Pairs of lines: a description, then the command. */

@@ -5,23 +5,14 @@ import picocli.CommandLine;
 
 /** The subcommands for users, grouped by purpose, in the order of the help. */
 public enum SubcommandGroup {
-  RUNNING(
-      "Running jobs",
-      List.of(
-          "fanout",
-          "resume",
-          "step",
-          "exec",
-          "gather",
-          "sync",
-          "deliver",
-          "arrive",
-          "wait",
-          "withdraw")),
+  MEETING("Meeting", List.of("sync", "exec", "arrive", "wait", "withdraw")),
   INVESTIGATING(
       "Investigating",
-      List.of("jobs", "explain", "diagnose", "list", "stats", "monitor", "registry")),
-  REPAIRING("Repairing", List.of("redo", "force", "abort", "excuse", "extend", "cancel", "reopen")),
+      List.of("list", "diagnose", "monitor", "registry", "stats", "explain", "jobs")),
+  REPAIRING("Repairing", List.of("force", "abort", "excuse", "extend")),
+  RUNNING(
+      "Running jobs",
+      List.of("fanout", "step", "resume", "redo", "cancel", "gather", "deliver", "reopen")),
   REGISTERING("Registering", List.of("register", "heartbeat", "status", "deregister")),
   ADMINISTERING("Administering", List.of("cleanup", "doctor", "setup", "mcp", "help"));
 

@@ -95,10 +95,7 @@ class GuideBarrierTest {
   /** Returns the writer, the reviewer and the editor, once all are working. */
   private List<Process> startTheTeam() throws IOException {
     List<Process> team =
-        List.of(
-            java("Author", "article", "writer"),
-            java("Author", "article", "reviewer"),
-            java("Author", "article", "editor"));
+        List.of(java("Author", "writer"), java("Author", "reviewer"), java("Author", "editor"));
     for (Process worker : team) {
       List<String> lines = new ArrayList<>();
       assertThat(worker.inputReader(UTF_8).lines().peek(lines::add).anyMatch("working"::equals))

@@ -77,7 +77,7 @@ class PageExamplesTest {
 
   @ParameterizedTest
   @MethodSource("snippets")
-  void aSnippetWorksWhenTwoAgentsRunIt(Page.Block snippet) throws Exception {
+  void aSnippetWorks(Page.Block snippet) throws Exception {
     compile("Snippet.java", SNIPPET_CLASS.formatted(snippet.text()));
     ExecutorService threads = Executors.newFixedThreadPool(2);
     try (URLClassLoader loader =
@@ -88,8 +88,11 @@ class PageExamplesTest {
       loader.setDefaultAssertionStatus(true);
       Method run =
           loader.loadClass("Snippet").getMethod("run", AgentSynchronizer.class, Agent.class);
+      Callable<Object> first = () -> run.invoke(null, sync, writer);
       List<Callable<Object>> agents =
-          List.of(() -> run.invoke(null, sync, writer), () -> run.invoke(null, sync, reviewer));
+          snippet.text().contains("agent.")
+              ? List.of(first, () -> run.invoke(null, sync, reviewer))
+              : List.of(first);
       for (Future<Object> agent : threads.invokeAll(agents, 1, TimeUnit.MINUTES)) {
         assertThat(agent).succeedsWithin(0, TimeUnit.SECONDS);
       }
@@ -128,8 +131,8 @@ class PageExamplesTest {
   void aJavaAgentThatUsesTheToolsJarLogsWhyItIsWaiting() throws Exception {
     try (ReadersShell shell = new ReadersShell(directory)) {
       shell.save("Author.java", Page.of("docs/java.md").program("Author.java"));
-      shell.run("sync-diag exec reviewer --job article -- false");
-      shell.run("java -cp cli/target/sync-diag.jar Author.java article writer >log 2>&1 &");
+      shell.run("sync-diag exec reviewer -- false");
+      shell.run("java -cp cli/target/sync-diag.jar Author.java writer >log 2>&1 &");
 
       new TranscriptStep("cat log | grep -m1 -o 'WARN.*reviewer died' | cut -c1-4", "WARN")
           .checkIn(shell);

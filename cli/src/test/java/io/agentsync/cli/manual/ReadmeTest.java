@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.agentsync.cli.testing.Page;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks the README's examples other than its transcripts, which {@link PageExamplesTest} runs. */
@@ -22,23 +21,16 @@ class ReadmeTest {
   }
 
   @Test
-  void everyJavaExampleIsAProgramThatATranscriptRuns() {
-    assertThat(readme.blocks("java"))
-        .isNotEmpty()
-        .allSatisfy(
-            program ->
-                assertThat(readme.blocks("console"))
-                    .anyMatch(
-                        transcript ->
-                            transcript.text().contains(program.fileName().orElseThrow())));
+  void aTranscriptRunsTheThreeAgents() {
+    assertThat(readme.program("Author.java")).contains("extends SynchronizedAgent");
+    assertThat(readme.blocks("console").get(0).text())
+        .contains("Author.java writer", "Author.java reviewer", "Author.java editor");
   }
 
-  @ParameterizedTest
-  @CsvSource({"xml, docs/java.md", "crontab, docs/monitoring.md"})
-  void theDependencyAndTheCrontabAreTheTestedOnesFromTheManual(String language, String page) {
-    assertThat(readme.blocks(language))
-        .map(Page.Block::text)
-        .containsExactly(Page.of(page).blocks(language).get(0).text());
+  @Test
+  void theCrontabIsTheBeginningOfTheTestedOneInTheManual() {
+    assertThat(Page.of("docs/monitoring.md").blocks("crontab").get(0).text())
+        .startsWith(readme.blocks("crontab").get(0).text());
   }
 
   @ParameterizedTest

@@ -27,7 +27,7 @@ record TranscriptStep(String command, String shown) {
    * gives background processes more time to start than a test does.
    */
   void checkIn(ReadersShell shell) throws IOException, InterruptedException {
-    boolean onlyReads = command.matches("(cat|sync-diag (list|registry|diagnose))\\b.*");
+    boolean onlyReads = command.matches("(cat|sync-diag (--)?(list|registry|diagnose))\\b.*");
     long start = System.nanoTime();
     String printed = shell.run(command);
     while (onlyReads

@@ -73,6 +73,7 @@ class HelpExamplesTest {
         arrive("build", "b", "a,c", 0);
         arrive("build", "a", "b,c", 0);
       }
+      case "--help" -> tool("arrive build --agent b --with a --after " + pass);
       case "deregister" -> inJob("register a");
       default -> {
         if (pass == 0) {
@@ -84,7 +85,7 @@ class HelpExamplesTest {
 
   private void prepareOnce(String subcommand) {
     switch (subcommand) {
-      case "--help", "arrive" -> arrive("build", "b", "a", 0);
+      case "arrive" -> arrive("build", "b", "a", 0);
       case "extend" -> arrive("build", "a", "b", 0);
       case "heartbeat", "status" -> inJob("register a");
       case "sync" -> {
