@@ -74,7 +74,7 @@ class UsageTest {
         "--extend --force p            | must be followed by a sync point ID",
         "--force p --extend p 5m       | cannot combine the subcommands --force and --extend",
         "extend p 5m --older-than 1d   | it works with cleanup",
-        "list --dry-run                | it works with redo, force, abort",
+        "list --dry-run                | it works with force, abort, excuse",
         "sync p --agent a --loss-grace soon | 1h30m or 7d, or use off",
         "sync p --agent a --loss-grace -1s  | \"-1s\" is not a duration",
         "sync p                        | --agent",
@@ -211,10 +211,10 @@ class UsageTest {
 
   @Test
   void theHelpAndTheManualPageGroupTheSubcommandsByPurpose() {
-    assertThat(Tool.in(Map.of()).run("--help").out()).containsPattern("\nRepairing: .* cancel,");
-    assertThat(Tool.in(Map.of()).run("help", "--all").out()).contains("\nRepairing:\n  redo ");
+    assertThat(Tool.in(Map.of()).run("--help").out()).containsPattern("\nRepairing: .* abort,");
+    assertThat(Tool.in(Map.of()).run("help", "--all").out()).contains("\nRepairing:\n  force ");
     assertThat(Tool.in(Map.of()).run("__complete", "--script=man").out())
-        .contains("REPAIRING\n.SS sync\\-diag redo ");
+        .contains("REPAIRING\n.SS sync\\-diag force ");
   }
 
   @Test
