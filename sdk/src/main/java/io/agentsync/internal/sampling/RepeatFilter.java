@@ -25,6 +25,7 @@ final class RepeatFilter {
   private final Set<List<?>> written = new HashSet<>();
   private List<?> current = List.of();
   private List<?> previous = List.of();
+  private boolean currentBlocked;
   private long stay;
   private long requiredStay = FIRST_STAY;
 
@@ -41,8 +42,12 @@ final class RepeatFilter {
             evidence.busyThreads().isEmpty());
     stay = place.equals(previous) ? stay + 1 : 1;
     previous = place;
+    boolean blocked = StackReader.endsInNativeCall(evidence);
     if (place.equals(current)) {
-      return false;
+      // The first dump may have caught the thread on its way to where it then blocks.
+      boolean settled = blocked && !currentBlocked;
+      currentBlocked |= blocked;
+      return settled;
     }
     boolean isFinal = evidence.state() == State.DEADLOCKED || evidence.state() == State.ENDED;
     boolean isNew = (isFinal || written.size() < MOST_PLACES) && written.add(place);
@@ -53,6 +58,7 @@ final class RepeatFilter {
       requiredStay *= GROWTH;
     }
     current = place;
+    currentBlocked = blocked;
     return true;
   }
 }

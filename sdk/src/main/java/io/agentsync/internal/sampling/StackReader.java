@@ -14,6 +14,8 @@ final class StackReader {
   /** Enough to show how a library call blocks, and few enough to keep a sample small. */
   private static final int MOST_FRAMES = 16;
 
+  private static final String NATIVE = "(Native Method)";
+
   /** Longer chains of locks are too long to read in a message. */
   private static final int MOST_OWNERS = 8;
 
@@ -162,9 +164,14 @@ final class StackReader {
     return frame.getClassName() + "." + frame.getMethodName() + position(frame);
   }
 
+  /** Returns whether the innermost frame is native, as it is in a thread that is blocked. */
+  static boolean endsInNativeCall(ThreadEvidence evidence) {
+    return !evidence.frames().isEmpty() && evidence.frames().get(0).endsWith(NATIVE);
+  }
+
   private static String position(StackTraceElement frame) {
     if (frame.getFileName() == null || frame.getLineNumber() < 0) {
-      return frame.isNativeMethod() ? "(Native Method)" : "(Unknown Source)";
+      return frame.isNativeMethod() ? NATIVE : "(Unknown Source)";
     }
     return "(" + frame.getFileName() + ":" + frame.getLineNumber() + ")";
   }

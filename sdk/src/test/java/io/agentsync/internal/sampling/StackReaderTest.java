@@ -14,6 +14,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Reads the stacks of libraries that the tests do not depend on. */
 class StackReaderTest {
 
+  private static final int NATIVE_LINE = -2;
+
   @ParameterizedTest
   @CsvSource({
     "dev.langchain4j.model.chat.ChatModel.chat, ChatModel.chat",
@@ -93,6 +95,9 @@ class StackReaderTest {
   private static StackTraceElement frame(String method) {
     int dot = method.lastIndexOf('.');
     return new StackTraceElement(
-        method.substring(0, dot), method.substring(dot + 1), "Source.java", 88);
+        method.substring(0, dot),
+        method.substring(dot + 1),
+        "Source.java",
+        method.endsWith("0") ? NATIVE_LINE : 88);
   }
 }

@@ -111,6 +111,18 @@ class ThreadSamplerTest {
   }
 
   @Test
+  void aStackFromBeforeTheThreadBlockedIsReplacedOnce() {
+    List<String> running = List.of("java.lang.String.charAt", SOCKET, "Reviewer.ask");
+    List<String> blocked = List.of("sun.nio.ch.Net.connect0", SOCKET, "Reviewer.ask");
+    agents.add(A);
+
+    run(120, second -> probe.stack = second % 20 < 10 ? running : blocked);
+
+    assertThat(written.get("a")).hasSize(2);
+    assertThat(thread("a").frames()).first().asString().contains("connect0");
+  }
+
+  @Test
   void anAgentThatKeepsReportingIsNeitherDumpedNorWritten() {
     agents.add(AgentJournals.of("a"));
 
