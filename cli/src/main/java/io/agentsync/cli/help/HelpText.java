@@ -34,7 +34,7 @@ public final class HelpText {
       text.line("").line("Examples:");
       help.examples().forEach((command, meaning) -> text.entry(command, meaning, column));
       text.line("");
-      text.line("--list is the subcommand list, and so on. For help: sync-diag help SUBCOMMAND");
+      text.line("The dashes of --list and so on are optional. See also: sync-diag help SUBCOMMAND");
       text.line("For all subcommands, global options and exit codes, run: sync-diag help --all");
     } else {
       text.line("").line(help.examples().size() == 1 ? "Example:" : "Examples:");

@@ -36,11 +36,11 @@ class GuideBarrierTest {
   /** Adds an editor to the team, and keeps each worker in its step until its input is closed. */
   @BeforeEach
   void compileTheExample() throws IOException {
-    String example = Page.of("docs/java.md").program("Author.java");
+    String example = Page.of("docs/java.md").program("Coauthor.java");
     assertThat(example).contains("\"reviewer\")", MEET);
     String pause =
         "System.out.println(\"working\"); new java.util.Scanner(System.in).hasNextLine();";
-    Path source = directory.resolve("Author.java");
+    Path source = directory.resolve("Coauthor.java");
     Files.writeString(
         source,
         example.replace("\"reviewer\")", "\"reviewer\", \"editor\")").replace(MEET, pause + MEET));
@@ -95,7 +95,8 @@ class GuideBarrierTest {
   /** Returns the writer, the reviewer and the editor, once all are working. */
   private List<Process> startTheTeam() throws IOException {
     List<Process> team =
-        List.of(java("Author", "writer"), java("Author", "reviewer"), java("Author", "editor"));
+        List.of(
+            java("Coauthor", "writer"), java("Coauthor", "reviewer"), java("Coauthor", "editor"));
     for (Process worker : team) {
       List<String> lines = new ArrayList<>();
       assertThat(worker.inputReader(UTF_8).lines().peek(lines::add).anyMatch("working"::equals))

@@ -130,9 +130,9 @@ class PageExamplesTest {
   @Test
   void aJavaAgentThatUsesTheToolsJarLogsWhyItIsWaiting() throws Exception {
     try (ReadersShell shell = new ReadersShell(directory)) {
-      shell.save("Author.java", Page.of("docs/java.md").program("Author.java"));
+      shell.save("Coauthor.java", Page.of("docs/java.md").program("Coauthor.java"));
       shell.run("sync-diag exec reviewer -- false");
-      shell.run("java -cp cli/target/sync-diag.jar Author.java writer >log 2>&1 &");
+      shell.run("java -cp cli/target/sync-diag.jar Coauthor.java writer >log 2>&1 &");
 
       new TranscriptStep("cat log | grep -m1 -o 'WARN.*reviewer died' | cut -c1-4", "WARN")
           .checkIn(shell);
