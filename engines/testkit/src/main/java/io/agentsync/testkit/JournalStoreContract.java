@@ -24,6 +24,7 @@ public interface JournalStoreContract
         BatchContract,
         NamingContract,
         RemovalContract,
+        ReplacementContract,
         TombstoneContract,
         HistoryContract,
         SpacesContract,

@@ -5,7 +5,9 @@ import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,14 +19,14 @@ import java.util.stream.Stream;
 
 /**
  * Gives waiting processes a cheap way to find out whether any journal has changed. In a small
- * store, readers compare the file lengths. For a large store, writers update a directory's
- * modification time, at most once a second.
+ * store, readers compare the attributes of the files. For a large store, writers update a
+ * directory's modification time, at most once a second.
  *
  * <p>Uses {@link File}, which reports a missing file without the cost of an exception.
  */
 final class DirectoryChanges {
 
-  /** Caps the number of files whose lengths a waiting process reads on each check. */
+  /** Caps the number of files whose attributes a waiting process reads on each check. */
   private static final int FEW_FILES = 250;
 
   /** Keeps a busy writer from making an extra system call for each append. */
@@ -61,7 +63,7 @@ final class DirectoryChanges {
     long now = clock.millis();
     long since = largeSince.getOrDefault(kind, 0L);
     if (Math.abs(now - since) >= TRUST_MILLIS) {
-      OptionalLong exact = lengths(kind);
+      OptionalLong exact = ofFiles(kind);
       if (exact.isPresent()) {
         return exact.getAsLong();
       }
@@ -77,7 +79,7 @@ final class DirectoryChanges {
     return 2 * mark + (now - mark > PAUSE_MILLIS ? 1 : 0);
   }
 
-  private OptionalLong lengths(String kind) {
+  private OptionalLong ofFiles(String kind) {
     List<File> spaces = new ArrayList<>(List.of(new File(root, kind)));
     for (File run : firstFilesIn(new File(root, DirectoryLayout.RUNS))) {
       spaces.add(new File(run, kind));
@@ -91,10 +93,20 @@ final class DirectoryChanges {
         return OptionalLong.empty();
       }
       for (File journal : journals) {
-        version = 31 * version + journal.hashCode() + journal.length();
+        version = 31 * version + journal.hashCode() + fingerprint(journal);
       }
     }
     return OptionalLong.of(version);
+  }
+
+  private static long fingerprint(File journal) {
+    try {
+      return StateFiles.fingerprint(
+          Files.readAttributes(journal.toPath(), BasicFileAttributes.class));
+    } catch (IOException | InvalidPathException e) {
+      // It has just been removed, or its reader reports the reason.
+      return 0;
+    }
   }
 
   /** Returns enough files to show that there are too many, without listing thousands of jobs. */

@@ -267,7 +267,7 @@ final class DirectoryJournal implements Journal {
    * Puts a line feed before and after each record: the one before ends a line that a process left
    * unfinished when it was killed, or when the disk was full.
    */
-  private static byte[] lines(List<byte[]> records) {
+  static byte[] lines(List<byte[]> records) {
     int length = 0;
     for (byte[] record : records) {
       length += record.length + 2;

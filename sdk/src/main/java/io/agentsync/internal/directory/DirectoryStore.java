@@ -2,6 +2,7 @@ package io.agentsync.internal.directory;
 
 import io.agentsync.internal.engine.RecordFormats;
 import io.agentsync.internal.engine.RecordFormats.Origin;
+import io.agentsync.internal.engine.ReplacingStore;
 import io.agentsync.internal.engine.SharedDirectory;
 import io.agentsync.journal.Contents;
 import io.agentsync.journal.Journal;
@@ -42,6 +43,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -56,7 +58,7 @@ import org.slf4j.LoggerFactory;
  * file that proves it is alive ({@link DirectorySession}) and a socket for notifications ({@link
  * SocketNotifier}). {@link DirectoryLayout} defines the paths.
  */
-final class DirectoryStore implements JournalStore, StoreCheckup, SharedDirectory {
+final class DirectoryStore implements JournalStore, ReplacingStore, StoreCheckup, SharedDirectory {
 
   /** With this many journals, checking them in parallel is worth the overhead. */
   private static final int MANY = 1_000;
@@ -450,6 +452,17 @@ final class DirectoryStore implements JournalStore, StoreCheckup, SharedDirector
   }
 
   @Override
+  public boolean replace(Journal journal, List<byte[]> records, BooleanSupplier close) {
+    boolean replaced =
+        new JournalReplacement(layout, own)
+            .replace(journal, records, close, durability() == Durability.POWER);
+    if (replaced) {
+      changes.mark(journal.name().space());
+    }
+    return replaced;
+  }
+
+  @Override
   public List<JournalName> tombstones(Space space) {
     return tombstones(space, file -> own.isInStore(space, file));
   }
@@ -544,6 +557,7 @@ final class DirectoryStore implements JournalStore, StoreCheckup, SharedDirector
 
   @Override
   public List<String> deleteLeftovers(Duration age) {
+    new JournalReplacement(layout, own).deleteAbandoned(locks);
     return new Leftovers(layout, own).delete(age);
   }
 

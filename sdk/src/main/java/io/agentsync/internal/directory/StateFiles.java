@@ -1,10 +1,13 @@
 package io.agentsync.internal.directory;
 
 import io.agentsync.internal.machine.FileSemantics;
+import io.agentsync.journal.RunVersion;
 import io.agentsync.model.StoreException;
+import java.io.BufferedOutputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryIteratorException;
@@ -185,7 +188,7 @@ final class StateFiles {
 
   /** Replaces a file atomically, by renaming a new one. */
   static void replace(Path file, byte[] content, boolean durable) {
-    Path temporary = writeTemporary(file, content, durable);
+    Path temporary = writeTemporary(file, out -> out.write(content), durable);
     try {
       move(temporary, file);
       if (durable) {
@@ -203,7 +206,7 @@ final class StateFiles {
 
   /** Creates a file with its content atomically; does nothing if it exists. */
   static void createWhole(Path file, byte[] content) {
-    Path temporary = writeTemporary(file, content, true);
+    Path temporary = writeTemporary(file, out -> out.write(content), true);
     try {
       BusyFiles.retry(() -> Files.createLink(file, temporary));
       syncDirectory(parent(file));
@@ -354,11 +357,18 @@ final class StateFiles {
     }
   }
 
-  private static Path writeTemporary(Path file, byte[] content, boolean durable) {
+  interface Writing {
+    void to(OutputStream out) throws IOException;
+  }
+
+  /** Writes a new file beside another, and returns it. A failure leaves no file. */
+  static Path writeTemporary(Path file, Writing content, boolean durable) {
     Path temporary = createTemporary(file);
     try {
       try (FileOutputStream out = new FileOutputStream(temporary.toFile())) {
-        out.write(content);
+        OutputStream buffered = new BufferedOutputStream(out);
+        content.to(buffered);
+        buffered.flush();
         if (durable) {
           out.getFD().sync();
           flushDiskCache(temporary);
@@ -415,19 +425,27 @@ final class StateFiles {
   }
 
   /**
-   * Returns a number that changes whenever a file does; 0 if there is none. As journals only grow,
-   * their time and length identify their content, unless they have just changed: some file systems
-   * count time in steps of two seconds. Until then the number is a new one each time.
+   * Returns a number that changes whenever a file does; 0 if there is none. That is its {@link
+   * #fingerprint}, unless it has just changed: some file systems count time in steps of two
+   * seconds. Until then the number is a new one each time.
    */
   static long version(Path file, long now) {
     Optional<BasicFileAttributes> found = attributes(file);
     if (found.isEmpty()) {
       return 0;
     }
-    FileTime changed = found.get().lastModifiedTime();
-    return isAtRest(changed, now)
-        ? changed.to(TimeUnit.NANOSECONDS) + found.get().size()
+    return isAtRest(found.get().lastModifiedTime(), now)
+        ? fingerprint(found.get())
         : System.nanoTime();
+  }
+
+  /**
+   * Identifies the content of a journal's file. An append changes its length, and a replacement its
+   * key. The key may return with a later replacement, which then has another time.
+   */
+  static long fingerprint(BasicFileAttributes file) {
+    long written = file.lastModifiedTime().to(TimeUnit.NANOSECONDS) + file.size();
+    return RunVersion.share(written, Objects.hashCode(file.fileKey()));
   }
 
   /** Returns whether any further write would give a file another time. */

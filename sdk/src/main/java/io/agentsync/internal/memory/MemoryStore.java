@@ -2,6 +2,7 @@ package io.agentsync.internal.memory;
 
 import io.agentsync.internal.engine.OldJournal;
 import io.agentsync.internal.engine.QueuedNotifier;
+import io.agentsync.internal.engine.ReplacingStore;
 import io.agentsync.internal.thread.Threads;
 import io.agentsync.journal.Entry;
 import io.agentsync.journal.Journal;
@@ -28,13 +29,14 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A store in the memory of one JVM. */
-final class MemoryStore implements JournalStore {
+final class MemoryStore implements JournalStore, ReplacingStore {
 
   private final String location;
   private final Durability durability;
@@ -145,6 +147,16 @@ final class MemoryStore implements JournalStore {
           .add(new Archived(journal.name(), mine.records, System.nanoTime()));
       journals.remove(journal.name(), mine.records);
     }
+  }
+
+  @Override
+  public boolean replace(Journal journal, List<byte[]> records, BooleanSupplier close) {
+    Records next = new Records();
+    next.append(records);
+    return journal instanceof MemoryJournal mine
+        && mine.isCurrent()
+        && close.getAsBoolean()
+        && journals.replace(mine.name, mine.records, next);
   }
 
   @Override
