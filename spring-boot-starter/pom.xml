@@ -111,6 +111,11 @@
     </dependency>
 
     <dependency>
+      <groupId>com.h2database</groupId>
+      <artifactId>h2</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>dev.langchain4j</groupId>
       <artifactId>langchain4j</artifactId>
       <version>${langchain4j.version}</version>
@@ -182,6 +187,8 @@
               <classpathDependencyExcludes>
                 <exclude>ch.qos.logback:*</exclude>
                 <exclude>com.fasterxml.jackson.core:jackson-annotations</exclude>
+                <!-- Together with spring-boot-jdbc, H2 would give every test application a DataSource. -->
+                <exclude>com.h2database:h2</exclude>
                 <exclude>io.micrometer:*</exclude>
                 <exclude>io.zipkin*:*</exclude>
                 <exclude>jakarta.*:*</exclude>
