@@ -62,6 +62,7 @@ final class JobFanOuts {
       resumed = false;
       steps.forgetAll();
       entered.close();
+      view.gathers().handle.letGoOfResults();
     };
   }
 
@@ -156,6 +157,7 @@ final class JobFanOuts {
     }
     teams.forEach(FanOutTeam::stop);
     try {
+      view.gathers().handle.letGoOfResults();
       view.close();
     } finally {
       teams.forEach(FanOutTeam::end);

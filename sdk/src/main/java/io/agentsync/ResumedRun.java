@@ -175,6 +175,8 @@ final class ResumedRun<T extends @Nullable Object, E extends Exception> {
             kind instanceof Batch batch ? Optional.of(batch.gatherId()) : Optional.empty(),
             run.leftovers);
     if (kind instanceof Command it) {
+      // The leads are in other processes.
+      handle.letGoOfResults();
       it.command().prepared(report);
     } else {
       report.gathers().forEach(this::log);

@@ -83,7 +83,7 @@ public final class Courier {
       JournalName gather) {
 
     private Optional<SyncStatus> status() {
-      return new GatherReader(store, time).read(gather).map(it -> it.status().point());
+      return new GatherReader(store, time, handle).read(gather).map(it -> it.status().point());
     }
   }
 
@@ -290,7 +290,7 @@ public final class Courier {
   private Optional<Gather> earlier() {
     if (earlier.isEmpty()) {
       earlier =
-          new GatherReader(route.store(), route.time())
+          new GatherReader(route.store(), route.time(), route.handle())
               .newestAttempt(route.gather(), SyncPointJournals.WITHOUT_PAYLOADS);
     }
     return earlier;

@@ -18,6 +18,7 @@ import io.agentsync.internal.naming.InputDigest;
 import io.agentsync.internal.naming.StoredNames;
 import io.agentsync.internal.naming.WorkerNames;
 import io.agentsync.internal.session.StoreHandle;
+import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherPlan;
 import io.agentsync.internal.syncpoint.GatherSnapshot;
@@ -292,26 +293,32 @@ public final class JobAdmin {
    * @param results the results of all workers that have ever succeeded. Large ones are read on each
    *     use.
    * @param refusal the failure of a result that this store has refused for lack of room
-   * @param newest the newest attempt, if there is a gather
+   * @param end the end of the newest attempt
+   * @param lastTried if the last run gave up before it had started all workers, the newest attempt
+   *     in which each worker was tried. Otherwise, it is empty.
    */
   @SuppressWarnings("exports")
   public record StoredWorkers(
       Set<String> planned,
       Map<String, Optional<StoredPayload>> results,
       Optional<WorkerFailure> refusal,
-      Optional<Gather> newest) {
+      Optional<End> end,
+      Optional<StageRerun.Past> past,
+      Map<String, Long> lastTried) {
+
+    private static final StoredWorkers NONE =
+        new StoredWorkers(
+            Set.of(), Map.of(), Optional.empty(), Optional.empty(), Optional.empty(), Map.of());
 
     /** Returns whether these workers have succeeded or failed, if they have ended since a time. */
     public Optional<Boolean> successSince(Instant time, Set<String> workers) {
-      return newest
-          .flatMap(Gather::end)
-          .filter(end -> planned.equals(workers) && !end.at().wall().isBefore(time))
-          .map(end -> end.outcome().success());
+      return end.filter(it -> planned.equals(workers) && !it.at().wall().isBefore(time))
+          .map(it -> it.outcome().success());
     }
 
     /** Returns whether a lead with these workers would only get a stored outcome. */
     public boolean hasEndedFor(Set<String> workers) {
-      return planned.equals(workers) && newest.filter(it -> !it.open()).isPresent();
+      return planned.equals(workers) && end.isPresent();
     }
 
     /** See {@link StageRerun#of}. Empty if the stage is new, or has no work to do. */
@@ -321,19 +328,8 @@ public final class JobAdmin {
         Set<String> copied,
         Set<String> unfit,
         boolean keepsPartial) {
-      return newest.flatMap(it -> StageRerun.of(id, it, workers, copied, unfit, keepsPartial));
-    }
-
-    /**
-     * If the last run gave up before it had started all workers, returns the newest attempt in
-     * which each worker was tried. Otherwise, returns an empty map.
-     */
-    public Map<String, Long> lastTried() {
-      return newest
-          .flatMap(Gather::lastLed)
-          .filter(last -> last.failedWorkers().stream().anyMatch(it -> last.startOf(it).isEmpty()))
-          .map(Gather::lastStarts)
-          .orElse(Map.of());
+      return past.flatMap(
+          it -> StageRerun.of(id, it, results.keySet(), workers, copied, unfit, keepsPartial));
     }
 
     /** Returns whether an attempt with these workers is likely to refuse further results too. */
@@ -350,15 +346,14 @@ public final class JobAdmin {
     }
   }
 
-  /** Reads the workers of a gather, even if the job is in the history. */
+  /** Reads the workers of a gather for its next lead, even if the job is in the history. */
   public StoredWorkers workers(String gatherId) {
-    Gather newest =
-        new GatherReader(reopening.store(), time)
-            .newestAttempt(gather(gatherId), SyncPointJournals.KIND)
-            .orElse(null);
-    if (newest == null) {
-      return new StoredWorkers(Set.of(), Map.of(), Optional.empty(), Optional.empty());
-    }
+    return new GatherReader(reopening.store(), time, handle)
+        .readForLead(gather(gatherId), this::workersOf)
+        .orElse(StoredWorkers.NONE);
+  }
+
+  private StoredWorkers workersOf(Gather newest) {
     ResultValues values = new ResultValues(reopening.store(), Scope.ofJob(id));
     Map<String, Optional<StoredPayload>> results = newest.allResults();
     results.replaceAll((worker, result) -> result.map(it -> values.onDemand(worker, it)));
@@ -367,7 +362,14 @@ public final class JobAdmin {
         newest.plan().map(GatherPlan::workers).orElse(Set.of()),
         results,
         newest.hasRefused(refusal) ? Optional.of(refusal) : Optional.empty(),
-        Optional.of(newest));
+        newest.end(),
+        StageRerun.Past.of(newest),
+        newest
+            .lastLed()
+            .filter(
+                last -> last.failedWorkers().stream().anyMatch(it -> last.startOf(it).isEmpty()))
+            .map(Gather::lastStarts)
+            .orElse(Map.of()));
   }
 
   /** Returns the newest attempt of each gather that has been reopened. */

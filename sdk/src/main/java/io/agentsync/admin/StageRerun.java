@@ -33,6 +33,30 @@ public final class StageRerun {
   private final int results;
 
   /**
+   * What a gather knows from its earlier runs.
+   *
+   * @param planned the workers of the last attempt that had a lead
+   * @param failed those of them that failed or were lost
+   * @param accepted the workers whose failures a program has accepted
+   */
+  public record Past(
+      Set<String> planned, Set<String> failed, Set<String> accepted, Set<String> redone) {
+
+    /** Copies the facts; empty if there has been no lead. */
+    static Optional<Past> of(Gather newest) {
+      return newest
+          .lastLed()
+          .map(
+              last ->
+                  new Past(
+                      last.plan().map(GatherPlan::workers).orElseThrow(),
+                      Set.copyOf(last.failedWorkers()),
+                      Set.copyOf(newest.acceptedFailures().keySet()),
+                      Set.copyOf(newest.redone())));
+    }
+  }
+
+  /**
    * Sorts the workers of a run by what the gather knows about them.
    *
    * @param copied the workers that only deliver a stored result again
@@ -40,28 +64,22 @@ public final class StageRerun {
    */
   static Optional<StageRerun> of(
       String id,
-      Gather newest,
+      Past past,
+      Set<String> results,
       Collection<String> workers,
       Set<String> copied,
       Set<String> unfit,
       boolean keepsPartial) {
-    Gather last = newest.lastLed().orElse(null);
-    if (last == null) {
-      return Optional.empty();
-    }
-    StageRerun rerun = new StageRerun(id, newest.allResults().size());
-    Set<String> planned = last.plan().map(GatherPlan::workers).orElseThrow();
-    Set<String> failed = last.failedWorkers();
-    Set<String> kept = keepsPartial ? newest.acceptedFailures().keySet() : Set.of();
+    StageRerun rerun = new StageRerun(id, results.size());
     for (String worker : workers) {
-      Part part = planned.contains(worker) ? Part.UNFINISHED : Part.NEW;
-      if (newest.hasResultOf(worker) || copied.contains(worker)) {
+      Part part = past.planned().contains(worker) ? Part.UNFINISHED : Part.NEW;
+      if (results.contains(worker) || copied.contains(worker)) {
         part = Part.STORED;
-      } else if (kept.contains(worker)) {
+      } else if (keepsPartial && past.accepted().contains(worker)) {
         part = Part.KEPT;
-      } else if (newest.redone().contains(worker)) {
+      } else if (past.redone().contains(worker)) {
         part = Part.REDONE;
-      } else if (failed.contains(worker)) {
+      } else if (past.failed().contains(worker)) {
         part = Part.FAILED;
       } else if (unfit.contains(worker)) {
         part = Part.UNFIT;

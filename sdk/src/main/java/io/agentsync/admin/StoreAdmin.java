@@ -431,7 +431,7 @@ public final class StoreAdmin {
   /** Returns the gather with the given ID, even if it has been cleaned up. */
   @SuppressWarnings("exports")
   public Optional<GatherSnapshot> gather(String gatherId) {
-    return new GatherReader(store, time).read(point(gatherId));
+    return new GatherReader(store, time, handle).read(point(gatherId));
   }
 
   /** Returns the step or fan-out with the given ID; empty for any other wait. */
@@ -448,7 +448,7 @@ public final class StoreAdmin {
   /** Like {@link #gather}, but with the workers' results, which may take 16 MiB. */
   @SuppressWarnings("exports")
   public Optional<GatherSnapshot> gatherWithResults(String gatherId) {
-    return new GatherReader(store, time).readWithResults(point(gatherId));
+    return new GatherReader(store, time, handle).readWithResults(point(gatherId));
   }
 
   /** Returns a gather with the evidence about its workers, even if none was stored in time. */

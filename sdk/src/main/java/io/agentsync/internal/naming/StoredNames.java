@@ -75,16 +75,16 @@ public final class StoredNames {
     this.succeeded = succeeded;
     this.usable = usable;
     planned.forEach(name -> this.planned.put(WorkerNames.idIn(name), name));
-    Stream.concat(planned.stream(), succeeded.stream())
-        .distinct()
-        .sorted(
-            Comparator.comparing((String name) -> name.length() <= ShortIds.LENGTH)
-                .thenComparing(name -> !planned.contains(name))
-                .thenComparing(name -> -name.length())
-                .thenComparing(Comparator.naturalOrder()))
+    Stream.concat(planned.stream(), succeeded.stream().filter(it -> !planned.contains(it)))
         .forEach(
             name ->
-                known.computeIfAbsent(WorkerNames.idIn(name), any -> new ArrayList<>()).add(name));
+                known.computeIfAbsent(WorkerNames.idIn(name), any -> new ArrayList<>(1)).add(name));
+    Comparator<String> bestFirst =
+        Comparator.comparing((String name) -> name.length() <= ShortIds.LENGTH)
+            .thenComparing(name -> !planned.contains(name))
+            .thenComparing(name -> -name.length())
+            .thenComparing(Comparator.naturalOrder());
+    known.values().forEach(names -> names.sort(bestFirst));
   }
 
   /**

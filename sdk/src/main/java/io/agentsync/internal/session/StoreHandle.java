@@ -3,8 +3,10 @@ package io.agentsync.internal.session;
 import io.agentsync.internal.clock.StoreClock;
 import io.agentsync.internal.follow.ResultValues;
 import io.agentsync.internal.session.watch.ToldCauses;
+import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
+import io.agentsync.journal.Space;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Cause;
 import io.agentsync.model.Moment;
@@ -256,6 +258,12 @@ public final class StoreHandle implements OngoingWork.Owner {
   /** Returns the session, if this handle has used it. */
   public Optional<StoreSession> present() {
     return isClosed() ? Optional.empty() : Optional.ofNullable(session);
+  }
+
+  /** Frees the results that the session has kept for leads of this job that may yet come. */
+  public void letGoOfResults() {
+    Space gathers = SyncSpaces.gathers(scope);
+    present().ifPresent(it -> it.letGoOfResults(name -> name.space().equals(gathers)));
   }
 
   /** Returns the session; begins it if there is none. */

@@ -34,6 +34,7 @@ import io.agentsync.internal.syncpoint.Operation;
 import io.agentsync.internal.syncpoint.Operation.WaitingOperation;
 import io.agentsync.internal.syncpoint.RepairOperation;
 import io.agentsync.internal.syncpoint.Spec;
+import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.thread.BestEffort;
 import io.agentsync.internal.thread.Threads;
 import io.agentsync.internal.view.CombinedStore;
@@ -129,9 +130,15 @@ public final class StoreSession {
     }
     this.context = SessionContext.of(store, signOfLife, time, ticker, limits);
 
-    this.jobs = new SessionJobs(context);
-    this.takenNames = new TakenNames(context.store(), ticker);
     ConcurrentMap<JournalName, SyncPointWorker> inUse = new ConcurrentHashMap<>();
+    this.jobs =
+        new SessionJobs(
+            context,
+            gather -> {
+              SyncPointWorker worker = inUse.get(gather);
+              return worker != null && worker.isAwaited();
+            });
+    this.takenNames = new TakenNames(context.store(), ticker);
     AgentLives lives = new AgentLives(context.store(), time, ticker);
     StoreMode mode = StoreMode.of(context, inUse.values(), lives.watched());
     this.notifications = new Notifications(store, context, inUse, mode);
@@ -448,6 +455,35 @@ public final class StoreSession {
     } finally {
       worker.leave();
     }
+  }
+
+  /** Returns whether this process has a job's gather in memory, apart from its newest records. */
+  public boolean follows(JournalName gather) {
+    SyncPointWorker worker = workers.all().get(gather);
+    return worker != null && worker.followsGather();
+  }
+
+  /** Reads a job's gather, and follows it from now on. See {@link SyncPointWorker#readGather}. */
+  public <T> Optional<T> readGather(
+      JournalName gather, boolean forLead, Function<SyncPoint, T> reader) {
+    SyncPointWorker worker = enter(gather);
+    try {
+      return worker.readGather(forLead, reader);
+    } finally {
+      worker.leave();
+    }
+  }
+
+  /** Frees the results that {@link #readGather} has held for the leads of some gathers. */
+  public void letGoOfResults(Predicate<JournalName> gathers) {
+    workers
+        .all()
+        .forEach(
+            (name, worker) -> {
+              if (gathers.test(name)) {
+                worker.letGoOfResults();
+              }
+            });
   }
 
   /** Runs a repair, and waits until it is done. */

@@ -1,19 +1,27 @@
 package io.agentsync.model.text;
 
 import java.util.Collection;
-import java.util.regex.Pattern;
 
 /** Recognizes the names of a fan-out's workers, such as {@code solar-power-7k2m9x4qhd0c}. */
 public final class FanOutNames {
 
   static final int DIGEST = 12;
-  private static final Pattern WORKER = Pattern.compile("(.*-)?[0-9a-hjkmnp-tv-z]{" + DIGEST + "}");
+  private static final String DIGITS = "0123456789abcdefghjkmnpqrstvwxyz";
 
   private FanOutNames() {}
 
   /** Returns whether a name ends in what looks like the digest of an input. */
   public static boolean hasDigest(String name) {
-    return WORKER.matcher(name).matches();
+    int start = name.length() - DIGEST;
+    if (start < 0 || (start > 0 && name.charAt(start - 1) != '-')) {
+      return false;
+    }
+    for (int i = start; i < name.length(); i++) {
+      if (DIGITS.indexOf(name.charAt(i)) < 0) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** Returns the words before the digest, or the whole name if it has no words or no digest. */

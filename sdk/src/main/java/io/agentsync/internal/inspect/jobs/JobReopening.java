@@ -9,15 +9,20 @@ import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.registry.Assignment;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.session.StoreHandle;
+import io.agentsync.internal.syncpoint.Deadline;
 import io.agentsync.internal.syncpoint.DeadlineClock;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherPlan;
+import io.agentsync.internal.syncpoint.GatherRecord.Reopen;
 import io.agentsync.internal.syncpoint.Operation.Step;
 import io.agentsync.internal.syncpoint.ReopenOperation;
 import io.agentsync.internal.syncpoint.ReopenOperation.Drop;
 import io.agentsync.internal.syncpoint.ReopenOperation.Purpose;
+import io.agentsync.internal.syncpoint.ReopenOperation.Replace;
 import io.agentsync.internal.syncpoint.ReopenOperation.Result;
 import io.agentsync.internal.syncpoint.ReopenOperation.Retry;
+import io.agentsync.internal.syncpoint.ResultLimits;
+import io.agentsync.internal.syncpoint.ResultReference;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
@@ -41,6 +46,7 @@ import io.agentsync.model.text.Scope;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,6 +54,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -58,6 +65,14 @@ public record JobReopening(
     JournalStore store, StoreHandle handle, TimeSource time, String job, String operator) {
 
   private static final String PREVIEW = "preview";
+
+  /** A program's session follows this many gathers from the start. More are read in a batch. */
+  private static final int MOST_FOLLOWED = 32;
+
+  /**
+   * Once the session holds this much for the stages to come, it frees the results of the others.
+   */
+  private static final long ENOUGH_HELD = ResultLimits.IN_JOURNAL / 2;
 
   /**
    * What to do to one gather, and what that would lead to.
@@ -71,6 +86,15 @@ public record JobReopening(
       Optional<Integer> quorum,
       Optional<Instant> endedAt,
       Result expected) {}
+
+  /**
+   * What one read of a gather has shown.
+   *
+   * @param plan empty if it has to be made on a private copy of the state
+   * @param large the large results that the newest attempt depends on
+   */
+  private record Seen(
+      Optional<Plan> plan, long attempt, Map<String, ResultReference> large, long resultBytes) {}
 
   /**
    * Reopens one gather, or all that suit the purpose. Nothing is written unless all can be read.
@@ -107,26 +131,50 @@ public record JobReopening(
       boolean dropsLost,
       BiConsumer<String, Gather> seen) {
     List<JournalName> names = select(gatherId);
+    // An operator's call may be a preview, which must not begin a session.
+    boolean follows =
+        (resumes(purpose) || purpose instanceof Replace) && names.size() <= MOST_FOLLOWED;
     StoreView batch = StoreView.of(store).prefetch(names);
     List<Plan> plans = new ArrayList<>();
+    long held = 0;
     for (JournalName name : names) {
-      SyncPoint point = read(batch, name);
-      point.gather().ifPresent(it -> seen.accept(name.id(), it));
-      Purpose its = dropsLost ? dropOfLostResults(name, point).orElse(purpose) : purpose;
-      plan(point, name, its).ifPresent(plans::add);
+      BiFunction<SyncPoint, Boolean, Seen> see =
+          (point, isPrivate) -> {
+            Gather newest = point.gather().orElseThrow();
+            seen.accept(name.id(), newest);
+            return new Seen(
+                plan(point, isPrivate, name, purpose),
+                newest.number(),
+                dropsLost ? ResultValues.neededBy(newest) : Map.of(),
+                newest.resultBytes());
+          };
+      Seen found =
+          follows
+              ? handle.session().readGather(name, true, it -> see.apply(it, false)).orElse(null)
+              : null;
+      if (found == null) {
+        SyncPoint point = read(batch, name);
+        if (point.gather().isEmpty()) {
+          continue;
+        }
+        found = see.apply(point, true);
+      } else if (held < ENOUGH_HELD) {
+        held += found.resultBytes();
+      } else {
+        handle.session().letGoOfResults(name::equals);
+      }
+
+      Optional<Purpose> drop = dropOfLostResults(name, found);
+      Optional<Plan> plan = drop.isEmpty() ? found.plan() : Optional.empty();
+      plan.or(() -> planAgain(name, drop.orElse(purpose))).ifPresent(plans::add);
     }
     return plans;
   }
 
   /** Checks the large results that the newest attempt depends on (G-17). */
-  private Optional<Purpose> dropOfLostResults(JournalName name, SyncPoint point) {
-    Gather newest = point.gather().orElse(null);
-    if (newest == null) {
-      return Optional.empty();
-    }
+  private Optional<Purpose> dropOfLostResults(JournalName name, Seen gather) {
     Scope scope = Scope.ofJob(job);
-    Map<String, String> lost =
-        new ResultValues(store, scope).damaged(ResultValues.neededBy(newest));
+    Map<String, String> lost = new ResultValues(store, scope).damaged(gather.large());
     if (lost.isEmpty()) {
       return Optional.empty();
     }
@@ -136,7 +184,7 @@ public record JobReopening(
             scope.inLog(name.id()),
             Phrases.count(lost.size(), "result"),
             lost.values().iterator().next());
-    return Optional.of(new Drop(newest.number(), lost.keySet()));
+    return Optional.of(new Drop(gather.attempt(), lost.keySet()));
   }
 
   /**
@@ -217,8 +265,17 @@ public record JobReopening(
         "There is no gather \"%s\" in %s. %s".formatted(wanted.id(), place, known));
   }
 
-  /** Takes the steps on a copy of the state that no other process sees. */
-  private Optional<Plan> plan(SyncPoint point, JournalName name, Purpose purpose) {
+  private Optional<Plan> planAgain(JournalName name, Purpose purpose) {
+    return plan(read(StoreView.of(store), name), true, name, purpose);
+  }
+
+  /**
+   * Previews the operation. An overdue gather is ended first, which only a private state allows.
+   *
+   * @return empty if there is no gather, or the state would have to be private
+   */
+  private Optional<Plan> plan(
+      SyncPoint point, boolean isPrivate, JournalName name, Purpose purpose) {
     Gather newest = point.gather().orElse(null);
     if (newest == null) {
       return Optional.empty();
@@ -232,16 +289,16 @@ public record JobReopening(
     Optional<Instant> endedAt = newest.end().map(it -> it.at().wall());
     // A gather that is resumed gets a new deadline instead.
     if (!resumes(purpose) || isAttended(newest)) {
-      new DeadlineClock()
-          .judge(newest, now)
-          .ifPresent(
-              passed -> point.accept(newest.endAtDeadline(passed, PREVIEW + "-timeout", now)));
+      Deadline passed = new DeadlineClock().judge(newest, now).orElse(null);
+      if (passed != null) {
+        if (!isPrivate) {
+          return Optional.empty();
+        }
+        point.accept(newest.endAtDeadline(passed, PREVIEW + "-timeout", now));
+      }
     }
-    Step<Result> step = operation.next(point, now, PREVIEW);
-    if (step instanceof Step.Append<Result> append) {
-      point.accept(append.record());
-      step = append.then().next(point, now, PREVIEW);
-    }
+    Result expected = expected(operation.next(point, now, PREVIEW), newest);
+
     // An attempt without a lead does not know its workers yet.
     Set<String> workers = new TreeSet<>(newest.spec().required());
     if (newest.plan().isEmpty()) {
@@ -254,8 +311,16 @@ public record JobReopening(
     }
     Optional<Integer> quorum =
         newest.plan().filter(it -> it.endRules().quorum()).flatMap(GatherPlan::atLeast);
-    return Optional.of(
-        new Plan(name, operation, workers, quorum, endedAt, ((Step.Done<Result>) step).result()));
+    return Optional.of(new Plan(name, operation, workers, quorum, endedAt, expected));
+  }
+
+  private static Result expected(Step<Result> step, Gather newest) {
+    if (step instanceof Step.Append<Result> append && append.record() instanceof Reopen record) {
+      Set<String> kept = new HashSet<>(newest.allResults().keySet());
+      kept.removeAll(record.dropped());
+      return new Result(ReopenOperation.Effect.REOPENED, record.attempt(), kept);
+    }
+    return ((Step.Done<Result>) step).result();
   }
 
   private static SyncPoint read(StoreView view, JournalName name) {
@@ -283,7 +348,7 @@ public record JobReopening(
         || drop.rest().workers().isEmpty()) {
       return result;
     }
-    Plan next = plan(read(StoreView.of(store), plan.name()), plan.name(), drop.rest()).orElse(null);
+    Plan next = planAgain(plan.name(), drop.rest()).orElse(null);
     if (next == null) {
       return result;
     }
@@ -300,7 +365,7 @@ public record JobReopening(
       return item(plan, dropRest(plan, result));
     }
     // If a record has counted since the gather was read, the decision has to be made again.
-    return plan(read(StoreView.of(store), plan.name()), plan.name(), plan.operation().purpose())
+    return planAgain(plan.name(), plan.operation().purpose())
         .filter(
             next ->
                 result.effect() == ReopenOperation.Effect.ALREADY_OPEN

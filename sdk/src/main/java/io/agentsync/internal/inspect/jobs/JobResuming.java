@@ -3,7 +3,7 @@ package io.agentsync.internal.inspect.jobs;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.JobJournals;
 import io.agentsync.internal.follow.JournalReader;
-import io.agentsync.internal.follow.SyncPointReader;
+import io.agentsync.internal.inspect.GatherReader;
 import io.agentsync.internal.registry.Stint;
 import io.agentsync.internal.syncpoint.DeadlineClock;
 import io.agentsync.internal.syncpoint.Gather;
@@ -27,6 +27,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Prepares the gathers of a job for a program that is run again (JOB-10). */
 public final class JobResuming {
@@ -43,12 +44,14 @@ public final class JobResuming {
   private final JournalStore store;
   private final TimeSource time;
   private final Scope scope;
+  private final GatherReader gathers;
 
   public JobResuming(JobReopening reopening) {
     this.reopening = reopening;
     this.store = reopening.store();
     this.time = reopening.time();
     this.scope = Scope.ofJob(reopening.job());
+    this.gathers = new GatherReader(store, time, reopening.handle());
   }
 
   /** Reopens every gather that lacks results by accident, and renews the deadlines of open ones. */
@@ -77,9 +80,11 @@ public final class JobResuming {
     for (Item item : report.gathers()) {
       boolean extended =
           item.effect() == Effect.ALREADY_OPEN
-              && read(item.id())
-                  .filter(it -> renewDeadline(it, item.id(), it.spec().timeout()))
-                  .isPresent();
+              && extend(
+                  item.id(),
+                  gathers
+                      .read(name(item.id()), it -> renewal(it, it.spec().timeout()))
+                      .flatMap(by -> by));
       items.add(extended ? item.as(Effect.EXTENDED) : item);
     }
     return new ReopenReport(report.job(), false, items);
@@ -90,41 +95,66 @@ public final class JobResuming {
    * first waits until that lead is gone or the attempt has ended.
    */
   public void makeWayFor(String gatherId, GatherPlan plan) throws InterruptedException {
-    Gather newest = read(gatherId).orElse(null);
-    while (newest != null
-        && reopening.isAttended(newest)
-        && new DeadlineClock().judge(newest, time.now()).isEmpty()) {
+    Way way = wayFor(gatherId, plan);
+    while (way != null && way.taken()) {
       Threads.pauseInterruptibly(POLL);
-      newest = read(gatherId).orElse(null);
+      way = wayFor(gatherId, plan);
     }
-    if (newest == null) {
+    if (way == null) {
       return;
     }
-    if (newest.accepts(plan)) {
-      // A lead with a time for each worker renews the deadline itself (G-16).
-      if (plan.endRules().eachWithin().isEmpty()) {
-        renewDeadline(newest, gatherId, plan.timeout());
-      }
+    if (way.accepts()) {
+      extend(gatherId, way.renewal());
     } else if (JobJournals.cancellation(StoreView.of(store), reopening.job()).isEmpty()) {
       reopening.run(new Replace(plan), Optional.of(gatherId), false);
     }
   }
 
-  /** Gives an open gather without a live lead a whole timeout again. */
-  private boolean renewDeadline(Gather gather, String id, Duration whole) {
+  /**
+   * What a lead finds at a gather.
+   *
+   * @param taken whether another lead is waiting there
+   * @param accepts whether the newest attempt admits the lead's plan
+   */
+  private record Way(boolean taken, boolean accepts, Optional<Duration> renewal) {}
+
+  private @Nullable Way wayFor(String gatherId, GatherPlan plan) {
+    // A lead with a time for each worker renews the deadline itself (G-16).
+    boolean renews = plan.endRules().eachWithin().isEmpty();
+    return gathers
+        .read(
+            name(gatherId),
+            newest -> {
+              boolean taken =
+                  reopening.isAttended(newest)
+                      && new DeadlineClock().judge(newest, time.now()).isEmpty();
+              boolean accepts = newest.accepts(plan);
+              return new Way(
+                  taken,
+                  accepts,
+                  !taken && accepts && renews ? renewal(newest, plan.timeout()) : Optional.empty());
+            })
+        .orElse(null);
+  }
+
+  /** Returns the extension that gives an open gather without a live lead a whole timeout again. */
+  private Optional<Duration> renewal(Gather gather, Duration whole) {
     Duration left = new DeadlineClock().untilNext(gather, time.now()).orElse(null);
     if (left == null || reopening.isAttended(gather)) {
-      return false;
+      return Optional.empty();
     }
-
     boolean overdue = left.compareTo(Duration.ZERO) <= 0;
     // The extension of a deadline that has passed counts from now.
     Duration by = overdue ? whole : whole.minus(left).truncatedTo(ChronoUnit.MILLIS);
-    if (!overdue && by.compareTo(LEAST_EXTENSION) < 0) {
+    return overdue || by.compareTo(LEAST_EXTENSION) >= 0 ? Optional.of(by) : Optional.empty();
+  }
+
+  private boolean extend(String id, Optional<Duration> by) {
+    if (by.isEmpty()) {
       return false;
     }
     JournalName name = name(id);
-    SyncRepair extension = new SyncRepair.Extend(by, Optional.of("the job was resumed"));
+    SyncRepair extension = new SyncRepair.Extend(by.get(), Optional.of("the job was resumed"));
     return reopening
         .handle()
         .session()
@@ -146,10 +176,6 @@ public final class JobResuming {
             .orElse(List.of());
     return stints.size() > 1
         && stints.get(stints.size() - 2).endingOfProgram(Optional.empty()).isCutShort();
-  }
-
-  private Optional<Gather> read(String gatherId) {
-    return new SyncPointReader(store).read(name(gatherId)).flatMap(it -> it.state().gather());
   }
 
   private JournalName name(String gatherId) {

@@ -26,6 +26,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -44,6 +45,7 @@ public final class SessionJobs {
 
   private final SessionContext context;
   private final JobPoll poll;
+  private final Predicate<JournalName> awaited;
   private final ScheduledExecutorService polling = Threads.scheduler("agent-sync-jobs");
 
   /** Separate from the polls, so that a slow server delays no news from this process. */
@@ -65,7 +67,14 @@ public final class SessionJobs {
     }
   }
 
-  public SessionJobs(SessionContext context) {
+  /**
+   * Creates the view of a session.
+   *
+   * @param awaited tests whether a call of this process is waiting at a gather. Its worker then
+   *     reports the end, so the polls need not read the gather too.
+   */
+  public SessionJobs(SessionContext context, Predicate<JournalName> awaited) {
+    this.awaited = awaited;
     this.context = context;
     this.poll = new JobPoll(context);
   }
@@ -161,7 +170,10 @@ public final class SessionJobs {
       List<Watcher> all = allWatchers();
       poll.run(
           all.stream().map(it -> it.job).collect(Collectors.toSet()),
-          all.stream().flatMap(it -> it.gather.stream()).collect(Collectors.toSet()),
+          all.stream()
+              .flatMap(it -> it.gather.stream())
+              .filter(awaited.negate())
+              .collect(Collectors.toSet()),
           this::canceled,
           (gather, end) -> tell(all, gather, end));
     } catch (StoreException e) {

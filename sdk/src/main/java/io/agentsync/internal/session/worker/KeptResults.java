@@ -10,7 +10,10 @@ import java.util.List;
  * need them, and only until they have the outcome. A lead that comes after the results were dropped
  * has the journal read again.
  *
- * <p>One thread at a time may use this class.
+ * <p>The results can also be <em>held</em> for a lead that is about to come. If that lead has been
+ * here before, as in a loop, they are held until its job lets go of them.
+ *
+ * <p>One thread at a time may use this class, but any thread may call {@link #letGo}.
  */
 final class KeptResults {
 
@@ -22,6 +25,22 @@ final class KeptResults {
 
   /** Stays set if a caller leaves without the outcome, because it is likely to ask again. */
   private boolean wanted;
+
+  private volatile boolean held;
+  private volatile boolean collected;
+
+  /** Keeps the results for a lead that is about to come. */
+  void hold() {
+    held = true;
+  }
+
+  /** Takes {@link #hold} back, and returns whether there may be something to {@link #trim}. */
+  boolean letGo() {
+    boolean wasHeld = held;
+    held = false;
+    collected = false;
+    return wasHeld;
+  }
 
   /** Notes a new call, before its first step. */
   void add(PendingOperation<?> call) {
@@ -36,19 +55,21 @@ final class KeptResults {
   void completed(PendingOperation<?> call, SyncPoint point) {
     if (calls.remove(call) && point.open().isEmpty()) {
       wanted = calls.stream().anyMatch(it -> !it.isDone() && !it.isAbandoned());
+      held = held && collected;
+      collected = true;
       trim(point);
     }
   }
 
   /** Frees the results unless they are wanted or small. */
   void trim(SyncPoint point) {
-    if (!wanted) {
+    if (!wanted && !held) {
       point.gather().filter(it -> it.resultBytes() > SMALL).ifPresent(Gather::forgetResults);
     }
   }
 
   /** Returns whether the journal has to be read again before any call takes a step. */
   boolean areMissingFrom(SyncPoint point) {
-    return wanted && point.gather().filter(it -> !it.hasResults()).isPresent();
+    return (wanted || held) && point.gather().filter(it -> !it.hasResults()).isPresent();
   }
 }

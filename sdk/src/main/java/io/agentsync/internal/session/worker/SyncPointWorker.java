@@ -32,6 +32,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -98,6 +99,7 @@ public final class SyncPointWorker {
   private final AtomicInteger users = new AtomicInteger();
   private volatile long nextPoll;
   private volatile boolean awaited;
+  private volatile boolean hasGather;
   private final AtomicBoolean notified = new AtomicBoolean();
   private volatile boolean checkCurrent;
   private volatile OptionalLong failedAt = OptionalLong.empty();
@@ -260,6 +262,64 @@ public final class SyncPointWorker {
       return rotation.remove(wanted, this::readNewest, maxWait);
     } finally {
       unlockAndCatchUp();
+    }
+  }
+
+  /**
+   * Brings a job's gather up to date, and passes its state to a reader. This waits for its turn,
+   * and appends nothing.
+   *
+   * @param forLead whether the reader needs the results, which are then held for a lead
+   * @param reader runs under the lock, and must neither change the state nor keep a part of it
+   * @return empty if there is no gather or the store fails, which a read of its own can explain
+   */
+  public <T> Optional<T> readGather(boolean forLead, Function<SyncPoint, T> reader) {
+    lock.lock();
+    try {
+      holdJournal();
+      journal.waitAtMost(LONG_LOCK_WAIT);
+      if (forLead) {
+        results.hold();
+      }
+      if (results.areMissingFrom(journal.state())) {
+        journal.rewind();
+      }
+      readJournal(false);
+      moveToNextJournal();
+      SyncPoint state = journal.state();
+      job.afterReading(state);
+      hasGather = state.gather().isPresent();
+      return hasGather ? Optional.of(reader.apply(state)) : Optional.empty();
+    } catch (StoreException e) {
+      justRead = false;
+      checkCurrent = true;
+      return Optional.empty();
+    } finally {
+      if (!isIdle()) {
+        lock.request();
+      }
+      unlockAndCatchUp();
+    }
+  }
+
+  /** Returns whether {@link #readGather} is likely to read only the newest records. */
+  public boolean followsGather() {
+    return hasGather && !hasJustFailed();
+  }
+
+  /** Returns whether a call is waiting here, so that the journal is polled. */
+  public boolean isAwaited() {
+    return awaited;
+  }
+
+  /** Frees the results that {@link #readGather} has held, unless a call needs them. */
+  public void letGoOfResults() {
+    if (results.letGo() && lock.tryLock()) {
+      try {
+        results.trim(journal.state());
+      } finally {
+        unlockAndCatchUp();
+      }
     }
   }
 
@@ -465,6 +525,7 @@ public final class SyncPointWorker {
   /** Ends every turn, even one that has failed. */
   void planNextPoll() {
     awaited = !isIdle();
+    hasGather = point.space().inJob() && journal.state().gather().isPresent();
     nextPoll = ticker.nextTick();
     Duration due = awaited ? outage.untilDue(journal.state(), time.now()).orElse(null) : null;
     if (due != null && due.toSeconds() <= 0) {
@@ -526,6 +587,7 @@ public final class SyncPointWorker {
       past.forget();
       journal.close();
       journalClosed = true;
+      hasGather = false;
       return journal.remembersNothing() ? Release.FORGETTABLE : Release.CLOSED;
     } finally {
       unlockAndCatchUp();
