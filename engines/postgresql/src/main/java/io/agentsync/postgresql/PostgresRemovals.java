@@ -25,7 +25,7 @@ final class PostgresRemovals {
   private static final long BYTES_PER_DELETION = 64 << 20;
 
   /** Deletes the journals whose IDs are in the array {@code %s}. */
-  private static final String DELETE =
+  static final String DELETE =
       """
       WITH deleted AS (DELETE FROM journal WHERE id = ANY (%s) RETURNING id)
       DELETE FROM records WHERE journal = ANY (ARRAY(SELECT id FROM deleted))
@@ -57,7 +57,10 @@ final class PostgresRemovals {
       "DELETE FROM tombstone WHERE ctid = ANY (ARRAY(SELECT (SELECT ctid FROM tombstone%s) FROM %s))"
           .formatted(Holdings.OF_ASKED, Holdings.ASKED);
 
-  /** The archived journals of the names that follow a given name. */
+  /**
+   * The archived journals of the names that follow a given name. The first page follows the empty
+   * name, which skips the journals that {@link PostgresReplacements} has detached.
+   */
   private static final String PAGE =
       """
       SELECT id, number, length, kind, run, name, archived FROM journal

@@ -1,5 +1,6 @@
 package io.agentsync.postgresql;
 
+import io.agentsync.internal.engine.ReplacingStore;
 import io.agentsync.journal.Contents;
 import io.agentsync.journal.Journal;
 import io.agentsync.journal.JournalName;
@@ -25,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -33,7 +35,7 @@ import java.util.stream.IntStream;
  * A store in one PostgreSQL schema. All stores that a process opens at the same location share two
  * connections.
  */
-final class PostgresStore implements JournalStore, StoreCheckup {
+final class PostgresStore implements JournalStore, ReplacingStore, StoreCheckup {
 
   private static final Map<DatabaseLocation, Shared> OPEN = new HashMap<>();
 
@@ -236,6 +238,11 @@ final class PostgresStore implements JournalStore, StoreCheckup {
   }
 
   @Override
+  public boolean replace(Journal journal, List<byte[]> records, BooleanSupplier close) {
+    return new PostgresReplacements(tables).replace((PostgresJournal) journal, records, close);
+  }
+
+  @Override
   public void history(JournalName name, Consumer<Journal> reader) {
     history(name, Integer.MAX_VALUE, reader);
   }
@@ -252,10 +259,11 @@ final class PostgresStore implements JournalStore, StoreCheckup {
 
   @Override
   public List<String> deleteLeftovers(Duration age) {
-    tables.change(
-        """
+    new PostgresReplacements(tables)
+        .deleteExpiredAfter(
+            """
         DELETE FROM sign_of_life WHERE process = ANY (
-          ARRAY(SELECT process FROM sign_of_life EXCEPT SELECT process FROM session))
+          ARRAY(SELECT process FROM sign_of_life EXCEPT SELECT process FROM session));
         """);
     return List.of();
   }

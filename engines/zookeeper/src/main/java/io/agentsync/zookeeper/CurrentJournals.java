@@ -192,7 +192,7 @@ final class CurrentJournals {
     return left;
   }
 
-  /** Returns an archived journal by its token. */
+  /** Returns a journal that is not current, by its token. */
   ZooKeeperJournal archived(JournalName name, String token) {
     return journal(name, token, 0);
   }

@@ -83,6 +83,16 @@ record ZnodePaths(String root) {
     return locks() + "/" + purpose;
   }
 
+  /** Returns the parent of the markers of journals that are neither current nor archived. */
+  String detached() {
+    return root + "/detached";
+  }
+
+  /** Returns a marker, whose data is the journal's path below the root. */
+  String detached(String token) {
+    return detached() + "/" + token;
+  }
+
   String runs() {
     return root + "/runs";
   }

@@ -1,5 +1,6 @@
 package io.agentsync.zookeeper;
 
+import io.agentsync.internal.engine.ReplacingStore;
 import io.agentsync.journal.Contents;
 import io.agentsync.journal.Journal;
 import io.agentsync.journal.JournalName;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -30,7 +32,7 @@ import java.util.stream.Collectors;
  * A store in one namespace of a ZooKeeper ensemble. It delegates each call to the class responsible
  * for it.
  */
-final class ZooKeeperStore implements JournalStore, StoreCheckup {
+final class ZooKeeperStore implements JournalStore, ReplacingStore, StoreCheckup {
 
   private final EnsembleLocation location;
   private final ClientSettings settings;
@@ -42,6 +44,7 @@ final class ZooKeeperStore implements JournalStore, StoreCheckup {
   private final ArchivedJournals archive;
   private final ManyJournals many;
   private final ZnodePruning pruning;
+  private final JournalReplacements replacements;
   private final ZooKeeperLocks locks;
   private final ZooKeeperSessions sessions;
   private final SessionReader sessionReader;
@@ -63,6 +66,7 @@ final class ZooKeeperStore implements JournalStore, StoreCheckup {
     this.archive = new ArchivedJournals(znodes, paths, journals);
     this.many = new ManyJournals(znodes, paths, journals);
     this.pruning = new ZnodePruning(znodes, paths, archive);
+    this.replacements = new JournalReplacements(znodes, paths, journals, pruning::now);
     this.locks = new ZooKeeperLocks(znodes, paths);
     this.sessions = sessions;
     this.jobs = jobs;
@@ -193,6 +197,11 @@ final class ZooKeeperStore implements JournalStore, StoreCheckup {
   }
 
   @Override
+  public boolean replace(Journal journal, List<byte[]> records, BooleanSupplier close) {
+    return replacements.replace((ZooKeeperJournal) journal, records, close);
+  }
+
+  @Override
   public void history(JournalName name, Consumer<Journal> reader) {
     history(name, Integer.MAX_VALUE, reader);
   }
@@ -303,9 +312,10 @@ final class ZooKeeperStore implements JournalStore, StoreCheckup {
         : new PrunedHistory(List.of(), List.of());
   }
 
-  /** Deletes empty runs and old notifications. What dead processes left is ephemeral. */
+  /** Deletes replaced journals, empty runs and old notifications. */
   @Override
   public List<String> deleteLeftovers(Duration age) {
+    replacements.deleteExpired();
     pruning.deleteEmptyRuns();
     pruning.deleteOldNotifications();
     return List.of();

@@ -1,11 +1,18 @@
 package io.agentsync.internal.engine;
 
 import io.agentsync.journal.Journal;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /** A store that can exchange a journal for another one, so that a cleanup can trim it (J-9). */
 public interface ReplacingStore {
+
+  /**
+   * How long a server keeps a replaced journal for its readers, and an unfinished one for its
+   * writer. The next replacement or {@code deleteLeftovers} after that time deletes it.
+   */
+  Duration KEPT_FOR = Duration.ofMinutes(15);
 
   /**
    * Gives a journal's name to a new journal. Every process finds either the old journal or all of

@@ -122,6 +122,6 @@ class JournalReplacementTest {
   }
 
   private List<Path> files() {
-    return StateFiles.list(file.getParent());
+    return StateFiles.list(new DirectoryLayout(directory).space(NAME.space()));
   }
 }
