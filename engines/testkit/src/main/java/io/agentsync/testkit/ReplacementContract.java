@@ -123,7 +123,7 @@ public interface ReplacementContract extends StoreOpener {
           };
 
       assertThat(replace(store, old, List.of("new"), onlyOneJournal)).isTrue();
-      onlyOneJournal.getAsBoolean();
+      assertThat(onlyOneJournal.getAsBoolean()).isTrue();
     }
   }
 
