@@ -128,11 +128,18 @@ final class Driver {
           new FanoutWorkload(setup.disk(), Math.min(MOST_FANOUT_TURNS, effort.turns()))
               .measure(1_000, earlier);
       case "results" -> new ResultsWorkload(setup.disk()).measure(Effort.QUICK.turns());
+      case "nightly" -> nightly();
       case "postgresql" -> postgres();
       case "dbos" -> DbosWorkload.measure(setup.disk(), Math.max(DBOS_TURNS, effort.turns()));
       case "list" -> list(10_000);
       default -> throw new IllegalArgumentException("Unknown workload: " + workload + ".");
     }
+  }
+
+  private void nightly() throws IOException {
+    NightlyWorkload workload = new NightlyWorkload(setup.disk(), NightlyWorkload.NIGHTS);
+    workload.measureRuns().forEach(System.out::println);
+    workload.measureCheck(Effort.QUICK.turns()).forEach(System.out::println);
   }
 
   /** Measures processes that have worked for a while. */
