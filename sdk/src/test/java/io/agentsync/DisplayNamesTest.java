@@ -3,6 +3,7 @@ package io.agentsync;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.admin.Courier;
+import io.agentsync.internal.inspect.GatherReader;
 import io.agentsync.model.StoryLine;
 import io.agentsync.model.WorkerFailure;
 import java.util.List;
@@ -14,7 +15,11 @@ class DisplayNamesTest extends SyncJobTestBase {
   private final Gathers gathers = job.synchronizer().gathers();
 
   private Map<String, String> names() {
-    return job.synchronizer().admin().gather("g").orElseThrow().displayNames();
+    Gathers gathers = job.synchronizer().gathers();
+    SharedParts shared = gathers.shared;
+    return new GatherReader(shared.store, shared.time, gathers.handle)
+        .read(gathers.name("g"), it -> Map.copyOf(it.displayNames()))
+        .orElseThrow();
   }
 
   private String stored(String name) {

@@ -38,7 +38,7 @@ class NamedByTest extends SyncJobTestBase {
   void theWholeNameIsStoredForDisplay() throws Exception {
     byTitle(new Chapter("第一章", "hello"));
 
-    assertThat(job.synchronizer().admin().gather("g").orElseThrow().displayNames().values())
+    assertThat(job.synchronizer().admin().stage("g").orElseThrow().displayNames().values())
         .containsExactly("第一章");
   }
 

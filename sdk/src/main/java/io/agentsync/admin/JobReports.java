@@ -15,6 +15,7 @@ import io.agentsync.model.text.Scope;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /**
@@ -55,6 +56,11 @@ public final class JobReports {
   /** Reads the story of a job or run that {@link #exists}. */
   public JobStory read(Scope scope) {
     return new JobStoryReader(store, time, scope).read();
+  }
+
+  /** Like the other form, with all that is known of one agent, even of a former worker. */
+  public JobStory read(Scope scope, String agent) {
+    return new JobStoryReader(store, time, scope).read(Set.of(agent));
   }
 
   public boolean hasArchivedWaits(Scope scope) {

@@ -20,6 +20,7 @@ import io.agentsync.internal.inspect.cleanup.StoreCleanup;
 import io.agentsync.internal.inspect.health.StoreSurveyor;
 import io.agentsync.internal.session.ArrivalLog;
 import io.agentsync.internal.session.StoreHandle;
+import io.agentsync.internal.syncpoint.FanOutStages;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.internal.syncpoint.Generation;
@@ -436,7 +437,9 @@ public final class StoreAdmin {
 
   /** Returns the step or fan-out with the given ID; empty for any other wait. */
   public Optional<FanOutStage> stage(String gatherId) {
-    return gather(gatherId).flatMap(GatherSnapshot::stage);
+    return new GatherReader(store, time, handle)
+        .read(SyncSpaces.gather(point(gatherId)), it -> FanOutStages.of(gatherId, it))
+        .flatMap(stage -> stage);
   }
 
   /** Returns what people call the lead and the workers of a wait in this job. */

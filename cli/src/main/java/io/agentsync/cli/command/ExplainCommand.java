@@ -15,11 +15,13 @@ import io.agentsync.cli.live.ProgressReader;
 import io.agentsync.cli.render.JobStoryReport;
 import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.cli.render.StoryReport;
+import io.agentsync.cli.render.StoryWords;
 import io.agentsync.model.SyncStory;
 import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.JobOutcome;
 import io.agentsync.model.report.JobStory;
+import io.agentsync.model.report.JobStory.Member;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.Story;
@@ -129,13 +131,16 @@ final class ExplainCommand extends Subcommand<ExitCode> {
         call.answers().write(new WaterfallPage(story).text(resource("waterfall.css")));
         return call.messages().printProblems(story.problems());
       }
+      Optional<Member> only = Optional.empty();
+      if (agent.isPresent()) {
+        String name = new TypedAgent(story, agent.get()).find(call.forPeople()).name();
+        if (new StoryWords(story).names().isFormerWorker(name)) {
+          story = synchronizer.admin().jobs().read(call.scope(), name);
+        }
+        only = Optional.of(new TypedAgent(story, name).find(false));
+      }
       call.answers()
-          .print(
-              new JobStoryReport(
-                  synchronizer.location(),
-                  story,
-                  agent.map(it -> new TypedAgent(story, it).find(call.forPeople())),
-                  call.verbose()));
+          .print(new JobStoryReport(synchronizer.location(), story, only, call.verbose()));
       ExitCode code = call.messages().printProblems(story.problems());
       return code == ExitCode.DONE && story.outcome() == JobOutcome.FAILED
           ? ExitCode.FINDINGS

@@ -69,7 +69,7 @@ record JobsScreen(JobList list, ShortScopes ids, Instant now, TextStyle style) {
           Table.cell(tone(job), symbol(job) + " " + job.outcome()),
           id(job),
           Table.cell(job.ended().map(it -> TimeText.ago(it, now)).orElse("-")),
-          Table.cell(TimeText.exact(job.duration(now))),
+          Table.cell(TimeText.exact(job.latestDuration(now))),
           at(job),
           whyCell("", job).atLeast(longIds ? LEAST_REASON : 36));
     }
@@ -139,7 +139,8 @@ record JobsScreen(JobList list, ShortScopes ids, Instant now, TextStyle style) {
           id(job),
           at(job),
           Table.cell(
-              TimeText.since(job.at().flatMap(SyncStatus::startedAt).orElse(job.started()), now)),
+              TimeText.since(
+                  job.at().flatMap(SyncStatus::startedAt).orElse(job.latestStart()), now)),
           Table.cell(job.at().map(it -> ListColumns.left(it, now)).orElse("-")),
           whyCell(same.size() > 1 ? same.size() + style.times() : "", job).atLeast(LEAST_REASON));
     }
@@ -222,13 +223,15 @@ record JobsScreen(JobList list, ShortScopes ids, Instant now, TextStyle style) {
   private String slowest(List<JobSummary> ended) {
     List<JobSummary> sorted =
         ended.stream()
-            .sorted(Comparator.comparing((JobSummary it) -> it.duration(now)).reversed())
+            .sorted(Comparator.comparing((JobSummary it) -> it.latestDuration(now)).reversed())
             .toList();
-    String median = " (median " + TimeText.exact(sorted.get(sorted.size() / 2).duration(now)) + ")";
+    String median =
+        " (median " + TimeText.exact(sorted.get(sorted.size() / 2).latestDuration(now)) + ")";
     List<String> jobs = new ArrayList<>();
     sorted.stream()
         .limit(SLOWEST)
-        .forEach(it -> jobs.add(ids.name(it.scope()) + " " + TimeText.exact(it.duration(now))));
+        .forEach(
+            it -> jobs.add(ids.name(it.scope()) + " " + TimeText.exact(it.latestDuration(now))));
     while (jobs.size() > 1 && ("Slowest: " + String.join(", ", jobs) + median).length() > width()) {
       jobs.remove(jobs.size() - 1);
     }

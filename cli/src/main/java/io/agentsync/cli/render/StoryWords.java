@@ -64,10 +64,14 @@ public record StoryWords(JobStory story, ShownNames names) {
           case GOOD -> " in ";
           case PARTIAL, FAILED, CANCELED, ABANDONED -> " after ";
         };
-    return story.outcome()
-        + preposition
-        + time(story.took())
-        + story.usual().map(it -> " (usually " + time(it.took()) + ")").orElse("");
+    return story.outcome() + preposition + time(story.latestTook()) + remark();
+  }
+
+  /** A run that reuses results cannot be compared with the usual time. */
+  private String remark() {
+    return story.rerunAt().isPresent()
+        ? " (latest run, from " + offset(story.rerunAt().get()) + ")"
+        : story.usual().map(it -> " (usually " + time(it.took()) + ")").orElse("");
   }
 
   public String began() {
@@ -100,8 +104,8 @@ public record StoryWords(JobStory story, ShownNames names) {
       return Optional.empty();
     }
     String rank =
-        span.took().multipliedBy(2).compareTo(story.took()) < 0
-            ? "Longest of %s in a row".formatted(Phrases.count(story.path().size(), "step"))
+        span.took().multipliedBy(2).compareTo(story.latestTook()) < 0
+            ? "Longest of %s in a row".formatted(Phrases.count(story.latestPath().size(), "step"))
             : "Most time";
     return Optional.of(rank + ": " + withAgent(span));
   }

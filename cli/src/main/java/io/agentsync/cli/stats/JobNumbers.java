@@ -94,8 +94,15 @@ record JobNumbers(WaitHistory history, List<JobSummary> jobs, TextStyle style) {
     return runs.stream().filter(it -> it.state() == SyncState.ERROR).count();
   }
 
-  private static String median(List<StageRun> runs) {
-    List<Duration> times = runs.stream().flatMap(it -> it.took().stream()).sorted().toList();
+  /** An attempt that has only reused results says nothing about the time that the work takes. */
+  private static String median(List<StageRun> all) {
+    boolean anyWork = all.stream().anyMatch(it -> !it.tasks().isEmpty());
+    List<Duration> times =
+        all.stream()
+            .filter(it -> !anyWork || !it.tasks().isEmpty())
+            .flatMap(it -> it.took().stream())
+            .sorted()
+            .toList();
     return times.isEmpty() ? "-" : TimeText.exact(times.get((times.size() - 1) / 2));
   }
 
@@ -165,7 +172,7 @@ record JobNumbers(WaitHistory history, List<JobSummary> jobs, TextStyle style) {
           .filter(it -> it.agents().equals(Set.of(ShownNames.PROGRAM)) && !it.error().isEmpty())
           .filter(any -> job.outcome() == JobOutcome.FAILED)
           .ifPresent(
-              it -> errors.add(error("-", it.message(), job.id(), job.scope(), job.started())));
+              it -> errors.add(error("-", it.message(), job.id(), job.scope(), job.latestStart())));
     }
     return errors;
   }

@@ -104,6 +104,11 @@ public final class Registries {
 
   /** Reads all agents of some spaces in one pass, unless that has been done before. */
   public Registries withAllOf(Collection<Space> spaces) {
+    return withAllOf(spaces, AgentReader.Omitted.NONE);
+  }
+
+  /** Does the same without some agents, which then count as not registered. */
+  public Registries withAllOf(Collection<Space> spaces, AgentReader.Omitted omitted) {
     List<Scope> unread =
         spaces.stream()
             .map(Registries::registryOf)
@@ -115,6 +120,7 @@ public final class Registries {
       reader
           .surveys(
               unread,
+              omitted,
               (name, journal) -> {
                 journal.registration().ifPresent(held -> registrations.put(name, held));
                 List<Stint> stints = Stint.of(List.of(journal));
@@ -138,8 +144,9 @@ public final class Registries {
    *
    * @param canceled tests whether a job was canceled
    */
-  public Roster roster(List<Scope> registries, Predicate<Scope> canceled) {
-    withAllOf(registries.stream().map(SyncSpaces::syncPoints).toList());
+  public Roster roster(
+      List<Scope> registries, AgentReader.Omitted omitted, Predicate<Scope> canceled) {
+    withAllOf(registries.stream().map(SyncSpaces::syncPoints).toList(), omitted);
     List<AgentEntry> agents = new ArrayList<>();
     List<Problem> problems = new ArrayList<>();
     for (Scope scope : registries) {

@@ -9,6 +9,7 @@ import io.agentsync.internal.follow.JournalReader.Reading;
 import io.agentsync.internal.judge.JobWait;
 import io.agentsync.internal.syncpoint.Barrier;
 import io.agentsync.internal.syncpoint.DeadlineClock;
+import io.agentsync.internal.syncpoint.FanOutStages;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.internal.syncpoint.Generation;
@@ -167,7 +168,7 @@ public record Subject(
         newest.map(it -> CanceledJob.standingOf(it, scope(), canceled)).orElse(Standing.ORDINARY),
         gather.map(GatherSnapshot::awaitedRetries).orElse(Set.of()),
         attemptToRepeat().isPresent(),
-        gather.flatMap(GatherSnapshot::stage),
+        gather().flatMap(it -> FanOutStages.of(name.id(), it)),
         Optional.empty(),
         setbacks);
   }

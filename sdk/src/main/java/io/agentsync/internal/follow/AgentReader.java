@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +43,14 @@ public final class AgentReader {
   private final StoreView store;
   private final TimeSource time;
   private final Scope scope;
+
+  /** Decides which agents a survey need not read. */
+  public interface Omitted {
+    Omitted NONE = agents -> Set.of();
+
+    /** Returns at least those of the listed agents that are to be left out. */
+    Set<JournalName> among(Collection<JournalName> agents);
+  }
 
   public AgentReader(JournalStore store, TimeSource time) {
     this(StoreView.of(store), time);
@@ -137,7 +146,8 @@ public final class AgentReader {
 
   /** Returns all registered agents, and what could not be read. */
   public RegistrySurvey survey() {
-    return Objects.requireNonNull(surveys(List.of(scope), (name, journal) -> {}).get(scope));
+    return Objects.requireNonNull(
+        surveys(List.of(scope), Omitted.NONE, (name, journal) -> {}).get(scope));
   }
 
   /**
@@ -145,14 +155,18 @@ public final class AgentReader {
    * journal, so that it need not be read again.
    */
   public Map<Scope, RegistrySurvey> surveys(
-      Collection<Scope> scopes, BiConsumer<JournalName, AgentState> journals) {
+      Collection<Scope> scopes, Omitted omitted, BiConsumer<JournalName, AgentState> journals) {
     record Listed(Scope scope, Collection<JournalName> names, List<Problem> problems) {}
     StoreView all = store.whole(scopes.stream().map(AgentJournals::in).toList());
     List<Listed> registries = new ArrayList<>();
     for (Scope each : scopes) {
       List<Problem> problems = new ArrayList<>();
-      registries.add(new Listed(each, AgentJournals.all(all, each, problems::add), problems));
+      registries.add(
+          new Listed(each, new ArrayList<>(AgentJournals.all(all, each, problems::add)), problems));
     }
+    Set<JournalName> unread =
+        omitted.among(registries.stream().flatMap(it -> it.names().stream()).toList());
+    registries.forEach(it -> it.names().removeIf(unread::contains));
     StoreView batch = all.prefetch(registries.stream().flatMap(it -> it.names().stream()).toList());
     Map<JournalName, Registration> standing = new TreeMap<>();
     for (Listed registry : registries) {

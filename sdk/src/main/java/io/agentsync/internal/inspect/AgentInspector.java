@@ -20,12 +20,13 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Reads the agents of any number of jobs for a report, along with those outside jobs. */
-public record AgentInspector(StoreView store, TimeSource time) {
+public record AgentInspector(StoreView store, TimeSource time, SubjectReader subjects) {
 
   /** Returns the agents that a run or job uses or, without either, all agents in the store. */
   public Roster roster(JobIndex jobs) {
     List<Scope> registries = jobs.registries();
-    return new Registries(jobs.view(), time).roster(registries, jobs::isCanceled);
+    return new Registries(jobs.view(), time)
+        .roster(registries, new FormerWorkers(subjects, store), jobs::isCanceled);
   }
 
   /** Returns which of the given agents are known to be suspended. */

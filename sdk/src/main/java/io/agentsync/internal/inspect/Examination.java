@@ -41,6 +41,7 @@ public final class Examination {
   private final TimeSource time;
   private final SpaceReader reader;
   private final JobIndex jobs;
+  private final FormerWorkers former;
   private final Registries agents;
   private final Surroundings runs;
 
@@ -71,7 +72,9 @@ public final class Examination {
     }
   }
 
-  public Examination(StoreView store, TimeSource time, JobIndex jobs, SpaceReader reader) {
+  public Examination(
+      StoreView store, TimeSource time, JobIndex jobs, FormerWorkers former, SpaceReader reader) {
+    this.former = former;
     this.jobs = jobs;
     this.store = store.whole();
     this.time = time;
@@ -89,7 +92,7 @@ public final class Examination {
 
   /** Returns the registered agents, without reading any registry a second time. */
   public Roster roster() {
-    return agents.roster(jobs.registries(), jobs::isCanceled);
+    return agents.roster(jobs.registries(), former, jobs::isCanceled);
   }
 
   /** Returns the agents that all runs share, which are read now unless a space has needed them. */
@@ -103,7 +106,7 @@ public final class Examination {
   }
 
   private Map<Space, Examined> examineTogether(List<Space> spaces) {
-    Registries before = agents.withAllOf(spaces);
+    Registries before = agents.withAllOf(spaces, former);
     Map<Space, Examined> found = explain(reader.read(store, spaces), before);
     Map<Space, List<Cause>> doubtful = new LinkedHashMap<>();
     found.forEach((space, read) -> doubtful.put(space, read.alarms()));
@@ -130,7 +133,7 @@ public final class Examination {
     return explain(
         read,
         store
-            .readAhead(() -> new Registries(store, time).withAllOf(spaces))
+            .readAhead(() -> new Registries(store, time).withAllOf(spaces, former))
             .orElseGet(() -> agents.again(spaces)));
   }
 

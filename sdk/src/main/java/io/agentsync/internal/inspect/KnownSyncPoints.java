@@ -46,6 +46,11 @@ final class KnownSyncPoints {
       List<Problem> strays,
       BiFunction<List<Subject>, Moment, List<Subject>> finish) {}
 
+  /** Makes even the first read of a space worth remembering. */
+  void expectRereads(Space space) {
+    memory.putIfAbsent(space, new SoftReference<>(null));
+  }
+
   /**
    * Lists a space, and finds out which of its sync points have to be read.
    *

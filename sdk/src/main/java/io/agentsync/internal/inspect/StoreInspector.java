@@ -122,7 +122,12 @@ public final class StoreInspector {
           return List.of(new InSpace(point.space(), all, List.of()));
         };
     Examined read =
-        new Examination(store.around(List.of(point.space())), time, jobsFor(point), ownLast)
+        new Examination(
+                store.around(List.of(point.space())),
+                time,
+                jobsFor(point),
+                new FormerWorkers(subjects, store),
+                ownLast)
             .examine(point.space());
     Subject subject = read.subjects().get(read.subjects().size() - 1);
     List<Explanation> causes =
@@ -165,7 +170,7 @@ public final class StoreInspector {
   }
 
   public AgentInspector agents() {
-    return new AgentInspector(store, time);
+    return new AgentInspector(store, time, subjects);
   }
 
   private Optional<Subject> currentOrArchived(

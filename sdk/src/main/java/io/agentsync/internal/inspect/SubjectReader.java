@@ -44,6 +44,12 @@ public final class SubjectReader {
     return read(store, List.of(space), false).get(0).subjects();
   }
 
+  /** Reads spaces that the same report is going to ask for again. */
+  synchronized List<InSpace> readEarly(StoreView store, List<Space> spaces) {
+    spaces.forEach(known::expectRereads);
+    return read(store, spaces, true);
+  }
+
   /**
    * Reads the sync points of some spaces together.
    *

@@ -2,11 +2,13 @@ package io.agentsync.internal.syncpoint;
 
 import io.agentsync.model.report.FanOutStage;
 import io.agentsync.model.text.FanOutNames;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Recognizes the gathers of steps and fan-outs by the names of their lead and their workers. */
 public final class FanOutStages {
@@ -21,20 +23,41 @@ public final class FanOutStages {
             .isPresent();
   }
 
+  /** Returns the stage. For the newest attempt, that includes the workers of all earlier ones. */
   public static Optional<FanOutStage> of(String id, Gather gather) {
+    Set<String> seen = new HashSet<>();
+    if (!gather.reopened() && isFanOut(id, gather)) {
+      gather.earlierAndThis().forEach(it -> seen.addAll(it.workersSeen().keySet()));
+    }
+    return of(id, gather, seen);
+  }
+
+  /** Returns the workers that have delivered to an earlier attempt, and that the stage has lost. */
+  public static Set<String> doneWith(String id, Gather newest) {
+    if (newest.number() == Gather.NUMBER || !isFanOut(id, newest)) {
+      return Set.of();
+    }
+    Set<String> done = new HashSet<>(newest.lastReceipts.keySet());
+    done.removeAll(newest.lastLed().orElseThrow().spec().required());
+    done.removeIf(it -> newest.startOf(it).isPresent());
+    return done;
+  }
+
+  /** Returns the stage, in which those of the given workers that it does not have are former. */
+  static Optional<FanOutStage> of(String id, Gather gather, Set<String> others) {
     if (!isFanOut(id, gather)) {
       return Optional.empty();
     }
     Gather led = gather.plan().isPresent() ? gather : gather.lastLed().orElseThrow();
     Set<String> workers = led.spec().required();
-    Set<String> former = new TreeSet<>();
-    if (!gather.reopened()) {
-      gather.earlierAndThis().forEach(it -> former.addAll(it.workersSeen().keySet()));
-      former.removeAll(workers);
-    }
+    Set<String> former = new TreeSet<>(others);
+    former.removeIf(workers::contains);
     Set<String> queued = new TreeSet<>(gather.open() ? gather.missing() : Set.of());
     queued.removeIf(it -> gather.startOf(it).isPresent());
-    Map<String, String> displayNames = new TreeMap<>(gather.displayNames());
+    Map<String, String> known = gather.displayNames();
+    Map<String, String> displayNames = new TreeMap<>();
+    Stream.concat(workers.stream(), former.stream())
+        .forEach(worker -> displayNames.compute(worker, (name, none) -> known.get(name)));
     return Optional.of(
         new FanOutStage(
             id,

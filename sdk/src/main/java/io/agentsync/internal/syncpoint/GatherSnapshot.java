@@ -11,6 +11,7 @@ import io.agentsync.model.report.FanOutStage;
 import io.agentsync.model.report.ShownNames;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,11 +37,10 @@ import java.util.stream.Collectors;
  * @param reopened whether there is a later attempt
  * @param collectors the number of leads that have received the outcome
  * @param plan what the first lead asked for; empty before it has come
- * @param displayNames the names under which workers are shown, by worker, from all attempts
  * @param inputOrder the workers in the order of their inputs; empty if none is recorded
  * @param renewed whether its lead renews the deadline (G-16)
  * @param accepted the failures that the job's program has accepted (JOB-12)
- * @param stage present for a step or a fan-out
+ * @param stage present for a step or a fan-out, without the workers of earlier attempts
  * @param inProgram whether its last lead ran under {@code resume} or {@code fanout}
  * @param stopping the missing workers whose commands are stopped when the gather ends
  */
@@ -61,7 +61,6 @@ public record GatherSnapshot(
     int collectors,
     Optional<GatherPlan> plan,
     Map<String, ErrorDetail> errorDetails,
-    Map<String, String> displayNames,
     List<String> inputOrder,
     boolean renewed,
     Map<String, WorkerFailure> accepted,
@@ -98,7 +97,6 @@ public record GatherSnapshot(
         collectors,
         plan,
         errorDetails,
-        displayNames,
         inputOrder,
         renewed,
         accepted,
@@ -129,6 +127,8 @@ public record GatherSnapshot(
     for (String worker : status.failures().keySet()) {
       gather.evidence(worker).ifPresent(facts -> evidence.put(worker, facts));
     }
+    Set<String> others = new HashSet<>(status.unexpected());
+    others.addAll(status.late());
     return new GatherSnapshot(
         status,
         gather.end().map(end -> SyncResults.of(id, gather)),
@@ -146,11 +146,10 @@ public record GatherSnapshot(
         gather.leads.collectors().size(),
         gather.plan(),
         gather.errorDetails(),
-        Map.copyOf(gather.displayNames()),
         gather.inputOrder(),
         gather.eachWithin().isPresent(),
         gather.acceptedFailures(),
-        FanOutStages.of(id, gather),
+        FanOutStages.of(id, gather, others),
         gather.isInProgram(),
         gather.stopping());
   }

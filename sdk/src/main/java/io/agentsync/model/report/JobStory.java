@@ -16,6 +16,7 @@ import java.util.Optional;
  * What happened in one job or run, as far as the store and its history still show it.
  *
  * @param to the last recorded activity, or the present if the job is running
+ * @param rerunAt when its latest run began, if it has had several
  * @param waits every generation and attempt, in the order in which they began
  * @param agents in the order in which they began
  * @param path the spans that decided the total time, in order
@@ -25,6 +26,7 @@ public record JobStory(
     JobOutcome outcome,
     Instant from,
     Instant to,
+    Optional<Instant> rerunAt,
     Optional<Cancellation> cancellation,
     List<Wait> waits,
     List<Member> agents,
@@ -36,9 +38,23 @@ public record JobStory(
     return between(from, to);
   }
 
-  /** Returns the longest span of the {@link #path}. */
+  /** Returns how long the latest run took, or has been running. */
+  public Duration latestTook() {
+    return between(rerunAt.orElse(from), to);
+  }
+
+  /** Returns the part of the {@link #path} that belongs to the latest run. */
+  public List<Span> latestPath() {
+    Instant start = rerunAt.orElse(Instant.MIN);
+    return path.stream()
+        .filter(it -> it.to().isAfter(start))
+        .map(it -> it.from().isBefore(start) ? it.during(start, it.to()) : it)
+        .toList();
+  }
+
+  /** Returns the longest span of the {@link #latestPath}. */
   public Optional<Span> slowest() {
-    return path.stream().max(Comparator.comparing(Span::took));
+    return latestPath().stream().max(Comparator.comparing(Span::took));
   }
 
   /**

@@ -16,6 +16,7 @@ import java.util.TreeSet;
  * One job or run at a glance.
  *
  * @param cleanedUp whether a cleanup has moved it to the history
+ * @param rerunAt when its latest run began, if it has had several
  * @param ended the time of its last event; empty while it is running
  * @param at the wait that it is at, or that has decided its outcome
  * @param why what it is waiting for, or why it was not good
@@ -26,6 +27,7 @@ public record JobSummary(
     JobOutcome outcome,
     boolean cleanedUp,
     Instant started,
+    Optional<Instant> rerunAt,
     Optional<Instant> ended,
     Optional<SyncStatus> at,
     Optional<Why> why,
@@ -39,7 +41,7 @@ public record JobSummary(
       Optional<Instant> ended,
       Optional<SyncStatus> at,
       Optional<Why> why) {
-    this(scope, outcome, cleanedUp, started, ended, at, why, why);
+    this(scope, outcome, cleanedUp, started, Optional.empty(), ended, at, why, why);
   }
 
   /**
@@ -104,9 +106,23 @@ public record JobSummary(
     return urgency() != Severity.INFO;
   }
 
-  /** Returns how long the job took, or has been running. */
+  /** Returns how long the job took, or has been running, including the time between its runs. */
   public Duration duration(Instant now) {
-    Duration time = Duration.between(started, ended.orElse(now));
+    return since(started, now);
+  }
+
+  /** Returns when its latest run began. */
+  public Instant latestStart() {
+    return rerunAt.orElse(started);
+  }
+
+  /** Returns how long its latest run took, or has been running. */
+  public Duration latestDuration(Instant now) {
+    return since(latestStart(), now);
+  }
+
+  private Duration since(Instant start, Instant now) {
+    Duration time = Duration.between(start, ended.orElse(now));
     return time.isNegative() ? Duration.ZERO : time;
   }
 }

@@ -4,6 +4,7 @@ import io.agentsync.internal.diagnosis.RootCauses;
 import io.agentsync.internal.evidence.Subject;
 import io.agentsync.internal.inspect.Examination;
 import io.agentsync.internal.inspect.Examination.Examined;
+import io.agentsync.internal.inspect.FormerWorkers;
 import io.agentsync.internal.inspect.JobIndex;
 import io.agentsync.internal.inspect.SettledJob;
 import io.agentsync.internal.inspect.StoreInspector;
@@ -149,7 +150,12 @@ public final class StoreSurveyor {
       this.withAgents = withAgents;
       StoreView whole = jobs.view().whole();
       examination =
-          new Examination(whole, time, jobs, (view, some) -> subjects.read(view, some, diagnoses));
+          new Examination(
+              whole,
+              time,
+              jobs,
+              new FormerWorkers(subjects, whole),
+              (view, some) -> subjects.read(view, some, diagnoses));
       agents = new TroubledAgents(whole, time, jobs.covered(), jobs);
     }
 

@@ -83,7 +83,8 @@ final class JobAgentReader {
    *
    * @param registries jobs, or {@link Scope#NONE} for the registry that all runs share
    */
-  Map<Scope, List<JobAgent>> readAll(Collection<Scope> registries, Consumer<Problem> problems) {
+  Map<Scope, List<JobAgent>> readAll(
+      Collection<Scope> registries, AgentReader.Omitted omitted, Consumer<Problem> problems) {
     Set<JournalName> names = new TreeSet<>();
     for (Scope registry : registries) {
       names.addAll(AgentJournals.all(store, registry, problems));
@@ -91,6 +92,7 @@ final class JobAgentReader {
         names.addAll(store.archived(AgentJournals.SPACE));
       }
     }
+    names.removeIf(omitted.among(names)::contains);
     StoreView batch = store.prefetch(names);
     Map<JournalName, Read> agents = new LinkedHashMap<>();
     names.forEach(it -> agents.put(it, read(batch, it)));
@@ -118,8 +120,10 @@ final class JobAgentReader {
    *
    * @param named the agents that its waits name
    * @param since how far back to read these agents
+   * @param omitted the agents that are returned without being read, as if they had no records
    */
-  Map<JournalName, Read> search(Scope scope, Set<String> named, Instant since) {
+  Map<JournalName, Read> search(
+      Scope scope, Set<String> named, Instant since, Set<JournalName> omitted) {
     Set<String> own = new TreeSet<>(named);
     Set<String> all = new TreeSet<>();
     if (scope.isJob()) {
@@ -131,6 +135,7 @@ final class JobAgentReader {
       names.stream().limit(MOST_SEARCHED).forEach(all::add);
     }
     all.addAll(own);
+    omitted.forEach(it -> known.put(it, new Read(List.of(), Instant.MIN, true, List.of())));
     List<JournalName> unread =
         all.stream()
             .map(AgentJournals.in(scope)::journal)

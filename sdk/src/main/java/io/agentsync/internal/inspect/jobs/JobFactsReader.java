@@ -3,6 +3,7 @@ package io.agentsync.internal.inspect.jobs;
 import io.agentsync.internal.evidence.Subject;
 import io.agentsync.internal.follow.SignsOfLifeReader;
 import io.agentsync.internal.inspect.ArchivedWaits;
+import io.agentsync.internal.inspect.FormerWorkers;
 import io.agentsync.internal.inspect.JobIndex;
 import io.agentsync.internal.inspect.SubjectReader;
 import io.agentsync.internal.inspect.SubjectReader.InSpace;
@@ -72,7 +73,7 @@ final class JobFactsReader {
       // The agents come first, because a program that has ended has nothing to add to its waits.
       Map<Scope, List<JobAgent>> ofJobs =
           new JobAgentReader(store, time)
-              .readAll(group.stream().filter(Scope::isJob).toList(), problems);
+              .readAll(group.stream().filter(Scope::isJob).toList(), formerWorkers(), problems);
       List<InSpace> waits = readWaits(store, group.stream().map(SyncSpaces::syncPoints).toList());
       SignsOfLifeReader sessions =
           sessionsOf(
@@ -165,6 +166,10 @@ final class JobFactsReader {
       all.add(new InSpace(read.space(), waits, read.problems()));
     }
     return all;
+  }
+
+  FormerWorkers formerWorkers() {
+    return new FormerWorkers(subjects, store);
   }
 
   /** Returns whether a wait that has been read is in the history. */

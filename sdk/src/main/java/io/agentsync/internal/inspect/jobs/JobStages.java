@@ -64,13 +64,15 @@ public final class JobStages {
     if (newest == null) {
       return false;
     }
-    for (long number = newest.number(); number >= Gather.NUMBER; number--) {
-      Gather attempt = point.attempt(number).orElseThrow();
-      if (endOf(attempt).filter(since::isAfter).isPresent()) {
+    for (Gather attempt = newest;
+        attempt != null;
+        attempt = point.attempt(attempt.number() - 1).orElse(null)) {
+      Gather earlier = attempt;
+      if (endOf(earlier).filter(since::isAfter).isPresent()) {
         // Until it has a lead, a new attempt also lists the results that no lead has asked for.
-        Set<String> asked = (newest.plan().isPresent() ? newest : attempt).spec().required();
+        Set<String> asked = (newest.plan().isPresent() ? newest : earlier).spec().required();
         return newest.succeeded().stream()
-            .anyMatch(worker -> asked.contains(worker) && !attempt.hasCountedSuccess(worker));
+            .anyMatch(worker -> asked.contains(worker) && !earlier.hasCountedSuccess(worker));
       }
     }
     return false;

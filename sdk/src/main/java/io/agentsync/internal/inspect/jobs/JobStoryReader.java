@@ -5,10 +5,12 @@ import io.agentsync.internal.follow.ActivityJournals;
 import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.history.AgentLane;
 import io.agentsync.internal.history.CriticalPath;
+import io.agentsync.internal.inspect.FormerWorkers;
 import io.agentsync.internal.inspect.JobIndex;
 import io.agentsync.internal.inspect.jobs.JobAgentReader.Read;
 import io.agentsync.internal.inspect.jobs.JobFactsReader.Job;
 import io.agentsync.internal.judge.JobVerdict;
+import io.agentsync.internal.judge.LatestRun;
 import io.agentsync.internal.naming.WorkerNames;
 import io.agentsync.internal.registry.ActivityRecord.Sampled;
 import io.agentsync.internal.view.StoreView;
@@ -31,6 +33,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -54,16 +57,22 @@ public final class JobStoryReader {
 
   /** Returns whether an agent was registered for the run, which may not have any wait. */
   public boolean hasAgents() {
-    return registry.search(scope, Set.of(), Instant.MAX).values().stream()
+    return registry.search(scope, Set.of(), Instant.MAX, Set.of()).values().stream()
         .anyMatch(this::hasWorkedHere);
   }
 
+  /** Reads the story. Of the {@link FormerWorkers}, it has only what their gathers say. */
   public JobStory read() {
+    return read(Set.of());
+  }
+
+  /** Does the same, and reads the journals of some agents in any case. */
+  public JobStory read(Set<String> wanted) {
     StoryWaits waits =
         StoryWaits.read(
             store, scope, StoryWaits.names(store, scope), SyncPointJournals.KIND, time.now());
     List<Problem> problems = new ArrayList<>(waits.problems());
-    List<StoryAgent> agents = agents(waits, problems);
+    List<StoryAgent> agents = agents(waits, wanted, problems);
     JobIndex jobs = new JobIndex(store, scope);
     Optional<Cancellation> canceled = jobs.cancellation(scope).map(CanceledJob::by);
     Job job =
@@ -88,6 +97,7 @@ public final class JobStoryReader {
         outcome,
         from,
         to,
+        LatestRun.of(job.facts()),
         canceled,
         explained,
         members,
@@ -96,11 +106,13 @@ public final class JobStoryReader {
         problems);
   }
 
-  private List<StoryAgent> agents(StoryWaits waits, List<Problem> problems) {
+  private List<StoryAgent> agents(StoryWaits waits, Set<String> wanted, List<Problem> problems) {
     Set<String> named = waits.agents();
     Instant since =
         scope.isJob() ? Instant.EPOCH : waits.times().stream().findFirst().orElse(Instant.EPOCH);
-    Map<JournalName, Read> found = registry.search(scope, named, since);
+    Set<JournalName> omitted = new HashSet<>(FormerWorkers.in(waits.newest()));
+    omitted.removeIf(it -> wanted.contains(it.id()));
+    Map<JournalName, Read> found = registry.search(scope, named, since, omitted);
     found
         .entrySet()
         .removeIf(
@@ -112,6 +124,7 @@ public final class JobStoryReader {
     StoreView batch =
         store.prefetch(
             found.keySet().stream()
+                .filter(it -> !omitted.contains(it))
                 .map(it -> ActivityJournals.in(scope).journal(it.id()))
                 .toList());
     List<StoryAgent> agents = new ArrayList<>();
@@ -125,7 +138,7 @@ public final class JobStoryReader {
                   scope,
                   named.contains(name.id()),
                   Optional.ofNullable(infos.get(name)),
-                  samples(batch, name.id(), problems)));
+                  omitted.contains(name) ? List.of() : samples(batch, name.id(), problems)));
         });
     return agents;
   }

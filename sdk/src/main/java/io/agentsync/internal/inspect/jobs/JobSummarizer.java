@@ -4,6 +4,7 @@ import io.agentsync.internal.evidence.Subject;
 import io.agentsync.internal.inspect.jobs.JobFactsReader.Job;
 import io.agentsync.internal.judge.JobVerdict;
 import io.agentsync.internal.judge.JobWait;
+import io.agentsync.internal.judge.LatestRun;
 import io.agentsync.internal.judge.Program;
 import io.agentsync.internal.judge.ProgramText;
 import io.agentsync.internal.registry.Ending;
@@ -98,6 +99,7 @@ record JobSummarizer(
             outcome,
             cleanedUp,
             Collections.min(times),
+            LatestRun.of(job.facts()),
             outcome == JobOutcome.RUNNING ? Optional.empty() : Optional.of(Collections.max(times)),
             waits()
                 .map(WaitStatus::status)

@@ -3,6 +3,7 @@ package io.agentsync.internal.inspect.jobs;
 import io.agentsync.internal.diagnosis.CanceledJob;
 import io.agentsync.internal.diagnosis.RootCauses;
 import io.agentsync.internal.evidence.Subject;
+import io.agentsync.internal.follow.AgentReader.Omitted;
 import io.agentsync.internal.inspect.Examination;
 import io.agentsync.internal.inspect.Examination.Examined;
 import io.agentsync.internal.inspect.JobIndex;
@@ -85,7 +86,8 @@ public final class JobSummaryReader {
     JobFactsReader reader = new JobFactsReader(store, time, jobs, problems::add);
     Map<Scope, List<JobAgent>> ofRuns =
         new JobAgentReader(store, time)
-            .readAll(covered.isJob() ? List.of() : List.of(Scope.NONE), problems::add);
+            .readAll(
+                covered.isJob() ? List.of() : List.of(Scope.NONE), Omitted.NONE, problems::add);
     known.addAll(ofRuns.keySet());
     List<Scope> wanted =
         covered.run().isPresent()
@@ -139,7 +141,7 @@ public final class JobSummaryReader {
   }
 
   private void diagnose(Map<Space, Job> unclear, StoreView store, JobFactsReader reader) {
-    new Examination(store, time, jobs, reader::readWaits)
+    new Examination(store, time, jobs, reader.formerWorkers(), reader::readWaits)
         .examine(
             List.copyOf(unclear.keySet()),
             read -> {
@@ -236,6 +238,7 @@ public final class JobSummaryReader {
             job.outcome(),
             jobs.isCleanedUp(job.scope()),
             job.started(),
+            job.rerunAt(),
             job.ended(),
             job.at(),
             job.why(),

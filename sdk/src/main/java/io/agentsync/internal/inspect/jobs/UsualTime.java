@@ -2,10 +2,12 @@ package io.agentsync.internal.inspect.jobs;
 
 import io.agentsync.internal.follow.JobJournals;
 import io.agentsync.internal.follow.SyncPointJournals;
+import io.agentsync.internal.inspect.FormerWorkers;
 import io.agentsync.internal.inspect.jobs.JobAgentReader.Read;
 import io.agentsync.internal.judge.JobFacts;
 import io.agentsync.internal.judge.JobJudge;
 import io.agentsync.internal.judge.JobWait;
+import io.agentsync.internal.judge.LatestRun;
 import io.agentsync.internal.registry.JobAgent;
 import io.agentsync.internal.registry.SignsOfLife;
 import io.agentsync.internal.view.StoreView;
@@ -34,8 +36,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Estimates how long a job usually takes, from a few successful jobs that have the same waits and
- * between half and twice as many agents. It reads a bounded number of jobs, however many there are.
+ * Estimates how long a job usually takes, from a few jobs that have succeeded in one run, with the
+ * same waits and between half and twice as many agents. It reads a bounded number of jobs, however
+ * many there are.
  */
 record UsualTime(
     StoreView store, JobAgentReader registry, StoryWaits own, JobOutcome outcome, Moment now) {
@@ -121,7 +124,7 @@ record UsualTime(
     Instant first = times.first();
     List<JobAgent> parts = new ArrayList<>();
     for (Map.Entry<JournalName, Read> each :
-        registry.search(other, agents, Instant.MAX).entrySet()) {
+        registry.search(other, agents, Instant.MAX, FormerWorkers.in(waits.newest())).entrySet()) {
       String name = each.getKey().id();
       Read read = each.getValue();
       if (agents.contains(name) && read.since().isAfter(first)) {
@@ -137,9 +140,11 @@ record UsualTime(
     }
     List<JobWait> judged =
         waits.newest().stream().map(it -> it.forJudge(false, now, session -> false)).toList();
-    return Optional.of(Duration.between(times.first(), times.last()))
-        .filter(
-            any -> isSuccess(JobJudge.judge(new JobFacts(false, false, judged, parts)).outcome()));
+    JobFacts facts = new JobFacts(false, false, judged, parts);
+    // Neither all runs of a job together nor a replay say how long its work takes.
+    return isSuccess(JobJudge.judge(facts).outcome()) && LatestRun.of(facts).isEmpty()
+        ? Optional.of(Duration.between(times.first(), times.last()))
+        : Optional.empty();
   }
 
   private static boolean isSuccess(JobOutcome outcome) {
