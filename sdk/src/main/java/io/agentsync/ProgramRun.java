@@ -10,6 +10,7 @@ import io.agentsync.model.StoreException;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.text.Scope;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -27,6 +28,7 @@ final class ProgramRun {
 
   private record Wait(JournalName name, long generation) {}
 
+  final Instant began;
   final boolean keepsPartial;
   final LeftoverGathers leftovers = new LeftoverGathers();
 
@@ -38,7 +40,8 @@ final class ProgramRun {
   /** The waits whose last outcome is a failure that was not replayed from another run. */
   private final Set<JournalName> failedHere = new HashSet<>();
 
-  ProgramRun(Scope job, boolean keepsPartial) {
+  ProgramRun(Scope job, Instant began, boolean keepsPartial) {
+    this.began = began;
     this.job = job;
     this.keepsPartial = keepsPartial;
   }

@@ -1,6 +1,10 @@
 package io.agentsync;
 
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -33,6 +37,23 @@ final class ResumedJobs {
   /** Returns whether this thread or its whole process runs under {@code resume}. */
   static boolean expectsReplays(AgentSynchronizer view) {
     return isOnThisThread(view) || !view.gathers().shared.enclosingResumes(view.scope()).isEmpty();
+  }
+
+  /** Returns a moment within the outermost run that a lead belongs to, if there is one (JOB-15). */
+  static Optional<Instant> runOf(AgentSynchronizer view) {
+    SharedParts shared = view.gathers().shared;
+    List<Instant> enclosing = shared.enclosingResumes(view.scope());
+    if (!enclosing.isEmpty()) {
+      return Optional.of(enclosing.get(0));
+    }
+    Optional<Instant> own = shared.program(view.scope()).map(it -> it.began);
+    // The block may have opened its job again, through another synchronizer.
+    return own.isEmpty() && isOnThisThread(view) ? Optional.of(now(view)) : own;
+  }
+
+  /** Returns the time as a record holds it. */
+  static Instant now(AgentSynchronizer view) {
+    return view.gathers().shared.time.now().wall().truncatedTo(ChronoUnit.MILLIS);
   }
 
   static Entered enter(AgentSynchronizer view) {

@@ -152,7 +152,8 @@ final class ResumedRun<T extends @Nullable Object, E extends Exception> {
 
   private T hold(Agent me) throws E, InterruptedException {
     entered = true;
-    ProgramRun run = new ProgramRun(view.scope(), kind.equals(new JavaBlock(true)));
+    ProgramRun run =
+        new ProgramRun(view.scope(), ResumedJobs.now(view), kind.equals(new JavaBlock(true)));
     // Otherwise, ten duplicates of a failing request would be ten retries.
     if (!waited || job.wasCutShort(holder)) {
       prepare(run);

@@ -9,12 +9,14 @@ import io.agentsync.model.CleanupReport;
 import io.agentsync.model.CleanupReport.Item;
 import io.agentsync.model.CleanupReport.Kind;
 import io.agentsync.model.report.ShownNames;
+import io.agentsync.model.report.TrimmedJobs;
 import io.agentsync.model.text.Phrases;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -63,7 +65,15 @@ public record CleanupSummary(String store, CleanupReport cleanup, boolean verbos
   }
 
   private static boolean isLeftover(Item item) {
-    return item.kind() == Kind.LEFTOVER && item.job().isEmpty();
+    return item.kind() == Kind.LEFTOVER && job(item).isEmpty();
+  }
+
+  private static boolean isTrimmed(Item item) {
+    return TrimmedJobs.jobOf(item).isPresent();
+  }
+
+  private static Optional<String> job(Item item) {
+    return item.job().or(() -> TrimmedJobs.jobOf(item));
   }
 
   private String action(Item item) {
@@ -114,7 +124,9 @@ public record CleanupSummary(String store, CleanupReport cleanup, boolean verbos
   private List<String> sentences() {
     List<String> sentences = new ArrayList<>();
     List<Item> moved = cleanup.removed().stream().filter(CleanupSummary::isMoved).toList();
-    List<Item> deleted = cleanup.removed().stream().filter(it -> !isMoved(it)).toList();
+    List<Item> deleted =
+        cleanup.removed().stream().filter(it -> !isMoved(it) && !isTrimmed(it)).toList();
+    long trimmed = cleanup.removed().stream().filter(CleanupSummary::isTrimmed).count();
     if (!moved.isEmpty()) {
       boolean hasJobs = moved.stream().anyMatch(it -> it.job().isPresent());
       sentences.add(
@@ -129,6 +141,12 @@ public record CleanupSummary(String store, CleanupReport cleanup, boolean verbos
               + (!verbose && deleted.stream().anyMatch(CleanupSummary::isLeftover)
                   ? " (-v lists the leftovers: old history and unused files)"
                   : ""));
+    }
+    if (trimmed > 0) {
+      sentences.add(
+          (cleanup.dryRun() ? "Would delete" : "Deleted")
+              + " the outdated parts of "
+              + Phrases.count((int) trimmed, "job"));
     }
     if (sentences.isEmpty()) {
       sentences.add("Nothing to clean up");
@@ -153,6 +171,9 @@ public record CleanupSummary(String store, CleanupReport cleanup, boolean verbos
   }
 
   private static String noun(Item item) {
+    if (isTrimmed(item)) {
+      return "part of job";
+    }
     if (item.job().isPresent()) {
       return item.kind() == Kind.SYNC_POINT ? "job" : "past job";
     }
@@ -164,7 +185,7 @@ public record CleanupSummary(String store, CleanupReport cleanup, boolean verbos
   }
 
   private static void row(Table table, String action, Item item) {
-    row(table, action, noun(item), item.job().orElse(item.id()), item.reason());
+    row(table, action, noun(item), job(item).orElse(item.id()), item.reason());
   }
 
   private static void row(Table table, String action, String noun, String id, String reason) {

@@ -167,7 +167,12 @@ public final class AgentRecordCodec {
       case "deregister" ->
           new Deregister(in.id("op"), in.id("registration"), in.moment(), failure(in));
       case "removed" ->
-          new Removed(in.id("op"), in.optionalId("after"), in.flag("rotated"), in.moment());
+          new Removed(
+              in.id("op"),
+              in.optionalId("after"),
+              in.flag("rotated"),
+              in.optionalFlag("seal"),
+              in.moment());
       default -> throw new DamagedRecordException("is of an unknown kind");
     };
   }
@@ -195,7 +200,7 @@ public final class AgentRecordCodec {
       it.failure().ifPresent(failure -> failure(out, failure));
     } else if (record instanceof Removed it) {
       out.put("kind", "removed").put("op", it.op()).put("after", it.after());
-      out.put("rotated", it.rotated()).at(it.at());
+      out.put("rotated", it.rotated()).putIfTrue("seal", it.seal()).at(it.at());
     }
   }
 

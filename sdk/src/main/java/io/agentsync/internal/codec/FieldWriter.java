@@ -6,6 +6,7 @@ import io.agentsync.internal.syncpoint.CompletionRule;
 import io.agentsync.internal.syncpoint.Spec;
 import io.agentsync.model.Domain;
 import io.agentsync.model.Moment;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -101,7 +102,15 @@ final class FieldWriter extends ValueWriter {
   }
 
   FieldWriter head(long epoch, long after) {
-    return put("kind", HEAD).put("version", VERSION).put("epoch", epoch).put("after", after);
+    return head(VERSION, epoch, after);
+  }
+
+  FieldWriter head(long version, long epoch, long after) {
+    return put("kind", HEAD).put("version", version).put("epoch", epoch).put("after", after);
+  }
+
+  FieldWriter time(String name, Instant time) {
+    return put(name, Timestamps.write(time));
   }
 
   FieldWriter optionalSpec(String name, Optional<Spec> spec) {

@@ -6,6 +6,7 @@ import io.agentsync.internal.syncpoint.EndRules;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherPlan;
 import io.agentsync.internal.syncpoint.GatherRecord;
+import io.agentsync.internal.syncpoint.GatherRecord.Carry;
 import io.agentsync.internal.syncpoint.GatherRecord.Collect;
 import io.agentsync.internal.syncpoint.GatherRecord.Deliver;
 import io.agentsync.internal.syncpoint.GatherRecord.Discard;
@@ -85,7 +86,15 @@ public final class GatherRecordCodec {
               in.text("reason"),
               in.moment());
       case "evidence" -> evidence(in);
-      case "collect" -> new Collect(in.id("op"), attempt(in), in.agent("agent"), in.moment());
+      case "collect" ->
+          new Collect(
+              in.id("op"),
+              attempt(in),
+              in.agent("agent"),
+              Optional.ofNullable(in.findTime("program")),
+              in.moment());
+      case "carry" ->
+          new Carry(delivery(in), in.optionalText("command"), in.optionalFlag("pinned"));
       case "discard" ->
           new Discard(in.id("op"), in.id("after"), in.optionalFlag("unused"), in.moment());
       case "giveup" -> new GiveUp(in.id("op"), in.agent("agent"), in.id("delivery"), in.moment());
@@ -239,6 +248,11 @@ public final class GatherRecordCodec {
       CauseCodec.write(begin(out, "evidence", it).put("agent", it.agent()), it.cause());
     } else if (record instanceof Collect it) {
       begin(out, "collect", it, it.attempt()).put("agent", it.agent());
+      it.program().ifPresent(began -> out.time("program", began));
+    } else if (record instanceof Carry it) {
+      writeResult(begin(out, "carry", it).put("agent", it.delivery().agent()), it.delivery());
+      it.delivery().failure().ifPresent(failure -> write(out, failure));
+      out.put("command", it.command()).putIfTrue("pinned", it.pinned());
     } else if (record instanceof Discard it) {
       begin(out, "discard", it).put("after", it.after()).putIfTrue("unused", it.unused());
     } else if (record instanceof GiveUp it) {

@@ -44,6 +44,9 @@ import java.util.TreeMap;
  */
 public final class SyncRecordCodec {
 
+  /** The format of a gather's journal that has been trimmed, and so has carry records (JOB-15). */
+  private static final long TRIMMED = 2;
+
   private SyncRecordCodec() {}
 
   /**
@@ -146,14 +149,15 @@ public final class SyncRecordCodec {
               CauseCodec.read(in),
               in.moment());
       case FieldWriter.HEAD -> {
-        in.requireKnownVersion();
+        boolean trimmed = in.version(TRIMMED) == TRIMMED;
         yield new Head(
             in.count("epoch", 1),
             in.count("after", 0),
             in.countOrZero("completed"),
             in.optionalSpec("spec"),
             in.flag("declared"),
-            in.optionalMoment());
+            in.optionalMoment(),
+            trimmed ? Optional.of(in.time("began")) : Optional.empty());
       }
       default -> readRare(kind, in);
     };
@@ -235,6 +239,7 @@ public final class SyncRecordCodec {
               in.positive("generation"),
               in.id("nonce"),
               in.flag("rotated"),
+              in.optionalFlag("seal"),
               in.moment());
       default -> GatherRecordCodec.read(kind, in);
     };
@@ -262,7 +267,9 @@ public final class SyncRecordCodec {
       out.put("reason", it.reason()).put("actor", it.actor());
       CauseCodec.write(out, it.cause()).at(it.at());
     } else if (record instanceof Head it) {
-      out.head(it.epoch(), it.after());
+      out.head(
+          it.trimmedFrom().isPresent() ? TRIMMED : FieldWriter.VERSION, it.epoch(), it.after());
+      it.trimmedFrom().ifPresent(began -> out.time("began", began));
       if (it.completed() > 0) {
         out.put("completed", it.completed());
       }
@@ -313,7 +320,7 @@ public final class SyncRecordCodec {
       CauseCodec.write(out, it.cause()).at(it.at());
     } else if (record instanceof Removed it) {
       begin(out, "removed", it.op(), it.generation(), it.nonce());
-      out.put("rotated", it.rotated()).at(it.at());
+      out.put("rotated", it.rotated()).putIfTrue("seal", it.seal()).at(it.at());
     } else if (record instanceof GatherRecord it) {
       GatherRecordCodec.write(out, it);
     }

@@ -93,7 +93,7 @@ public class JournalReader<R, S extends JournalState<R>> {
       FoldedJournal<R, S> folded = store.derive(name, kind, () -> folded(journal));
       List<Problem> damage = damage(folded);
       R expected = head.get();
-      if (folded.closed()) {
+      if (folded.closed() && !folded.state().sealed()) {
         closed.accept(reading(folded));
         return betweenJournals(folded.state().successor(), folded.problems());
       }

@@ -3,6 +3,7 @@ package io.agentsync.internal.follow;
 import io.agentsync.internal.codec.DamagedRecordException;
 import io.agentsync.internal.codec.SyncRecordCodec;
 import io.agentsync.internal.codec.UnknownFormatException;
+import io.agentsync.internal.syncpoint.GatherRecord.Carry;
 import io.agentsync.internal.syncpoint.GatherRecord.Deliver;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncPoint.ArrivalFate;
@@ -50,6 +51,9 @@ public enum SyncPointJournals implements JournalKind<SyncRecord, SyncPoint> {
   }
 
   private static SyncRecord withoutPayload(SyncRecord record) {
+    if (record instanceof Carry it) {
+      return new Carry((Deliver) withoutPayload(it.delivery()), it.command(), it.pinned());
+    }
     // Where a writer has left out the size, only the result itself shows that there is one.
     if (record instanceof Deliver it && it.bytes() > 0 && !it.isByReference()) {
       return new Deliver(

@@ -13,6 +13,7 @@ import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherPlan;
 import io.agentsync.internal.syncpoint.GatherRecord;
+import io.agentsync.internal.syncpoint.GatherRecord.Carry;
 import io.agentsync.internal.syncpoint.GatherRecord.Collect;
 import io.agentsync.internal.syncpoint.GatherRecord.Deliver;
 import io.agentsync.internal.syncpoint.GatherRecord.Evidence;
@@ -77,6 +78,9 @@ record GatherExplainer(SyncPoint point, Map<String, String> names) {
     if (record instanceof Inputs it) {
       return event(record, effect("recorded " + changes(it.changes())));
     }
+    if (record instanceof Carry it) {
+      return new Event("carry", it.delivery().agent(), effect(carried(it)));
+    }
     if (retry && gather.receipt(record.op()).equals(Optional.of(Status.RECORDED))) {
       return event(
           record,
@@ -99,6 +103,11 @@ record GatherExplainer(SyncPoint point, Map<String, String> names) {
         : point.gather().map(Gather::number).orElse(Gather.NUMBER);
   }
 
+  private static String carried(Carry record) {
+    return "has %s from an attempt that a cleanup has deleted"
+        .formatted(record.delivery().failure().isEmpty() ? "a result" : "an accepted failure");
+  }
+
   private static String changes(InputChanges changes) {
     String renamed = "the current names of " + count(changes.names().size(), "input");
     if (changes.order().isEmpty()) {
@@ -108,6 +117,11 @@ record GatherExplainer(SyncPoint point, Map<String, String> names) {
   }
 
   private static Explanation reopening(Reopen record, Gather newest) {
+    if (newest.isTrimmed() && newest.attempts().size() == 1 && newest.nonce().equals(record.op())) {
+      return effect(
+          "began attempt %d%s; a cleanup has deleted the earlier ones"
+              .formatted(newest.number(), occasion(record)));
+    }
     return newest.nonce().equals(record.op())
         ? effect(
             "began attempt %d%s, with the results of %s"

@@ -211,8 +211,16 @@ public sealed interface AgentRecord {
    * @param after the last record that counted, by {@code op}; empty if there is none. If another
    *     one has counted since, this record is ignored.
    * @param rotated whether the agent continues in a new journal with its registration, or is gone
+   * @param seal whether the journal is to be replaced instead of archived (J-9)
    */
-  record Removed(String op, Optional<String> after, boolean rotated, Moment at) implements Dated {
+  record Removed(String op, Optional<String> after, boolean rotated, boolean seal, Moment at)
+      implements Dated {
+
+    /** Creates the record that precedes archiving. */
+    public Removed(String op, Optional<String> after, boolean rotated, Moment at) {
+      this(op, after, rotated, false, at);
+    }
+
     @Override
     public void applyTo(AgentState agent) {
       agent.close(this);

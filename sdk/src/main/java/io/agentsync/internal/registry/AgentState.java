@@ -146,6 +146,11 @@ public final class AgentState implements JournalState<AgentRecord> {
   }
 
   @Override
+  public boolean sealed() {
+    return removed != null && removed.seal();
+  }
+
+  @Override
   public boolean closedBy(String op) {
     return removed != null && removed.op().equals(op);
   }

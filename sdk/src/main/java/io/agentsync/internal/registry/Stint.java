@@ -130,6 +130,11 @@ public record Stint(Instant from, List<Change> changes, Optional<Change> end, bo
     return ending instanceof Ending.Died ? ending : new Ending.Stopped(lastRecord());
   }
 
+  /** Returns whether the records alone show that a program under {@code resume} has returned. */
+  public boolean hasReturned() {
+    return endingOfProgram(Optional.empty()) instanceof Ending.Finished;
+  }
+
   /** Returns whether the records alone show that the agent has finished. */
   public boolean hasFinished() {
     return !current && ending(Optional.empty()) instanceof Ending.Finished;

@@ -19,6 +19,9 @@ public interface JournalState<R> {
   /** Returns whether the journal was closed. */
   boolean closed();
 
+  /** Returns whether it was closed in order to be replaced by one with the same state (J-9). */
+  boolean sealed();
+
   /** Returns whether the record with that operation ID has closed the journal. */
   boolean closedBy(String op);
 
@@ -31,7 +34,7 @@ public interface JournalState<R> {
   /**
    * Returns the head of the next journal.
    *
-   * @throws IllegalStateException if this one has not been closed
+   * @throws IllegalStateException if this one has not been closed for archiving
    */
   R successor();
 

@@ -12,7 +12,6 @@ import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.StoredPayload;
 import java.time.Instant;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -169,7 +168,7 @@ public record DeliverOperation(
         status,
         gather
             .filter(any -> status == Status.ALREADY_DELIVERED)
-            .map(it -> it.firstResults.get(worker)),
+            .flatMap(it -> it.firstResultOf(worker)),
         gather
             .filter(Gather::open)
             .flatMap(it -> it.deadlines().stream().findFirst())
@@ -187,14 +186,14 @@ public record DeliverOperation(
       return isNewsToTheLead(gather) ? Optional.empty() : Optional.of(Status.ALREADY_DELIVERED);
     }
     // A late start is recorded only to keep an earlier attempt's receipt from passing for its own.
-    return content.isEmpty() && !gather.open() && !gather.lastReceipts.containsKey(worker)
+    return content.isEmpty() && !gather.open() && !gather.lastReceipts().containsKey(worker)
         ? Optional.of(Status.LATE)
         : Optional.empty();
   }
 
   /** Returns whether this call is the first sign that the worker's result may be stale (G-12). */
   private boolean isNewsToTheLead(Gather gather) {
-    FirstResult first = Objects.requireNonNull(gather.firstResults.get(worker));
+    FirstResult first = gather.firstResultOf(worker).orElseThrow();
     return gather.open()
         && !first.cameAgain()
         && content.map(it -> !first.isRepeatedBy(it)).orElse(scope.run().isEmpty());

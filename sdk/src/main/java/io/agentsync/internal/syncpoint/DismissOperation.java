@@ -32,7 +32,7 @@ public record DismissOperation(
   public Step<Boolean> next(SyncPoint point, Moment now, String freshOp) {
     Generation wait = (how == Dismissal.UNUSED ? unused(point) : ended(point)).orElse(null);
     boolean done = wait != null && wait.dismissal().equals(Optional.of(how));
-    if (wait == null || done || written || point.closed()) {
+    if (wait == null || done || written || point.removed().isPresent()) {
       return new Step.Done<>(done);
     }
     SyncRecord record =

@@ -4,6 +4,7 @@ import static io.agentsync.model.WorkerFailure.Kind.EXCUSED;
 import static io.agentsync.model.WorkerFailure.Kind.FAILED;
 import static io.agentsync.model.WorkerFailure.Kind.LOST;
 
+import io.agentsync.internal.syncpoint.GatherRecord.Carry;
 import io.agentsync.internal.syncpoint.GatherRecord.Collect;
 import io.agentsync.internal.syncpoint.GatherRecord.Deliver;
 import io.agentsync.internal.syncpoint.GatherRecord.Discard;
@@ -32,7 +33,6 @@ import io.agentsync.model.text.StoredPayload;
 import io.agentsync.model.text.WaitKind;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -41,6 +41,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -67,15 +68,9 @@ public final class Gather extends Generation {
    */
   private static final int MOST_FULL_DETAILS = 250;
 
-  private final Workers workers = new Workers();
+  final Attempts attempts;
 
-  /** What became of each record of a worker or lead, by {@code op}, in all attempts. */
-  private final Map<String, Status> receipts;
-
-  final KnownInputs inputs;
-
-  /** All attempts, oldest first. They share this list. */
-  private final List<Gather> attempts;
+  private final Workers workers;
 
   /** The first success of each worker that came after the end, for the next attempt. */
   private final Map<String, Fate> lateSuccesses = new LinkedHashMap<>();
@@ -83,9 +78,10 @@ public final class Gather extends Generation {
   private final Map<String, FirstResult> lateResults = new HashMap<>();
 
   /** The receipt for the last delivery of each worker that has not started again since. */
-  final Map<String, Status> lastReceipts = new HashMap<>();
+  private Map<String, Status> lastReceipts = new HashMap<>();
 
-  final Map<String, FirstResult> firstResults = new HashMap<>();
+  /** The successes that were delivered to this attempt, or whose workers have come again. */
+  private final Map<String, FirstResult> firstResults = new HashMap<>();
 
   private final Map<String, CauseFacts> evidence = new HashMap<>();
   private final Map<String, Moment> workersSeen = new HashMap<>();
@@ -93,17 +89,14 @@ public final class Gather extends Generation {
   final Leads leads = new Leads();
   private final Set<String> running = new HashSet<>();
   private final Set<String> late = new HashSet<>();
-  private final Set<WorkerFailure> refusals = new HashSet<>();
+  private final Set<String> lateStarts = new HashSet<>();
   private final Set<String> failedWhenFull = new HashSet<>();
 
   /** The failures that a program has accepted, from this and earlier attempts (JOB-12). */
-  private final Map<String, WorkerFailure> accepted = new HashMap<>();
+  private Map<String, WorkerFailure> accepted = new HashMap<>();
 
   /** The workers that {@code redo} has named since a lead last came (JOB-13). */
   private final Set<String> redone = new HashSet<>();
-
-  /** Only the first attempt has these, for all. */
-  private final Map<String, String> commands = new HashMap<>();
 
   private Optional<Moment> redoneAt = Optional.empty();
   private @Nullable LastDelivery last;
@@ -111,37 +104,53 @@ public final class Gather extends Generation {
   private Optional<Moment> lastWork = Optional.empty();
   private long bytes;
   private int details;
-  private boolean hasResults = true;
   private String lastOp;
+  private boolean refused;
   private boolean begunByRedo;
   private boolean inProgram;
   private Moment changedAt;
 
   Gather(GatherRecord first) {
-    this(first, new ArrayList<>(), new HashMap<>(), new KnownInputs());
+    this(first, new Attempts(NUMBER, first.at(), new KnownInputs()));
   }
 
-  private Gather(
-      GatherRecord first, List<Gather> attempts, Map<String, Status> receipts, KnownInputs inputs) {
-    super(NUMBER + attempts.size(), first.op(), Duration.ZERO, first.at());
+  private Gather(GatherRecord first, Attempts attempts) {
+    super(attempts.nextNumber(), first.op(), Duration.ZERO, first.at());
     this.lastOp = first.op();
     this.changedAt = first.at();
     this.attempts = attempts;
-    this.receipts = receipts;
-    this.inputs = inputs;
+    this.workers = new Workers(attempts.results, number());
     attempts.add(this);
   }
 
-  /** Returns another attempt of the same gather. */
+  /** Returns the oldest attempt of a trimmed journal, which {@link Carry} records fill (JOB-15). */
+  static Gather afterTrim(Reopen record, Instant began) {
+    Moment first = new Moment(began, Optional.empty(), 0);
+    Gather oldest = new Gather(record, new Attempts(record.attempt(), first, new KnownInputs()));
+    oldest.noteRedo(record);
+    return oldest;
+  }
+
+  /**
+   * Returns another attempt of the same gather; empty if it has been trimmed, or is yet to come.
+   */
   Optional<Gather> attempt(long number) {
-    return number >= NUMBER && number <= attempts.size()
-        ? Optional.of(attempts.get((int) (number - NUMBER)))
-        : Optional.empty();
+    return attempts.get(number);
+  }
+
+  /** Returns the attempts of the same gather that have not been trimmed, the oldest first. */
+  public List<Gather> attempts() {
+    return attempts.all();
+  }
+
+  /** Returns whether a cleanup has deleted the gather's first attempts (JOB-15). */
+  public boolean isTrimmed() {
+    return attempts.isTrimmed();
   }
 
   /** Returns the newest attempt of the same gather that meets a condition. */
   Optional<Gather> newestAttempt(Predicate<Gather> wanted) {
-    return attempts.stream().filter(wanted).reduce((earlier, later) -> later);
+    return attempts.newest(wanted);
   }
 
   @Override
@@ -236,8 +245,8 @@ public final class Gather extends Generation {
   /** Returns the number of the newest attempt in which each worker has started. */
   public Map<String, Long> lastStarts() {
     Map<String, Long> numbers = new HashMap<>();
-    attempts.forEach(
-        it -> it.workers.started().forEach(worker -> numbers.put(worker, it.number())));
+    attempts()
+        .forEach(it -> it.workers.started().forEach(worker -> numbers.put(worker, it.number())));
     return numbers;
   }
 
@@ -253,12 +262,12 @@ public final class Gather extends Generation {
 
   /** Returns the names under which workers are shown, by worker, from all attempts. */
   public Map<String, String> displayNames() {
-    return inputs.names();
+    return attempts.inputs.names();
   }
 
   /** Returns the workers in the order of their inputs, or nothing if none is recorded (JOB-14). */
   public List<String> inputOrder() {
-    return plan().map(it -> inputs.order(this, it.workers())).orElse(List.of());
+    return plan().map(it -> attempts.inputs.order(this, it.workers())).orElse(List.of());
   }
 
   /** Returns the timeout of each worker, if the newest lead renews the deadline (G-16). */
@@ -271,13 +280,25 @@ public final class Gather extends Generation {
     return workers.startOf(worker).flatMap(Start::supervisor);
   }
 
-  /** Returns when each worker last started or delivered before the end. */
+  /**
+   * Returns when each worker last started or delivered before the end, in this attempt or, if this
+   * attempt can use its result, in an earlier one.
+   */
   public Map<String, Moment> workersSeen() {
-    return Collections.unmodifiableMap(workersSeen);
+    Map<String, Moment> seen = new HashMap<>();
+    usableCarried().forEach(it -> seen.put(it.worker, it.seen));
+    seen.putAll(workersSeen);
+    return seen;
+  }
+
+  private Stream<CarriedResults.Result> usableCarried() {
+    Set<String> named = plan().map(GatherPlan::workers).orElse(Set.of());
+    return named.isEmpty() ? attempts.results.in(number()) : attempts.results.in(number(), named);
   }
 
   private void see(String worker, Moment at) {
     if (open()) {
+      attempts.noteWorker(worker, number());
       workersSeen.put(worker, at);
     }
   }
@@ -321,7 +342,9 @@ public final class Gather extends Generation {
 
   /** Returns whether any worker has succeeded, even late or unexpectedly. */
   public boolean anySuccess() {
-    return !firstResults.isEmpty() || !lateResults.isEmpty();
+    return !firstResults.isEmpty()
+        || !lateResults.isEmpty()
+        || attempts.results.in(number()).findAny().isPresent();
   }
 
   /** Returns the failures whose workers still have time to start again (JOB-2). */
@@ -359,7 +382,7 @@ public final class Gather extends Generation {
 
   /** Returns when the first attempt began. */
   public Moment firstOpenedAt() {
-    return attempts.get(0).openedAt();
+    return attempts.began;
   }
 
   /** Returns when the next attempt began, if there is one. */
@@ -392,7 +415,7 @@ public final class Gather extends Generation {
 
   /** Returns the digest of the command with which a worker last began its work. */
   public Optional<String> commandOf(String worker) {
-    return Optional.ofNullable(attempts.get(0).commands.get(worker));
+    return Optional.ofNullable(attempts.commands.get(worker));
   }
 
   /** Returns the failures that a program has accepted, of the workers that have no result. */
@@ -404,7 +427,7 @@ public final class Gather extends Generation {
 
   /** Returns how many starts, deliveries and leads all attempts have had together. */
   public int calls() {
-    return receipts.size();
+    return attempts.receipts.size();
   }
 
   @Override
@@ -418,7 +441,7 @@ public final class Gather extends Generation {
     if (how != Dismissal.UNUSED) {
       Map<String, WorkerFailure> failures = failures();
       // The gather may have been reopened while the program was finishing.
-      for (Gather later : attempts.subList((int) (number() - NUMBER), attempts.size())) {
+      for (Gather later : attempts.from(this)) {
         failures.keySet().removeAll(later.number() == number() ? Set.of() : later.redone);
         later.accepted.putAll(failures);
       }
@@ -436,15 +459,31 @@ public final class Gather extends Generation {
 
   /** Returns the workers that have failed or were lost. */
   public Set<String> failedWorkers() {
-    return workers.placed(it -> it.is(FAILED) || it.is(LOST)).keySet();
+    return workers.unsuccessful();
   }
 
   /** Returns the result of every worker that has succeeded, whether or not it counts here. */
   public Map<String, Optional<StoredPayload>> allResults() {
     Map<String, Optional<StoredPayload>> results = new HashMap<>();
-    workers.allSuccesses().forEach((worker, fate) -> results.put(worker, fate.result()));
+    attempts.results.in(number()).forEach(it -> results.put(it.worker, it.fate.result()));
+    workers.ownSuccesses().forEach((worker, fate) -> results.put(worker, fate.result()));
     lateSuccesses.forEach((worker, fate) -> results.put(worker, fate.result()));
     return results;
+  }
+
+  /** Returns the large results that any attempt has (G-17). Only the newest one knows them all. */
+  public Set<String> largeResults() {
+    return Stream.concat(
+            attempts.results.all().map(it -> it.fate.result()), allResults().values().stream())
+        .flatMap(Optional::stream)
+        .filter(ResultReference.class::isInstance)
+        .map(it -> ((ResultReference) it).id())
+        .collect(Collectors.toSet());
+  }
+
+  /** Returns whether a worker has started, and may still deliver a result that counts. */
+  public boolean anyWorking() {
+    return open() && !running.isEmpty();
   }
 
   /** Returns false if the plan names other workers. */
@@ -486,23 +525,27 @@ public final class Gather extends Generation {
 
   /** Frees the results, and keeps none from now on. No outcome depends on them. */
   public void forgetResults() {
-    if (hasResults) {
-      for (Gather attempt : attempts) {
-        attempt.hasResults = false;
-        attempt.workers.forgetResults();
-        attempt.lateSuccesses.replaceAll((worker, fate) -> fate.withoutResult());
-      }
-    }
+    attempts.forgetResults();
+  }
+
+  void forgetOwnResults() {
+    workers.forgetResults();
+    lateSuccesses.replaceAll((worker, fate) -> fate.withoutResult());
   }
 
   /** Returns false after {@link #forgetResults}. */
   public boolean hasResults() {
-    return hasResults;
+    return attempts.hasResults();
   }
 
   /** Returns what became of a {@link Start}, {@link Deliver} or {@link Lead}, once it is read. */
   public Optional<Status> receipt(String op) {
-    return Optional.ofNullable(receipts.get(op));
+    return Optional.ofNullable(attempts.receipts.get(op));
+  }
+
+  /** Returns the receipt for the last delivery of each worker that has not started again since. */
+  Map<String, Status> lastReceipts() {
+    return Collections.unmodifiableMap(lastReceipts);
   }
 
   public Set<String> succeeded() {
@@ -535,8 +578,8 @@ public final class Gather extends Generation {
     Set<String> others = workers.unexpected();
     firstResults.forEach(
         (worker, first) -> {
-          if (first.carriedOver() && !first.cameAgain()) {
-            others.remove(worker);
+          if (first.cameAgain() && !workers.hasPlace(worker)) {
+            others.add(worker);
           }
         });
     return others;
@@ -546,7 +589,7 @@ public final class Gather extends Generation {
   Set<String> surplus() {
     Set<String> others = new TreeSet<>();
     if (workers.allAccountedFor() && plan().orElseThrow().workers().isEmpty()) {
-      others.addAll(workersSeen.keySet());
+      others.addAll(workersSeen().keySet());
       others.addAll(late);
       others.removeIf(workers::hasPlace);
     }
@@ -566,19 +609,28 @@ public final class Gather extends Generation {
    * Returns whether the plan names a worker, or the worker has come to this or an earlier attempt.
    */
   public boolean hasWorker(String name) {
-    return workers.isAwaited(name)
-        || workers.hasPlace(name)
-        || earlierAndThis().anyMatch(it -> it.workersSeen.containsKey(name));
+    return workers.isAwaited(name) || workers.hasPlace(name) || attempts.hadWorker(name, number());
   }
 
   /** Returns the success of a worker that counts in this attempt. */
   public Optional<FirstResult> firstResultOf(String worker) {
-    return Optional.ofNullable(firstResults.get(worker));
+    CarriedResults.Result carried = attempts.results.in(number(), worker);
+    return Optional.ofNullable(
+        firstResults.getOrDefault(worker, carried == null ? null : carried.first));
+  }
+
+  /** Returns the first success of each worker. An earlier attempt omits those it had no use for. */
+  Map<String, FirstResult> firstResults() {
+    Map<String, FirstResult> all = new HashMap<>();
+    (reopened() ? usableCarried() : attempts.results.in(number()))
+        .forEach(it -> all.put(it.worker, it.first));
+    all.putAll(firstResults);
+    return all;
   }
 
   /** Returns whether a worker has succeeded, even late or unexpectedly. */
   public boolean hasResultOf(String worker) {
-    return firstResults.containsKey(worker) || lateResults.containsKey(worker);
+    return firstResultOf(worker).isPresent() || lateResults.containsKey(worker);
   }
 
   /** Returns whether an agent has been a lead of an earlier attempt, but not of this one. */
@@ -589,7 +641,7 @@ public final class Gather extends Generation {
   }
 
   Stream<Gather> earlierAndThis() {
-    return attempts.stream().limit(number() - NUMBER + 1);
+    return attempts.upTo(this).stream();
   }
 
   /** Returns whether a worker's success is part of the outcome. */
@@ -610,6 +662,18 @@ public final class Gather extends Generation {
   /** Returns whether the last lead ran under {@code resume}, so that a rerun needs no reopening. */
   public boolean isInProgram() {
     return lastLed().filter(it -> it.inProgram).isPresent();
+  }
+
+  /** Returns whether a run of a program, or a batch, has received the outcome (JOB-15). */
+  boolean wasCollectedByProgram() {
+    return !leads.programs().isEmpty() || (inProgram && !leads.collectors().isEmpty());
+  }
+
+  /** Returns the workers whose successes were delivered to this attempt, even late. */
+  Set<String> deliveredHere() {
+    Set<String> own = new HashSet<>(workers.ownSuccesses().keySet());
+    own.addAll(lateSuccesses.keySet());
+    return own;
   }
 
   /** Returns the missing workers whose commands are stopped when the gather ends. */
@@ -650,7 +714,11 @@ public final class Gather extends Generation {
 
   /** Returns whether this or an earlier attempt has refused a result with the given failure. */
   public boolean hasRefused(WorkerFailure refusal) {
-    return earlierAndThis().anyMatch(it -> it.refusals.contains(refusal));
+    boolean trimMadeRoom =
+        isTrimmed()
+            && refusal.equals(ResultLimits.JOURNAL_FULL)
+            && bytes <= ResultLimits.IN_JOURNAL - ResultLimits.IN_RECORD;
+    return attempts.hadRefusal(refusal, number()) && !trimMadeRoom;
   }
 
   /**
@@ -683,15 +751,13 @@ public final class Gather extends Generation {
 
   void start(Start record) {
     see(record.agent(), record.at());
-    if (receipts.putIfAbsent(record.op(), receiptFor(record.agent())) != null) {
+    if (attempts.receipts.putIfAbsent(record.op(), receiptFor(record.agent())) != null) {
       return;
     }
-    record.task().displayName().ifPresent(name -> inputs.name(record.agent(), name));
+    record.task().displayName().ifPresent(name -> attempts.inputs.name(record.agent(), name));
     if (open() && !hasResultOf(record.agent())) {
-      attempts
-          .get(0)
-          .commands
-          .compute(record.agent(), (worker, old) -> record.task().command().orElse(null));
+      attempts.commands.compute(
+          record.agent(), (worker, old) -> record.task().command().orElse(null));
     }
     lastReceipts.remove(record.agent());
     if (open()) {
@@ -701,21 +767,23 @@ public final class Gather extends Generation {
       evidence.remove(record.agent());
       noteReturn(record.agent());
       counted(record.op(), record.at(), Optional.empty());
+    } else {
+      lateStarts.add(record.agent());
     }
   }
 
   private void noteReturn(String worker) {
-    firstResults.computeIfPresent(worker, (name, first) -> first.withReturn());
+    firstResultOf(worker).ifPresent(first -> firstResults.put(worker, first.withReturn()));
   }
 
   void deliver(Deliver record) {
-    if (receipts.containsKey(record.op())) {
+    if (attempts.receipts.containsKey(record.op())) {
       return;
     }
     boolean fits = hasRoomFor(record);
     if (!fits && record.optional()) {
       // Its writer delivers the result again, by reference (G-17).
-      receipts.put(record.op(), Status.TOO_LARGE);
+      attempts.receipts.put(record.op(), Status.TOO_LARGE);
       return;
     }
     String worker = record.agent();
@@ -725,16 +793,17 @@ public final class Gather extends Generation {
     boolean tooLarge =
         receipt == Status.RECORDED && failure.filter(ResultLimits::isRefusal).isPresent();
     if (tooLarge) {
-      refusals.add(record.refusal());
+      attempts.noteRefusal(record.refusal(), number());
+      refused = true;
     }
-    if (failure.isPresent() && !refusals.isEmpty()) {
+    if (failure.isPresent() && refused) {
       failedWhenFull.add(worker);
     }
-    receipts.put(record.op(), tooLarge ? Status.TOO_LARGE : receipt);
+    attempts.receipts.put(record.op(), tooLarge ? Status.TOO_LARGE : receipt);
     lastReceipts.put(worker, tooLarge ? Status.TOO_LARGE : receipt);
     Fate fate =
         new Fate(
-            hasResults && failure.isEmpty() ? record.payload() : Optional.empty(),
+            hasResults() && failure.isEmpty() ? record.payload() : Optional.empty(),
             failure.isEmpty() ? record.bytes() : 0,
             failure,
             record.detail());
@@ -769,12 +838,12 @@ public final class Gather extends Generation {
   }
 
   void lead(Lead record) {
-    if (!open() || !accepts(record.plan()) || receipts.containsKey(record.op())) {
+    if (!open() || !accepts(record.plan()) || attempts.receipts.containsKey(record.op())) {
       return;
     }
-    receipts.put(record.op(), Status.RECORDED);
+    attempts.receipts.put(record.op(), Status.RECORDED);
     leads.add(record);
-    inputs.apply(record.op(), number(), record.inputs());
+    attempts.inputs.apply(record.op(), number(), record.inputs());
     inProgram = record.inProgram();
     eachWithin = record.plan().endRules().eachWithin();
     claims.add(record.asArrival(number()));
@@ -803,7 +872,7 @@ public final class Gather extends Generation {
   }
 
   void collect(Collect record) {
-    leads.collect(record.agent());
+    leads.collect(record);
   }
 
   void giveUp(GiveUp record) {
@@ -829,44 +898,104 @@ public final class Gather extends Generation {
                       : "it had no lead, and was reopened for other workers");
       end = new End(SyncOutcome.ABORTED, reason, Optional.empty(), record.op(), record.at());
     }
-    Gather next = new Gather(record, attempts, receipts, inputs);
-    Map<String, Fate> kept = workers.allSuccesses();
-    kept.putAll(lateSuccesses);
-    kept.keySet().removeAll(record.dropped());
-    kept.forEach(next.workers::set);
-    next.firstResults.putAll(firstResults);
-    next.firstResults.putAll(lateResults);
-    next.firstResults.replaceAll((worker, first) -> first.inNextAttempt());
-    next.firstResults.keySet().removeAll(record.dropped());
-    next.lastReceipts.putAll(lastReceipts);
-    next.lastReceipts.keySet().removeAll(record.dropped());
-    for (String worker : next.succeeded()) {
-      next.see(worker, workersSeen.getOrDefault(worker, record.at()));
-      next.lastReceipts.put(worker, Status.RECORDED);
+    Gather next = new Gather(record, attempts);
+    carryOver(next.number(), record);
+    next.lastReceipts = lastReceipts;
+    lastReceipts = ownPart(next.lastReceipts);
+    for (String worker : ownWorkers()) {
+      if (attempts.results.in(next.number(), worker) != null) {
+        next.lastReceipts.put(worker, Status.RECORDED);
+      }
     }
+    record.dropped().forEach(next.lastReceipts::remove);
     if (record.why() == Reopen.Why.RETRIED) {
       super.dismiss(Dismissal.HANDLED);
     }
     if (record.why().keepsAccepted()) {
-      next.accepted.putAll(accepted);
-      next.accepted.keySet().removeAll(record.dropped());
+      next.accepted = accepted;
+      accepted = ownPart(next.accepted);
+      record.dropped().forEach(next.accepted::remove);
     }
     next.redone.addAll(redone());
     next.redoneAt = redoneAt();
-    if (record.why() == Reopen.Why.REDO) {
-      next.redone.addAll(record.dropped());
-      next.redoneAt = Optional.of(record.at());
-      next.begunByRedo = true;
-    }
+    next.noteRedo(record);
     next.bytes = bytes;
-    next.hasResults = hasResults;
     return Optional.of(next);
+  }
+
+  private void carryOver(long next, Reopen record) {
+    workersSeen.forEach(
+        (worker, at) -> {
+          CarriedResults.Result carried = attempts.results.in(number(), worker);
+          if (carried != null) {
+            carried.seen = at;
+          }
+        });
+    Map<String, Fate> successes = workers.ownSuccesses();
+    successes.putAll(lateSuccesses);
+    successes.forEach(
+        (worker, fate) -> {
+          FirstResult first = lateResults.getOrDefault(worker, firstResults.get(worker));
+          Moment seen = workersSeen.getOrDefault(worker, record.at());
+          attempts.results.add(next, worker, fate, Objects.requireNonNull(first), seen, false);
+          attempts.noteWorker(worker, next);
+        });
+    record.dropped().forEach(worker -> attempts.results.drop(next, worker));
+  }
+
+  /** Returns the workers that the plan names, or that have come to this attempt. */
+  Set<String> ownWorkers() {
+    Set<String> own = new HashSet<>(plan().map(GatherPlan::workers).orElse(Set.of()));
+    own.addAll(workersSeen.keySet());
+    own.addAll(late);
+    own.addAll(lateStarts);
+    return own;
+  }
+
+  /** The next attempt takes over the whole map, which may have entries from all attempts. */
+  private <V> Map<String, V> ownPart(Map<String, V> byWorker) {
+    Map<String, V> own = new HashMap<>();
+    for (String worker : ownWorkers()) {
+      V value = byWorker.get(worker);
+      if (value != null) {
+        own.put(worker, value);
+      }
+    }
+    return own;
+  }
+
+  private void noteRedo(Reopen record) {
+    if (record.why() == Reopen.Why.REDO) {
+      redone.addAll(record.dropped());
+      redoneAt = Optional.of(record.at());
+      begunByRedo = true;
+    }
+  }
+
+  /** Takes over a success or an accepted failure from the attempts that were trimmed (JOB-15). */
+  void carry(Carry record) {
+    Deliver delivery = record.delivery();
+    String worker = delivery.agent();
+    if (!isTrimmed() || attempts().size() > 1 || !lastOp.equals(nonce()) || hasResultOf(worker)) {
+      return;
+    }
+    attempts.noteWorker(worker, number());
+    record.command().ifPresent(command -> attempts.commands.put(worker, command));
+    if (delivery.failure().isPresent()) {
+      accepted.put(worker, delivery.failure().get());
+      return;
+    }
+    Optional<StoredPayload> result = hasResults() ? delivery.payload() : Optional.empty();
+    Fate fate = new Fate(result, delivery.bytes(), Optional.empty(), ErrorDetail.NONE);
+    attempts.results.add(
+        number(), worker, fate, FirstResult.of(delivery), delivery.at(), record.pinned());
+    lastReceipts.put(worker, Status.RECORDED);
+    bytes += delivery.isByReference() ? 0 : delivery.bytes();
   }
 
   /** Returns an open copy of this attempt's deliveries, with the plan of a refused lead (JOB-5). */
   Gather copyFor(Lead refused) {
-    List<Gather> earlier = new ArrayList<>(attempts.subList(0, attempts.indexOf(this)));
-    Gather copy = new Gather(refused, earlier, new HashMap<>(), inputs);
+    Gather copy = new Gather(refused, attempts.before(this));
     workers.placed(any -> true).forEach(copy.workers::set);
     copy.workers.fix(refused.plan());
     return copy;

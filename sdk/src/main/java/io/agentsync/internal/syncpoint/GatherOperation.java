@@ -21,7 +21,7 @@ interface GatherOperation<T> extends Operation<T> {
   @Override
   default Step<T> next(SyncPoint point, Moment now, String freshOp) {
     if (point.gather().isPresent() || point.nextNumber() == Gather.NUMBER) {
-      return next(point.gather(), point.closed(), now, freshOp);
+      return next(point.gather(), point.removed().isPresent(), now, freshOp);
     }
     long newest = point.nextNumber() - 1;
     if (point.lacks(head -> head.after() >= newest)) {

@@ -6,6 +6,7 @@ import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.Moment;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.text.StoredPayload;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 
@@ -191,12 +192,25 @@ public sealed interface GatherRecord extends SyncRecord {
       implements GatherRecord {
     @Override
     public void applyTo(SyncPoint point) {
-      point.attempt(attempt).ifPresent(gather -> gather.inputs.apply(op, attempt, changes));
+      point
+          .attempt(attempt)
+          .ifPresent(gather -> gather.attempts.inputs.apply(op, attempt, changes));
     }
   }
 
-  /** Says that a lead has received the outcome, so that a cleanup may remove the gather (G-9). */
-  record Collect(String op, long attempt, String agent, Moment at) implements GatherRecord {
+  /**
+   * Says that a lead has received the outcome, so that a cleanup may remove the gather (G-9).
+   *
+   * @param program when the run of a program began that the lead belongs to (JOB-15)
+   */
+  record Collect(String op, long attempt, String agent, Optional<Instant> program, Moment at)
+      implements GatherRecord {
+
+    /** Creates the record of a lead outside {@code resume}. */
+    public Collect(String op, long attempt, String agent, Moment at) {
+      this(op, attempt, agent, Optional.empty(), at);
+    }
+
     @Override
     public void applyTo(SyncPoint point) {
       point
@@ -289,7 +303,32 @@ public sealed interface GatherRecord extends SyncRecord {
 
     @Override
     public void applyTo(SyncPoint point) {
-      point.gather().flatMap(gather -> gather.reopen(this)).ifPresent(point::add);
+      point.reopen(this);
+    }
+  }
+
+  /**
+   * Holds a success, or a failure that a program has accepted, from an attempt that has been
+   * trimmed. It counts only directly after the first {@link Reopen} of a trimmed journal (JOB-15).
+   *
+   * @param command see {@link Task#command}
+   * @param pinned whether the result is never outdated, because no run of a program has collected
+   *     it
+   */
+  record Carry(Deliver delivery, Optional<String> command, boolean pinned) implements GatherRecord {
+    @Override
+    public String op() {
+      return delivery.op();
+    }
+
+    @Override
+    public Moment at() {
+      return delivery.at();
+    }
+
+    @Override
+    public void applyTo(SyncPoint point) {
+      point.gather().ifPresent(gather -> gather.carry(this));
     }
   }
 

@@ -72,7 +72,7 @@ public record InputUpdate(List<String> workers, Map<String, String> names, int d
   private List<Integer> changedOrder(@Nullable Gather attempt) {
     Set<String> plan = Names.sorted(workers);
     List<String> sorted = List.copyOf(plan);
-    List<String> known = attempt == null ? List.of() : attempt.inputs.order(attempt, plan);
+    List<String> known = attempt == null ? List.of() : attempt.attempts.inputs.order(attempt, plan);
     return workers.equals(known.isEmpty() ? sorted : known)
         ? List.of()
         : workers.stream().map(it -> Collections.binarySearch(sorted, it)).toList();

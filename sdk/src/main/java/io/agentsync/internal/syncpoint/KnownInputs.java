@@ -53,7 +53,8 @@ final class KnownInputs {
    * @param workers the workers that the attempt has, or is about to get, sorted
    */
   List<String> order(Gather attempt, Set<String> workers) {
-    for (long number = attempt.number(); number >= Gather.NUMBER; number--) {
+    long oldest = attempt.attempts().get(0).number();
+    for (long number = attempt.number(); number >= oldest; number--) {
       List<Integer> order = orders.get(number);
       if (order != null
           && order.size() == workers.size()

@@ -10,6 +10,7 @@ import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Moment;
 import io.agentsync.model.text.Phrases;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +42,7 @@ public record LeadOperation(
    * @param resumes whether the call continues an earlier wait of the same lead
    * @param streams whether the lead takes each result as it arrives
    * @param stays whether the call has no maximum wait
-   * @param inProgram whether the call is made by a job's program or a batch (JOB-10)
+   * @param program when the run of a job's program or a batch began, if it makes the call (JOB-10)
    * @param attempt the attempt whose outcome the lead gets if it has ended; 0 for the newest
    * @param inputs the inputs, if the lead is a fan-out's
    */
@@ -55,7 +56,7 @@ public record LeadOperation(
       boolean resumes,
       boolean streams,
       boolean stays,
-      boolean inProgram,
+      Optional<Instant> program,
       long attempt,
       InputUpdate inputs) {
 
@@ -80,7 +81,7 @@ public record LeadOperation(
           resumes,
           streams,
           stays,
-          false,
+          Optional.empty(),
           0,
           InputUpdate.NONE);
     }
@@ -88,8 +89,7 @@ public record LeadOperation(
     /** Returns this call for an attempt that the lead has read. */
     public Request forAttempt(long number) {
       return new Request(
-          id, run, location, lead, session, plan, resumes, streams, stays, inProgram, number,
-          inputs);
+          id, run, location, lead, session, plan, resumes, streams, stays, program, number, inputs);
     }
   }
 
@@ -115,7 +115,9 @@ public record LeadOperation(
   public enum Stage {
     JOINING,
     WAITING,
-    COLLECTING
+    COLLECTING,
+    /** The lead has collected the outcome before, and records that another run is using it. */
+    REPLAYING
   }
 
   /** Returns the operation before its first step. */
@@ -137,7 +139,7 @@ public record LeadOperation(
           ? new Step.Done<>(Optional.empty())
           : join(inputs.next(null), now, freshOp);
     }
-    if (sent.isPresent() && gather.inputs.hasApplied(sent.get().op())) {
+    if (sent.isPresent() && gather.attempts.inputs.hasApplied(sent.get().op())) {
       return with(sent.get().rest(), Optional.empty()).next(found, spent, now, freshOp);
     }
     if (!gather.open() && !mayCollect(gather, spent)) {
@@ -160,11 +162,16 @@ public record LeadOperation(
       return whileOpen(gather, part, now, freshOp);
     }
     // One attempt is enough. Without the record, the gather is only kept for longer.
-    return spent || stage == Stage.COLLECTING || gather.collectedBy(request.lead())
-        ? done(gather, Optional.empty(), now)
-        : new Step.Append<>(
-            new Collect(freshOp, gather.number(), request.lead(), now),
-            at(Stage.COLLECTING, gather));
+    boolean again = gather.collectedBy(request.lead());
+    if (spent
+        || stage == Stage.COLLECTING
+        || stage == Stage.REPLAYING
+        || (again && request.program().stream().allMatch(gather.leads.programs()::contains))) {
+      return done(gather, Optional.empty(), now);
+    }
+    return new Step.Append<>(
+        new Collect(freshOp, gather.number(), request.lead(), request.program(), now),
+        at(again ? Stage.REPLAYING : Stage.COLLECTING, gather));
   }
 
   /** Returns the attempt that this call, or the wait that it resumes, has joined (JOB-4). */
@@ -259,7 +266,7 @@ public record LeadOperation(
             request.plan(),
             request.streams(),
             request.stays(),
-            request.inProgram(),
+            request.program().isPresent(),
             part.fitsIntoLead() ? part.changes() : InputChanges.NONE,
             now);
     return new Step.Append<>(

@@ -1,6 +1,8 @@
 package io.agentsync.internal.syncpoint;
 
+import io.agentsync.internal.syncpoint.GatherRecord.Collect;
 import io.agentsync.internal.syncpoint.GatherRecord.Lead;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -15,6 +17,7 @@ final class Leads {
   private final Set<String> streaming = new HashSet<>();
   private final Map<String, Lead> latest = new HashMap<>();
   private final Set<String> collectors = new HashSet<>();
+  private final Set<Instant> programs = new HashSet<>();
 
   void add(Lead call) {
     calls.add(call.op());
@@ -24,8 +27,14 @@ final class Leads {
     }
   }
 
-  void collect(String lead) {
-    collectors.add(lead);
+  void collect(Collect record) {
+    collectors.add(record.agent());
+    record.program().ifPresent(programs::add);
+  }
+
+  /** Returns when each run of a program began that has received the outcome (JOB-15). */
+  Set<Instant> programs() {
+    return Collections.unmodifiableSet(programs);
   }
 
   /** Returns the leads that have received the outcome. */

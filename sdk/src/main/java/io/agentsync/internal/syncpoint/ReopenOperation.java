@@ -101,7 +101,7 @@ public record ReopenOperation(
       return done(own ? Effect.REOPENED : Effect.ALREADY_OPEN, begun);
     }
     Gather newest = point.gather().orElse(null);
-    if (newest == null || point.closed()) {
+    if (newest == null || point.removed().isPresent()) {
       return new Step.Done<>(new Result(Effect.GONE, 0, Set.of()));
     }
     Effect effect = effectOn(newest);

@@ -1,6 +1,7 @@
 package io.agentsync.internal.syncpoint;
 
 import io.agentsync.internal.state.JournalState;
+import io.agentsync.internal.syncpoint.GatherRecord.Reopen;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.internal.syncpoint.SyncRecord.Declare;
 import io.agentsync.internal.syncpoint.SyncRecord.Head;
@@ -8,6 +9,7 @@ import io.agentsync.internal.syncpoint.SyncRecord.Removed;
 import io.agentsync.internal.syncpoint.SyncRecord.Withdraw;
 import io.agentsync.model.Moment;
 import io.agentsync.model.text.WaitKind;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -54,13 +56,14 @@ public final class SyncPoint implements JournalState<SyncRecord> {
   private @Nullable Head head;
   private @Nullable Spec bound;
   private @Nullable Removed removed;
+  private boolean sealed;
 
   /** The number of rotations between the journals that this state was joined from. */
   private int rotations;
 
   @Override
   public void accept(SyncRecord record) {
-    if (removed == null) {
+    if (!closed()) {
       record.applyTo(this);
     }
   }
@@ -298,6 +301,16 @@ public final class SyncPoint implements JournalState<SyncRecord> {
     return gather();
   }
 
+  /** Begins the next attempt of the gather, or the oldest one of a trimmed journal (JOB-15). */
+  void reopen(Reopen record) {
+    Instant began = head().flatMap(Head::trimmedFrom).orElse(null);
+    if (began != null && newestOrNull() == null && record.attempt() == nextNumber()) {
+      add(Gather.afterTrim(record, began));
+    } else {
+      gather().flatMap(it -> it.reopen(record)).ifPresent(this::add);
+    }
+  }
+
   private @Nullable Generation newestOrNull() {
     return generations.isEmpty() ? null : generations.get(generations.size() - 1);
   }
@@ -318,7 +331,9 @@ public final class SyncPoint implements JournalState<SyncRecord> {
     return Optional.ofNullable(bound);
   }
 
-  /** Returns the record that closed this journal. All records after it are ignored. */
+  /**
+   * Returns the record that closed this journal for archiving. All records after it are ignored.
+   */
   public Optional<Removed> removed() {
     return Optional.ofNullable(removed);
   }
@@ -353,7 +368,12 @@ public final class SyncPoint implements JournalState<SyncRecord> {
 
   @Override
   public boolean closed() {
-    return removed != null;
+    return removed != null || sealed;
+  }
+
+  @Override
+  public boolean sealed() {
+    return sealed;
   }
 
   @Override
@@ -437,7 +457,8 @@ public final class SyncPoint implements JournalState<SyncRecord> {
   void close(Removed record) {
     boolean newest = record.generation() == nextNumber() - 1;
     if (newest && known(record.generation(), record.nonce()).isPresent() && open().isEmpty()) {
-      removed = record;
+      sealed = record.seal();
+      removed = sealed ? null : record;
     }
   }
 
@@ -468,7 +489,7 @@ public final class SyncPoint implements JournalState<SyncRecord> {
     add(barrier);
   }
 
-  void add(Generation generation) {
+  private void add(Generation generation) {
     withdrawnInAdvance.clear();
     ignored.clear();
     generations.add(generation);

@@ -7,6 +7,7 @@ import io.agentsync.model.Names;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.text.StoredPayload;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 
@@ -60,6 +61,8 @@ public sealed interface SyncRecord
    * @param spec the spec of the next generation, if the journal before this one was only rotated
    * @param declared whether that spec was declared, and so binds all calls
    * @param at when the journal before this one was removed; empty in the first journal
+   * @param trimmedFrom in the journal of a gather that has been trimmed, when its first attempt
+   *     began
    */
   record Head(
       long epoch,
@@ -67,8 +70,20 @@ public sealed interface SyncRecord
       long completed,
       Optional<Spec> spec,
       boolean declared,
-      Optional<Moment> at)
+      Optional<Moment> at,
+      Optional<Instant> trimmedFrom)
       implements SyncRecord, JournalHead {
+
+    /** Creates the head of a journal that has not been trimmed. */
+    public Head(
+        long epoch,
+        long after,
+        long completed,
+        Optional<Spec> spec,
+        boolean declared,
+        Optional<Moment> at) {
+      this(epoch, after, completed, spec, declared, at, Optional.empty());
+    }
 
     /** The head of a sync point's first journal. */
     public static final Head FIRST = new Head(1, 0, 0, Optional.empty(), false, Optional.empty());
@@ -440,9 +455,16 @@ public sealed interface SyncRecord
    * ignored (J-7). This record is ignored unless its generation is the newest and has ended.
    *
    * @param rotated whether the sync point continues in a new journal with its spec, or is gone
+   * @param seal whether the journal is to be replaced instead of archived (J-9)
    */
-  record Removed(String op, long generation, String nonce, boolean rotated, Moment at)
+  record Removed(String op, long generation, String nonce, boolean rotated, boolean seal, Moment at)
       implements SyncRecord {
+
+    /** Creates the record that precedes archiving. */
+    public Removed(String op, long generation, String nonce, boolean rotated, Moment at) {
+      this(op, generation, nonce, rotated, false, at);
+    }
+
     @Override
     public void applyTo(SyncPoint point) {
       point.close(this);

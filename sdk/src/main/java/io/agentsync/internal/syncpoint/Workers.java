@@ -50,12 +50,18 @@ final class Workers {
     }
   }
 
+  private final CarriedResults carried;
+  private final long attempt;
+
   private final Map<String, Start> starts = new HashMap<>();
 
-  /** In the order in which the workers were first accounted for. */
+  /**
+   * In the order in which the workers were first accounted for. A success that was carried over is
+   * here only once the plan has given it a place.
+   */
   private final Map<String, Fate> fates = new LinkedHashMap<>();
 
-  /** The workers with a fate that have a place. Without a plan, all of them have one. */
+  /** The workers in {@link #fates} that have a place. Without a plan, all of them have one. */
   private final Set<String> placed = new HashSet<>();
 
   /** The workers with a place that have succeeded. Once there is a plan, this only grows. */
@@ -72,6 +78,11 @@ final class Workers {
   /** The size of the results that have a place. */
   private long placedBytes;
 
+  Workers(CarriedResults carried, long attempt) {
+    this.carried = carried;
+    this.attempt = attempt;
+  }
+
   Optional<GatherPlan> plan() {
     return Optional.ofNullable(plan);
   }
@@ -79,6 +90,13 @@ final class Workers {
   /** Fixes the plan, and gives its places to the workers that came before it (G-3). */
   void fix(GatherPlan first) {
     plan = first;
+    Map<String, Fate> own = new LinkedHashMap<>(fates);
+    fates.clear();
+    (first.workers().isEmpty()
+            ? carried.in(attempt).limit(first.size())
+            : carried.in(attempt, first.workers()))
+        .forEach(it -> fates.put(it.worker, it.fate));
+    fates.putAll(own);
     placed.clear();
     successes.clear();
     placedBytes = 0;
@@ -156,11 +174,26 @@ final class Workers {
     return unsuccessful.size() > retriable().size();
   }
 
-  /** Returns all successes in their order, including those without a place. */
-  Map<String, Fate> allSuccesses() {
-    Map<String, Fate> all = new LinkedHashMap<>(fates);
-    all.values().removeIf(fate -> fate.failure().isPresent());
-    return all;
+  /**
+   * Returns the successes that were delivered to this attempt, in order, with or without a place.
+   */
+  Map<String, Fate> ownSuccesses() {
+    Map<String, Fate> own = new LinkedHashMap<>(fates);
+    own.entrySet().removeIf(it -> it.getValue().failure().isPresent() || isCarried(it.getKey()));
+    return own;
+  }
+
+  private boolean isCarried(String worker) {
+    return carried.in(attempt, worker) != null;
+  }
+
+  private boolean hasFate(String worker) {
+    return fates.containsKey(worker) || isCarried(worker);
+  }
+
+  /** Returns the workers with a place that have failed or were lost, sorted. */
+  Set<String> unsuccessful() {
+    return new TreeSet<>(unsuccessful);
   }
 
   private void place(String worker, Fate fate) {
@@ -193,7 +226,7 @@ final class Workers {
 
   boolean hasSucceeded(String worker) {
     Fate fate = fates.get(worker);
-    return fate != null && fate.failure().isEmpty();
+    return fate == null ? isCarried(worker) : fate.failure().isEmpty();
   }
 
   boolean hasFailed(String worker) {
@@ -207,17 +240,17 @@ final class Workers {
   }
 
   boolean hasPlace(String worker) {
-    return placed.contains(worker);
+    return placed.contains(worker) || (plan == null && isCarried(worker));
   }
 
   boolean isAwaited(String worker) {
-    return !allAccountedFor() && !fates.containsKey(worker) && known().contains(worker);
+    return !allAccountedFor() && !hasFate(worker) && known().contains(worker);
   }
 
   /** Returns the workers that may still deliver, as far as their names are known, sorted. */
   Set<String> awaited() {
     Set<String> awaited = new TreeSet<>(allAccountedFor() ? Set.of() : known());
-    awaited.removeIf(fates::containsKey);
+    awaited.removeIf(this::hasFate);
     return awaited;
   }
 
@@ -239,7 +272,7 @@ final class Workers {
   }
 
   int successes() {
-    return successes.size();
+    return successes.size() + (plan == null ? (int) carried.in(attempt).count() : 0);
   }
 
   List<Success> successesAfter(int known) {
@@ -251,6 +284,12 @@ final class Workers {
   /** Returns the matching fates of the workers that have a place, sorted by worker. */
   Map<String, Fate> placed(Predicate<Fate> wanted) {
     Map<String, Fate> found = new TreeMap<>();
+    if (plan == null) {
+      carried
+          .in(attempt)
+          .filter(it -> wanted.test(it.fate))
+          .forEach(it -> found.put(it.worker, it.fate));
+    }
     fates.forEach(
         (worker, fate) -> {
           if (placed.contains(worker) && wanted.test(fate)) {
@@ -260,7 +299,7 @@ final class Workers {
     return found;
   }
 
-  /** Returns the workers that have delivered without getting a place (G-8). */
+  /** Returns the workers that have delivered to this attempt without getting a place (G-8). */
   Set<String> unexpected() {
     Set<String> others = new TreeSet<>(fates.keySet());
     others.removeAll(placed);

@@ -11,6 +11,7 @@ import io.agentsync.internal.syncpoint.Operation.Step;
 import io.agentsync.model.ManualTime;
 import io.agentsync.model.Moment;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +55,7 @@ class InputUpdateTest {
             false,
             false,
             true,
-            true,
+            Optional.of(Instant.EPOCH),
             0,
             InputUpdate.of(workers, names)));
   }

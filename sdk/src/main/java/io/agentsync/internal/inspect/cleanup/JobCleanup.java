@@ -31,7 +31,8 @@ import java.util.stream.Collectors;
  * The part of a cleanup that concerns jobs (JOB-8). A job passes through three stages:
  *
  * <ol>
- *   <li>It is current, until {@link JobSelection} selects it.
+ *   <li>It is current, until {@link JobSelection} selects it. Meanwhile, {@link JobTrimming}
+ *       deletes what is outdated.
  *   <li>It is listed in {@link HistoryList}, until it expires and {@link JobRemoval} removes its
  *       journals.
  *   <li>It is listed nowhere and has no journals, and {@link JobRemnantCleanup} deletes the rest.
@@ -207,6 +208,10 @@ final class JobCleanup {
       unlist(jobs.stream().filter(it -> reasons.containsKey(it.id())).toList(), past);
     }
     reasons.keySet().removeIf(job -> !past.contains(job));
+    JobTrimming trimming = new JobTrimming(store, historyAge, options.dryRun(), now, log);
+    jobs.stream()
+        .filter(job -> !historyAge.isZero() || !reasons.containsKey(job.id()))
+        .forEach(job -> log.attempt(() -> trimming.trim(job, lives)));
     reasons.forEach((job, reason) -> log.removedJob(Kind.SYNC_POINT, job, reason));
   }
 

@@ -2,16 +2,19 @@ package io.agentsync.internal.inspect.cleanup;
 
 import io.agentsync.internal.follow.SignsOfLifeReader;
 import io.agentsync.internal.registry.AgentLiveness;
+import io.agentsync.internal.registry.Assignment;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.registry.SignsOfLife;
 import io.agentsync.internal.registry.SignsOfLife.ProcessLife;
 import io.agentsync.internal.registry.SignsOfLife.SessionLife;
+import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.JournalStore.Life;
 import io.agentsync.journal.SessionState;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Moment;
+import io.agentsync.model.text.Programs;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,6 +47,31 @@ final class JobLivenessCheck {
         .filter(it -> it.getValue().registration().filter(this::mayRun).isPresent())
         .map(it -> it.getKey().id())
         .findFirst();
+  }
+
+  /** Returns whether a program, a lead or a worker may be running. Other agents do not count. */
+  boolean anyWorking(StoredJob job) {
+    boolean anyLead =
+        job.gathers()
+            .filter(Gather::open)
+            .flatMap(it -> it.claims().stream())
+            .flatMap(it -> it.session().stream())
+            .anyMatch(this::mayLive);
+    return anyLead
+        || job.agents().entrySet().stream()
+            .anyMatch(
+                agent ->
+                    agent
+                        .getValue()
+                        .registration()
+                        .filter(
+                            it -> Programs.standsForProgram(agent.getKey().id()) || isWorker(it))
+                        .filter(this::mayRun)
+                        .isPresent());
+  }
+
+  private static boolean isWorker(Registration agent) {
+    return agent.profile().assignment().flatMap(Assignment::gather).isPresent();
   }
 
   private boolean mayRun(Registration agent) {

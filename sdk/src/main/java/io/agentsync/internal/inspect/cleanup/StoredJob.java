@@ -145,6 +145,11 @@ record StoredJob(
     return waits.values().stream().flatMap(it -> it.newest().stream());
   }
 
+  /** Returns the newest attempt of each gather. */
+  Stream<Gather> gathers() {
+    return newest().flatMap(it -> it.asGather().stream());
+  }
+
   /** Returns the facts by which the job would be judged once it is in the history. */
   JobFacts asCleanedUp(JobLivenessCheck lives, Moment now) {
     boolean canceled = cancellation.isPresent();

@@ -21,6 +21,7 @@ import io.agentsync.internal.syncpoint.ReopenOperation;
 import io.agentsync.internal.syncpoint.ResultLimits;
 import io.agentsync.internal.syncpoint.explorer.JobWorld.Hazard;
 import io.agentsync.internal.syncpoint.explorer.JobWorld.Script;
+import io.agentsync.internal.syncpoint.explorer.TrimWorld.Mistake;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.text.Scope;
 import java.time.Duration;
@@ -33,6 +34,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Visits every order of retries, reopening, canceling, early ends and cleanups in small jobs, and
@@ -198,6 +201,38 @@ class JobExplorationTest {
     Script program = leading(LEAD, RESUME, DismissOperation.ifUnused(0, true));
 
     assertThat(explore(0, Set.of(), FAILING, program, REDOING)).isEmpty();
+  }
+
+  @Test
+  void job15_aTrimRacesWithARun_andEitherMayBeKilled() {
+    assertThat(TrimWorld.explore(1, Mistake.NONE, step("run", "b"))).isEmpty();
+  }
+
+  @Test
+  void job15_aTrimRacesWithARunThatWantsTheOutdatedResult() {
+    assertThat(TrimWorld.explore(1, Mistake.NONE, step("run", "old"))).isEmpty();
+  }
+
+  @Test
+  void job15_aTrimRacesWithALateDelivery_andARedo() {
+    assertThat(TrimWorld.explore(0, Mistake.NONE, worker("late"), REDOING)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"NO_SEAL", "IGNORES_RECORDS_BEFORE_ITS_SEAL"})
+  void j09_aJournalHasToBeSealedDirectlyAfterWhatWasRead(Mistake mistake) {
+    assertThat(TrimWorld.explore(0, mistake, worker("late")))
+        .get()
+        .asString()
+        .startsWith("a result in use was lost");
+  }
+
+  @Test
+  void j09_anyProcessHasToUnsealAJournal() {
+    assertThat(TrimWorld.explore(0, Mistake.NO_ONE_UNSEALS, step("run", "b")))
+        .get()
+        .asString()
+        .startsWith("a call never ends");
   }
 
   @Test

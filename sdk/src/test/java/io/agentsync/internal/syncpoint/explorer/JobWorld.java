@@ -111,7 +111,8 @@ record JobWorld(
 
   /** Returns the state after the first records. */
   SyncPoint fold(int records) {
-    SyncPoint point = SyncPoint.startingAt(Head.FIRST);
+    boolean hasHead = !journal.isEmpty() && journal.get(0) instanceof Head;
+    SyncPoint point = hasHead ? new SyncPoint() : SyncPoint.startingAt(Head.FIRST);
     journal.subList(0, records).forEach(point::accept);
     return point;
   }

@@ -1,0 +1,192 @@
+package io.agentsync.internal.inspect.cleanup;
+
+import io.agentsync.internal.naming.WorkerNames;
+import io.agentsync.internal.registry.AgentState;
+import io.agentsync.internal.registry.Stint;
+import io.agentsync.internal.registry.TrimmedAgent;
+import io.agentsync.internal.syncpoint.Gather;
+import io.agentsync.internal.syncpoint.OutdatedAttempts;
+import io.agentsync.internal.syncpoint.ResultReference;
+import io.agentsync.internal.syncpoint.RunSpan;
+import io.agentsync.journal.JournalName;
+import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Programs;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** What is outdated in one job, as far as a cleanup has read it (JOB-15). */
+final class TrimPlan {
+
+  final StoredJob job;
+
+  /** The gathers that have outdated attempts. */
+  final Map<JournalName, OutdatedAttempts> gathers = new LinkedHashMap<>();
+
+  /** The workers that no attempt refers to once the gathers have been trimmed. */
+  final Map<JournalName, AgentState> workers = new LinkedHashMap<>();
+
+  /** The other agents that have old registrations, each with the time up to which they are old. */
+  final Map<JournalName, Instant> registrations = new LinkedHashMap<>();
+
+  private final Instant cutoff;
+
+  /** Whether a gather has outdated attempts, but cannot be trimmed while its newest one is open. */
+  private boolean postponed;
+
+  TrimPlan(StoredJob job, Instant cutoff) {
+    this.job = job;
+    this.cutoff = cutoff;
+    job.waits().forEach((name, point) -> point.gather().ifPresent(it -> planGather(name, it)));
+    if (!gathers.isEmpty() || hasTrimmedGather()) {
+      planWorkers();
+    }
+    planRegistrations();
+  }
+
+  private void planGather(JournalName name, Gather newest) {
+    OutdatedAttempts outdated = outdated(name, newest).orElse(null);
+    if (outdated != null && newest.open()) {
+      postponed = true;
+    } else if (outdated != null) {
+      gathers.put(name, outdated);
+    }
+  }
+
+  /** Returns what is outdated in a gather of this job, which may have been read again. */
+  Optional<OutdatedAttempts> outdated(JournalName name, Gather newest) {
+    List<RunSpan> runs = new ArrayList<>();
+    job.agents()
+        .forEach(
+            (agent, state) -> {
+              boolean batch = agent.id().startsWith(Programs.BATCH);
+              if (batch
+                  ? agent.id().equals(WorkerNames.ofBatch(name.id()))
+                  : agent.id().equals(Programs.AGENT)) {
+                Stint.of(List.of(state)).forEach(it -> runs.add(span(it, batch)));
+              }
+            });
+    return OutdatedAttempts.of(newest, runs, cutoff);
+  }
+
+  private static RunSpan span(Stint run, boolean batch) {
+    // A program passes its beginning on in milliseconds.
+    Instant from = run.from().truncatedTo(ChronoUnit.MILLIS);
+    return new RunSpan(from, run.lastSign(Optional.empty()), run.hasReturned(), batch);
+  }
+
+  private void planWorkers() {
+    Set<String> needed = new HashSet<>();
+    Set<String> trimmed = new HashSet<>();
+    job.waits()
+        .forEach(
+            (name, point) -> {
+              Gather newest = point.gather().orElse(null);
+              if (newest != null) {
+                needed.addAll(
+                    gathers.getOrDefault(name, OutdatedAttempts.none(newest)).workersLeft(newest));
+                if (newest.isTrimmed() || gathers.containsKey(name)) {
+                  trimmed.add(name.id());
+                }
+              }
+            });
+    job.agents()
+        .forEach(
+            (name, agent) -> {
+              Stint last = needed.contains(name.id()) ? null : latest(agent);
+              if (last != null
+                  && last.gather().filter(trimmed::contains).isPresent()
+                  && !last.lastSign(Optional.empty()).isAfter(cutoff)) {
+                workers.put(name, agent);
+              }
+            });
+  }
+
+  private void planRegistrations() {
+    job.agents()
+        .forEach(
+            (name, agent) -> {
+              boolean program = Programs.standsForProgram(name.id());
+              if (agent.nextNumber() > 2 && !workers.containsKey(name) && !(program && postponed)) {
+                Instant until = program ? firstFailure() : cutoff;
+                if (TrimmedAgent.oldestToKeep(agent, until, program).isPresent()) {
+                  registrations.put(name, until);
+                }
+              }
+            });
+  }
+
+  /** A program answers for a failed agent only while it has the run of that failure (JOB-9). */
+  private Instant firstFailure() {
+    Instant first = cutoff;
+    for (Map.Entry<JournalName, AgentState> agent : job.agents().entrySet()) {
+      Stint last = latest(agent.getValue());
+      if (last != null
+          && !last.hasFinished()
+          && !workers.containsKey(agent.getKey())
+          && last.from().isBefore(first)) {
+        first = last.from();
+      }
+    }
+    return first;
+  }
+
+  private static @Nullable Stint latest(AgentState agent) {
+    List<Stint> stints = Stint.of(List.of(agent));
+    return stints.isEmpty() ? null : stints.get(stints.size() - 1);
+  }
+
+  boolean hasTrimmedGather() {
+    return job.gathers().anyMatch(Gather::isTrimmed);
+  }
+
+  /** Returns the ID of a worker's last record, by which to tell that it has not come back. */
+  Optional<String> lastRecordOf(JournalName worker) {
+    return Objects.requireNonNull(workers.get(worker)).last();
+  }
+
+  /** Returns whether a gather is as it was when this plan was made. */
+  boolean isUnchanged(JournalName gather, StoredJob later) {
+    return Objects.equals(job.marks().get(gather), later.marks().get(gather));
+  }
+
+  /** Returns the IDs of the large results that are outdated in a gather. */
+  List<String> outdatedLargeResults(JournalName gather) {
+    Set<String> outdated = Objects.requireNonNull(gathers.get(gather)).results();
+    List<String> ids = new ArrayList<>();
+    Objects.requireNonNull(job.waits().get(gather))
+        .gather()
+        .orElseThrow()
+        .allResults()
+        .forEach(
+            (worker, result) -> {
+              if (outdated.contains(worker) && result.orElse(null) instanceof ResultReference it) {
+                ids.add(it.id());
+              }
+            });
+    return ids;
+  }
+
+  boolean isEmpty() {
+    return gathers.isEmpty() && workers.isEmpty() && registrations.isEmpty();
+  }
+
+  /** Lists what is outdated, as in "20 results and 1 attempt". */
+  String describe() {
+    int results = gathers.values().stream().mapToInt(it -> it.results().size()).sum();
+    int attempts = gathers.values().stream().mapToInt(OutdatedAttempts::attempts).sum();
+    if (attempts == 0) {
+      return "the records of earlier runs";
+    }
+    return (results == 0 ? "" : Phrases.count(results, "result") + " and ")
+        + Phrases.count(attempts, "attempt");
+  }
+}

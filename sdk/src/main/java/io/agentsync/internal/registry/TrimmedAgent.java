@@ -1,0 +1,50 @@
+package io.agentsync.internal.registry;
+
+import io.agentsync.internal.registry.AgentRecord.Head;
+import io.agentsync.internal.registry.AgentRecord.Register;
+import io.agentsync.internal.registry.AgentRecord.Removed;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Writes the records of an agent without its old registrations (JOB-15). */
+public final class TrimmedAgent {
+
+  private TrimmedAgent() {}
+
+  /**
+   * Returns the registration from which an agent's journal has to be kept, unless that is its
+   * first. It is the last one that ended before a time, and that replaced no other.
+   *
+   * @param program whether only a run that has returned will do, because a stopped run leaves the
+   *     outcome of its job to the run before it (JOB-9)
+   */
+  public static Optional<Registration> oldestToKeep(
+      AgentState agent, Instant cutoff, boolean program) {
+    List<Stint> stints = Stint.of(List.of(agent));
+    for (int i = stints.size() - 1; i > 0; i--) {
+      Stint stint = stints.get(i);
+      boolean followsAnEnd =
+          stints.get(i - 1).end().filter(it -> it.registration().isEmpty()).isPresent();
+      if (followsAnEnd
+          && !stint.current()
+          && !stint.lastSign(Optional.empty()).isAfter(cutoff)
+          && (!program || stint.hasReturned())) {
+        return stint.changes().get(0).registration();
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Returns the records from a registration on, after a new head. They are the same objects. */
+  public static List<AgentRecord> of(List<AgentRecord> records, long epoch, Registration oldest) {
+    List<AgentRecord> kept = new ArrayList<>();
+    kept.add(new Head(epoch, oldest.number() - 1, Optional.empty(), Optional.empty()));
+    records.stream()
+        .dropWhile(it -> !(it instanceof Register first && first.op().equals(oldest.op())))
+        .filter(it -> !(it instanceof Removed))
+        .forEach(kept::add);
+    return kept;
+  }
+}

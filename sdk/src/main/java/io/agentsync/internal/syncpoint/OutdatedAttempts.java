@@ -1,0 +1,164 @@
+package io.agentsync.internal.syncpoint;
+
+import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a cleanup may delete from a gather (JOB-15): the attempts before those of the last
+ * successful run that is older than the history, and the results that only they have used.
+ *
+ * @param keepFrom the oldest attempt that stays
+ * @param runBegan when that run began
+ * @param results the workers whose results are outdated
+ * @param pinned the workers whose results stay because no run of a program has collected them
+ * @param attempts how many attempts are outdated
+ */
+public record OutdatedAttempts(
+    long keepFrom, Instant runBegan, Set<String> results, Set<String> pinned, int attempts) {
+
+  /**
+   * Returns what is outdated, or nothing if the gather has to stay as it is.
+   *
+   * @param runs the runs of the job's program, and of the batch with the gather's ID
+   * @param cutoff the time up to which history is deleted
+   */
+  public static Optional<OutdatedAttempts> of(Gather newest, List<RunSpan> runs, Instant cutoff) {
+    List<Gather> all = newest.attempts();
+    for (int i = all.size() - 1; i >= 0; i--) {
+      Gather attempt = all.get(i);
+      for (Instant use : uses(attempt).descendingSet()) {
+        Instant began = use.isAfter(cutoff) ? null : successAround(use, attempt, runs, cutoff);
+        if (began != null) {
+          return before(oldestUsedSince(began, all), began, all);
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Returns a moment within each run that has used an attempt. */
+  private static TreeSet<Instant> uses(Gather attempt) {
+    TreeSet<Instant> uses = new TreeSet<>(attempt.leads.programs());
+    if (uses.isEmpty() && attempt.wasCollectedByProgram()) {
+      attempt.waits().stream().map(Arrive::at).forEach(at -> uses.add(at.wall()));
+    }
+    return uses;
+  }
+
+  /**
+   * Returns when the run around a moment began, if it succeeded before the cutoff. A batch inside a
+   * program is a part of that program's run.
+   */
+  private static @Nullable Instant successAround(
+      Instant use, Gather attempt, List<RunSpan> runs, Instant cutoff) {
+    List<RunSpan> around = runs.stream().filter(it -> it.contains(use)).toList();
+    boolean succeeded =
+        around.stream().allMatch(it -> it.returned() && !it.until().isAfter(cutoff))
+            && (attempt.completed() || around.stream().anyMatch(it -> !it.batch()));
+    return succeeded
+        ? around.stream().map(RunSpan::from).min(Comparator.naturalOrder()).orElse(null)
+        : null;
+  }
+
+  private static Gather oldestUsedSince(Instant began, List<Gather> all) {
+    int oldest = 0;
+    while (uses(all.get(oldest)).ceiling(began) == null) {
+      oldest++;
+    }
+    if (all.get(oldest).leads.programs().isEmpty()) {
+      // An earlier release records no replays, so the run may also have used the attempt it found.
+      while (oldest > 0 && !wasLedBefore(all.get(oldest), began)) {
+        oldest--;
+      }
+    }
+    // An attempt without a lead is explained by the one before it, and may be owed a redo.
+    while (oldest > 0 && !all.get(oldest).hasBegun()) {
+      oldest--;
+    }
+    return all.get(oldest);
+  }
+
+  private static boolean wasLedBefore(Gather attempt, Instant time) {
+    return attempt.first().filter(it -> it.at().wall().isBefore(time)).isPresent();
+  }
+
+  private static Optional<OutdatedAttempts> before(Gather kept, Instant began, List<Gather> all) {
+    int count = all.indexOf(kept);
+    if (count == 0) {
+      boolean oldReplays =
+          kept.leads.programs().stream().filter(it -> it.isBefore(began)).count() > 1;
+      return oldReplays
+          ? Optional.of(new OutdatedAttempts(kept.number(), began, Set.of(), Set.of(), 0))
+          : Optional.empty();
+    }
+    Set<String> released = released(all.subList(0, count));
+    Set<String> used = usedBy(all.subList(count, all.size()));
+    Set<String> results = new TreeSet<>();
+    Set<String> pinned = new TreeSet<>();
+    kept.attempts
+        .results
+        .in(kept.number())
+        .forEach(
+            it -> {
+              if (!released.contains(it.worker)) {
+                pinned.add(it.worker);
+              } else if (!used.contains(it.worker)) {
+                results.add(it.worker);
+              }
+            });
+    return Optional.of(new OutdatedAttempts(kept.number(), began, results, pinned, count));
+  }
+
+  /** Returns the workers whose results a program was the last to collect. */
+  private static Set<String> released(List<Gather> outdated) {
+    Gather oldest = outdated.get(0);
+    Set<String> released = new HashSet<>();
+    oldest
+        .attempts
+        .results
+        .in(oldest.number())
+        .filter(it -> !it.pinned)
+        .forEach(it -> released.add(it.worker));
+    for (Gather attempt : outdated) {
+      released.removeAll(attempt.deliveredHere());
+      if (attempt.wasCollectedByProgram()) {
+        released.addAll(attempt.succeeded());
+      } else if (attempt.hasBegun() && !attempt.leads.collectors().isEmpty()) {
+        released.removeAll(attempt.succeeded());
+      }
+    }
+    return released;
+  }
+
+  static Set<String> usedBy(List<Gather> attempts) {
+    Set<String> used = new HashSet<>();
+    for (Gather attempt : attempts) {
+      used.addAll(attempt.ownWorkers());
+      if (attempt.hasBegun()) {
+        used.addAll(attempt.succeeded());
+      }
+    }
+    return used;
+  }
+
+  /** Returns the workers that a gather still refers to after this trim. */
+  public Set<String> workersLeft(Gather newest) {
+    Set<String> left = usedBy(newest.attempts.from(newest.attempt(keepFrom).orElseThrow()));
+    left.addAll(newest.allResults().keySet());
+    left.removeAll(results);
+    return left;
+  }
+
+  /** Returns the trim that deletes nothing. */
+  public static OutdatedAttempts none(Gather newest) {
+    long oldest = newest.attempts().get(0).number();
+    return new OutdatedAttempts(oldest, Instant.MIN, Set.of(), Set.of(), 0);
+  }
+}
