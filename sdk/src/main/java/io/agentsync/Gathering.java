@@ -31,7 +31,6 @@ import io.agentsync.model.text.Payloads;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.StoredPayload;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -94,7 +93,6 @@ public final class Gathering<T> {
   private final ResultType<T> type;
   private final GatherOwner owner;
   private final boolean insideResume;
-  private final Optional<Instant> program;
   private final SyncOptions.Builder options = SyncOptions.builder();
   private Set<String> workers = Set.of();
   private Optional<Integer> size = Optional.empty();
@@ -115,7 +113,6 @@ public final class Gathering<T> {
     this.type = type;
     this.owner = owner;
     this.insideResume = ResumedJobs.expectsReplays(gathers.synchronizer);
-    this.program = ResumedJobs.runOf(gathers.synchronizer);
   }
 
   /** Names the workers. This replaces an earlier call of {@code from} or {@link #expect}. */
@@ -401,7 +398,7 @@ public final class Gathering<T> {
             resumes,
             stream.isPresent(),
             stays,
-            program,
+            ResumedJobs.runOf(gathers.synchronizer, name, !owner.inputs().workers().isEmpty()),
             0,
             owner.inputs());
     return new LeadCall(

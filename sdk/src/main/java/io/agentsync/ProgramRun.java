@@ -33,6 +33,7 @@ final class ProgramRun {
   final LeftoverGathers leftovers = new LeftoverGathers();
 
   private final Scope job;
+  private final Set<JournalName> led = new HashSet<>();
   private final Set<JournalName> used = new HashSet<>();
   private final Map<Wait, Dismissal> setbacks = new LinkedHashMap<>();
   private final Set<Wait> unhandled = new HashSet<>();
@@ -44,6 +45,11 @@ final class ProgramRun {
     this.began = began;
     this.job = job;
     this.keepsPartial = keepsPartial;
+  }
+
+  /** Notes that a lead is coming to a gather, and returns whether it is the first in this run. */
+  synchronized boolean leadsFirst(JournalName gather) {
+    return led.add(gather);
   }
 
   /** Notes an outcome that the program is about to receive. */

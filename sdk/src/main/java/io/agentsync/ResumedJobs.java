@@ -1,5 +1,7 @@
 package io.agentsync;
 
+import io.agentsync.internal.syncpoint.RunMark;
+import io.agentsync.journal.JournalName;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.HashSet;
@@ -39,16 +41,21 @@ final class ResumedJobs {
     return isOnThisThread(view) || !view.gathers().shared.enclosingResumes(view.scope()).isEmpty();
   }
 
-  /** Returns a moment within the outermost run that a lead belongs to, if there is one (JOB-15). */
-  static Optional<Instant> runOf(AgentSynchronizer view) {
+  /** Returns the outermost run that a lead belongs to, if there is one (JOB-15). */
+  static Optional<RunMark> runOf(AgentSynchronizer view, JournalName gather, boolean fanOut) {
     SharedParts shared = view.gathers().shared;
+    ProgramRun own = shared.program(view.scope()).orElse(null);
+    // Only a fan-out leaves its replays unrecorded, and only its own process knows of them.
+    boolean first = own == null ? !fanOut : own.leadsFirst(gather);
     List<Instant> enclosing = shared.enclosingResumes(view.scope());
     if (!enclosing.isEmpty()) {
-      return Optional.of(enclosing.get(0));
+      return Optional.of(new RunMark(enclosing.get(0), first));
     }
-    Optional<Instant> own = shared.program(view.scope()).map(it -> it.began);
+    if (own != null) {
+      return Optional.of(new RunMark(own.began, first));
+    }
     // The block may have opened its job again, through another synchronizer.
-    return own.isEmpty() && isOnThisThread(view) ? Optional.of(now(view)) : own;
+    return isOnThisThread(view) ? Optional.of(new RunMark(now(view), false)) : Optional.empty();
   }
 
   /** Returns the time as a record holds it. */

@@ -138,16 +138,6 @@ class JobTrimmingTest {
   }
 
   @Test
-  void aRunThatOnlyReplaysTheStageMakesTheEarlierResultsOutdated() throws Exception {
-    run(job -> steps(job, "a", "b"));
-    run(job -> steps(job, "b"));
-
-    cleanUpAfter(HISTORY);
-
-    assertThat(run(job -> steps(job, "a", "b"))).containsExactly("a");
-  }
-
-  @Test
   void everyInputOfAStepInALoopStays() throws Exception {
     run(job -> steps(job, "old", "a", "b"));
     run(job -> steps(job, "a", "b", "c"));

@@ -82,7 +82,7 @@ final class CleanupCommand extends Subcommand<ExitCode> {
       paramLabel = "DURATION",
       converter = DurationConverter.Age.class,
       description =
-          "Delete history that is older than DURATION (default: 30d). The age of a run's"
+          "Delete history that is older than DURATION (default: 30d), and the results of jobs that have been outdated for that long. The age of a run's"
               + " history counts from the run's last activity.")
   Optional<Duration> historyOlderThan = Optional.empty();
 

@@ -20,10 +20,12 @@ import io.agentsync.internal.syncpoint.GatherRecord.Start;
 import io.agentsync.internal.syncpoint.InputChanges;
 import io.agentsync.internal.syncpoint.ResultLimits;
 import io.agentsync.internal.syncpoint.ResultReference;
+import io.agentsync.internal.syncpoint.RunMark;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.text.StoredPayload;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -87,12 +89,7 @@ public final class GatherRecordCodec {
               in.moment());
       case "evidence" -> evidence(in);
       case "collect" ->
-          new Collect(
-              in.id("op"),
-              attempt(in),
-              in.agent("agent"),
-              Optional.ofNullable(in.findTime("program")),
-              in.moment());
+          new Collect(in.id("op"), attempt(in), in.agent("agent"), run(in), in.moment());
       case "carry" ->
           new Carry(delivery(in), in.optionalText("command"), in.optionalFlag("pinned"));
       case "discard" ->
@@ -109,6 +106,13 @@ public final class GatherRecordCodec {
               in.moment());
       default -> throw new DamagedRecordException("is of an unknown kind");
     };
+  }
+
+  private static Optional<RunMark> run(FieldReader in) throws DamagedRecordException {
+    Instant within = in.findTime("run");
+    return within == null
+        ? Optional.empty()
+        : Optional.of(new RunMark(within, in.optionalFlag("first")));
   }
 
   private static GatherRecord evidence(FieldReader in) throws DamagedRecordException {
@@ -248,7 +252,7 @@ public final class GatherRecordCodec {
       CauseCodec.write(begin(out, "evidence", it).put("agent", it.agent()), it.cause());
     } else if (record instanceof Collect it) {
       begin(out, "collect", it, it.attempt()).put("agent", it.agent());
-      it.program().ifPresent(began -> out.time("program", began));
+      it.run().ifPresent(run -> out.time("run", run.within()).putIfTrue("first", run.first()));
     } else if (record instanceof Carry it) {
       writeResult(begin(out, "carry", it).put("agent", it.delivery().agent()), it.delivery());
       it.delivery().failure().ifPresent(failure -> write(out, failure));

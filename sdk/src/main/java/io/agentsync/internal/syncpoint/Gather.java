@@ -666,7 +666,7 @@ public final class Gather extends Generation {
 
   /** Returns whether a run of a program, or a batch, has received the outcome (JOB-15). */
   boolean wasCollectedByProgram() {
-    return !leads.programs().isEmpty() || (inProgram && !leads.collectors().isEmpty());
+    return !leads.runs().isEmpty() || (inProgram && !leads.collectors().isEmpty());
   }
 
   /** Returns the workers whose successes were delivered to this attempt, even late. */

@@ -6,7 +6,6 @@ import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.Moment;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.text.StoredPayload;
-import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 
@@ -201,9 +200,9 @@ public sealed interface GatherRecord extends SyncRecord {
   /**
    * Says that a lead has received the outcome, so that a cleanup may remove the gather (G-9).
    *
-   * @param program when the run of a program began that the lead belongs to (JOB-15)
+   * @param run the run that the lead belongs to, if any
    */
-  record Collect(String op, long attempt, String agent, Optional<Instant> program, Moment at)
+  record Collect(String op, long attempt, String agent, Optional<RunMark> run, Moment at)
       implements GatherRecord {
 
     /** Creates the record of a lead outside {@code resume}. */

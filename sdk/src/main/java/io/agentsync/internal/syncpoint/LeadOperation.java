@@ -10,7 +10,6 @@ import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Moment;
 import io.agentsync.model.text.Phrases;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +41,7 @@ public record LeadOperation(
    * @param resumes whether the call continues an earlier wait of the same lead
    * @param streams whether the lead takes each result as it arrives
    * @param stays whether the call has no maximum wait
-   * @param program when the run of a job's program or a batch began, if it makes the call (JOB-10)
+   * @param program the run of a job's program or a batch, if it makes the call (JOB-10)
    * @param attempt the attempt whose outcome the lead gets if it has ended; 0 for the newest
    * @param inputs the inputs, if the lead is a fan-out's
    */
@@ -56,7 +55,7 @@ public record LeadOperation(
       boolean resumes,
       boolean streams,
       boolean stays,
-      Optional<Instant> program,
+      Optional<RunMark> program,
       long attempt,
       InputUpdate inputs) {
 
@@ -166,12 +165,20 @@ public record LeadOperation(
     if (spent
         || stage == Stage.COLLECTING
         || stage == Stage.REPLAYING
-        || (again && request.program().stream().allMatch(gather.leads.programs()::contains))) {
+        || (again && !recordsReplay(gather))) {
       return done(gather, Optional.empty(), now);
     }
     return new Step.Append<>(
         new Collect(freshOp, gather.number(), request.lead(), request.program(), now),
         at(again ? Stage.REPLAYING : Stage.COLLECTING, gather));
+  }
+
+  /**
+   * A fan-out records no replay. Its next call in the same run says that there was one (JOB-15).
+   */
+  private boolean recordsReplay(Gather gather) {
+    return request.inputs().workers().isEmpty()
+        && request.program().filter(it -> !gather.leads.runs().contains(it.within())).isPresent();
   }
 
   /** Returns the attempt that this call, or the wait that it resumes, has joined (JOB-4). */

@@ -17,7 +17,7 @@ final class Leads {
   private final Set<String> streaming = new HashSet<>();
   private final Map<String, Lead> latest = new HashMap<>();
   private final Set<String> collectors = new HashSet<>();
-  private final Set<Instant> programs = new HashSet<>();
+  private final Map<Instant, Boolean> runs = new HashMap<>();
 
   void add(Lead call) {
     calls.add(call.op());
@@ -29,12 +29,17 @@ final class Leads {
 
   void collect(Collect record) {
     collectors.add(record.agent());
-    record.program().ifPresent(programs::add);
+    record.run().ifPresent(run -> runs.merge(run.within(), run.first(), Boolean::logicalOr));
   }
 
-  /** Returns when each run of a program began that has received the outcome (JOB-15). */
-  Set<Instant> programs() {
-    return Collections.unmodifiableSet(programs);
+  /** Returns a moment within each run that has received the outcome (JOB-15). */
+  Set<Instant> runs() {
+    return Collections.unmodifiableSet(runs.keySet());
+  }
+
+  /** Returns whether a run is known not to have replayed an earlier attempt without a record. */
+  boolean wasFirstUseBy(Instant run) {
+    return runs.getOrDefault(run, false);
   }
 
   /** Returns the leads that have received the outcome. */

@@ -26,7 +26,7 @@ public record OutdatedAttempts(
   /**
    * Returns what is outdated, or nothing if the gather has to stay as it is.
    *
-   * @param runs the runs of the job's program, and of the batch with the gather's ID
+   * @param runs the runs of the job's programs, and of the batch with the gather's ID
    * @param cutoff the time up to which history is deleted
    */
   public static Optional<OutdatedAttempts> of(Gather newest, List<RunSpan> runs, Instant cutoff) {
@@ -34,9 +34,9 @@ public record OutdatedAttempts(
     for (int i = all.size() - 1; i >= 0; i--) {
       Gather attempt = all.get(i);
       for (Instant use : uses(attempt).descendingSet()) {
-        Instant began = use.isAfter(cutoff) ? null : successAround(use, attempt, runs, cutoff);
-        if (began != null) {
-          return before(oldestUsedSince(began, all), began, all);
+        RunSpan run = use.isAfter(cutoff) ? null : successAround(use, attempt, runs, cutoff);
+        if (run != null) {
+          return before(oldestUsedBy(run, runs, all), run.from(), all);
         }
       }
     }
@@ -45,7 +45,7 @@ public record OutdatedAttempts(
 
   /** Returns a moment within each run that has used an attempt. */
   private static TreeSet<Instant> uses(Gather attempt) {
-    TreeSet<Instant> uses = new TreeSet<>(attempt.leads.programs());
+    TreeSet<Instant> uses = new TreeSet<>(attempt.leads.runs());
     if (uses.isEmpty() && attempt.wasCollectedByProgram()) {
       attempt.waits().stream().map(Arrive::at).forEach(at -> uses.add(at.wall()));
     }
@@ -53,28 +53,33 @@ public record OutdatedAttempts(
   }
 
   /**
-   * Returns when the run around a moment began, if it succeeded before the cutoff. A batch inside a
-   * program is a part of that program's run.
+   * Returns the outermost run around a moment, if it succeeded before the cutoff. A batch also
+   * returns when its stage has failed.
    */
-  private static @Nullable Instant successAround(
+  private static @Nullable RunSpan successAround(
       Instant use, Gather attempt, List<RunSpan> runs, Instant cutoff) {
     List<RunSpan> around = runs.stream().filter(it -> it.contains(use)).toList();
     boolean succeeded =
         around.stream().allMatch(it -> it.returned() && !it.until().isAfter(cutoff))
-            && (attempt.completed() || around.stream().anyMatch(it -> !it.batch()));
+            && (attempt.completed() || around.stream().anyMatch(it -> !it.inner()));
     return succeeded
-        ? around.stream().map(RunSpan::from).min(Comparator.naturalOrder()).orElse(null)
+        ? around.stream()
+            .min(Comparator.comparing(RunSpan::from).thenComparing(RunSpan::inner))
+            .orElse(null)
         : null;
   }
 
-  private static Gather oldestUsedSince(Instant began, List<Gather> all) {
+  private static Gather oldestUsedBy(RunSpan run, List<RunSpan> runs, List<Gather> all) {
     int oldest = 0;
-    while (uses(all.get(oldest)).ceiling(began) == null) {
+    while (uses(all.get(oldest)).ceiling(run.from()) == null) {
       oldest++;
     }
-    if (all.get(oldest).leads.programs().isEmpty()) {
-      // An earlier release records no replays, so the run may also have used the attempt it found.
-      while (oldest > 0 && !wasLedBefore(all.get(oldest), began)) {
+    boolean oneProcess =
+        runs.stream().filter(it -> it.inner() && run.contains(it.from())).count() < 2;
+    Gather marked = all.get(oldest);
+    if (!oneProcess || !marked.leads.wasFirstUseBy(uses(marked).ceiling(run.from()))) {
+      // Before that, the run may have replayed the attempt that it found.
+      while (oldest > 0 && !wasLedBefore(all.get(oldest), run.from())) {
         oldest--;
       }
     }
@@ -92,8 +97,7 @@ public record OutdatedAttempts(
   private static Optional<OutdatedAttempts> before(Gather kept, Instant began, List<Gather> all) {
     int count = all.indexOf(kept);
     if (count == 0) {
-      boolean oldReplays =
-          kept.leads.programs().stream().filter(it -> it.isBefore(began)).count() > 1;
+      boolean oldReplays = kept.leads.runs().stream().filter(it -> it.isBefore(began)).count() > 1;
       return oldReplays
           ? Optional.of(new OutdatedAttempts(kept.number(), began, Set.of(), Set.of(), 0))
           : Optional.empty();

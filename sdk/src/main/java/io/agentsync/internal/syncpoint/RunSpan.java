@@ -7,9 +7,9 @@ import java.time.Instant;
  *
  * @param until its last sign of life
  * @param returned whether it has ended by returning, and not by a failure or a signal
- * @param batch whether it is a batch, which also returns if its one stage has failed
+ * @param inner whether it is a batch, or a program inside another one
  */
-public record RunSpan(Instant from, Instant until, boolean returned, boolean batch) {
+public record RunSpan(Instant from, Instant until, boolean returned, boolean inner) {
 
   boolean contains(Instant time) {
     return !time.isBefore(from) && !time.isAfter(until);

@@ -99,7 +99,7 @@ public final class TrimmedGather {
 
   private boolean isOldReplay(SyncRecord record) {
     return record instanceof Collect it
-        && it.program().filter(outdated.runBegan()::isAfter).isPresent()
+        && it.run().filter(run -> run.within().isBefore(outdated.runBegan())).isPresent()
         && after.attempt(it.attempt()).filter(known -> known.collectedBy(it.agent())).isPresent();
   }
 

@@ -55,7 +55,7 @@ class InputUpdateTest {
             false,
             false,
             true,
-            Optional.of(Instant.EPOCH),
+            Optional.of(new RunMark(Instant.EPOCH, true)),
             0,
             InputUpdate.of(workers, names)));
   }

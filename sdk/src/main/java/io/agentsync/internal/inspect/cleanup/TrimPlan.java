@@ -67,20 +67,20 @@ final class TrimPlan {
     job.agents()
         .forEach(
             (agent, state) -> {
-              boolean batch = agent.id().startsWith(Programs.BATCH);
-              if (batch
-                  ? agent.id().equals(WorkerNames.ofBatch(name.id()))
-                  : agent.id().equals(Programs.AGENT)) {
-                Stint.of(List.of(state)).forEach(it -> runs.add(span(it, batch)));
+              boolean inner =
+                  agent.id().equals(WorkerNames.ofBatch(name.id()))
+                      || Programs.isNested(agent.id());
+              if (inner || agent.id().equals(Programs.AGENT)) {
+                Stint.of(List.of(state)).forEach(it -> runs.add(span(it, inner)));
               }
             });
     return OutdatedAttempts.of(newest, runs, cutoff);
   }
 
-  private static RunSpan span(Stint run, boolean batch) {
+  private static RunSpan span(Stint run, boolean inner) {
     // A program passes its beginning on in milliseconds.
     Instant from = run.from().truncatedTo(ChronoUnit.MILLIS);
-    return new RunSpan(from, run.lastSign(Optional.empty()), run.hasReturned(), batch);
+    return new RunSpan(from, run.lastSign(Optional.empty()), run.hasReturned(), inner);
   }
 
   private void planWorkers() {

@@ -8,6 +8,7 @@ import io.agentsync.internal.syncpoint.GatherRecord.Deliver;
 import io.agentsync.internal.syncpoint.GatherRecord.Lead;
 import io.agentsync.internal.syncpoint.GatherRecord.Reopen;
 import io.agentsync.internal.syncpoint.OutdatedAttempts;
+import io.agentsync.internal.syncpoint.RunMark;
 import io.agentsync.internal.syncpoint.RunSpan;
 import io.agentsync.internal.syncpoint.SyncRecord;
 import io.agentsync.internal.syncpoint.SyncRecord.Head;
@@ -90,10 +91,10 @@ record TrimWorld(JobWorld job, Stage stage, int read) {
         result("old"),
         result("a"),
         lead("first", "old", "a"),
-        new Collect("first.collect", 1, "lead", Optional.of(FIRST), NOW),
+        new Collect("first.collect", 1, "lead", Optional.of(new RunMark(FIRST, true)), NOW),
         new Reopen("second.reopen", 2, Optional.empty(), JobInvariants.RESUMING, NOW),
         lead("second", "a"),
-        new Collect("second.collect", 2, "lead", Optional.of(SECOND), NOW));
+        new Collect("second.collect", 2, "lead", Optional.of(new RunMark(SECOND, true)), NOW));
   }
 
   private static Deliver result(String worker) {
