@@ -345,16 +345,10 @@ abstract class FieldReader {
   }
 
   void requireKnownVersion() throws DamagedRecordException, UnknownFormatException {
-    version(FieldWriter.VERSION);
-  }
-
-  /** Returns the format that a head names, if it is not newer than the given one. */
-  long version(long newest) throws DamagedRecordException, UnknownFormatException {
     long version = number("version");
-    if (version < FieldWriter.VERSION || version > newest) {
-      throw new UnknownFormatException(version, newest);
+    if (version != FieldWriter.VERSION) {
+      throw new UnknownFormatException(version, FieldWriter.VERSION);
     }
-    return version;
   }
 
   Moment moment() throws DamagedRecordException {

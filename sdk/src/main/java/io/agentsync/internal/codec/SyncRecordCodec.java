@@ -149,7 +149,10 @@ public final class SyncRecordCodec {
               CauseCodec.read(in),
               in.moment());
       case FieldWriter.HEAD -> {
-        boolean trimmed = in.version(TRIMMED) == TRIMMED;
+        boolean trimmed = in.number("version") == TRIMMED && in.find("began") != null;
+        if (!trimmed) {
+          in.requireKnownVersion();
+        }
         yield new Head(
             in.count("epoch", 1),
             in.count("after", 0),

@@ -6,7 +6,7 @@ public final class UnknownFormatException extends Exception {
 
   UnknownFormatException(long version, long known) {
     super(
-        "is in format %d, but this version of agent-sync supports only formats up to %d. Use the version that wrote it"
+        "is in format %d, but this version of agent-sync supports only format %d. Use the version that wrote it"
             .formatted(version, known),
         null,
         false,

@@ -4,6 +4,7 @@ import io.agentsync.internal.engine.RecordFormats;
 import io.agentsync.internal.engine.RecordFormats.Origin;
 import io.agentsync.internal.engine.ReplacingStore;
 import io.agentsync.internal.engine.SharedDirectory;
+import io.agentsync.internal.machine.FileSemantics;
 import io.agentsync.journal.Contents;
 import io.agentsync.journal.Journal;
 import io.agentsync.journal.JournalName;
@@ -449,6 +450,11 @@ final class DirectoryStore implements JournalStore, ReplacingStore, StoreCheckup
         archive.add(copy, tombstone, durable);
       }
     }
+  }
+
+  @Override
+  public boolean canReplace() {
+    return !FileSemantics.ofPlatform().openFilesAreBusy();
   }
 
   @Override

@@ -8,6 +8,11 @@ import java.util.function.BooleanSupplier;
 /** A store that can exchange a journal for another one, so that a cleanup can trim it (J-9). */
 public interface ReplacingStore {
 
+  /** Returns false on a system that cannot replace a file that is open. */
+  default boolean canReplace() {
+    return true;
+  }
+
   /**
    * How long a server keeps a replaced journal for its readers, and an unfinished one for its
    * writer. The next replacement or {@code deleteLeftovers} after that time deletes it.

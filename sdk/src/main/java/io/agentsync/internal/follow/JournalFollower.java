@@ -421,7 +421,7 @@ public final class JournalFollower<R, S extends JournalState<R>> {
   private void finishRemoval(FoldedJournal<R, S> left) {
     try (StoreLock lock = store.lock(REMOVAL, maxWait)) {
       if (left.state().sealed()) {
-        JournalReplacement.unseal(kind, store, name);
+        ReplaceableJournal.unseal(kind, store, name);
         return;
       }
       // Without its tombstone, which a cleanup may have deleted by now, a journal is not stale.

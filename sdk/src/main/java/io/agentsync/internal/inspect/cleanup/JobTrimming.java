@@ -5,7 +5,7 @@ import io.agentsync.internal.follow.ActivityJournals;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.JournalFollower;
 import io.agentsync.internal.follow.JournalReader;
-import io.agentsync.internal.follow.JournalReplacement;
+import io.agentsync.internal.follow.ReplaceableJournal;
 import io.agentsync.internal.follow.ResultValues;
 import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.registry.AgentRecord;
@@ -45,7 +45,8 @@ import java.util.stream.Collectors;
 record JobTrimming(JournalStore store, Duration age, boolean dryRun, Moment now, CleanupLog log) {
 
   void trim(StoredJob job, JobLivenessCheck lives) {
-    if (!(store instanceof ReplacingStore) || job.cancellation().isPresent()) {
+    if (!(store instanceof ReplacingStore engine && engine.canReplace())
+        || job.cancellation().isPresent()) {
       return;
     }
     TrimPlan plan = new TrimPlan(job, cutoff());
@@ -135,12 +136,12 @@ record JobTrimming(JournalStore store, Duration age, boolean dryRun, Moment now,
   }
 
   private boolean trimGather(TrimPlan plan, JournalName name) {
-    Optional<JournalReplacement<SyncRecord, SyncPoint>> found =
-        JournalReplacement.read(SyncPointJournals.KIND, store, name);
+    Optional<ReplaceableJournal<SyncRecord, SyncPoint>> found =
+        ReplaceableJournal.read(SyncPointJournals.KIND, store, name);
     if (found.isEmpty()) {
       return false;
     }
-    try (JournalReplacement<SyncRecord, SyncPoint> journal = found.get()) {
+    try (ReplaceableJournal<SyncRecord, SyncPoint> journal = found.get()) {
       Gather whole = journal.state().gather().filter(it -> !it.open()).orElse(null);
       OutdatedAttempts outdated = whole == null ? null : plan.outdated(name, whole).orElse(null);
       if (whole == null || outdated == null || !journal.mayBeReplaced()) {
@@ -191,12 +192,12 @@ record JobTrimming(JournalStore store, Duration age, boolean dryRun, Moment now,
   }
 
   private boolean trimAgent(JournalName name, Instant until) {
-    Optional<JournalReplacement<AgentRecord, AgentState>> found =
-        JournalReplacement.read(AgentJournals.KIND, store, name);
+    Optional<ReplaceableJournal<AgentRecord, AgentState>> found =
+        ReplaceableJournal.read(AgentJournals.KIND, store, name);
     if (found.isEmpty()) {
       return true;
     }
-    try (JournalReplacement<AgentRecord, AgentState> journal = found.get()) {
+    try (ReplaceableJournal<AgentRecord, AgentState> journal = found.get()) {
       AgentState whole = journal.state();
       Registration oldest =
           TrimmedAgent.oldestToKeep(whole, until, Programs.standsForProgram(name.id()))

@@ -24,7 +24,7 @@ import java.util.function.Predicate;
  * @param <R> the records
  * @param <S> the state that they lead to
  */
-public final class JournalReplacement<R, S extends JournalState<R>> implements AutoCloseable {
+public final class ReplaceableJournal<R, S extends JournalState<R>> implements AutoCloseable {
 
   private static final int MOST_RECORD_BYTES = 256 * 1024;
 
@@ -39,7 +39,7 @@ public final class JournalReplacement<R, S extends JournalState<R>> implements A
 
   private boolean damaged;
 
-  private JournalReplacement(JournalKind<R, S> kind, JournalStore store, Journal journal) {
+  private ReplaceableJournal(JournalKind<R, S> kind, JournalStore store, Journal journal) {
     this.kind = kind;
     this.store = store;
     this.journal = journal;
@@ -47,14 +47,14 @@ public final class JournalReplacement<R, S extends JournalState<R>> implements A
   }
 
   /** Reads the current journal of a name, if there is one. */
-  public static <R, S extends JournalState<R>> Optional<JournalReplacement<R, S>> read(
+  public static <R, S extends JournalState<R>> Optional<ReplaceableJournal<R, S>> read(
       JournalKind<R, S> kind, JournalStore store, JournalName name) {
     Journal journal = store.open(name).orElse(null);
     if (journal == null) {
       return Optional.empty();
     }
     try {
-      JournalReplacement<R, S> reading = new JournalReplacement<>(kind, store, journal);
+      ReplaceableJournal<R, S> reading = new ReplaceableJournal<>(kind, store, journal);
       reading.readOn().forEach(reading::take);
       return Optional.of(reading);
     } catch (RuntimeException e) {
@@ -69,9 +69,9 @@ public final class JournalReplacement<R, S extends JournalState<R>> implements A
    */
   static <R, S extends JournalState<R>> void unseal(
       JournalKind<R, S> kind, JournalStore store, JournalName name) {
-    Optional<JournalReplacement<R, S>> found = read(kind, store, name);
+    Optional<ReplaceableJournal<R, S>> found = read(kind, store, name);
     if (found.isPresent()) {
-      try (JournalReplacement<R, S> sealed = found.get()) {
+      try (ReplaceableJournal<R, S> sealed = found.get()) {
         if (sealed.state.sealed()) {
           sealed.engine().replace(sealed.journal, sealed.linesOf(sealed.records), () -> true);
         }
