@@ -37,7 +37,7 @@ public final class FanOutStages {
     if (newest.number() == Gather.NUMBER || !isFanOut(id, newest)) {
       return Set.of();
     }
-    Set<String> done = new HashSet<>(newest.lastReceipts.keySet());
+    Set<String> done = new HashSet<>(newest.lastReceipts().keySet());
     done.removeAll(newest.lastLed().orElseThrow().spec().required());
     done.removeIf(it -> newest.startOf(it).isPresent());
     return done;
