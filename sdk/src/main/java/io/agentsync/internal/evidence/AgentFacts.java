@@ -221,6 +221,11 @@ public final class AgentFacts implements Facts.Registry {
   }
 
   @Override
+  public Optional<Instant> lastStart(String id) {
+    return history(id).beforeEnd(Instant.MAX).map(it -> it.since().wall());
+  }
+
+  @Override
   public boolean hasRejoinedSinceWorkingWith(String id, String departed) {
     return agent(id).isPresent()
         && !history(id).lastDeparture().isBefore(history(departed).lastRegistration());
@@ -372,6 +377,11 @@ public final class AgentFacts implements Facts.Registry {
       @Override
       public Optional<Sampled> sampleAtEnd(String id) {
         return sampleBeforeEnd(id, then);
+      }
+
+      @Override
+      public Optional<Instant> lastStart(String id) {
+        return history(id).beforeEnd(then).map(it -> it.since().wall());
       }
 
       @Override

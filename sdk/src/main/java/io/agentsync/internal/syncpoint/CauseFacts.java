@@ -87,7 +87,8 @@ public record CauseFacts(
     STDERR,
     RETRY,
     STOPPED,
-    RESTART
+    RESTART,
+    FINISHED
   }
 
   /** The agents that wait at a sync point, and those that they wait for. */

@@ -103,6 +103,11 @@ public record Facts(
       return false;
     }
 
+    /** Returns when an agent was last registered, even if it has left since. */
+    default Optional<Instant> lastStart(String id) {
+      return Optional.empty();
+    }
+
     boolean isStopped(AgentInfo agent);
 
     /** Returns what an agent's running command had printed to standard error by a time. */

@@ -255,15 +255,21 @@ public sealed interface EndedAgent extends Reason {
     }
   }
 
-  /**
-   * It was deregistered before it arrived.
-   *
-   * @param stopped whether it was a worker that would have delivered, had it not been stopped
-   */
-  record Left(LastSign sign, boolean stopped) implements EndedAgent {
+  /** It was deregistered before it arrived. */
+  record Left(LastSign sign, How how) implements EndedAgent {
+
+    /** What its departure has to do with this wait. */
+    public enum How {
+      /** It should have arrived before it left. */
+      EARLY,
+      /** It was a worker that would have delivered, had it not been stopped. */
+      STOPPED,
+      /** It had finished its earlier work, and has not been started for this wait. */
+      FINISHED
+    }
 
     public Left(LastSign sign) {
-      this(sign, false);
+      this(sign, How.EARLY);
     }
 
     @Override
@@ -274,7 +280,7 @@ public sealed interface EndedAgent extends Reason {
 
     @Override
     public List<?> key() {
-      return List.of(stopped);
+      return List.of(how);
     }
 
     @Override

@@ -250,7 +250,11 @@ public final class StoredReasons {
 
     @Override
     public CauseFacts visit(Left it) {
-      return it.stopped() ? sign(it).with(Fact.STOPPED, true) : sign(it);
+      return switch (it.how()) {
+        case EARLY -> sign(it);
+        case STOPPED -> sign(it).with(Fact.STOPPED, true);
+        case FINISHED -> sign(it).with(Fact.FINISHED, true);
+      };
     }
 
     @Override
@@ -536,7 +540,7 @@ public final class StoredReasons {
         case LEFT ->
             has(Fact.EXITS)
                 ? new ExitLoop(count(Fact.EXITS), sign(), time(Fact.RESTARTED))
-                : new Left(sign(), has(Fact.STOPPED));
+                : new Left(sign(), departure());
         case DIED_WAITING -> new DiedWaiting(names(Fact.POINT));
         case BUSY ->
             has(Fact.QUEUED)
@@ -592,6 +596,13 @@ public final class StoredReasons {
                 : new Aborted(facts.get(Fact.NAME), facts.get(Fact.TEXT));
         case DAMAGED -> new Damaged(text(Fact.POINT), text(Fact.TEXT));
       };
+    }
+
+    private Left.How departure() {
+      if (has(Fact.STOPPED)) {
+        return Left.How.STOPPED;
+      }
+      return has(Fact.FINISHED) ? Left.How.FINISHED : Left.How.EARLY;
     }
 
     private Death death() {

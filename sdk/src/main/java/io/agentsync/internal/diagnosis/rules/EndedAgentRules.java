@@ -1,5 +1,6 @@
 package io.agentsync.internal.diagnosis.rules;
 
+import io.agentsync.internal.diagnosis.facts.Facts;
 import io.agentsync.internal.diagnosis.facts.Facts.AgentEnd;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.Died;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.Exited;
@@ -18,6 +19,7 @@ import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.ProcessEvidence;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /** Rules for an agent that has died, failed or left. */
@@ -104,26 +106,48 @@ final class EndedAgentRules {
       return Optional.empty();
     }
     AgentEnd end = agent.at().registry().end(agent.id());
-    // The library delivers for the workers that it runs, whether they return or throw.
-    boolean stopped =
-        end.departed().isPresent()
-            && end.thrown().isEmpty()
-            && agent
-                .at()
-                .registry()
-                .assignment(agent.id())
-                .flatMap(Assignment::gather)
-                .equals(Optional.of(agent.here().syncId()));
-    return end.departed()
-        .filter(time -> agent.lastSighting().filter(it -> it.at().isAfter(time)).isEmpty())
-        .map(
-            time ->
-                agent.warning(
-                    new Left(
-                        LastSign.NONE
-                            .withTime(time)
-                            .withAction(end.action())
-                            .withStall(LastStall.ofDeparture(agent)),
-                        stopped)));
+    Instant left = end.departed().orElse(null);
+    if (left == null || agent.lastSighting().filter(it -> it.at().isAfter(left)).isPresent()) {
+      return Optional.empty();
+    }
+    LastSign sign =
+        LastSign.NONE
+            .withTime(left)
+            .withAction(end.action())
+            .withStall(LastStall.ofDeparture(agent));
+    Left.How how = Left.How.EARLY;
+    if (end.thrown().isEmpty()) {
+      Optional<String> gather =
+          agent.at().registry().assignment(agent.id()).flatMap(Assignment::gather);
+      // The library delivers for the workers that it runs, whether they return or throw.
+      if (gather.equals(Optional.of(agent.here().syncId()))) {
+        how = Left.How.STOPPED;
+      } else if (end.failed().isEmpty() && sign.stall().isEmpty() && ranEarlier(agent, left)) {
+        how = Left.How.FINISHED;
+      }
+    }
+    return Optional.of(agent.warning(new Left(sign, how)));
+  }
+
+  /** Returns whether an agent that has left was started for other work than this wait. */
+  private static boolean ranEarlier(MissingAgent agent, Instant left) {
+    if (agent.at().gather().isPresent() || !left.isBefore(agent.waitBegan())) {
+      return false;
+    }
+    Facts.Registry registry = agent.at().registry();
+    List<MissingAgent> waiting = agent.here().arrived().stream().map(agent::other).toList();
+    List<MissingAgent> notRestarted =
+        waiting.stream()
+            .filter(it -> !registry.hasRejoinedSinceWorkingWith(it.id(), agent.id()))
+            .toList();
+    if (notRestarted.stream()
+        .anyMatch(it -> it.registered().isPresent() && !it.startedAfter(left))) {
+      // It has dropped out of a team that is still running.
+      return false;
+    }
+    Instant start = registry.lastStart(agent.id()).orElse(Instant.MAX);
+    return notRestarted.size() < waiting.size()
+        || left.isBefore(agent.waitBegan().minus(MissingAgent.SAME_JOB))
+        || agent.lastSighting().filter(it -> !it.at().isBefore(start)).isPresent();
   }
 }

@@ -106,7 +106,17 @@ public record EndedAgentText(CauseText text) implements EndedAgent.Visitor<Wordi
 
   @Override
   public Wording visit(Left reason) {
-    if (reason.stopped()) {
+    if (reason.how() == Left.How.FINISHED) {
+      String ago = text.over() ? "" : text.when(reason.sign().at());
+      return new Wording(
+          text.headline(
+              (text.over() ? text.were() + " not" : text.have() + " not been")
+                  + " started this time"),
+          "%s finished normally%s before this wait began"
+              .formatted(text.first(), ago.isEmpty() ? "" : ago + ","),
+          text.concernsWholeTeam() ? "Restart " + toRestart() : "Start " + text.agents());
+    }
+    if (reason.how() == Left.How.STOPPED) {
       return new Wording(
           text.headline(text.were() + " stopped before delivering"),
           "%s was stopped%s%s"

@@ -113,6 +113,8 @@ class StoredReasonsTest {
         new ResultTooLarge(Limit.JOURNAL, ResultLimits.JOURNAL_FULL.message()),
         new ResultTooLarge(Limit.ATTEMPT, ResultLimits.ATTEMPT_FULL.message()),
         new Left(SIGN),
+        new Left(SIGN, Left.How.STOPPED),
+        new Left(SIGN, Left.How.FINISHED),
         new ExitLoop(3, SIGN, LATER),
         new DiedWaiting(TEAM),
         new Busy(Timing.IN_TIME, WORK),
