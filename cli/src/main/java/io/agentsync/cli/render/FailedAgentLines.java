@@ -73,6 +73,9 @@ record FailedAgentLines(String store, List<AgentTrouble> agents) {
         .forEach(it -> lines.addAll(style.wrap(style.paint(Tone.MUTED, "  " + it))));
     if (program) {
       String first = agent.died() ? "Run" : "Fix the error, and run";
+      if (agent.deaths() > 1) {
+        first = "Check its log and its memory use, fix the crash, and run";
+      }
       lines.addAll(style.wrap("  " + first + " the program again with the same job ID."));
     }
     return lines;

@@ -9,6 +9,7 @@ import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.registry.SignsOfLife.ProcessLife;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.journal.JournalStore.SessionInfo;
+import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Moment;
 import io.agentsync.model.text.ExitCodes;
@@ -51,7 +52,10 @@ final class AgentExits {
         if (!running.session().equals(next.session())) {
           left(running, departed).ifPresent(exits::add);
         }
-      } else if (running != null && code(running).isEmpty() && hadDied(running, next)) {
+      } else if (running != null
+          && code(running).isEmpty()
+          && !wasQueued(running)
+          && hadDied(running, next)) {
         exits.add(new AgentExit(running.since().wall(), at, true, Optional.empty()));
       }
       boolean recorded =
@@ -71,8 +75,14 @@ final class AgentExits {
   /** Only a session deregisters its agents whether or not its process has succeeded. */
   private static Optional<AgentExit> left(Registration held, Instant at) {
     return held.session()
-        .filter(any -> code(held).isEmpty())
+        .filter(any -> code(held).isEmpty() && !wasQueued(held))
         .map(any -> new AgentExit(held.since().wall(), at, false, Optional.empty()));
+  }
+
+  /** A worker that was waiting for its turn has had no part in the crash of its process. */
+  private static boolean wasQueued(Registration held) {
+    return held.status() == AgentStatus.INACTIVE
+        && held.profile().metadata().containsKey(AgentInfo.QUEUED);
   }
 
   private static Optional<Long> code(Registration held) {

@@ -454,6 +454,11 @@ public final class AgentFacts implements Facts.Registry {
         false);
   }
 
+  int deathsInARow(String id) {
+    Optional<AgentInfo> now = agent(id);
+    return Stint.deathsInARow(history(id).stints(), now);
+  }
+
   boolean isDead(String session) {
     return statuses.dead(session);
   }

@@ -10,6 +10,7 @@ import io.agentsync.internal.registry.AgentState;
 import io.agentsync.internal.registry.Assignment;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.registry.Registration.Need;
+import io.agentsync.internal.registry.Stint;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.journal.JournalName;
 import io.agentsync.model.AgentInfo;
@@ -30,6 +31,7 @@ import java.util.TreeMap;
 final class AgentHistory {
 
   private final NavigableMap<Instant, AgentState.Change> changes = new TreeMap<>();
+  private List<Stint> stints = List.of();
 
   /**
    * Reads the history of an agent.
@@ -41,7 +43,12 @@ final class AgentHistory {
         AgentJournals.readAll(new JournalReader<>(AgentJournals.KIND, store), agent);
     AgentHistory history = new AgentHistory();
     journals.forEach(journal -> journal.changes().forEach(history::add));
+    history.stints = Stint.of(journals);
     return history;
+  }
+
+  List<Stint> stints() {
+    return stints;
   }
 
   Collection<AgentState.Change> changes() {

@@ -18,8 +18,10 @@ import io.agentsync.model.text.WorkerLabels;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -27,6 +29,22 @@ import java.util.stream.Stream;
 record ProgramDeath(WaitStatus point, AgentFacts agents) {
 
   private static final int MOST_NAMED = 3;
+
+  /** Each worker's history is a journal to read, and so many suspects would help no one. */
+  private static final int MOST_COMPARED = 100;
+
+  /**
+   * How often the program has died at this stage.
+   *
+   * @param suspects the workers that were running every time; empty if they were not compared
+   */
+  private record Deaths(int inARow, Optional<List<String>> suspects) {
+
+    /** Deaths without a common worker are interruptions of a batch that is advancing. */
+    boolean mayRecur() {
+      return inARow > 1 && suspects.filter(List::isEmpty).isEmpty();
+    }
+  }
 
   /** Returns nothing unless the stage is open, and all of its leads have died. */
   Optional<Explanation> explain(Gather gather) {
@@ -51,6 +69,7 @@ record ProgramDeath(WaitStatus point, AgentFacts agents) {
             .orElseThrow();
     Set<String> dead = new TreeSet<>(gather.missing());
     dead.addAll(gather.waiting());
+    Deaths deaths = deaths(stage, running);
     Cause cause =
         new Cause(
             CauseKind.DIED_WAITING,
@@ -65,12 +84,55 @@ record ProgramDeath(WaitStatus point, AgentFacts agents) {
             "its program died during "
                 + stage.id()
                 + process.flatMap(AgentInfo::process).map(" (%s)"::formatted).orElse(""),
-            progress(stage, gather, running),
+            progress(stage, gather, running) + repeats(stage, deaths),
             List.of(),
             List.of());
     return Optional.of(
         Explanation.of(
-            cause, point.scope(), List.of(advice(stage, gather)), "program " + cause.message()));
+            cause,
+            point.scope(),
+            List.of(advice(stage, gather, deaths)),
+            "program " + cause.message()));
+  }
+
+  private Deaths deaths(FanOutStage stage, Set<String> running) {
+    if (stage.workers().size() == 1) {
+      // The tool registers no lead for a step.
+      String only = stage.workers().iterator().next();
+      return new Deaths(agents.deathsInARow(only), Optional.of(List.copyOf(running)));
+    }
+    int inARow = agents.deathsInARow(stage.lead());
+    if (inARow < 2 || running.size() > MOST_COMPARED) {
+      return new Deaths(inARow, Optional.empty());
+    }
+    // The earliest deaths may have had other reasons, and other workers.
+    Map<String, Integer> ofWorkers = new TreeMap<>();
+    running.forEach(it -> ofWorkers.put(it, Math.min(inARow, agents.deathsInARow(it))));
+    int most = ofWorkers.values().stream().max(Comparator.naturalOrder()).orElse(0);
+    if (most < 2) {
+      return new Deaths(inARow, Optional.of(List.of()));
+    }
+    ofWorkers.values().removeIf(it -> it < most);
+    return new Deaths(most, Optional.of(List.copyOf(ofWorkers.keySet())));
+  }
+
+  private static String repeats(FanOutStage stage, Deaths deaths) {
+    if (deaths.inARow() < 2) {
+      return "";
+    }
+    String count = " The program has died here %d times in a row".formatted(deaths.inARow());
+    List<String> suspects = deaths.suspects().orElse(null);
+    if (suspects == null || stage.workers().size() == 1) {
+      return count + ".";
+    }
+    if (suspects.isEmpty()) {
+      return count + ", but no worker was running every time.";
+    }
+    return "%s, and %s %s running every time."
+        .formatted(
+            count,
+            Phrases.some(suspects.stream().map(stage.labels()::of).toList()),
+            suspects.size() == 1 ? "was" : "were");
   }
 
   private String progress(FanOutStage stage, Gather gather, Set<String> running) {
@@ -112,7 +174,21 @@ record ProgramDeath(WaitStatus point, AgentFacts agents) {
                 (thread.state().isProgress() ? "working in " : "waiting in ") + call + caller);
   }
 
-  private Advice advice(FanOutStage stage, Gather gather) {
+  private Advice advice(FanOutStage stage, Gather gather, Deaths deaths) {
+    Advice again = runAgain(stage, gather);
+    if (!deaths.mayRecur()) {
+      return again;
+    }
+    String first =
+        stage.workers().size() == 1
+            ? "Restarting has not helped. Check the program's log and memory use, and fix the crash."
+            : "Restarting has not helped. An input may be ending the process, for example by using up its memory. To be sure which, run one at a time (atATime(1) in Java, or -P 1 with fanout), and then fix or remove that input.";
+    return stage.inProgram()
+        ? new Advice(first + " Keep the job ID, so that no stored result is lost.", again.action())
+        : again.after(first);
+  }
+
+  private Advice runAgain(FanOutStage stage, Gather gather) {
     if (!stage.inProgram()) {
       return Advice.runAgain(new Action.Resume(point.scope()));
     }

@@ -5,6 +5,7 @@ import io.agentsync.internal.registry.Ending;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Programs;
 import java.util.List;
 import java.util.Optional;
 
@@ -23,6 +24,7 @@ public record ProgramText(Program program, List<JobWait> leftBehind) {
       return "died"
           + during().orElse("")
           + process
+          + Programs.afterDeath(program.agent().deathsInARow())
           + died.action().map("; last action: "::concat).orElse("");
     }
     return thrown()

@@ -49,6 +49,10 @@ public record JobAgent(String name, Scope scope, List<Stint> stints, Optional<Ag
     return latest().ending(info);
   }
 
+  public int deathsInARow() {
+    return Stint.deathsInARow(stints, info);
+  }
+
   /** Returns the last time at which the agent is known to have been at work. */
   public Instant lastSign() {
     return latest().lastSign(info);

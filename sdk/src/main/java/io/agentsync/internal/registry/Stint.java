@@ -135,6 +135,24 @@ public record Stint(Instant from, List<Change> changes, Optional<Change> end, bo
     return endingOfProgram(Optional.empty()) instanceof Ending.Finished;
   }
 
+  /**
+   * Counts how many of an agent's last registrations have ended in a death at work. An inactive
+   * agent was not working: it is a queued worker, or a program that has returned.
+   *
+   * @param info the agent as it is now, if it is registered
+   */
+  public static int deathsInARow(List<Stint> stints, Optional<AgentInfo> info) {
+    int deaths = 0;
+    while (deaths < stints.size() && stints.get(stints.size() - 1 - deaths).diedAtWork(info)) {
+      deaths++;
+    }
+    return deaths;
+  }
+
+  private boolean diedAtWork(Optional<AgentInfo> info) {
+    return ending(info) instanceof Ending.Died && last().status() != AgentStatus.INACTIVE;
+  }
+
   /** Returns whether the records alone show that the agent has finished. */
   public boolean hasFinished() {
     return !current && ending(Optional.empty()) instanceof Ending.Finished;

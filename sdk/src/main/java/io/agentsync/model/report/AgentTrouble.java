@@ -1,6 +1,7 @@
 package io.agentsync.model.report;
 
 import io.agentsync.model.Severity;
+import io.agentsync.model.text.Programs;
 import io.agentsync.model.text.Scope;
 import java.time.Instant;
 import java.util.Map;
@@ -13,6 +14,7 @@ import java.util.Optional;
  * @param since when it was registered for that
  * @param endedAt when it failed or was last seen, unless it is still running
  * @param died whether it has ended without recording anything
+ * @param deaths how many of its last runs in a row have ended that way
  * @param message the words that follow its name
  * @param errorLine the error that it has printed or thrown, unless the message shows that
  * @param reason equal for troubles with the {@link SameReason}
@@ -26,6 +28,7 @@ public record AgentTrouble(
     Instant since,
     Optional<Instant> endedAt,
     boolean died,
+    int deaths,
     Severity severity,
     String message,
     Optional<String> errorLine,
@@ -60,8 +63,9 @@ public record AgentTrouble(
         since,
         endedAt,
         died,
+        deaths,
         severity,
-        "died during " + stage,
+        "died during " + stage + Programs.afterDeath(deaths),
         errorLine,
         reason,
         Map.of(stage, wait.decisiveGeneration()));

@@ -42,6 +42,11 @@ public final class Programs {
     return standsForProgram(agent) ? "its program" : agent;
   }
 
+  /** Returns the words that follow a program's death if it has also died in the runs before. */
+  public static String afterDeath(int inARow) {
+    return inARow < 2 ? "" : ", and has now died %d times in a row".formatted(inARow);
+  }
+
   /** Tells a child process that it runs under {@code resume}, since a time on the store's clock. */
   public static void export(Map<String, String> environment, String job, Instant since) {
     environment.merge(

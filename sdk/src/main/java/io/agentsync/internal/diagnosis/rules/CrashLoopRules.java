@@ -11,6 +11,7 @@ import io.agentsync.internal.diagnosis.reason.LastSign;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.FailsRepeatedly;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.TimeoutTooShort;
 import io.agentsync.model.AgentInfo;
+import io.agentsync.model.AgentStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -35,7 +36,7 @@ final class CrashLoopRules {
     List<AgentExit> crashes = exits(agent).stream().filter(AgentExit::crashed).toList();
     if (own.reason() instanceof Death death) {
       // A death without an exit code is not recorded until the next restart.
-      int count = crashes.size() + (death instanceof Exited ? 0 : 1);
+      int count = crashes.size() + (death instanceof Exited || isIdleWorker(agent) ? 0 : 1);
       return count < FEWEST_CRASHES
           ? Optional.empty()
           : Optional.of(agent.error(new CrashLoop(count, death, Optional.empty())));
@@ -71,6 +72,11 @@ final class CrashLoopRules {
     LastSign last = sign(exits.get(exits.size() - 1));
     return restart(agent, own, exits)
         .map(start -> agent.warning(new ExitLoop(exits.size(), last, Optional.of(start))));
+  }
+
+  private static boolean isIdleWorker(MissingAgent agent) {
+    return agent.at().gather().isPresent()
+        && agent.registered().filter(it -> it.status() == AgentStatus.INACTIVE).isPresent();
   }
 
   private static LastSign sign(AgentExit exit) {
