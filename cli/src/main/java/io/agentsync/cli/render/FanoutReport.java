@@ -114,19 +114,6 @@ public record FanoutReport(GatherReport gather, List<Input> inputs, int atATime)
             .toList());
   }
 
-  /** Names the inputs whose results are empty, unless all are, as with commands that print none. */
-  public Optional<String> emptyResults() {
-    List<String> empty =
-        succeeded().filter(it -> gather.isBlank(it.worker())).map(Input::shown).toList();
-    if (empty.isEmpty() || empty.size() == succeeded().count()) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        "warning: the command printed nothing for %s: %s"
-            .formatted(
-                Phrases.count(empty.size(), "input"), Phrases.first(empty, 2 * MOST_INPUTS)));
-  }
-
   /** Returns which inputs have failed, why, and what to do. Returns no lines if all is well. */
   public List<String> trouble(TextStyle style) {
     List<Input> failed = inputs.stream().filter(it -> failure(it).isPresent()).toList();

@@ -58,7 +58,6 @@ public record GatherReport(
   private static final int LONGEST_REASON = 1_000;
 
   /** Longer results are not fetched from the store only to see whether they are blank. */
-  private static final int LONGEST_BLANK = 1_000;
 
   /** Creates a report without error details, which shows the results whole. */
   public GatherReport(SyncReport outcome, GatherStatus status, List<String> warnings, Instant now) {
@@ -294,12 +293,6 @@ public record GatherReport(
    */
   public Pieces textOf(String worker) {
     return ResultText.of(outcome.payloads().getOrDefault(worker, ""));
-  }
-
-  /** Returns whether a worker has printed nothing, apart from a little white space. */
-  boolean isBlank(String worker) {
-    return ResultText.size(outcome.payloads().getOrDefault(worker, "")) <= LONGEST_BLANK
-        && textOf(worker).joined().isBlank();
   }
 
   private Pieces line(String worker, String state, Optional<WorkerFailure> failure) {

@@ -24,13 +24,18 @@ import io.agentsync.model.Gathered;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.report.Cancellation;
+import io.agentsync.model.text.FreeText;
 import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.WorkerLabels;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
@@ -54,6 +59,11 @@ final class FanoutRun implements CommandBatch {
   private final DelayedWrites delays = new DelayedWrites(this::reportDelay);
   private List<FanoutReport.Input> named = List.of();
   private int stored;
+
+  /** The positions of the inputs for which this run has produced a blank result. */
+  private final Set<Integer> blank = new ConcurrentSkipListSet<>();
+
+  private volatile boolean printedAny;
   private boolean announced;
 
   FanoutRun(
@@ -236,6 +246,12 @@ final class FanoutRun implements CommandBatch {
       if (!input.requireUnchanged().equals(modified)) {
         throw FanoutInput.changed();
       }
+      if (EmptyResults.isBlank(result)) {
+        blank.add(at);
+      }
+      if (!EmptyResults.isNothing(result)) {
+        printedAny = true;
+      }
       success = true;
       return result;
     } finally {
@@ -243,7 +259,24 @@ final class FanoutRun implements CommandBatch {
     }
   }
 
+  private void warnOfEmptyResults(EmptyResults empty) {
+    Map<String, String> shown = new LinkedHashMap<>();
+    named.forEach(it -> shown.put(it.worker(), FreeText.displayName(it.text())));
+    WorkerLabels labels = new WorkerLabels(id, shown.keySet(), shown);
+    List<String> workers = new ArrayList<>();
+    for (int at : blank) {
+      String worker = named.get(at).worker();
+      String label = labels.of(worker);
+      // Such a word would be read as an option, or as a file of arguments.
+      workers.add(label.startsWith("-") || label.startsWith("@") ? worker : label);
+    }
+    empty.warnOfInputs(workers);
+  }
+
   private int interrupted(String signal) {
+    if (!blank.isEmpty() && printedAny) {
+      warnOfEmptyResults(new EmptyResults(call, synchronizer, id));
+    }
     String done =
         named.isEmpty() ? "" : " with %d of %d done".formatted(progress.done(), inputs.size());
     call.messages()
@@ -263,7 +296,11 @@ final class FanoutRun implements CommandBatch {
         .gather()
         .warnings()
         .forEach(it -> call.messages().printTrouble(List.of("warning: " + it)));
-    report.emptyResults().ifPresent(it -> call.messages().printTrouble(List.of(it)));
+    EmptyResults empty = new EmptyResults(call, synchronizer, id);
+    blank.removeIf(at -> !report.gather().status().succeeded().contains(named.get(at).worker()));
+    if (!blank.isEmpty() && (printedAny || !empty.neverPrints(1))) {
+      warnOfEmptyResults(empty);
+    }
     List<String> trouble = report.trouble(call.answers().style());
     call.messages().printTrouble(trouble.stream().map(call::inCommands).toList());
     if (success

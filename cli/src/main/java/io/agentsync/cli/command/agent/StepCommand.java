@@ -123,6 +123,9 @@ public final class StepCommand extends Subcommand<Integer> {
               gathered,
               call.time().now().wall());
       if (gathered.success()) {
+        if (attempt.run().isPresent() && report.status().succeeded().contains(agents.worker())) {
+          warnIfEmpty(synchronizer, report.outcome().payloads().getOrDefault(agents.worker(), ""));
+        }
         return print(report, agents.worker(), attempt.run().isEmpty()).code();
       }
       if (!report.refused()) {
@@ -131,6 +134,14 @@ public final class StepCommand extends Subcommand<Integer> {
         return ExitCode.FINDINGS.code();
       }
       // A step with another input has come between.
+    }
+  }
+
+  /** The first result alone does not show whether the command is meant to print anything. */
+  private void warnIfEmpty(AgentSynchronizer synchronizer, Object result) {
+    EmptyResults empty = new EmptyResults(call, synchronizer, id);
+    if (EmptyResults.isBlank(result) && !(EmptyResults.isNothing(result) && empty.neverPrints(2))) {
+      empty.warnOfStep();
     }
   }
 
