@@ -375,7 +375,7 @@ public final class FanOut<I extends @Nullable Object, T> {
             executor,
             each,
             atATime,
-            batch.isPresent(),
+            batch.map(CommandBatch::command).orElse(List.of()),
             results,
             batch.map(CommandBatch::delayedWrites).orElseGet(DelayedWrites::new),
             stored.lastTried());

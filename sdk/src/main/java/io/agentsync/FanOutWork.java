@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param tasks the work, by worker, in the order of the inputs
  * @param limit the timeout of each worker
  * @param atATime how many workers may run at the same time
- * @param commands whether the workers run the commands of a {@link CommandBatch}
+ * @param command the command of a {@link CommandBatch}; empty if the workers run Java code
  * @param lastTried the workers that start after the others, in the order of these numbers
  */
 record FanOutWork(
@@ -26,7 +26,7 @@ record FanOutWork(
     Optional<Executor> executor,
     Optional<Duration> limit,
     Optional<Integer> atATime,
-    boolean commands,
+    List<String> command,
     ResultCheck results,
     DelayedWrites delays,
     Map<String, Long> lastTried) {
@@ -37,6 +37,10 @@ record FanOutWork(
   /** The application's code for one input. */
   interface Block {
     @Nullable Object call(Agent me) throws Exception;
+  }
+
+  boolean commands() {
+    return !command.isEmpty();
   }
 
   /** Returns the display names as they are stored, by worker. */
@@ -51,7 +55,7 @@ record FanOutWork(
   }
 
   FanOutWork withTasks(Map<String, Task> others) {
-    return new FanOutWork(others, executor, limit, atATime, commands, results, delays, lastTried);
+    return new FanOutWork(others, executor, limit, atATime, command, results, delays, lastTried);
   }
 
   /** Returns the workers in the order in which they start. */

@@ -100,9 +100,10 @@ final class FanOutWorker {
     return taken.compareAndSet(false, true);
   }
 
-  /** Returns a courier that records the worker's display name with its start. */
+  /** Returns a courier that records the worker's display name and command with its start. */
   Courier courier() {
     Courier courier = block.courier();
+    courier.running(work.command(), false);
     return task.displayName().map(courier::shownAs).orElse(courier);
   }
 

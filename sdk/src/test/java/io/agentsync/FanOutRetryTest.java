@@ -68,7 +68,7 @@ class FanOutRetryTest extends SyncJobTestBase {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                false,
+                List.of(),
                 new ResultCheck("g", ResultType.of(String.class), ResultWriter.BUILT_IN),
                 new DelayedWrites(),
                 Map.of()),

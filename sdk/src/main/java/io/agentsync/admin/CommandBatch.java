@@ -26,6 +26,9 @@ public interface CommandBatch {
    */
   void begins(List<String> workers, int stored, Optional<StageRerun> rerun);
 
+  /** Returns the words of the command as they were typed, without any input. */
+  List<String> command();
+
   /** Returns where the workers count the writes that they are retrying. */
   DelayedWrites delayedWrites();
 }

@@ -1,9 +1,11 @@
 package io.agentsync.admin;
 
+import io.agentsync.internal.naming.WorkerNames;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherPlan;
 import java.util.Collection;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -31,6 +33,7 @@ public final class StageRerun {
   private final String id;
   private final Map<Part, Integer> counts = new EnumMap<>(Part.class);
   private final int results;
+  private final Past past;
 
   /**
    * What a gather knows from its earlier runs.
@@ -38,9 +41,17 @@ public final class StageRerun {
    * @param planned the workers of the last attempt that had a lead
    * @param failed those of them that failed or were lost
    * @param accepted the workers whose failures a program has accepted
+   * @param command the command of one planned worker, which stands for all
    */
   public record Past(
-      Set<String> planned, Set<String> failed, Set<String> accepted, Set<String> redone) {
+      Set<String> planned,
+      Set<String> failed,
+      Set<String> accepted,
+      Set<String> redone,
+      Optional<Command> command) {
+
+    /** The digest of the command with which a worker has started. */
+    public record Command(String worker, String digest) {}
 
     /** Copies the facts; empty if there has been no lead. */
     static Optional<Past> of(Gather newest) {
@@ -52,7 +63,18 @@ public final class StageRerun {
                       last.plan().map(GatherPlan::workers).orElseThrow(),
                       Set.copyOf(last.failedWorkers()),
                       Set.copyOf(newest.acceptedFailures().keySet()),
-                      Set.copyOf(newest.redone())));
+                      Set.copyOf(newest.redone()),
+                      anyCommand(last)));
+    }
+
+    private static Optional<Command> anyCommand(Gather led) {
+      for (String worker : led.plan().orElseThrow().workers()) {
+        String digest = led.commandOf(worker).orElse(null);
+        if (digest != null) {
+          return Optional.of(new Command(worker, digest));
+        }
+      }
+      return Optional.empty();
     }
   }
 
@@ -70,7 +92,7 @@ public final class StageRerun {
       Set<String> copied,
       Set<String> unfit,
       boolean keepsPartial) {
-    StageRerun rerun = new StageRerun(id, results.size());
+    StageRerun rerun = new StageRerun(id, results.size(), past);
     for (String worker : workers) {
       Part part = past.planned().contains(worker) ? Part.UNFINISHED : Part.NEW;
       if (results.contains(worker) || copied.contains(worker)) {
@@ -90,7 +112,8 @@ public final class StageRerun {
     return hasWork ? Optional.of(rerun) : Optional.empty();
   }
 
-  private StageRerun(String id, int results) {
+  private StageRerun(String id, int results, Past past) {
+    this.past = past;
     this.id = id;
     this.results = results;
   }
@@ -100,6 +123,13 @@ public final class StageRerun {
     return counts.entrySet().stream()
         .map(it -> it.getValue() + " " + it.getKey().words)
         .collect(Collectors.joining(", ", id + ": ", ""));
+  }
+
+  /** Returns whether the last run is known to have had another {@link CommandBatch#command}. */
+  public boolean hadAnotherCommand(String job, List<String> command) {
+    return past.command()
+        .filter(it -> !it.digest().equals(WorkerNames.ofCommand(job, it.worker(), command)))
+        .isPresent();
   }
 
   /** Says that all inputs are new although there are results, which is rarely meant. */

@@ -174,6 +174,11 @@ public final class Invocation {
         .reduce((outer, inner) -> inner);
   }
 
+  /** Returns whether this process runs under {@code resume -q}, as from cron. */
+  public boolean isInQuietResume() {
+    return Programs.isQuiet(variable(Programs.VARIABLE).orElse(""));
+  }
+
   /** Returns a survey with one problem for each event, unless programs read it. */
   public Survey forReader(Survey survey) {
     return forPeople() ? survey.forPeople() : survey;

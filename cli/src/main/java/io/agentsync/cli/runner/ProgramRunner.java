@@ -78,6 +78,9 @@ public final class ProgramRunner implements ProgramCommand, AutoCloseable {
     ProcessBuilder builder = CommandRun.builder(call, command, true);
     call.prepareEnvironment(builder.environment(), agent);
     Programs.export(builder.environment(), jobId, call.time().now().wall());
+    if (call.quiet()) {
+      Programs.exportQuiet(builder.environment());
+    }
     job.prepare(builder);
     if (keepsStderr) {
       stderr.attachTo(builder);

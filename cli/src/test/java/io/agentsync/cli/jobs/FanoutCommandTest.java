@@ -298,6 +298,23 @@ class FanoutCommandTest {
   }
 
   @Test
+  void aChangedCommandIsNamedAsTheReasonForRepeatingEverything() throws IOException {
+    write("a", "text");
+    files("cat", "--files", "a");
+    assertThat(files("sort", "--files", "a").err())
+        .contains("The command has changed")
+        .doesNotContain("temporary path");
+  }
+
+  @Test
+  void changedFilesAreNotBlamedOnTheCommand() throws IOException {
+    write("a", "text");
+    files("cat", "--files", "a");
+    write("a", "other text");
+    assertThat(files("cat", "--files", "a").err()).contains("a date or a temporary path");
+  }
+
+  @Test
   void outputThatIsNotTextIsAFailure() {
     assertThat(lines("a", "printf '\\377'").err()).contains("not valid UTF-8");
   }

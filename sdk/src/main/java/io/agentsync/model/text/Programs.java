@@ -17,6 +17,9 @@ public final class Programs {
   /** Lists the enclosing calls of {@code resume}, the outermost first, as {@code JOB=MILLIS}. */
   public static final String VARIABLE = "AGENT_SYNC_RESUMED";
 
+  /** A word in {@link #VARIABLE} that follows a call with {@code -q}. */
+  private static final String QUIET = "quiet";
+
   /** Precedes the ID of its gather in the name of the agent that stands for a batch. */
   public static final String BATCH = "fanout:";
 
@@ -51,6 +54,16 @@ public final class Programs {
   public static void export(Map<String, String> environment, String job, Instant since) {
     environment.merge(
         VARIABLE, job + "=" + since.toEpochMilli(), (outer, own) -> outer + " " + own);
+  }
+
+  /** Tells a child process that its {@code resume} has {@code -q}. Call {@link #export} first. */
+  public static void exportQuiet(Map<String, String> environment) {
+    environment.merge(VARIABLE, QUIET, (calls, word) -> calls + " " + word);
+  }
+
+  /** Returns whether an enclosing call has {@code -q}, given the value of the variable. */
+  public static boolean isQuiet(String variable) {
+    return List.of(variable.split(" ", -1)).contains(QUIET);
   }
 
   /** Returns when each of a job's enclosing calls began, given the value of the variable. */

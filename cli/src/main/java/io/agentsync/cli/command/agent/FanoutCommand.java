@@ -122,9 +122,7 @@ public final class FanoutCommand extends Subcommand<Integer> {
               .formatted(atLeast.get(), Phrases.count(inputs.size(), "input")));
     }
     Optional<ResultsDirectory> directory = resultsDir.map(it -> new ResultsDirectory(call, it));
-    boolean sharesProgram = !command.get(0).contains(FanoutInput.PLACEHOLDER);
-    FanoutRun.Settings settings =
-        new FanoutRun.Settings(id, atATime, limit, atLeast, sharesProgram);
+    FanoutRun.Settings settings = new FanoutRun.Settings(id, atATime, limit, atLeast, command);
     try (AgentSynchronizer synchronizer = call.store().openOrCreate()) {
       return new FanoutRun(call, synchronizer, settings, inputs).run(directory);
     }

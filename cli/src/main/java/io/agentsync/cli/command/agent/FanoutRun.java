@@ -45,10 +45,16 @@ final class FanoutRun implements CommandBatch {
   /**
    * How to run the batch.
    *
-   * @param sharesProgram whether the program is the same for all inputs
+   * @param command the words as they were typed
    */
   record Settings(
-      String id, int atATime, Duration timeout, Optional<Integer> atLeast, boolean sharesProgram) {}
+      String id, int atATime, Duration timeout, Optional<Integer> atLeast, List<String> command) {
+
+    /** Returns whether the program is the same for all inputs. */
+    boolean sharesProgram() {
+      return !command.get(0).contains(FanoutInput.PLACEHOLDER);
+    }
+  }
 
   private final Invocation call;
   private final AgentSynchronizer synchronizer;
@@ -151,6 +157,11 @@ final class FanoutRun implements CommandBatch {
   }
 
   @Override
+  public List<String> command() {
+    return settings.command();
+  }
+
+  @Override
   public DelayedWrites delayedWrites() {
     return delays;
   }
@@ -223,11 +234,12 @@ final class FanoutRun implements CommandBatch {
     String unmatched = rerun.withoutMatch().orElse(null);
     if (unmatched == null) {
       call.messages().printProgress("sync-diag: " + rerun.line());
-    } else {
-      call.messages()
-          .printNote(
-              "sync-diag: %s A result is reused only for the same command line and input, so look for a date or a temporary path in them."
-                  .formatted(unmatched));
+    } else if (!call.isInQuietResume()) {
+      String why =
+          rerun.hadAnotherCommand(call.jobFor("fanout"), command())
+              ? "The command has changed since the last run."
+              : "A result is reused only for the same command line and input, so look for a date or a temporary path in them.";
+      call.messages().printNote("sync-diag: %s %s".formatted(unmatched, why));
     }
   }
 
