@@ -6,6 +6,7 @@ import io.agentsync.admin.JobAdmin;
 import io.agentsync.admin.ProgramCommand;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.naming.WorkerNames;
+import io.agentsync.internal.session.QueuedRun;
 import io.agentsync.internal.session.StoreHandle;
 import io.agentsync.internal.session.watch.TakenNames;
 import io.agentsync.internal.thread.Threads;
@@ -17,6 +18,7 @@ import io.agentsync.model.report.ReopenReport.Item;
 import io.agentsync.model.report.StopWatcher;
 import io.agentsync.model.text.Programs;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +55,7 @@ final class ResumedRun<T extends @Nullable Object, E extends Exception> {
   private final String holder;
   private boolean waited;
   private boolean entered;
+  private @Nullable QueuedRun queued;
 
   static <T extends @Nullable Object, E extends Exception> ResumedRun<T, E> ofBlock(
       JobFanOuts fanOuts, boolean keepsPartial, Agent.Task<T, E> block) {
@@ -89,6 +92,21 @@ final class ResumedRun<T extends @Nullable Object, E extends Exception> {
   }
 
   T call() throws E, InterruptedException {
+    try {
+      return holdWhenFree();
+    } finally {
+      leaveQueue();
+    }
+  }
+
+  private void leaveQueue() {
+    if (queued != null) {
+      queued.close();
+      queued = null;
+    }
+  }
+
+  private T holdWhenFree() throws E, InterruptedException {
     if (ResumedJobs.isOnThisThread(view)) {
       throw new InvalidRequestException(
           "This code is already running inside resume for job %s, and would wait for itself. Call resume once, around the whole job, or use another job ID."
@@ -98,6 +116,7 @@ final class ResumedRun<T extends @Nullable Object, E extends Exception> {
     while (true) {
       requireRunning();
       job.requireNotCanceled("resumed");
+      Instant heldSince;
       try {
         return view.agent(holder).role("lead").call(this::hold);
       } catch (AgentConflictException conflict) {
@@ -105,12 +124,13 @@ final class ResumedRun<T extends @Nullable Object, E extends Exception> {
           throw conflict;
         }
         announce(conflict);
+        heldSince = conflict.since();
       }
       if (pause.compareTo(TakenNames.INTERVAL) < 0) {
         Threads.pauseInterruptibly(pause);
         pause = pause.multipliedBy(2);
       } else {
-        awaitName();
+        awaitName(heldSince);
       }
     }
   }
@@ -122,11 +142,16 @@ final class ResumedRun<T extends @Nullable Object, E extends Exception> {
     }
   }
 
-  /** Waits until the name may be free or the job is canceled, without requests of its own. */
-  private void awaitName() throws InterruptedException {
+  /** Waits until the name may be free or the job is canceled, without reads of its own. */
+  private void awaitName(Instant heldSince) throws InterruptedException {
     JournalName name = AgentJournals.of(view.scope(), holder);
+    if (queued == null) {
+      queued = new QueuedRun(handle.session(), name, heldSince);
+    }
+    QueuedRun own = queued;
     try (StopWatcher canceled = job.watch(Optional.empty(), any -> {})) {
       do {
+        own.record();
         Threads.pauseInterruptibly(TakenNames.INTERVAL);
         requireRunning();
       } while (canceled.stop().isEmpty() && !handle.session().takenNames().mayBeFree(name));
@@ -152,6 +177,7 @@ final class ResumedRun<T extends @Nullable Object, E extends Exception> {
 
   private T hold(Agent me) throws E, InterruptedException {
     entered = true;
+    leaveQueue();
     ProgramRun run =
         new ProgramRun(view.scope(), ResumedJobs.now(view), kind.equals(new JavaBlock(true)));
     // Otherwise, ten duplicates of a failing request would be ten retries.

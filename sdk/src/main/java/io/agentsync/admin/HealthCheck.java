@@ -18,6 +18,7 @@ import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.HealthProblem.Kind;
 import io.agentsync.model.report.Incident;
 import io.agentsync.model.report.LeftBehind;
+import io.agentsync.model.report.QuietProgram;
 import io.agentsync.model.report.SameReason;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.Survey;
@@ -40,8 +41,9 @@ import java.util.stream.Stream;
 /**
  * Decides what a monitoring system should be told about a store.
  *
- * @param warnAfter how long a wait may last before it is a warning, even if all seems well
- * @param failAfter how long a wait may last before it is an error
+ * @param warnAfter how long a wait may last, or a program be quiet between its stages, before that
+ *     is a warning, even if all seems well
+ * @param failAfter the same for an error
  */
 public record HealthCheck(Optional<Duration> warnAfter, Optional<Duration> failAfter, Instant now) {
 
@@ -58,7 +60,20 @@ public record HealthCheck(Optional<Duration> warnAfter, Optional<Duration> failA
         }
       }
     }
-    return incidents(found.waits(), found.explanations(), findings, found.agents());
+    List<Incident> ofQuiet = new ArrayList<>();
+    List<AgentTrouble> agents = new ArrayList<>(found.agents());
+    for (QuietProgram program : found.quiet()) {
+      Severity severity = severity(program);
+      if (severity != Severity.INFO) {
+        ofQuiet.add(Incidents.ofQuiet(program, severity, now));
+        // The missing heartbeats of a suspended program are the same problem.
+        agents.removeIf(it -> it.name().equals(program.name()) && it.severity() != Severity.ERROR);
+      }
+    }
+    return Stream.concat(
+            incidents(found.waits(), found.explanations(), findings, agents).stream(),
+            ofQuiet.stream())
+        .toList();
   }
 
   /** Finds the same without the findings, which a survey does not have. */
@@ -170,10 +185,21 @@ public record HealthCheck(Optional<Duration> warnAfter, Optional<Duration> failA
     return exceeds(cause, warnAfter) ? Severity.WARNING : cause.severity();
   }
 
+  private Severity severity(QuietProgram program) {
+    if (exceeds(program.since(), failAfter)) {
+      return Severity.ERROR;
+    }
+    return exceeds(program.since(), warnAfter) || program.holdsUpNextRun(now)
+        ? Severity.WARNING
+        : Severity.INFO;
+  }
+
   private boolean exceeds(Cause cause, Optional<Duration> limit) {
-    return limit.isPresent()
-        && cause.since().isPresent()
-        && Duration.between(cause.since().get(), now).compareTo(limit.get()) >= 0;
+    return cause.since().isPresent() && exceeds(cause.since().get(), limit);
+  }
+
+  private boolean exceeds(Instant since, Optional<Duration> limit) {
+    return limit.isPresent() && Duration.between(since, now).compareTo(limit.get()) >= 0;
   }
 
   static HealthProblem ofCause(Explanation found, Severity severity) {

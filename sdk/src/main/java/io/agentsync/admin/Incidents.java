@@ -7,9 +7,11 @@ import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.report.AgentTrouble;
 import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.Incident;
+import io.agentsync.model.report.QuietProgram;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Scope;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -83,6 +85,23 @@ final class Incidents {
   private static boolean isDeserted(WaitStatus wait, HealthProblem problem) {
     return problem.cause().filter(it -> it.kind() == CauseKind.DIED_WAITING).isPresent()
         && problem.agents().containsAll(wait.waiting());
+  }
+
+  static Incident ofQuiet(QuietProgram program, Severity severity, Instant now) {
+    Scope job = program.name().scope();
+    HealthProblem problem =
+        new HealthProblem(
+            HealthProblem.Kind.AGENT,
+            program.name().id(),
+            job,
+            severity,
+            program.message(now),
+            HealthProblem.QUIET,
+            Set.of(),
+            Optional.empty(),
+            program.holdsUpNextRun(now) ? "holds up a run" : "quiet",
+            Optional.empty());
+    return new Incident(problem, job, Set.of(), Set.of(), Optional.empty(), Map.of());
   }
 
   static Incident ofAgent(AgentTrouble agent) {

@@ -344,7 +344,9 @@ final class ChangesCheck {
     for (AgentTrouble agent : diagnosis.agents()) {
       // Nor does it resolve the trouble of an agent, although the wait is now reported instead.
       if (agent.concern() != AgentTrouble.Concern.NONE || failedScopes.contains(agent.worksIn())) {
-        undecided.add(place(Kind.AGENT, agent.name().label()));
+        String place = place(Kind.AGENT, agent.name().label());
+        undecided.add(place);
+        undecided.add(place + TOPIC + HealthProblem.QUIET);
       }
     }
     known.keep(
@@ -373,7 +375,9 @@ final class ChangesCheck {
 
   /** What a cleanup has removed has not been resolved, and is no news. */
   private void end(String place, Known problem) {
-    if (!problem.message().isEmpty() && !isGone(place)) {
+    // A program that was running has not been cleaned up, but has ended.
+    boolean wasRunning = place.endsWith(TOPIC + HealthProblem.QUIET);
+    if (!problem.message().isEmpty() && (wasRunning || !isGone(place))) {
       lines.add(
           "Resolved: "
               + subject(place)

@@ -24,7 +24,6 @@ import io.agentsync.model.Remedy;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.UnknownSyncPointException;
 import io.agentsync.model.UnreadableSyncPointException;
-import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.DeadPrograms;
 import io.agentsync.model.report.Diagnoses;
 import io.agentsync.model.report.Explanation;
@@ -161,7 +160,7 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
             brief ? ownProblems(found) : found.explanations(),
             HealthCheck.failedAgents(found),
             HealthCheck.unhealthyAgents(found),
-            call.forPeople() ? quietPrograms(reports, found) : QuietPrograms.NONE,
+            call.forPeople() ? new QuietPrograms(found.quiet(), now) : QuietPrograms.NONE,
             all ? Integer.MAX_VALUE : 1,
             inOrder,
             found.problems(),
@@ -178,13 +177,6 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
     return !found.problems().stream().allMatch(Problem::unused)
         ? ExitCode.STORE
         : fixed(found.explanations(), report.healthy() ? ExitCode.DONE : ExitCode.FINDINGS);
-  }
-
-  private QuietPrograms quietPrograms(Reports reports, Diagnoses found) {
-    List<AgentEntry> programs = QuietPrograms.outsideStages(found);
-    return programs.isEmpty()
-        ? QuietPrograms.NONE
-        : new QuietPrograms(programs, new ProgressReader(reports, call.now()).ofAgents(programs));
   }
 
   /** Leaves out what only follows from the failure of a program, which is shown itself. */

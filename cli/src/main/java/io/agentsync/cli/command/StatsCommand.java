@@ -74,14 +74,15 @@ final class StatsCommand extends Subcommand<Object> {
       names = "--warn-after",
       paramLabel = "DURATION",
       converter = DurationConverter.class,
-      description = "Report a wait that has lasted DURATION as a warning. Implies --check.")
+      description =
+          "Report a wait, or a program's silence between stages, that has lasted DURATION as a warning. Implies --check.")
   Optional<Duration> warnAfter = Optional.empty();
 
   @Option(
       names = "--fail-after",
       paramLabel = "DURATION",
       converter = DurationConverter.class,
-      description = "Report a wait that has lasted DURATION as an error. Implies --check.")
+      description = "Report the same as an error. Implies --check.")
   Optional<Duration> failAfter = Optional.empty();
 
   @Option(

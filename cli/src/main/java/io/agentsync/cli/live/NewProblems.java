@@ -154,6 +154,15 @@ final class NewProblems {
       return new Notice(
           incident.run(), message, Optional.empty(), problem.agents(), problem.ids(), "");
     }
+    if (problem.topic().equals(HealthProblem.QUIET)) {
+      return new Notice(
+          incident.run(),
+          message,
+          Optional.of(CauseKind.SILENT),
+          Set.of(problem.id()),
+          Set.of(),
+          "");
+    }
     Optional<CauseKind> kind =
         found.agents().stream()
             .filter(it -> it.id().equals(problem.id()) && incident.marks().contains(it.mark()))

@@ -18,6 +18,7 @@ import io.agentsync.model.text.ShellWord;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -121,10 +122,12 @@ public record DiagnosesReport(
       lines.addAll(paragraphs);
       lines.add("");
     }
+    Optional<String> besidesWaits =
+        unhealthyAgents.isEmpty() ? quiet.verdict() : Optional.of(unhealthy.verdict());
     lines.addAll(
         style.wrap(
-            healthy && !unhealthyAgents.isEmpty()
-                ? style.paint(Tone.BAD, unhealthy.verdict())
+            healthy && besidesWaits.isPresent()
+                ? style.paint(Tone.BAD, besidesWaits.get())
                 : style.paint(verdict().tone(), verdict().sentence() + alreadyOver(manyRuns))));
     return lines;
   }

@@ -1,64 +1,59 @@
 package io.agentsync.cli.render;
 
 import io.agentsync.cli.text.TextStyle;
-import io.agentsync.model.Liveness;
-import io.agentsync.model.report.AgentEntry;
-import io.agentsync.model.report.Diagnoses;
-import io.agentsync.model.report.WaitStatus;
-import io.agentsync.model.text.Programs;
-import io.agentsync.model.text.Scope;
+import io.agentsync.cli.text.Tone;
+import io.agentsync.model.report.QuietProgram;
+import io.agentsync.model.text.Phrases;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.Optional;
 
-/**
- * The programs that make no progress while none of their stages is open. No wait can explain them,
- * because nothing is waiting. They are not errors, since a program may rightly be idle.
- */
-public record QuietPrograms(List<AgentEntry> programs, ProgressMark progress) {
+/** Shows the programs that make no progress between their stages. */
+public record QuietPrograms(List<QuietProgram> programs, Instant now) {
 
-  public static final QuietPrograms NONE = new QuietPrograms(List.of(), ProgressMark.NONE);
+  public static final QuietPrograms NONE = new QuietPrograms(List.of(), Instant.EPOCH);
 
   private static final int MOST = 3;
 
-  /** Leaves out the programs that are making progress. */
+  /** Puts those first that are holding up another run. */
   public QuietPrograms {
-    programs = programs.stream().filter(progress::stalled).toList();
-  }
-
-  /** Returns the programs of the jobs that have no open wait. */
-  public static List<AgentEntry> outsideStages(Diagnoses found) {
-    Set<Scope> waiting =
-        found.waits().stream()
-            .filter(it -> it.status().open())
-            .map(WaitStatus::scope)
-            .collect(Collectors.toSet());
-    return found.roster().agents().stream()
-        .filter(it -> it.info().agentId().equals(Programs.AGENT) && !waiting.contains(it.scope()))
-        .filter(it -> it.info().liveness() != Liveness.DEAD)
-        .toList();
+    programs =
+        programs.stream().sorted(Comparator.comparing(it -> !it.holdsUpNextRun(now))).toList();
   }
 
   public boolean isEmpty() {
     return programs.isEmpty();
   }
 
+  /** Returns the last line for a store whose waits have no problem, if a run is held up. */
+  Optional<String> verdict() {
+    long count = programs.stream().filter(it -> it.holdsUpNextRun(now)).count();
+    if (count == 0) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "No wait has a problem, but %s %s attention"
+            .formatted(Phrases.count(count, "job"), count == 1 ? "needs" : "need"));
+  }
+
   List<String> lines(boolean all, TextStyle style) {
     List<String> lines = new ArrayList<>();
-    for (AgentEntry program : all ? programs : programs.stream().limit(MOST).toList()) {
-      ProgressMark own = progress.around(program);
+    for (QuietProgram program : all ? programs : programs.stream().limit(MOST).toList()) {
+      String headline =
+          " job %s: its program %s".formatted(program.name().scope().id(), program.message(now));
       lines.addAll(
           style.wrap(
-              style.plain(
-                  "%s job %s: its program is running, but not in a stage, and has been %s"
-                      .formatted(
-                          SyncPointMark.SYNCING.symbol(style),
-                          program.scope().id(),
-                          own.phrase(program.info()).orElseThrow())),
+              program.holdsUpNextRun(now)
+                  ? style.paint(Tone.BAD, "!" + headline)
+                  : style.plain(SyncPointMark.SYNCING.symbol(style) + headline),
               2));
-      own.evidence(program.info())
-          .ifPresent(it -> lines.addAll(style.wrap(style.plain("  " + it), 2)));
+      program.evidence().ifPresent(it -> lines.addAll(style.wrap(style.plain("  " + it), 2)));
+      String advice =
+          "  If it is stuck, remove what is blocking it, or stop it%s. The next run keeps the stored results."
+              .formatted(program.process().map(" (%s)"::formatted).orElse(""));
+      lines.addAll(style.wrap(style.plain(advice), 2));
       lines.add("");
     }
     if (!all && programs.size() > MOST) {

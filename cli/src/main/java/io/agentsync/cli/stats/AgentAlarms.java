@@ -41,6 +41,9 @@ public final class AgentAlarms {
    * The story of a run may miss an agent that none of its waits names, but its diagnosis cannot.
    */
   public static String command(HealthProblem agent, Scope checked) {
+    if (agent.topic().equals(HealthProblem.QUIET)) {
+      return "diagnose" + ScopeOption.of(agent.scope());
+    }
     return agent
         .fails()
         .map(it -> (it.isJob() ? "explain" : "diagnose") + ScopeOption.of(it))

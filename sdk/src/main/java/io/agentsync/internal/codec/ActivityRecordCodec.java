@@ -3,6 +3,7 @@ package io.agentsync.internal.codec;
 import io.agentsync.internal.registry.ActivityRecord;
 import io.agentsync.internal.registry.ActivityRecord.Arrived;
 import io.agentsync.internal.registry.ActivityRecord.Printed;
+import io.agentsync.internal.registry.ActivityRecord.Queued;
 import io.agentsync.internal.registry.ActivityRecord.Rejected;
 import io.agentsync.internal.registry.ActivityRecord.Sampled;
 import io.agentsync.internal.registry.ActivitySample;
@@ -43,7 +44,12 @@ public final class ActivityRecordCodec {
         .filter(Printed.class::isInstance)
         .findFirst()
         .ifPresent(it -> write(out.begin("stderr"), it).end());
-    List<ActivityRecord> others = records.stream().filter(it -> !(it instanceof Printed)).toList();
+    List<ActivityRecord> queued = records.stream().filter(Queued.class::isInstance).toList();
+    if (!queued.isEmpty()) {
+      out.putObjects("queued", queued, ActivityRecordCodec::write);
+    }
+    List<ActivityRecord> others =
+        records.stream().filter(it -> !(it instanceof Printed || it instanceof Queued)).toList();
     return out.putObjects("records", others, ActivityRecordCodec::write).toBytes();
   }
 
@@ -61,6 +67,11 @@ public final class ActivityRecordCodec {
     for (FieldReader record : in.objects("records")) {
       records.add(read(record));
     }
+    if (in.find("queued") != null) {
+      for (FieldReader record : in.objects("queued")) {
+        records.add(read(record));
+      }
+    }
     FieldReader stderr = in.findObject("stderr");
     if (stderr != null) {
       records.add(read(stderr));
@@ -75,6 +86,13 @@ public final class ActivityRecordCodec {
     if (record instanceof Printed it) {
       ErrorDetailCodec.write(begin(out, "stderr", it), it.detail());
       return out;
+    }
+    if (record instanceof Queued it) {
+      return begin(out, "queued", it)
+          .put("caller", it.caller())
+          .put("session", it.session())
+          .put("since", Timestamps.write(it.since()))
+          .putIfTrue("over", it.over());
     }
     if (record instanceof Rejected it) {
       return begin(out, "rejected", it)
@@ -96,6 +114,14 @@ public final class ActivityRecordCodec {
       case "stderr" ->
           new Printed(in.time("registeredAt"), in.time("at"), ErrorDetailCodec.read(in));
       case "arrived" -> new Arrived(in.time("registeredAt"), in.time("at"));
+      case "queued" ->
+          new Queued(
+              in.time("registeredAt"),
+              in.time("at"),
+              in.text("caller"),
+              in.text("session"),
+              in.time("since"),
+              in.flag("over"));
       case "rejected" ->
           new Rejected(
               in.time("registeredAt"), in.time("at"), in.text("syncId"), in.text("reason"));

@@ -12,6 +12,7 @@ import io.agentsync.internal.follow.JournalReader;
 import io.agentsync.internal.follow.PhaseMarks;
 import io.agentsync.internal.follow.SignsOfLifeReader;
 import io.agentsync.internal.machine.ProcessTable;
+import io.agentsync.internal.registry.ActivityRecord.Queued;
 import io.agentsync.internal.registry.ActivityRecord.Sampled;
 import io.agentsync.internal.registry.AgentRecord;
 import io.agentsync.internal.registry.AgentState;
@@ -33,6 +34,7 @@ import io.agentsync.model.Liveness;
 import io.agentsync.model.Problem;
 import io.agentsync.model.RegistrySurvey;
 import io.agentsync.model.TimeSource;
+import io.agentsync.model.report.QuietProgram.NextRun;
 import io.agentsync.model.text.Scope;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -452,6 +454,23 @@ public final class AgentFacts implements Facts.Registry {
         List.of(),
         () -> PhaseMarks.contains(store, SyncSpaces.syncPoints(where).journal(syncId)),
         false);
+  }
+
+  /** Returns the running callers that are waiting for the name of a job's program. */
+  List<NextRun> runsBehind(String program) {
+    List<Queued> queued = activities(program).queued(program);
+    return all.read(
+        List.of(journal(program)),
+        () -> {
+          statuses.prefetch(queued.stream().map(Queued::session).toList());
+          return queued.stream()
+              .flatMap(
+                  it ->
+                      statuses.living(List.of(it.session())).stream()
+                          .map(process -> new NextRun(process, it.since())))
+              .toList();
+        },
+        List.of());
   }
 
   int deathsInARow(String id) {

@@ -37,6 +37,7 @@ import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.Audience;
 import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.QuietProgram;
 import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Scope;
@@ -185,12 +186,24 @@ public final class Diagnoser {
   /** Judges the job or run of the sync points, with the agents that have been read for them. */
   public JobVerdict verdict(Scope scope) {
     if (verdict == null) {
-      boolean isCanceled = canceled.isPresent();
-      List<JobWait> waits =
-          subjects.stream().map(it -> it.forJudge(isCanceled, now, agents::isDead)).toList();
-      verdict = JobJudge.judge(new JobFacts(isCanceled, false, waits, unfinishedAgents(scope)));
+      verdict =
+          JobJudge.judge(
+              new JobFacts(canceled.isPresent(), false, waits(), unfinishedAgents(scope)));
     }
     return verdict;
+  }
+
+  private List<JobWait> waits() {
+    return subjects.stream()
+        .map(it -> it.forJudge(canceled.isPresent(), now, agents::isDead))
+        .toList();
+  }
+
+  /** Returns a job's program if it is running, and nothing is happening in the job. */
+  public Optional<QuietProgram> quietProgram(Scope scope) {
+    return scope.isJob() && canceled.isEmpty()
+        ? new JobSilence(scope, agents, now.wall()).find(this::waits)
+        : Optional.empty();
   }
 
   /** Returns the IDs of the waits whose problems do not matter to their job (JOB-9). */

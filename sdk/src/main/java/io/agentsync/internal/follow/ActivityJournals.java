@@ -3,6 +3,7 @@ package io.agentsync.internal.follow;
 import io.agentsync.internal.codec.ActivityRecordCodec;
 import io.agentsync.internal.codec.DamagedRecordException;
 import io.agentsync.internal.registry.ActivityRecord;
+import io.agentsync.internal.registry.ActivityRecord.Queued;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.Entry;
@@ -34,6 +35,9 @@ public final class ActivityJournals {
   public static final String OF_JOBS = "jobactivity";
 
   private static final Logger LOG = LoggerFactory.getLogger(ActivityJournals.class);
+
+  /** A caller that is killed never records the end of its wait, so only the newest are kept. */
+  private static final int MOST_QUEUED = 20;
 
   private ActivityJournals() {}
 
@@ -109,14 +113,18 @@ public final class ActivityJournals {
     return lines;
   }
 
-  /** Returns the latest record of each kind, in their order. */
+  /** Returns the latest record of each kind, in their order, and the callers that are waiting. */
   static List<ActivityRecord> latest(List<ActivityRecord> records) {
     Map<Class<?>, ActivityRecord> byKind = new LinkedHashMap<>();
     for (ActivityRecord record : records) {
       byKind.remove(record.getClass());
       byKind.put(record.getClass(), record);
     }
-    return List.copyOf(byKind.values());
+    byKind.remove(Queued.class);
+    List<ActivityRecord> latest = new ArrayList<>(byKind.values());
+    List<Queued> queued = Queued.among(records);
+    latest.addAll(queued.subList(Math.max(0, queued.size() - MOST_QUEUED), queued.size()));
+    return latest;
   }
 
   private static List<ActivityRecord> decode(JournalName name, byte[] line) {

@@ -3,6 +3,7 @@ package io.agentsync.internal.follow;
 import io.agentsync.internal.machine.ProcessTable;
 import io.agentsync.internal.registry.ActivityRecord;
 import io.agentsync.internal.registry.ActivityRecord.Printed;
+import io.agentsync.internal.registry.ActivityRecord.Queued;
 import io.agentsync.internal.registry.ActivityRecord.Sampled;
 import io.agentsync.internal.registry.RecordedActivity;
 import io.agentsync.internal.registry.Registration;
@@ -148,6 +149,11 @@ public final class ActivityReader {
     List<ActivityRecord> known =
         records(agent).stream().filter(it -> !it.at().isAfter(then) && !isOfSurvivor(it)).toList();
     return RecordedActivity.of(held, known).standing();
+  }
+
+  /** Returns the callers that are waiting for an agent's name, unless they have died. */
+  public List<Queued> queued(String agent) {
+    return Queued.among(records(agent));
   }
 
   private static boolean isOfSurvivor(ActivityRecord record) {

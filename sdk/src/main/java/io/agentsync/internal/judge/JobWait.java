@@ -82,6 +82,20 @@ public record JobWait(
             .anyMatch(it -> it.blocking() && it.session().filter(dead.negate()).isPresent());
   }
 
+  /** Returns the same even for a caller that may be doing other work meanwhile. */
+  public boolean hasLiveCaller() {
+    return !outlasted
+        && generation.filter(Generation::open).stream()
+            .flatMap(it -> it.claims().stream())
+            .anyMatch(it -> it.session().filter(dead.negate()).isPresent());
+  }
+
+  /** Returns when a gather last changed, or when a barrier ended or else began. */
+  public Optional<Instant> lastChange() {
+    SyncStatus point = status.status();
+    return point.endedAt().or(() -> gather().map(it -> it.changedAt().wall())).or(point::startedAt);
+  }
+
   /** Returns whether no one was there to end the wait at its deadline. */
   boolean wasDeserted() {
     return generation.flatMap(Generation::end).filter(End::wasLate).isPresent();

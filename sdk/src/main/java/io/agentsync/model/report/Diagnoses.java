@@ -13,13 +13,15 @@ import java.util.List;
  * @param explanations the causes, the worst first
  * @param agents the agents that have failed, died or stopped responding
  * @param roster all registered agents
+ * @param quiet the programs that make no progress between their stages
  */
 public record Diagnoses(
     List<WaitDiagnosis> points,
     List<Explanation> explanations,
     List<Problem> problems,
     List<AgentTrouble> agents,
-    Roster roster) {
+    Roster roster,
+    List<QuietProgram> quiet) {
 
   public List<Cause> causes() {
     return Explanation.causes(explanations);
@@ -42,6 +44,7 @@ public record Diagnoses(
         Explanation.forPeople(explanations, waits),
         problems,
         new DeadPrograms(waits).inAgents(agents),
-        roster);
+        roster,
+        quiet);
   }
 }

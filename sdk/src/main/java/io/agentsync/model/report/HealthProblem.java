@@ -12,8 +12,8 @@ import java.util.Set;
  * One sync point or agent that is not healthy.
  *
  * @param severity {@code WARNING} or {@code ERROR}
- * @param topic distinguishes the problems that one sync point can have at the same time; empty for
- *     its wait
+ * @param topic distinguishes the problems that one sync point or agent can have at the same time;
+ *     empty for its wait
  * @param agents the agents that cause the problem of a sync point
  * @param cause present if the problem is the cause of a wait
  * @param reason equal for problems with the {@link SameReason}
@@ -30,6 +30,9 @@ public record HealthProblem(
     Optional<Cause> cause,
     String reason,
     Optional<Scope> fails) {
+
+  /** The topic of a {@link QuietProgram}. It is part of a state file's format. */
+  public static final String QUIET = "quiet";
 
   /** What is unhealthy. */
   public enum Kind {

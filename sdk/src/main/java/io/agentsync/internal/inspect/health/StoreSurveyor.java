@@ -10,6 +10,7 @@ import io.agentsync.internal.inspect.SettledJob;
 import io.agentsync.internal.inspect.StoreInspector;
 import io.agentsync.internal.inspect.SubjectReader;
 import io.agentsync.internal.view.StoreView;
+import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.Space;
 import io.agentsync.model.Problem;
 import io.agentsync.model.TimeSource;
@@ -17,6 +18,7 @@ import io.agentsync.model.report.AgentTrouble;
 import io.agentsync.model.report.Audience;
 import io.agentsync.model.report.Diagnoses;
 import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.QuietProgram;
 import io.agentsync.model.report.Roster;
 import io.agentsync.model.report.Survey;
 import io.agentsync.model.report.WaitDiagnosis;
@@ -83,13 +85,20 @@ public final class StoreSurveyor {
     List<WaitDiagnosis> found = new ArrayList<>();
     Consumer<List<WaitDiagnosis>> keep = all -> all.stream().filter(wanted).forEach(found::add);
     Pass pass = new Pass(jobs, true, true);
-    pass.run(read -> keep.accept(diagnoseEach(read)), job -> keep.accept(job.diagnoses()));
+    List<QuietProgram> quiet = new ArrayList<>();
+    pass.run(
+        read -> {
+          keep.accept(diagnoseEach(read));
+          read.diagnoser().quietProgram(SyncSpaces.scopeOf(read.space())).ifPresent(quiet::add);
+        },
+        job -> keep.accept(job.diagnoses()));
     return new Diagnoses(
         found,
         worstFirst(pass.causes),
         pass.problems,
         pass.troubledAgents(),
-        pass.examination.roster());
+        pass.examination.roster(),
+        quiet);
   }
 
   /** Surveys and diagnoses one job. */
