@@ -87,8 +87,33 @@ class CrontabTest {
     assertThat(store).doesNotExist();
   }
 
+  @Test
+  void aFailedNightKeepsTheLastOverview() throws Exception {
+    night("echo good");
+    night("echo half; exit 1");
+
+    assertThat(directory.resolve("overview.txt")).hasContent("good");
+  }
+
+  @Test
+  void aNightOnWhichAllInputsHaveChangedCausesNoMail() throws Exception {
+    assertThat(night("echo a | sync-diag fanout f -- echo")).isEmpty();
+    assertThat(night("echo b | sync-diag fanout f -- echo")).isEmpty();
+  }
+
+  private List<String> night(String script) throws IOException, InterruptedException {
+    Files.writeString(directory.resolve("digest.sh"), script + "\n");
+    return mails("resume");
+  }
+
   /** Runs the check and the cleanup of the crontab once, and returns what cron would mail. */
   private List<String> mails() throws IOException, InterruptedException {
+    return mails("stats", "cleanup");
+  }
+
+  private List<String> mails(String... subcommands) throws IOException, InterruptedException {
+    // Cron would end a command at a percent sign.
+    String wanted = "([0-9*/]+ ){5} sync-diag (" + String.join("|", subcommands) + ") [^%]+";
     List<String> crontab = Page.of("docs/monitoring.md").blocks("crontab").get(0).lines();
     List<String> environment =
         new ArrayList<>(List.of("env", "-i", "HOME=" + directory, "LOGNAME=agents", "LANG=C"));
@@ -97,17 +122,15 @@ class CrontabTest {
         .map(line -> line.replace(INSTALLED, installed.toString()))
         .map(line -> line.replace(SHARED, store.toString()))
         .forEach(environment::add);
-    List<String> jobs =
-        crontab.stream()
-            .filter(line -> line.matches("([0-9*/]+ ){5} sync-diag (stats|cleanup) [^%]+"))
-            .toList();
-    assertThat(jobs).hasSize(2);
+    List<String> jobs = crontab.stream().filter(line -> line.matches(wanted)).toList();
+    assertThat(jobs).hasSameSizeAs(subcommands);
     List<String> mails = new ArrayList<>();
     for (String job : jobs) {
       List<String> words = new ArrayList<>(environment);
       words.addAll(List.of("/bin/sh", "-c", job.substring(job.indexOf("  ")).strip()));
       Process process =
           new ProcessBuilder(words)
+              .directory(directory.toFile())
               .redirectErrorStream(true)
               .redirectInput(new File("/dev/null"))
               .start();
