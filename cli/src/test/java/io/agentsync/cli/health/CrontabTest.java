@@ -7,6 +7,7 @@ import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.testing.Checkout;
 import io.agentsync.cli.testing.Page;
 import io.agentsync.cli.testing.TestStore;
+import io.agentsync.cli.testing.Tool;
 import io.agentsync.model.Moment;
 import java.io.File;
 import java.io.IOException;
@@ -99,6 +100,17 @@ class CrontabTest {
   void aNightOnWhichAllInputsHaveChangedCausesNoMail() throws Exception {
     assertThat(night("echo a | sync-diag fanout f -- echo")).isEmpty();
     assertThat(night("echo b | sync-diag fanout f -- echo")).isEmpty();
+  }
+
+  @Test
+  void aJobThatHasNotRunForADayIsMailed_untilItRunsAgain() throws Exception {
+    Moment then = new Moment(Instant.now().minus(Duration.ofHours(28)), Optional.empty(), 0);
+    Tool.on(store).by(() -> then).run("step", "s", "--job", "digest", "--", "echo", "a");
+    assertThat(mails("jobs"))
+        .containsExactly("Job digest has not completed in the last 24 hours.\n");
+
+    night("sync-diag step s -- echo a");
+    assertThat(mails("jobs")).as("after a run that only replays").isEmpty();
   }
 
   private List<String> night(String script) throws IOException, InterruptedException {
