@@ -3,23 +3,26 @@ package io.agentsync.cli.diagnosis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.cli.testing.Tool;
+import io.agentsync.model.ManualTime;
 import java.nio.file.Path;
-import java.time.Instant;
+import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A writer and an editor have met, and the writer is waiting again. */
+@Timeout(60)
 class FinishedAgentTest {
 
   @TempDir Path store;
-  private Instant now = Instant.now();
+  private final ManualTime time = new ManualTime();
 
   private String run(String... lines) {
     String out = "";
     for (String line : lines) {
-      now = now.plusSeconds(2);
-      out = Tool.on(store).at(now).run(line.split(" ", -1)).out();
+      time.advance(Duration.ofSeconds(2));
+      out = Tool.on(store).by(time).run(line.split(" ", -1)).out();
     }
     return out.replaceAll("\\s+", " ");
   }
@@ -61,7 +64,7 @@ class FinishedAgentTest {
   @Test
   void aTimeoutHasTheSameCause() {
     restartTheWriter();
-    now = now.plusSeconds(120);
+    time.advance(Duration.ofMinutes(2));
     run("wait p");
     assertThat(run("diagnose p")).contains("editor was not started this time");
   }
