@@ -96,6 +96,12 @@ public final class FanoutCommand extends Subcommand<Integer> {
   Optional<Integer> atLeast = Optional.empty();
 
   @Option(
+      names = "--fail-fast",
+      description =
+          "Start no more commands once the batch can no longer succeed. Running ones finish, and their results are stored.")
+  boolean failFast;
+
+  @Option(
       names = "--results-dir",
       paramLabel = "DIR",
       description =
@@ -122,10 +128,15 @@ public final class FanoutCommand extends Subcommand<Integer> {
               .formatted(atLeast.get(), Phrases.count(inputs.size(), "input")));
     }
     Optional<ResultsDirectory> directory = resultsDir.map(it -> new ResultsDirectory(call, it));
-    FanoutRun.Settings settings = new FanoutRun.Settings(id, atATime, limit, atLeast, command);
+    FanoutRun.Settings settings =
+        new FanoutRun.Settings(id, atATime, limit, atLeast, failFast, template());
     try (AgentSynchronizer synchronizer = call.store().openOrCreate()) {
       return new FanoutRun(call, synchronizer, settings, inputs).run(directory);
     }
+  }
+
+  private CommandTemplate template() {
+    return new CommandTemplate(command, CommandTemplate.DEFAULT_PLACEHOLDER);
   }
 
   private List<FanoutInput> inputs() {
@@ -147,8 +158,8 @@ public final class FanoutCommand extends Subcommand<Integer> {
         .<FanoutInput>map(
             text ->
                 fromFiles
-                    ? FanoutInput.InFile.read(text, command, call.directory())
-                    : new FanoutInput.Line(text, command))
+                    ? FanoutInput.InFile.read(text, template(), call.directory(), true)
+                    : new FanoutInput.Line(text, template()))
         .toList();
   }
 }

@@ -21,7 +21,7 @@ import java.util.Optional;
 /** One input of {@code fanout}, and the command that is run for it. */
 sealed interface FanoutInput {
 
-  String PLACEHOLDER = "{}";
+  File NO_INPUT = new File("/dev/null");
 
   /** Returns the input as the user wrote it. */
   String text();
@@ -41,17 +41,13 @@ sealed interface FanoutInput {
    */
   Optional<FileTime> requireUnchanged() throws CommandFailure;
 
-  private static List<String> substituted(List<String> command, String text) {
-    return command.stream().map(word -> word.replace(PLACEHOLDER, text)).toList();
-  }
-
   /** A line, or with {@code -0} an item, of standard input. */
-  record Line(String text, List<String> command) implements FanoutInput {
+  record Line(String text, CommandTemplate command) implements FanoutInput {
 
     @Override
     public List<String> words() {
-      List<String> words = new ArrayList<>(substituted(command, text));
-      if (command.stream().noneMatch(word -> word.contains(PLACEHOLDER))) {
+      List<String> words = new ArrayList<>(command.with(text));
+      if (!command.hasPlaceholder()) {
         words.add(text);
       }
       return words;
@@ -64,7 +60,7 @@ sealed interface FanoutInput {
 
     @Override
     public File stdin() {
-      return new File("/dev/null");
+      return NO_INPUT;
     }
 
     @Override
@@ -73,8 +69,12 @@ sealed interface FanoutInput {
     }
   }
 
-  /** A file of {@code --files}, with the digest of its contents when the batch began. */
-  record InFile(String text, List<String> command, Path path, String digest)
+  /**
+   * A file of {@code --files}, with the digest of its contents when the batch began.
+   *
+   * @param asStdin whether the file is also the command's standard input
+   */
+  record InFile(String text, CommandTemplate command, Path path, String digest, boolean asStdin)
       implements FanoutInput {
 
     /**
@@ -82,7 +82,7 @@ sealed interface FanoutInput {
      *
      * @throws CommandException if it cannot be an input
      */
-    static InFile read(String name, List<String> command, Path directory) {
+    static InFile read(String name, CommandTemplate command, Path directory, boolean asStdin) {
       Path path = directory.resolve(name);
       if (name.isEmpty() || !Files.exists(path)) {
         throw refusal(name, "does not exist; check the name, and the current directory");
@@ -95,7 +95,7 @@ sealed interface FanoutInput {
                 : "is not a regular file; save its contents in a file first");
       }
       try {
-        return new InFile(name, command, path, digestOf(path));
+        return new InFile(name, command, path, digestOf(path), asStdin);
       } catch (IOException e) {
         String reason = Files.isReadable(path) ? OutputFile.reason(e) : "permission denied";
         throw refusal(name, "cannot be read: " + reason);
@@ -117,17 +117,17 @@ sealed interface FanoutInput {
 
     @Override
     public List<String> words() {
-      return substituted(command, text);
+      return command.with(text);
     }
 
     @Override
     public List<String> identity() {
-      return StepInput.texts(digest, words());
+      return StepInput.texts(asStdin ? digest : "without stdin " + digest, words());
     }
 
     @Override
     public File stdin() {
-      return path.toFile();
+      return asStdin ? path.toFile() : NO_INPUT;
     }
 
     @Override

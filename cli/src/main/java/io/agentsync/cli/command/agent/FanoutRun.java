@@ -42,19 +42,14 @@ import java.util.stream.IntStream;
 /** One run of {@code fanout}. It gives the inputs to the SDK's fan-out, and prints the outcome. */
 final class FanoutRun implements CommandBatch {
 
-  /**
-   * How to run the batch.
-   *
-   * @param command the words as they were typed
-   */
+  /** How to run the batch. */
   record Settings(
-      String id, int atATime, Duration timeout, Optional<Integer> atLeast, List<String> command) {
-
-    /** Returns whether the program is the same for all inputs. */
-    boolean sharesProgram() {
-      return !command.get(0).contains(FanoutInput.PLACEHOLDER);
-    }
-  }
+      String id,
+      int atATime,
+      Duration timeout,
+      Optional<Integer> atLeast,
+      boolean failFast,
+      CommandTemplate command) {}
 
   private final Invocation call;
   private final AgentSynchronizer synchronizer;
@@ -158,7 +153,7 @@ final class FanoutRun implements CommandBatch {
 
   @Override
   public List<String> command() {
-    return settings.command();
+    return settings.command().words();
   }
 
   @Override
@@ -253,7 +248,11 @@ final class FanoutRun implements CommandBatch {
       Object result =
           runner.run(
               new BatchRunner.Command(
-                  me.name(), input.text(), input.words(), input.stdin(), settings.sharesProgram()));
+                  me.name(),
+                  input.text(),
+                  input.words(),
+                  input.stdin(),
+                  settings.command().sharesProgram()));
       // The time shows a change that was undone before the command ended.
       if (!input.requireUnchanged().equals(modified)) {
         throw FanoutInput.changed();
