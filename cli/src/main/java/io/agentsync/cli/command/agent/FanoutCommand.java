@@ -128,10 +128,11 @@ public final class FanoutCommand extends Subcommand<Integer> {
               .formatted(atLeast.get(), Phrases.count(inputs.size(), "input")));
     }
     Optional<ResultsDirectory> directory = resultsDir.map(it -> new ResultsDirectory(call, it));
+    FanoutOutput output = new FanoutOutput(call, id, inputs, directory);
     FanoutRun.Settings settings =
         new FanoutRun.Settings(id, atATime, limit, atLeast, failFast, template());
     try (AgentSynchronizer synchronizer = call.store().openOrCreate()) {
-      return new FanoutRun(call, synchronizer, settings, inputs).run(directory);
+      return new FanoutRun(call, synchronizer, settings, inputs, output).run();
     }
   }
 

@@ -12,13 +12,11 @@ import io.agentsync.admin.StageRerun;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
-import io.agentsync.cli.invocation.OutputException;
 import io.agentsync.cli.render.BatchProgress;
 import io.agentsync.cli.render.FanoutReport;
 import io.agentsync.cli.render.GatherReport;
 import io.agentsync.cli.render.JobAdvice;
 import io.agentsync.cli.runner.BatchRunner;
-import io.agentsync.cli.text.Pieces;
 import io.agentsync.model.Durations;
 import io.agentsync.model.Gathered;
 import io.agentsync.model.InvalidRequestException;
@@ -56,6 +54,7 @@ final class FanoutRun implements CommandBatch {
   private final Settings settings;
   private final String id;
   private final List<FanoutInput> inputs;
+  private final FanoutOutput output;
   private final BatchProgress progress;
   private final DelayedWrites delays = new DelayedWrites(this::reportDelay);
   private List<FanoutReport.Input> named = List.of();
@@ -71,17 +70,19 @@ final class FanoutRun implements CommandBatch {
       Invocation call,
       AgentSynchronizer synchronizer,
       Settings settings,
-      List<FanoutInput> inputs) {
+      List<FanoutInput> inputs,
+      FanoutOutput output) {
     this.call = call;
     this.synchronizer = synchronizer;
     this.settings = settings;
     this.id = settings.id();
     this.inputs = inputs;
+    this.output = output;
     this.progress = new BatchProgress(inputs.size(), System::nanoTime);
   }
 
   /** Runs the batch, and returns the exit code. */
-  int run(Optional<ResultsDirectory> directory) throws InterruptedException {
+  int run() throws InterruptedException {
     Gathered<Object> gathered = null;
     Optional<String> signal;
     try (SyncJob job = synchronizer.job(call.jobFor("fanout"));
@@ -106,7 +107,7 @@ final class FanoutRun implements CommandBatch {
             gathered.status().leads().stream().findFirst(),
             gathered,
             call.time().now().wall());
-    return print(new FanoutReport(report, named, settings.atATime()), directory).code();
+    return print(new FanoutReport(report, named, settings.atATime())).code();
   }
 
   private Gathered<Object> await(SyncJob job, BatchRunner runner) throws InterruptedException {
@@ -118,8 +119,8 @@ final class FanoutRun implements CommandBatch {
             .atATime(settings.atATime())
             .eachWithin(settings.timeout());
     settings.atLeast().ifPresent(fanOut::atLeast);
-    if (GatherOutput.streams(call)) {
-      fanOut.onResultAt(this::stream);
+    if (output.streams()) {
+      fanOut.onResultAt((at, result) -> output.stream(named.get(at), result));
     }
     if (inputs.isEmpty()) {
       call.messages().printNote("sync-diag: %s has no inputs, so nothing was run".formatted(id));
@@ -172,33 +173,6 @@ final class FanoutRun implements CommandBatch {
                         full ? "there is space" : "the store is back",
                         Durations.format(Courier.RETRY_TIME),
                         cause.getMessage())));
-  }
-
-  /** Prints one result. Without a reader, the batch stops, and stays open as a gather would. */
-  private void stream(int at, Object result) {
-    if (!write(() -> call.answers().print(named.get(at).line(id, Optional.of(result))))) {
-      throw new CommandException(
-          ExitCode.OPEN,
-          "%s was stopped, because its output was closed. To continue, run the same command again."
-              .formatted(id));
-    }
-  }
-
-  /** Writes output, and returns false if the reader has closed the pipe. */
-  private boolean write(Runnable output) {
-    call.answers().requireReader();
-    try {
-      output.run();
-      return true;
-    } catch (OutputException e) {
-      if (e.readerGone()) {
-        return false;
-      }
-      throw new CommandException(
-          ExitCode.STORE,
-          "cannot write the output: %s. The results are stored; to get them, run the same command again."
-              .formatted(e.reason()));
-    }
   }
 
   @Override
@@ -298,11 +272,9 @@ final class FanoutRun implements CommandBatch {
     return ExitCode.afterSignal(signal);
   }
 
-  private ExitCode print(FanoutReport report, Optional<ResultsDirectory> directory) {
+  private ExitCode print(FanoutReport report) {
     boolean success = report.gather().success();
-    Optional<List<String>> files = directory.map(it -> save(it, report));
-    // A closed pipe does not change the exit code.
-    write(() -> printResults(report, files));
+    output.print(report);
     report
         .gather()
         .warnings()
@@ -324,42 +296,5 @@ final class FanoutRun implements CommandBatch {
               "sync-diag: %s reused %s".formatted(id, Phrases.count(stored, "stored result")));
     }
     return success ? ExitCode.DONE : ExitCode.FINDINGS;
-  }
-
-  private void printResults(FanoutReport report, Optional<List<String>> files) {
-    boolean success = report.gather().outcome().success();
-    if (GatherOutput.streams(call)) {
-      call.answers().print(report.outcomeLine());
-    } else if (!call.forPeople()) {
-      call.answers().print(report.forPrograms());
-    } else if (success && files.isEmpty()) {
-      call.answers().writeResults(report.results());
-    } else if (success && !call.quiet()) {
-      call.answers().writeResults(Pieces.ofLines(files.get()));
-    }
-  }
-
-  /** Returns the files in the order of the inputs. */
-  private List<String> save(ResultsDirectory directory, FanoutReport report) {
-    int prefix = commonDirectory().length();
-    Map<String, String> names = new LinkedHashMap<>();
-    named.forEach(it -> names.put(it.worker(), it.text().substring(prefix)));
-    Map<String, String> files = directory.save(report.gather(), names);
-    return names.keySet().stream().filter(files::containsKey).map(files::get).toList();
-  }
-
-  /** Returns the directory that all input files are in, which their results' names leave out. */
-  private String commonDirectory() {
-    if (inputs.isEmpty() || !(inputs.get(0) instanceof FanoutInput.InFile)) {
-      return "";
-    }
-    String common = inputs.get(0).text();
-    common = common.substring(0, common.lastIndexOf('/') + 1);
-    for (FanoutInput input : inputs) {
-      while (!input.text().startsWith(common)) {
-        common = common.substring(0, common.lastIndexOf('/', common.length() - 2) + 1);
-      }
-    }
-    return common;
   }
 }
