@@ -15,7 +15,7 @@ _sync_diag_options() {
     exec) echo "--capability --color --deliver-to --help --job --json --keep-stderr --kill-after --no-input --no-keep-stderr --outfile --output --payload --quiet --role --run --stdout --stop-when-ended --store --text-file --verbose --version" ;;
     explain) echo "--agent --color --help --job --json --no-input --outfile --output --quiet --run --store --verbose --version" ;;
     extend) echo "--color --dry-run --help --job --json --no-input --outfile --output --quiet --reason --run --store --verbose --version" ;;
-    fanout) echo "--at-a-time --at-least --color --files --help --job --json --no-input --null --outfile --output --quiet --results-dir --run --store --timeout --verbose --version" ;;
+    fanout) echo "--at-a-time --at-least --color --dry-run --fail-fast --files --help --job --json --no-input --no-stdin --null --outfile --output --quiet --results-dir --run --stdin --store --timeout --verbose --version -I" ;;
     force) echo "--color --dry-run --help --job --json --no-input --outfile --output --quiet --reason --run --store --verbose --version" ;;
     gather) echo "--agent --at-least --color --expect --fail-fast --from --help --job --json --loss-grace --no-input --outfile --output --quiet --quorum --results-dir --retry-grace --run --store --timeout --verbose --version" ;;
     heartbeat) echo "--color --help --job --json --no-input --outfile --output --quiet --run --store --verbose --version" ;;
@@ -91,6 +91,7 @@ _sync_diag_values() {
     --uncollected-older-than) echo "?" ;;
     --warn-after) echo "?" ;;
     --with) echo "?" ;;
+    -I) echo "?" ;;
     -P) echo "?" ;;
     -o) echo "html json jsonl nagios plain prometheus table" ;;
   esac

@@ -11,7 +11,7 @@ final class ArchiveTraining {
 
   /** Any two files will do. The second has to wait in the queue, and a second run replays both. */
   private static final String BATCH =
-      "fanout each --job j -P 1 --files /bin/sh /usr/bin/env -- echo {}";
+      "fanout each --job j -P 1 --stdin --files /bin/sh /usr/bin/env -- echo {}";
 
   private static final List<String> CALLS =
       List.of(

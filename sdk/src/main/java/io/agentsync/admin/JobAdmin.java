@@ -353,6 +353,17 @@ public final class JobAdmin {
         .orElse(StoredWorkers.NONE);
   }
 
+  /** Returns what the next run of a batch would do. Writes nothing, and needs no store. */
+  public BatchPreview previewBatch(
+      String gatherId, List<BatchPreview.Input> inputs, Optional<Integer> atLeast) {
+    ResultValues values = new ResultValues(reopening.store(), Scope.ofJob(id));
+    return new GatherReader(reopening.store(), time, handle)
+        .read(
+            gather(gatherId),
+            it -> BatchPreview.of(gatherId, inputs, atLeast, it, workersOf(it), values))
+        .orElseGet(() -> BatchPreview.ofNewBatch(inputs));
+  }
+
   private StoredWorkers workersOf(Gather newest) {
     ResultValues values = new ResultValues(reopening.store(), Scope.ofJob(id));
     Map<String, Optional<StoredPayload>> results = newest.allResults();

@@ -93,7 +93,7 @@ public final class MessageWriter {
   }
 
   /** Prints a message to stderr, wrapped if it goes to a terminal that is too narrow for it. */
-  void printWrapped(String line) {
+  public void printWrapped(String line) {
     (console.errIsTerminal() ? call.answers().style().message(line) : List.of(line))
         .forEach(this::toStderr);
   }

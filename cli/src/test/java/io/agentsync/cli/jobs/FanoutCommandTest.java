@@ -161,8 +161,10 @@ class FanoutCommandTest {
   @ParameterizedTest
   @ValueSource(strings = {"--null", "--files"})
   void noInputsIsASuccessWithANote(String source) {
-    assertThat(lines("", ECHO, source))
-        .isEqualTo(new Ran(0, "", "sync-diag: f has no inputs, so nothing was run\n"));
+    Ran ran = lines("", ECHO, source);
+
+    assertThat(ran).extracting(Ran::code, Ran::out).containsExactly(0, "");
+    assertThat(ran.err()).startsWith("sync-diag: f has no inputs, so nothing was run\n");
   }
 
   @Test

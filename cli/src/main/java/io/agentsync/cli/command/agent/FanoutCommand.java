@@ -4,14 +4,18 @@ import io.agentsync.AgentSynchronizer;
 import io.agentsync.admin.CommandBatch;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.DurationConverter;
+import io.agentsync.cli.invocation.ExitCode;
+import io.agentsync.cli.invocation.Format;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.Subcommand;
 import io.agentsync.cli.invocation.TypedArguments;
 import io.agentsync.model.Names;
 import io.agentsync.model.Timeouts;
 import io.agentsync.model.text.Phrases;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -27,7 +31,7 @@ import picocli.CommandLine.Parameters;
         """
         Requires --job or $$AGENT_SYNC_JOB. The inputs are the lines of standard input, or the files
         after --files. Each {} in the command is replaced by the input. Without {}, a line becomes the
-        last argument. A file is also the command's standard input.
+        last argument. A file is also the command's standard input, unless you add --no-stdin.
 
         No shell is involved. If you need one, pass the input as an argument, and never inside the
         script: sh -c 'pdftotext "$1" - | llm' sh {}
@@ -63,12 +67,35 @@ public final class FanoutCommand extends Subcommand<Integer> {
 
   @Option(
       names = "--files",
-      description = "Use the files that follow, up to --, instead of standard input.")
+      description =
+          "Use the files that follow, up to --, as the inputs. With --files -, read their names from standard input.")
   boolean fromFiles;
 
   /** The words after {@code --files}, which may look like options. */
   @Option(names = "--file", hidden = true)
   List<String> files = List.of();
+
+  @Option(
+      names = "--no-stdin",
+      description =
+          "Do not pass each file as standard input. Use this if the command opens the file itself.")
+  boolean withoutStdin;
+
+  @Option(
+      names = "--stdin",
+      description = "Confirm that each file is also standard input, which is the default.")
+  boolean withStdin;
+
+  @Option(
+      names = "-I",
+      paramLabel = "STRING",
+      description = "Replace STRING with the input, instead of {}.")
+  Optional<String> placeholder = Optional.empty();
+
+  @Option(
+      names = "--dry-run",
+      description = "Only print the commands that would run, and say how many results are stored.")
+  boolean dryRun;
 
   @Option(
       names = {"-0", "--null"},
@@ -121,6 +148,7 @@ public final class FanoutCommand extends Subcommand<Integer> {
     if (atATime < 1) {
       throw CommandException.usage("-P must be 1 or more, but is " + atATime);
     }
+    requireConsistentOptions();
     List<FanoutInput> inputs = inputs();
     if (atLeast.filter(least -> least < 1 || least > inputs.size()).isPresent()) {
       throw CommandException.usage(
@@ -130,26 +158,90 @@ public final class FanoutCommand extends Subcommand<Integer> {
     Optional<ResultsDirectory> directory = resultsDir.map(it -> new ResultsDirectory(call, it));
     FanoutOutput output = new FanoutOutput(call, id, inputs, directory);
     FanoutRun.Settings settings =
-        new FanoutRun.Settings(id, atATime, limit, atLeast, failFast, template());
+        new FanoutRun.Settings(id, atATime, limit, atLeast, failFast, template(), notes(inputs));
     try (AgentSynchronizer synchronizer = call.store().openOrCreate()) {
+      if (dryRun) {
+        new FanoutPreview(call, settings, inputs).print(synchronizer);
+        return ExitCode.DONE.code();
+      }
       return new FanoutRun(call, synchronizer, settings, inputs, output).run();
     }
   }
 
   private CommandTemplate template() {
-    return new CommandTemplate(command, CommandTemplate.DEFAULT_PLACEHOLDER);
+    return new CommandTemplate(command, placeholder.orElse(CommandTemplate.DEFAULT_PLACEHOLDER));
   }
 
-  private List<FanoutInput> inputs() {
+  private void requireConsistentOptions() {
     if (!fromFiles && !files.isEmpty()) {
       throw CommandException.usage("fanout has no option --file; use --files");
     }
-    if (fromFiles && separatedByNul) {
+    if (fromFiles && separatedByNul && !readsFileNames()) {
       throw CommandException.usage(
-          "-0 conflicts with --files; either pipe the inputs in, or name the files");
+          "-0 conflicts with the files after --files; to read their names from standard input, use --files -");
     }
+    if (files.size() > 1 && files.contains("-") && !hasFileNamedDash()) {
+      throw CommandException.usage(
+          "--files - reads all names from standard input, so no other file can follow --files");
+    }
+    if (withStdin && withoutStdin) {
+      throw CommandException.usage("--stdin conflicts with --no-stdin; use one of them");
+    }
+    if (withStdin && !fromFiles) {
+      throw CommandException.usage(
+          "--stdin needs --files; without that, each line is passed as an argument");
+    }
+    if (placeholder.filter(String::isEmpty).isPresent()) {
+      throw CommandException.usage("-I needs a text that is not empty, such as -I @@");
+    }
+    if (dryRun && !call.forPeople() && call.format() != Format.PLAIN) {
+      throw CommandException.usage("--dry-run prints shell commands; remove -o or --json");
+    }
+  }
+
+  private boolean readsFileNames() {
+    return files.equals(List.of("-")) && (separatedByNul || !hasFileNamedDash());
+  }
+
+  /** A pattern such as {@code *} may have matched such a file. */
+  private boolean hasFileNamedDash() {
+    return Files.isRegularFile(call.directory().resolve("-"));
+  }
+
+  /** Returns one line for each likely mistake in the command line. */
+  private List<String> notes(List<FanoutInput> inputs) {
+    if (inputs.isEmpty()) {
+      return fromFiles && files.isEmpty()
+          ? List.of(
+              "sync-diag: no file follows --files. To read the names from standard input, use --files -")
+          : List.of();
+    }
+    CommandTemplate template = template();
+    List<String> notes = new ArrayList<>();
+    if (fromFiles && template.hasPlaceholder() && !withStdin && !withoutStdin) {
+      notes.add(
+          "sync-diag: each file is also the command's standard input. If the command opens it by name, add --no-stdin, which does not reuse the results made without it. Otherwise, add --stdin to confirm.");
+    }
+    if (placeholder.isEmpty() && template.hasPlaceholderInText()) {
+      notes.add(
+          "sync-diag: {} is also replaced inside a longer argument. To keep it there, choose another placeholder with -I, or confirm with -I {}.");
+    }
+    if (placeholder.isEmpty()) {
+      template
+          .syntaxOfParallel()
+          .map(
+              "sync-diag: fanout replaces only {}, so every command gets %s as it is. To confirm that, add -I {}."
+                  ::formatted)
+          .ifPresent(notes::add);
+    }
+    return notes;
+  }
+
+  private List<FanoutInput> inputs() {
     List<String> texts =
-        fromFiles ? files : InputLines.read(call, separatedByNul, CommandBatch.MOST_INPUTS);
+        fromFiles && !readsFileNames()
+            ? files
+            : InputLines.read(call, separatedByNul, CommandBatch.MOST_INPUTS);
     if (texts.size() > CommandBatch.MOST_INPUTS) {
       throw CommandException.usage(
           "there are more than %d inputs, which is the limit; split them into batches with different IDs. No command was run."
@@ -159,7 +251,7 @@ public final class FanoutCommand extends Subcommand<Integer> {
         .<FanoutInput>map(
             text ->
                 fromFiles
-                    ? FanoutInput.InFile.read(text, template(), call.directory(), true)
+                    ? FanoutInput.InFile.read(text, template(), call.directory(), !withoutStdin)
                     : new FanoutInput.Line(text, template()))
         .toList();
   }

@@ -40,14 +40,26 @@ import java.util.stream.IntStream;
 /** One run of {@code fanout}. It gives the inputs to the SDK's fan-out, and prints the outcome. */
 final class FanoutRun implements CommandBatch {
 
-  /** How to run the batch. */
+  /**
+   * How to run the batch.
+   *
+   * @param notes what to say about likely mistakes before the first command
+   */
   record Settings(
       String id,
       int atATime,
       Duration timeout,
       Optional<Integer> atLeast,
       boolean failFast,
-      CommandTemplate command) {}
+      CommandTemplate command,
+      List<String> notes) {
+
+    void printNotes(Invocation call) {
+      if (!call.quiet() && !call.isInQuietResume()) {
+        notes.forEach(call.messages()::printWrapped);
+      }
+    }
+  }
 
   private final Invocation call;
   private final AgentSynchronizer synchronizer;
@@ -124,15 +136,20 @@ final class FanoutRun implements CommandBatch {
     }
     if (inputs.isEmpty()) {
       call.messages().printNote("sync-diag: %s has no inputs, so nothing was run".formatted(id));
+      settings.printNotes(call);
       return fanOut.awaitOutcome();
     }
     try {
       return awaitDespiteDelays(fanOut);
     } catch (InvalidRequestException e) {
       Cancellation canceled = synchronizer.admin().job().cancellation().orElseThrow(() -> e);
-      throw new CommandException(
-          ExitCode.FINDINGS, JobAdvice.canceled(canceled) + " No command was run.");
+      throw refusal(canceled);
     }
+  }
+
+  static CommandException refusal(Cancellation canceled) {
+    return new CommandException(
+        ExitCode.FINDINGS, JobAdvice.canceled(canceled) + " No command was run.");
   }
 
   /**
@@ -154,7 +171,11 @@ final class FanoutRun implements CommandBatch {
 
   @Override
   public List<String> command() {
-    return settings.command().words();
+    List<String> words = new ArrayList<>(settings.command().words());
+    if (inputs.stream().anyMatch(it -> it instanceof FanoutInput.InFile file && !file.asStdin())) {
+      words.add("<" + FanoutInput.NO_INPUT);
+    }
+    return words;
   }
 
   @Override
@@ -186,6 +207,9 @@ final class FanoutRun implements CommandBatch {
 
   @Override
   public void begins(List<String> workers, int withResult, Optional<StageRerun> rerun) {
+    if (named.isEmpty() && withResult < workers.size()) {
+      settings.printNotes(call);
+    }
     rerun.ifPresent(this::announce);
     announced = rerun.isPresent();
     named =

@@ -50,10 +50,20 @@ final class InputLines {
     }
   }
 
+  /** Returns CR for a list from an old Mac, or from Excel's "CSV (Macintosh)". */
+  private static int lineEnd(InputStream in) throws IOException {
+    in.mark(LONGEST);
+    String beginning =
+        new String(in.readNBytes(LONGEST), StandardCharsets.ISO_8859_1).stripTrailing();
+    in.reset();
+    return beginning.contains("\r") && !beginning.contains("\n") ? '\r' : '\n';
+  }
+
   private List<String> read(InputStream in, int most) throws IOException {
+    int separator = separatedByNul ? 0 : lineEnd(in);
     ByteArrayOutputStream item = new ByteArrayOutputStream();
     for (int next = in.read(); next >= 0 && inputs.size() <= most; next = in.read()) {
-      if (next == (separatedByNul ? 0 : '\n')) {
+      if (next == separator || (next == '\n' && !separatedByNul)) {
         add(item.toByteArray());
         item.reset();
       } else if (next == 0) {
