@@ -85,6 +85,8 @@ final class HelpExamples {
       sync-diag fanout summaries --job j1 --files *.txt -- ./summarize
       Run one command for each line, eight at a time, and save one file for each
       sync-diag fanout pages --job j1 -P 8 --results-dir pages -- ./work {} <urls.txt
+      Write the result for each file to the same path below de
+      sync-diag fanout de --job j1 --outfile 'de/{}' --files *.txt -- ./summarize
       Run a script as the job j1, or continue where its last run has ended
       sync-diag resume --job j1 -- ./work
       Only prepare the job, and show the state of each gather as JSON

@@ -112,6 +112,18 @@ public final class Invocation {
     return options.outfile.isPresent();
   }
 
+  /**
+   * Returns the value of {@code --outfile} if it contains a placeholder. The caller then writes the
+   * files, and the output goes to stdout.
+   */
+  public Optional<Path> takeOutfileWith(String placeholder) {
+    Optional<Path> template = options.outfile.filter(it -> it.toString().contains(placeholder));
+    if (template.isPresent()) {
+      options.outfile = Optional.empty();
+    }
+    return template;
+  }
+
   public boolean hasStoreOption() {
     return options.store.isPresent();
   }

@@ -71,7 +71,9 @@ public final class OutputFile {
   }
 
   private static void replaceResolved(Path file, Content content) throws IOException {
-    Path next = file.resolveSibling("." + file.getFileName() + "." + ProcessHandle.current().pid());
+    // The whole name may already be as long as a name can be.
+    String name = String.valueOf(file.getFileName()).replaceFirst("(?s)^(.{50}).+", "$1");
+    Path next = file.resolveSibling("." + name + "." + ProcessHandle.current().pid());
     try {
       write(next, content);
       Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);

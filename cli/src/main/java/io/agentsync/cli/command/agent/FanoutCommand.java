@@ -43,6 +43,10 @@ import picocli.CommandLine.Parameters;
         results in the order of the inputs. Otherwise, it prints none, lists the failures, and exits
         with 1. The commands' standard error is passed on in whole lines.
 
+        With {} in --outfile, as in --outfile 'de/{}', each result is written to its own path, even if
+        the batch fails, and a batch that succeeds prints the paths. Directories are created, nothing is
+        deleted, and a file that `fanout` did not write is renamed to NAME.bak.
+
         To continue after a failure, Ctrl-C or a crash, run the same command again. It needs no
         `resume`. Only new, changed and failed inputs run. An input is recognized by its final arguments
         and, with --files, by the file's contents. A changed script or environment is not noticed.
@@ -155,8 +159,7 @@ public final class FanoutCommand extends Subcommand<Integer> {
           "--at-least %d is not possible with %s"
               .formatted(atLeast.get(), Phrases.count(inputs.size(), "input")));
     }
-    Optional<ResultsDirectory> directory = resultsDir.map(it -> new ResultsDirectory(call, it));
-    FanoutOutput output = new FanoutOutput(call, id, inputs, directory);
+    FanoutOutput output = new FanoutOutput(call, id, inputs, resultsDir, template().placeholder());
     FanoutRun.Settings settings =
         new FanoutRun.Settings(id, atATime, limit, atLeast, failFast, template(), notes(inputs));
     try (AgentSynchronizer synchronizer = call.store().openOrCreate()) {

@@ -6,9 +6,8 @@ import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.OutputException;
 import io.agentsync.cli.render.FanoutReport;
 import io.agentsync.cli.text.Pieces;
-import java.util.LinkedHashMap;
+import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** Prints and saves the results of {@code fanout}. */
@@ -16,15 +15,37 @@ final class FanoutOutput {
 
   private final Invocation call;
   private final String id;
-  private final List<FanoutInput> inputs;
-  private final Optional<ResultsDirectory> directory;
+  private final Optional<BatchFiles> destination;
 
+  /**
+   * Checks where the results are to go, and writes nothing.
+   *
+   * @throws CommandException if they cannot go there
+   */
   FanoutOutput(
-      Invocation call, String id, List<FanoutInput> inputs, Optional<ResultsDirectory> directory) {
+      Invocation call,
+      String id,
+      List<FanoutInput> inputs,
+      Optional<Path> resultsDir,
+      String placeholder) {
     this.call = call;
     this.id = id;
-    this.inputs = inputs;
-    this.directory = directory;
+    Path template = call.takeOutfileWith(placeholder).orElse(null);
+    if (template == null) {
+      destination =
+          resultsDir.map(it -> new BatchFiles.InDirectory(new ResultsDirectory(call, it), inputs));
+    } else if (resultsDir.isEmpty()) {
+      destination =
+          Optional.of(new OutfileTemplate(call, template.toString(), placeholder, inputs));
+    } else {
+      throw CommandException.usage(
+          "--outfile with %s conflicts with --results-dir; use one of them".formatted(placeholder));
+    }
+  }
+
+  /** Creates the directory for the results, if there is one. */
+  void open() {
+    destination.ifPresent(BatchFiles::create);
   }
 
   /** Returns whether each result is to be passed to {@link #stream} as it arrives. */
@@ -44,7 +65,7 @@ final class FanoutOutput {
 
   /** Saves and prints the results of a batch that has ended. */
   void print(FanoutReport report) {
-    Optional<List<String>> files = directory.map(it -> save(it, report));
+    Optional<List<String>> files = destination.map(it -> it.save(report));
     // A closed pipe does not change the exit code.
     write(() -> printResults(report, files));
   }
@@ -77,29 +98,5 @@ final class FanoutOutput {
     } else if (success && !call.quiet()) {
       call.answers().writeResults(Pieces.ofLines(files.get()));
     }
-  }
-
-  /** Returns the files in the order of the inputs. */
-  private List<String> save(ResultsDirectory directory, FanoutReport report) {
-    int prefix = commonDirectory().length();
-    Map<String, String> names = new LinkedHashMap<>();
-    report.inputs().forEach(it -> names.put(it.worker(), it.text().substring(prefix)));
-    Map<String, String> files = directory.save(report.gather(), names);
-    return names.keySet().stream().filter(files::containsKey).map(files::get).toList();
-  }
-
-  /** Returns the directory that all input files are in, which their results' names leave out. */
-  private String commonDirectory() {
-    if (inputs.isEmpty() || !(inputs.get(0) instanceof FanoutInput.InFile)) {
-      return "";
-    }
-    String common = inputs.get(0).text();
-    common = common.substring(0, common.lastIndexOf('/') + 1);
-    for (FanoutInput input : inputs) {
-      while (!input.text().startsWith(common)) {
-        common = common.substring(0, common.lastIndexOf('/', common.length() - 2) + 1);
-      }
-    }
-    return common;
   }
 }

@@ -95,6 +95,7 @@ final class FanoutRun implements CommandBatch {
 
   /** Runs the batch, and returns the exit code. */
   int run() throws InterruptedException {
+    output.open();
     Gathered<Object> gathered = null;
     Optional<String> signal;
     try (SyncJob job = synchronizer.job(call.jobFor("fanout"));

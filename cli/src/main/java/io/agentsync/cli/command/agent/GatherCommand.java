@@ -146,6 +146,7 @@ public final class GatherCommand extends Subcommand<ExitCode> {
     }
     checkJobOptions();
     Optional<ResultsDirectory> directory = resultsDir.map(it -> new ResultsDirectory(call, it));
+    directory.ifPresent(ResultsDirectory::create);
     try (AgentSynchronizer synchronizer = call.store().openOrCreate();
         ExitDelay unused = new ExitDelay()) {
       synchronizer.admin().recordArrivalsOf(lead);

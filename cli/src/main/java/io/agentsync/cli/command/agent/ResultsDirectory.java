@@ -1,28 +1,19 @@
 package io.agentsync.cli.command.agent;
 
-import static java.nio.file.StandardOpenOption.CREATE;
-import static java.nio.file.StandardOpenOption.WRITE;
+import static io.agentsync.cli.command.agent.ResultFiles.folded;
 
+import io.agentsync.cli.command.agent.ResultFiles.Content;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.OutputFile;
 import io.agentsync.cli.render.GatherReport;
-import io.agentsync.cli.text.Pieces;
-import io.agentsync.cli.text.ResultText;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -30,9 +21,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -40,10 +29,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.zip.CRC32;
-import java.util.zip.CheckedInputStream;
-import java.util.zip.Checksum;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Writes each result of a gather to a file of its own. A hidden index lists the files with their
@@ -56,10 +41,6 @@ final class ResultsDirectory {
       "Write each result to DIR/WORKER.txt if it is text, and otherwise to DIR/WORKER.json. Results that an earlier job saved there are deleted. Any other file that is in the way is renamed to NAME.bak.";
 
   private static final String INDEX = ".agent-sync-results";
-  private static final String LOCK = INDEX + ".lock";
-
-  /** More than any result takes, even if every character is escaped. A larger file is not read. */
-  private static final int LARGEST_RESULT = 128 * 1024 * 1024;
 
   private static final int LONGEST_STEM = 180;
   private static final Pattern WINDOWS_DEVICE =
@@ -70,31 +51,20 @@ final class ResultsDirectory {
 
   private record Saved(String file, String checksum, String job, String gather) {
     String line() {
-      return String.join("\t", file, checksum, job, gather) + "\n";
+      return String.join("\t", file, checksum, job, gather);
     }
   }
 
-  /** A file to be written. Its content is read from the store on each use. */
-  private record Result(String file, Pieces content, String checksum) {
+  /** A file to be written. */
+  private record Result(String file, Content content) {
 
     static Result of(String stem, Object value) {
-      Result text =
-          ResultText.isText(value) ? ifEncodable(stem + ".txt", ResultText.of(value)) : null;
-      // Only JSON can hold half of a surrogate pair.
-      return text != null
-          ? text
-          : Objects.requireNonNull(ifEncodable(stem + ".json", ResultText.json(value).then("\n")));
+      Content content = Content.of(value);
+      return new Result(stem + (content.isJson() ? ".json" : ".txt"), content);
     }
 
-    private static @Nullable Result ifEncodable(String file, Pieces content) {
-      CRC32 sum = new CRC32();
-      boolean[] encodable = {true};
-      content.writeTo(
-          piece -> {
-            encodable[0] &= StandardCharsets.UTF_8.newEncoder().canEncode(piece);
-            sum.update(piece.getBytes(StandardCharsets.UTF_8));
-          });
-      return encodable[0] ? new Result(file, content, hex(sum)) : null;
+    String checksum() {
+      return content.checksum();
     }
   }
 
@@ -103,7 +73,7 @@ final class ResultsDirectory {
   private final Path directory;
 
   /**
-   * Creates the directory if necessary.
+   * Checks the directory, and writes nothing.
    *
    * @throws CommandException if no file can be written there
    */
@@ -115,16 +85,29 @@ final class ResultsDirectory {
       throw CommandException.usage("--results-dir is empty; name a directory, such as results");
     }
     try {
-      if (!Files.isDirectory(directory)) {
-        Files.createDirectories(directory);
-      }
-      Files.delete(Files.createTempFile(directory, INDEX, ""));
+      ResultFiles.checkDirectory(directory);
     } catch (IOException e) {
-      throw CommandException.usage(
-          "cannot use --results-dir %s: %s; name a directory that you can write to"
-              .formatted(
-                  given, Files.isRegularFile(directory) ? "it is a file" : OutputFile.reason(e)));
+      throw unusable(e);
     }
+  }
+
+  /**
+   * Creates the directory if necessary.
+   *
+   * @throws CommandException if no file can be written there
+   */
+  void create() {
+    try {
+      ResultFiles.createDirectory(directory);
+    } catch (IOException e) {
+      throw unusable(e);
+    }
+  }
+
+  private CommandException unusable(IOException cause) {
+    return CommandException.usage(
+        "cannot use --results-dir %s: %s; name a directory that you can write to"
+            .formatted(given, OutputFile.reason(cause)));
   }
 
   /**
@@ -148,13 +131,7 @@ final class ResultsDirectory {
 
   /** Like the other form, with the text after which each worker's file is named. */
   Map<String, String> save(GatherReport report, Map<String, String> names) {
-    try (FileChannel lock = FileChannel.open(directory.resolve(LOCK), CREATE, WRITE)) {
-      FileLock unused = lock.lock();
-      return saveAll(report, stems(names));
-    } catch (IOException | OverlappingFileLockException e) {
-      // Without the lock, the worst that another process can cause is a needless backup.
-      return saveAll(report, stems(names));
-    }
+    return ResultFiles.locking(directory.resolve(INDEX), () -> saveAll(report, stems(names)));
   }
 
   private Map<String, String> saveAll(GatherReport report, Map<String, String> stems) {
@@ -212,10 +189,10 @@ final class ResultsDirectory {
     writeIndex(Stream.concat(earlier.stream(), index.stream()).distinct().toList());
     for (Result result : toWrite) {
       Path file = directory.resolve(result.file());
-      OutputFile.replace(
-          foreign.contains(result.file()) ? moveAside(file) : file,
-          result.content(),
-          StandardCharsets.UTF_8);
+      result
+          .content()
+          .writeTo(
+              foreign.contains(result.file()) ? ResultFiles.moveAside(call, file, Set.of()) : file);
     }
     Set<String> outdated = new TreeSet<>(ownNames);
     for (Saved old : earlier) {
@@ -241,34 +218,13 @@ final class ResultsDirectory {
                             .formatted(given.resolve(file))));
   }
 
-  /** Returns whether a name is taken by a file that is not an unedited result. */
   private boolean isForeign(String name, List<Saved> earlier) {
-    return Files.isRegularFile(directory.resolve(name))
-        && earlier.stream().noneMatch(old -> hasChecksum(name, old.checksum()));
-  }
-
-  /** Renames a file, or the target of a link, and returns the path that is now free. */
-  private Path moveAside(Path file) throws IOException {
-    Path real = file.toRealPath();
-    for (int number = 1; ; number++) {
-      Path backup = real.resolveSibling(real.getFileName() + ".bak" + (number == 1 ? "" : number));
-      try {
-        Files.move(real, backup);
-        call.messages()
-            .printError(
-                "warning: %s was written or changed by another program, so it was renamed to %s to make room for the result."
-                    .formatted(real, backup));
-        return real;
-      } catch (FileAlreadyExistsException taken) {
-        // An earlier backup is never replaced.
-      }
-    }
+    return ResultFiles.isForeign(
+        directory.resolve(name), earlier.stream().map(Saved::checksum).toList());
   }
 
   private void writeIndex(Collection<Saved> entries) {
-    OutputFile.replace(
-        directory.resolve(INDEX),
-        entries.stream().map(it -> it.line().getBytes(StandardCharsets.UTF_8)).toList());
+    ResultFiles.writeIndex(directory.resolve(INDEX), entries.stream().map(Saved::line).toList());
   }
 
   /** Returns names that are valid and distinct on every file system, even one that ignores case. */
@@ -276,7 +232,7 @@ final class ResultsDirectory {
     Map<String, Long> spellings =
         textByWorker.values().stream()
             .distinct()
-            .collect(Collectors.groupingBy(ResultsDirectory::folded, Collectors.counting()));
+            .collect(Collectors.groupingBy(ResultFiles::folded, Collectors.counting()));
     Map<String, Integer> uses = new HashMap<>();
     Map<String, String> stems = new LinkedHashMap<>();
     textByWorker.forEach(
@@ -297,12 +253,10 @@ final class ResultsDirectory {
     CharBuffer rest = CharBuffer.wrap(stem);
     StandardCharsets.UTF_8.newEncoder().encode(rest, ByteBuffer.allocate(LONGEST_STEM), true);
     return rest.hasRemaining() || ambiguous
-        ? stem.substring(0, rest.position()) + "~" + checksum(text.getBytes(StandardCharsets.UTF_8))
+        ? stem.substring(0, rest.position())
+            + "~"
+            + ResultFiles.checksum(text.getBytes(StandardCharsets.UTF_8))
         : stem;
-  }
-
-  private static String folded(String name) {
-    return Normalizer.normalize(name, Normalizer.Form.NFC).toLowerCase(Locale.ROOT);
   }
 
   private boolean isAmong(String name, Map<String, String> byFoldedName) throws IOException {
@@ -312,44 +266,14 @@ final class ResultsDirectory {
   }
 
   private List<Saved> readIndex() throws IOException {
-    try {
-      return new String(Files.readAllBytes(directory.resolve(INDEX)), StandardCharsets.UTF_8)
-          .lines()
-          .map(INDEX_LINE::matcher)
-          .filter(Matcher::matches)
-          .map(it -> new Saved(it.group(1), it.group(2), it.group(3), it.group(4)))
-          .toList();
-    } catch (NoSuchFileException e) {
-      return List.of();
-    }
+    return ResultFiles.readIndex(directory.resolve(INDEX)).stream()
+        .map(INDEX_LINE::matcher)
+        .filter(Matcher::matches)
+        .map(it -> new Saved(it.group(1), it.group(2), it.group(3), it.group(4)))
+        .toList();
   }
 
   private boolean hasChecksum(String name, String checksum) {
-    Path file = directory.resolve(name);
-    try {
-      return Files.isRegularFile(file)
-          && Files.size(file) <= LARGEST_RESULT
-          && checksum(file).equals(checksum);
-    } catch (IOException e) {
-      // A file that cannot be read cannot be shown to be a result.
-      return false;
-    }
-  }
-
-  private static String checksum(byte[] bytes) {
-    CRC32 sum = new CRC32();
-    sum.update(bytes);
-    return hex(sum);
-  }
-
-  private static String checksum(Path file) throws IOException {
-    try (CheckedInputStream in = new CheckedInputStream(Files.newInputStream(file), new CRC32())) {
-      in.transferTo(OutputStream.nullOutputStream());
-      return hex(in.getChecksum());
-    }
-  }
-
-  private static String hex(Checksum sum) {
-    return "%08x".formatted(sum.getValue());
+    return ResultFiles.hasChecksum(directory.resolve(name), checksum);
   }
 }

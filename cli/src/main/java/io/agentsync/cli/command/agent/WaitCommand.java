@@ -105,6 +105,7 @@ public final class WaitCommand extends Subcommand<ExitCode> {
                 .formatted(id.syncId()));
       }
       directory = resultsDir.map(it -> new ResultsDirectory(call, it));
+      directory.ifPresent(ResultsDirectory::create);
       Optional<SyncResult> result;
       try {
         result =
