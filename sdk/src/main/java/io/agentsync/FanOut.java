@@ -362,7 +362,7 @@ public final class FanOut<I extends @Nullable Object, T> {
     ResultWriter writer =
         shared.results.allowingLarge(new ResultValues(shared.store, job.view.scope()).areOffered());
     Map<String, FanOutWork.Task> tasks = tasks(named, stored, writer, replaces);
-    ResultCheck results = new ResultCheck(job.view.scope().inLog(gatherId), type, writer);
+    ResultCheck results = new ResultCheck(job.view.scope().inLog(gatherId), type, writer, batch);
     if (stored.isFullWith(tasks.keySet())) {
       results.noteFull();
     }

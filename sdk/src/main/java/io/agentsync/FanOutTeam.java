@@ -1,6 +1,5 @@
 package io.agentsync;
 
-import io.agentsync.admin.CommandFailure;
 import io.agentsync.internal.naming.WorkerNames;
 import io.agentsync.internal.session.AgentLease;
 import io.agentsync.internal.session.RunningWorkers;
@@ -312,19 +311,13 @@ final class FanOutTeam implements Need {
       return Optional.empty();
     }
     try {
-      Optional<String> noRoom = results.noRoom();
-      Optional<String> reason = noRoom.or(results::reasonNotToStart);
+      Optional<String> reason = results.reasonNotToStart();
       if (reason.isPresent()) {
         worker.skip(reason.get());
-        noRoom.ifPresent(this::skipQueued);
+        skipQueued(reason.get());
         return Optional.empty();
       }
-      Optional<StoredPayload> result =
-          starts.start(worker) ? worker.run(onInterrupt) : Optional.empty();
-      if (worker.thrown().orElse(null) instanceof CommandFailure failure) {
-        failure.reasonToGiveUp().ifPresent(this::skipQueued);
-      }
-      return result;
+      return starts.start(worker) ? worker.run(onInterrupt) : Optional.empty();
     } catch (CompletionException notStarted) {
       worker.fail(FutureResults.unwrap(notStarted));
       return Optional.empty();

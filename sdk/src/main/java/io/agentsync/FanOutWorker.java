@@ -215,6 +215,10 @@ final class FanOutWorker {
     try {
       return joined.returned(
           FutureResults.await(task.block().call(new Agent(synchronizer, name, Set.of(), joined))));
+    } catch (CommandFailure e) {
+      // Before the delivery, during which another thread could start a command.
+      work.results().noteFailure(e);
+      throw e;
     } catch (Exception e) {
       if (Failures.isInterrupt(e)) {
         Thread.currentThread().interrupt();

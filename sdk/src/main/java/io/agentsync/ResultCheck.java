@@ -1,5 +1,8 @@
 package io.agentsync;
 
+import io.agentsync.admin.CommandBatch;
+import io.agentsync.admin.CommandFailure;
+import io.agentsync.admin.CommandFailure.Unusable;
 import io.agentsync.internal.codec.ResultWriter;
 import io.agentsync.internal.codec.UnusableValueException;
 import io.agentsync.internal.syncpoint.ResultLimits.Limit;
@@ -15,7 +18,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Writes the results of a fan-out's workers, and checks that its lead can read them. As a success,
  * an unusable result would count toward a quorum, and could never be repeated. This class also
- * notices a type that cannot work, so that the fan-out does not pay for all of its calls.
+ * decides when the fan-out gives up, so that it does not pay for calls that cannot help (JOB-6).
  *
  * <p>This class is thread-safe.
  */
@@ -31,17 +34,28 @@ final class ResultCheck {
   private final String gather;
   private final ResultType<?> type;
   private final ResultWriter writer;
+  private final int spare;
+  private final boolean failsFast;
   private volatile boolean full;
-  private boolean typeWorks;
+  private boolean anyUsable;
+  private int failures;
   private int unusable;
-  private Optional<String> reason = Optional.empty();
+
+  /** The unusable results that count only once the fan-out can no longer succeed. */
+  private int tolerated;
+
+  private String lastUnusable = "";
+  private Optional<String> cannotRun = Optional.empty();
 
   /**
    * Creates the check for one attempt.
    *
    * @param gather the gather, as a log names it
    */
-  ResultCheck(String gather, ResultType<?> type, ResultWriter writer) {
+  ResultCheck(
+      String gather, ResultType<?> type, ResultWriter writer, Optional<CommandBatch> batch) {
+    this.spare = batch.map(CommandBatch::spare).orElse(0);
+    this.failsFast = batch.filter(CommandBatch::failsFast).isPresent();
     this.gather = gather;
     this.type = type;
     this.writer = writer;
@@ -86,16 +100,15 @@ final class ResultCheck {
     }
   }
 
-  /** Notes that the type can work, whatever happens to other results. */
+  /** Notes that results can be usable, whatever happens to the others. */
   synchronized void noteUsable() {
-    typeWorks = true;
+    anyUsable = true;
   }
 
   private synchronized AgentSyncException counted(AgentSyncException refusal) {
-    if (!typeWorks && ++unusable == ENOUGH_TO_GIVE_UP) {
-      reason =
-          Optional.of(
-              "the first %d results were unusable. %s".formatted(unusable, refusal.getMessage()));
+    failures++;
+    lastUnusable = ". " + refusal.getMessage();
+    if (++unusable == ENOUGH_TO_GIVE_UP && !anyUsable) {
       LOG.warn(
           "The fan-out {} starts no more workers, because its first {} results were unusable.",
           gather,
@@ -104,24 +117,49 @@ final class ResultCheck {
     return refusal;
   }
 
+  /** Notes that the command of a worker has failed. */
+  synchronized void noteFailure(CommandFailure failure) {
+    failures++;
+    cannotRun = cannotRun.or(failure::reasonToGiveUp);
+    Unusable why = failure.unusable().orElse(null);
+    if (why == null) {
+      return;
+    }
+    unusable++;
+    if (why != Unusable.TOO_LARGE) {
+      tolerated++;
+    }
+    lastUnusable =
+        switch (why) {
+          case TOO_LARGE -> ": the output was too large";
+          case NOT_TEXT -> ": the output was not UTF-8 text";
+          case INPUT_EDITED -> ": a file was changed while its command was running";
+        };
+  }
+
   /** Notes that the gather has refused a result for lack of room (G-10). */
   void noteFull() {
     full = true;
   }
 
-  /** Returns why no further result can be stored, if that is so. */
-  Optional<String> noRoom() {
-    if (!full) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        Limit.ofAll(writer.large()).words()
-            + ". Split the inputs among several fan-outs"
-            + (writer.large() ? "" : ", or use a directory or PostgreSQL"));
-  }
-
-  /** Returns why a queued worker is not to start, if that is so. */
+  /** Returns why the queued workers are not to start, if that is so. */
   synchronized Optional<String> reasonNotToStart() {
-    return typeWorks ? Optional.empty() : reason;
+    if (full) {
+      return Optional.of(
+          Limit.ofAll(writer.large()).words()
+              + ". Split the inputs among several fan-outs"
+              + (writer.large() ? "" : ", or use a directory or PostgreSQL"));
+    }
+    if (cannotRun.isPresent()) {
+      return cannotRun;
+    }
+    boolean hopeless = failures > spare;
+    if (!anyUsable && unusable - (hopeless ? 0 : tolerated) >= ENOUGH_TO_GIVE_UP) {
+      return Optional.of(
+          "the first %d results were unusable%s".formatted(ENOUGH_TO_GIVE_UP, lastUnusable));
+    }
+    return failsFast && hopeless
+        ? Optional.of("the batch could no longer succeed")
+        : Optional.empty();
   }
 }

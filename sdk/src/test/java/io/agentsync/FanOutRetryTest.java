@@ -69,7 +69,8 @@ class FanOutRetryTest extends SyncJobTestBase {
                 Optional.empty(),
                 Optional.empty(),
                 List.of(),
-                new ResultCheck("g", ResultType.of(String.class), ResultWriter.BUILT_IN),
+                new ResultCheck(
+                    "g", ResultType.of(String.class), ResultWriter.BUILT_IN, Optional.empty()),
                 new DelayedWrites(),
                 Map.of()),
             false);

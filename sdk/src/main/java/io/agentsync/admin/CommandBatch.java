@@ -29,6 +29,12 @@ public interface CommandBatch {
   /** Returns the words of the command as they were typed, without any input. */
   List<String> command();
 
+  /** Returns how many inputs can fail without failing the batch. */
+  int spare();
+
+  /** Returns whether no command is to start once more than {@link #spare} inputs have failed. */
+  boolean failsFast();
+
   /** Returns where the workers count the writes that they are retrying. */
   DelayedWrites delayedWrites();
 }

@@ -11,9 +11,17 @@ import java.util.Optional;
 public final class CommandFailure extends Exception {
   private static final long serialVersionUID = 1;
 
+  /** Why a command that has exited with 0 has no result. */
+  public enum Unusable {
+    TOO_LARGE,
+    NOT_TEXT,
+    INPUT_EDITED
+  }
+
   private final transient WorkerFailure failure;
   private final transient ErrorDetail detail;
   private final transient Optional<String> reasonToGiveUp;
+  private final transient Optional<Unusable> unusable;
 
   /** Creates the failure of a command that has printed nothing. */
   public CommandFailure(String message) {
@@ -27,7 +35,21 @@ public final class CommandFailure extends Exception {
    */
   public CommandFailure(
       WorkerFailure failure, ErrorDetail detail, Optional<String> reasonToGiveUp) {
+    this(failure, detail, reasonToGiveUp, Optional.empty());
+  }
+
+  /** Creates the failure of a command whose work is paid for, but cannot be used. */
+  public CommandFailure(WorkerFailure failure, Unusable why) {
+    this(failure, ErrorDetail.NONE, Optional.empty(), Optional.of(why));
+  }
+
+  private CommandFailure(
+      WorkerFailure failure,
+      ErrorDetail detail,
+      Optional<String> reasonToGiveUp,
+      Optional<Unusable> unusable) {
     super(failure.message(), null, true, false);
+    this.unusable = unusable;
     this.failure = failure;
     this.detail = detail;
     this.reasonToGiveUp = reasonToGiveUp;
@@ -39,6 +61,10 @@ public final class CommandFailure extends Exception {
 
   public ErrorDetail detail() {
     return detail;
+  }
+
+  public Optional<Unusable> unusable() {
+    return unusable;
   }
 
   public Optional<String> reasonToGiveUp() {

@@ -5,6 +5,7 @@ import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherPlan;
 import java.util.Collection;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,7 +40,7 @@ public final class StageRerun {
    * What a gather knows from its earlier runs.
    *
    * @param planned the workers of the last attempt that had a lead
-   * @param failed those of them that failed or were lost
+   * @param failed those of them that failed or were lost, unless they have only ever been skipped
    * @param accepted the workers whose failures a program has accepted
    * @param command the command of one planned worker, which stands for all
    */
@@ -61,10 +62,21 @@ public final class StageRerun {
               last ->
                   new Past(
                       last.plan().map(GatherPlan::workers).orElseThrow(),
-                      Set.copyOf(last.failedWorkers()),
+                      failedWhenTried(last),
                       Set.copyOf(newest.acceptedFailures().keySet()),
                       Set.copyOf(newest.redone()),
                       anyCommand(last)));
+    }
+
+    private static Set<String> failedWhenTried(Gather led) {
+      Set<String> failed = new HashSet<>(led.failedWorkers());
+      failed.removeIf(
+          worker ->
+              led.startOf(worker).isEmpty()
+                  && led.attempts().stream()
+                      .noneMatch(
+                          it -> it.startOf(worker).isPresent() && it.hasCountedFailure(worker)));
+      return failed;
     }
 
     private static Optional<Command> anyCommand(Gather led) {
@@ -123,6 +135,11 @@ public final class StageRerun {
     return counts.entrySet().stream()
         .map(it -> it.getValue() + " " + it.getKey().words)
         .collect(Collectors.joining(", ", id + ": ", ""));
+  }
+
+  /** Returns the workers that have been tried, and that the last run has left as failed. */
+  public Set<String> failedBefore() {
+    return past.failed();
   }
 
   /** Returns whether the last run is known to have had another {@link CommandBatch#command}. */

@@ -1,6 +1,7 @@
 package io.agentsync.cli.runner;
 
 import io.agentsync.admin.CommandFailure;
+import io.agentsync.admin.CommandFailure.Unusable;
 import io.agentsync.admin.JobAdmin;
 import io.agentsync.admin.SampledCommand;
 import io.agentsync.cli.invocation.CommandException;
@@ -42,9 +43,6 @@ public final class BatchRunner implements AutoCloseable {
 
   private static final int TIMED_OUT = 124;
 
-  /** One or two oversized outputs may be due to their inputs. */
-  private static final int ENOUGH_TO_GIVE_UP = 3;
-
   /**
    * One command.
    *
@@ -74,8 +72,6 @@ public final class BatchRunner implements AutoCloseable {
 
   private volatile @Nullable Process latest;
   private volatile boolean programFound;
-  private volatile boolean anyResult;
-  private final AtomicInteger oversized = new AtomicInteger();
 
   /** A thread has delivered its last result by the time it runs the next command. */
   @SuppressWarnings("ThreadLocalUsage") // It ends with the batch's own threads.
@@ -219,24 +215,15 @@ public final class BatchRunner implements AutoCloseable {
       throw failure(WorkerFailure.exited(code, ExecWorker.describe(code)), output.detail(code));
     }
     try {
-      Object result = output.result();
-      anyResult = true;
-      return result;
+      return output.result();
     } catch (CommandException e) {
       if (Thread.interrupted()) {
         // That has closed the output's file.
         throw new InterruptedException();
       }
-      boolean givesUp =
-          output.isTooLarge() && oversized.incrementAndGet() >= ENOUGH_TO_GIVE_UP && !anyResult;
-      throw new CommandFailure(
-          WorkerFailure.exited(0, ExecWorker.NO_RESULT + e.getMessage()),
-          ErrorDetail.NONE,
-          givesUp
-              ? Optional.of(
-                  "the first %d results were unusable: %s"
-                      .formatted(ENOUGH_TO_GIVE_UP, e.getMessage()))
-              : Optional.empty());
+      WorkerFailure failure = WorkerFailure.exited(0, ExecWorker.NO_RESULT + e.getMessage());
+      Unusable why = output.whyUnusable().orElse(null);
+      throw why == null ? failure(failure, ErrorDetail.NONE) : new CommandFailure(failure, why);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.agentsync.cli.runner;
 
+import io.agentsync.admin.CommandFailure.Unusable;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.model.ErrorDetail;
@@ -7,6 +8,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -120,8 +122,14 @@ final class CapturedOutput implements AutoCloseable {
     return printed.result();
   }
 
-  boolean isTooLarge() {
-    return printed.isTooLarge();
+  /** Returns why {@link #result} has failed; empty if the output was only captured in part. */
+  Optional<Unusable> whyUnusable() {
+    if (printed.isTooLarge()) {
+      return Optional.of(Unusable.TOO_LARGE);
+    }
+    return wasCut.getNow(false) || printed.hasWriteError()
+        ? Optional.empty()
+        : Optional.of(Unusable.NOT_TEXT);
   }
 
   /** Returns the error in what a failed command has printed. */

@@ -56,6 +56,10 @@ final class HeldOutput implements AutoCloseable {
     }
   }
 
+  synchronized boolean hasWriteError() {
+    return writeError != null;
+  }
+
   synchronized boolean isTooLarge() {
     return size > largest;
   }

@@ -140,11 +140,7 @@ sealed interface FanoutInput {
       } catch (IOException e) {
         throw new CommandFailure("its file could no longer be read");
       }
-      throw changed();
+      throw new CommandFailure("its file was changed while the batch was running");
     }
-  }
-
-  static CommandFailure changed() {
-    return new CommandFailure("its file was changed while the batch was running");
   }
 }

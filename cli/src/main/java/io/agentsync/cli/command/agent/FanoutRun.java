@@ -6,12 +6,14 @@ import io.agentsync.FanOut;
 import io.agentsync.SyncJob;
 import io.agentsync.admin.CommandBatch;
 import io.agentsync.admin.CommandFailure;
+import io.agentsync.admin.CommandFailure.Unusable;
 import io.agentsync.admin.Courier;
 import io.agentsync.admin.DelayedWrites;
 import io.agentsync.admin.StageRerun;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
+import io.agentsync.cli.render.BatchFailures;
 import io.agentsync.cli.render.BatchProgress;
 import io.agentsync.cli.render.FanoutReport;
 import io.agentsync.cli.render.GatherReport;
@@ -21,6 +23,7 @@ import io.agentsync.model.Durations;
 import io.agentsync.model.Gathered;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.StoreException;
+import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.report.Cancellation;
 import io.agentsync.model.text.FreeText;
 import io.agentsync.model.text.Phrases;
@@ -33,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -75,6 +79,9 @@ final class FanoutRun implements CommandBatch {
   /** The positions of the inputs for which this run has produced a blank result. */
   private final Set<Integer> blank = new ConcurrentSkipListSet<>();
 
+  private final Set<String> tried = ConcurrentHashMap.newKeySet();
+  private final Map<String, Unusable> unusable = new ConcurrentHashMap<>();
+  private Set<String> failedBefore = Set.of();
   private volatile boolean printedAny;
   private boolean announced;
 
@@ -120,7 +127,7 @@ final class FanoutRun implements CommandBatch {
             gathered.status().leads().stream().findFirst(),
             gathered,
             call.time().now().wall());
-    return print(new FanoutReport(report, named, settings.atATime())).code();
+    return print(new FanoutReport(report, named)).code();
   }
 
   private Gathered<Object> await(SyncJob job, BatchRunner runner) throws InterruptedException {
@@ -180,6 +187,16 @@ final class FanoutRun implements CommandBatch {
   }
 
   @Override
+  public int spare() {
+    return inputs.size() - settings.atLeast().orElse(inputs.size());
+  }
+
+  @Override
+  public boolean failsFast() {
+    return settings.failFast();
+  }
+
+  @Override
   public DelayedWrites delayedWrites() {
     return delays;
   }
@@ -213,6 +230,7 @@ final class FanoutRun implements CommandBatch {
     }
     rerun.ifPresent(this::announce);
     announced = rerun.isPresent();
+    failedBefore = rerun.map(StageRerun::failedBefore).orElse(Set.of());
     named =
         IntStream.range(0, workers.size())
             .mapToObj(at -> new FanoutReport.Input(inputs.get(at).text(), workers.get(at)))
@@ -241,6 +259,7 @@ final class FanoutRun implements CommandBatch {
       throws CommandFailure, InterruptedException {
     FanoutInput input = inputs.get(at);
     boolean success = false;
+    tried.add(me.name());
     progress.started(at, input.text());
     try {
       Optional<FileTime> modified = input.requireUnchanged();
@@ -252,10 +271,7 @@ final class FanoutRun implements CommandBatch {
                   input.words(),
                   input.stdin(),
                   settings.command().sharesProgram()));
-      // The time shows a change that was undone before the command ended.
-      if (!input.requireUnchanged().equals(modified)) {
-        throw FanoutInput.changed();
-      }
+      requireUnedited(input, modified);
       if (EmptyResults.isBlank(result)) {
         blank.add(at);
       }
@@ -264,9 +280,28 @@ final class FanoutRun implements CommandBatch {
       }
       success = true;
       return result;
+    } catch (CommandFailure e) {
+      e.unusable().ifPresent(why -> unusable.put(me.name(), why));
+      throw e;
     } finally {
       progress.ended(at, success);
     }
+  }
+
+  /** The time shows a change that was undone before the command ended. */
+  private static void requireUnedited(FanoutInput input, Optional<FileTime> modified)
+      throws CommandFailure {
+    try {
+      if (input.requireUnchanged().equals(modified)) {
+        return;
+      }
+    } catch (CommandFailure changedOrGone) {
+      // The same failure, because a command may also move or delete its file.
+    }
+    throw new CommandFailure(
+        WorkerFailure.reported(
+            "its file was changed while its command was running; to edit files, pass their names as lines"),
+        Unusable.INPUT_EDITED);
   }
 
   private void warnOfEmptyResults(EmptyResults empty) {
@@ -309,7 +344,10 @@ final class FanoutRun implements CommandBatch {
     if (!blank.isEmpty() && (printedAny || !empty.neverPrints(1))) {
       warnOfEmptyResults(empty);
     }
-    List<String> trouble = report.trouble(call.answers().style());
+    BatchFailures.Run run =
+        new BatchFailures.Run(settings.atATime(), failsFast(), tried, failedBefore, unusable);
+    List<String> trouble =
+        new BatchFailures(report.gather(), named, run).lines(call.answers().style());
     call.messages().printTrouble(trouble.stream().map(call::inCommands).toList());
     if (success
         && stored > 0
