@@ -19,9 +19,9 @@ public record FanoutReport(GatherReport gather, List<Input> inputs) {
   /** An input as the user wrote it, and the name of its worker. */
   public record Input(String text, String worker) {
 
-    /** Returns the line that {@code -o jsonl} prints for this input's success. */
-    public JsonFields line(String id, Optional<?> result) {
-      return GatherFields.line(id, worker, result).put("input", text);
+    /** Returns the line that {@code -o jsonl} prints for the success of the input at an index. */
+    public JsonFields line(String id, int at, Optional<?> result) {
+      return GatherFields.line(id, worker, result).put("input", text).put("position", at + 1);
     }
   }
 
@@ -70,10 +70,15 @@ public record FanoutReport(GatherReport gather, List<Input> inputs) {
       @Override
       public List<JsonFields> jsonLines() {
         Map<String, Object> results = gather.outcome().payloads();
-        return Stream.concat(
-                succeeded().map(it -> it.line(id(), Optional.ofNullable(results.get(it.worker())))),
-                Stream.of(outcomeLine()))
-            .toList();
+        List<JsonFields> lines = new ArrayList<>();
+        for (int at = 0; at < inputs.size(); at++) {
+          Input input = inputs.get(at);
+          if (gather.status().succeeded().contains(input.worker())) {
+            lines.add(input.line(id(), at, Optional.ofNullable(results.get(input.worker()))));
+          }
+        }
+        lines.add(outcomeLine());
+        return lines;
       }
     };
   }

@@ -41,7 +41,8 @@ import picocli.CommandLine.Parameters;
 
         A result is what the command prints, as for `step`. If the batch succeeds, `fanout` prints all
         results in the order of the inputs. Otherwise, it prints none, lists the failures, and exits
-        with 1. The commands' standard error is passed on in whole lines.
+        with 1. The commands' standard error is passed on in whole lines. With -o jsonl, the results are
+        printed as they arrive, and each line has the position of its input.
 
         With {} in --outfile, as in --outfile 'de/{}', each result is written to its own path, even if
         the batch fails, and a batch that succeeds prints the paths. Directories are created, nothing is

@@ -54,8 +54,8 @@ final class FanoutOutput {
   }
 
   /** Prints one result. Without a reader, the batch stops, and stays open as a gather would. */
-  void stream(FanoutReport.Input input, Object result) {
-    if (!write(() -> call.answers().print(input.line(id, Optional.of(result))))) {
+  void stream(FanoutReport.Input input, int at, Object result) {
+    if (!write(() -> call.answers().print(input.line(id, at, Optional.of(result))))) {
       throw new CommandException(
           ExitCode.OPEN,
           "%s was stopped, because its output was closed. To continue, run the same command again."

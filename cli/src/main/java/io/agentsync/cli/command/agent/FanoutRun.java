@@ -140,7 +140,7 @@ final class FanoutRun implements CommandBatch {
             .eachWithin(settings.timeout());
     settings.atLeast().ifPresent(fanOut::atLeast);
     if (output.streams()) {
-      fanOut.onResultAt((at, result) -> output.stream(named.get(at), result));
+      fanOut.onResultAt((at, result) -> output.stream(named.get(at), at, result));
     }
     if (inputs.isEmpty()) {
       call.messages().printNote("sync-diag: %s has no inputs, so nothing was run".formatted(id));
