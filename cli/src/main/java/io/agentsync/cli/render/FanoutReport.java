@@ -34,8 +34,8 @@ public record FanoutReport(GatherReport gather, List<Input> inputs) {
   }
 
   /** Returns the results in the order of the inputs, each ending in a line break unless empty. */
-  public Pieces results() {
-    return out -> succeeded().forEach(it -> gather.textOf(it.worker()).terminated().writeTo(out));
+  public List<Pieces> results() {
+    return succeeded().map(it -> gather.textOf(it.worker()).terminated()).toList();
   }
 
   /** Returns the formats for programs. The format for people is {@link #results}. */

@@ -13,6 +13,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.json.JsonMapper;
 
 /** How the results of the batch f are matched with its inputs. */
@@ -45,5 +48,42 @@ class BatchResultsTest {
         .filteredOn(line -> line.has("input"))
         .map(line -> line.get("position") + " " + line.get("input").asString())
         .containsExactlyInAnyOrder("1 pear", "2 9", "3 10", "4 9");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "a;;b, row 2 is blank",
+    ";a;b, row 1 is blank",
+    "a;empty;b, no line for 1 input",
+    "a;bad;b, no line for 1 input",
+    "a;two;b, several lines for 1 input"
+  })
+  void aNoteSaysWhyTheLinesDoNotMatch(String rows, String why) {
+    String script = "case $1 in empty) ;; bad) exit 1 ;; two) echo; echo ;; *) echo x ;; esac";
+    assertThat(batch(rows.replace(';', '\n'), script, "--at-least", "2").err())
+        .contains(why)
+        .containsOnlyOnce("use -o jsonl");
+  }
+
+  @Test
+  void blankRowsAtTheEndShiftNothing() {
+    assertThat(batch("a\nb\n\n\n", ECHO).err()).isEmpty();
+  }
+
+  @Test
+  void resultsOfSeveralLinesAreNoTable() {
+    assertThat(batch("a\n\nb\n", "echo x; echo y").err()).isEmpty();
+  }
+
+  @Test
+  void aReplayHasNoNoteOnItsLines() {
+    batch("a\n\nb\n", ECHO);
+    assertThat(batch("a\n\nb\n", ECHO).err()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"-q", "--json"})
+  void anOptionSilencesTheNoteOnLines(String option) {
+    assertThat(batch("a\n\nb\n", ECHO, option).err()).isEmpty();
   }
 }

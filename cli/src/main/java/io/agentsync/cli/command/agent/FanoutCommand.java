@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -154,13 +155,15 @@ public final class FanoutCommand extends Subcommand<Integer> {
       throw CommandException.usage("-P must be 1 or more, but is " + atATime);
     }
     requireConsistentOptions();
-    List<FanoutInput> inputs = inputs();
+    InputLines.Rows rows = rows();
+    List<FanoutInput> inputs = inputs(rows.texts());
     if (atLeast.filter(least -> least < 1 || least > inputs.size()).isPresent()) {
       throw CommandException.usage(
           "--at-least %d is not possible with %s"
               .formatted(atLeast.get(), Phrases.count(inputs.size(), "input")));
     }
-    FanoutOutput output = new FanoutOutput(call, id, inputs, resultsDir, template().placeholder());
+    FanoutOutput output =
+        new FanoutOutput(call, id, inputs, rows.firstBlank(), resultsDir, template().placeholder());
     FanoutRun.Settings settings =
         new FanoutRun.Settings(id, atATime, limit, atLeast, failFast, template(), notes(inputs));
     try (AgentSynchronizer synchronizer = call.store().openOrCreate()) {
@@ -241,11 +244,13 @@ public final class FanoutCommand extends Subcommand<Integer> {
     return notes;
   }
 
-  private List<FanoutInput> inputs() {
-    List<String> texts =
-        fromFiles && !readsFileNames()
-            ? files
-            : InputLines.read(call, separatedByNul, CommandBatch.MOST_INPUTS);
+  private InputLines.Rows rows() {
+    return fromFiles && !readsFileNames()
+        ? new InputLines.Rows(files, OptionalInt.empty())
+        : InputLines.read(call, separatedByNul, CommandBatch.MOST_INPUTS);
+  }
+
+  private List<FanoutInput> inputs(List<String> texts) {
     if (texts.size() > CommandBatch.MOST_INPUTS) {
       throw CommandException.usage(
           "there are more than %d inputs, which is the limit; split them into batches with different IDs. No command was run."

@@ -9,12 +9,14 @@ import io.agentsync.cli.text.Pieces;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /** Prints and saves the results of {@code fanout}. */
 final class FanoutOutput {
 
   private final Invocation call;
   private final String id;
+  private final OptionalInt firstBlank;
   private final Optional<BatchFiles> destination;
 
   /**
@@ -26,10 +28,12 @@ final class FanoutOutput {
       Invocation call,
       String id,
       List<FanoutInput> inputs,
+      OptionalInt firstBlank,
       Optional<Path> resultsDir,
       String placeholder) {
     this.call = call;
     this.id = id;
+    this.firstBlank = firstBlank;
     Path template = call.takeOutfileWith(placeholder).orElse(null);
     if (template == null) {
       destination =
@@ -64,10 +68,10 @@ final class FanoutOutput {
   }
 
   /** Saves and prints the results of a batch that has ended. */
-  void print(FanoutReport report) {
+  void print(FanoutReport report, boolean newWork) {
     Optional<List<String>> files = destination.map(it -> it.save(report));
     // A closed pipe does not change the exit code.
-    write(() -> printResults(report, files));
+    write(() -> printResults(report, files, newWork));
   }
 
   /** Writes output, and returns false if the reader has closed the pipe. */
@@ -87,14 +91,25 @@ final class FanoutOutput {
     }
   }
 
-  private void printResults(FanoutReport report, Optional<List<String>> files) {
+  private void noteMismatch(String why) {
+    call.messages()
+        .printNote(
+            "sync-diag: the output's lines do not match the inputs, because %s. To pair each result with its input, use -o jsonl."
+                .formatted(why));
+  }
+
+  private void printResults(FanoutReport report, Optional<List<String>> files, boolean newWork) {
     boolean success = report.gather().outcome().success();
     if (GatherOutput.streams(call)) {
       call.answers().print(report.outcomeLine());
     } else if (!call.forPeople()) {
       call.answers().print(report.forPrograms());
     } else if (success && files.isEmpty()) {
-      call.answers().writeResults(report.results());
+      LinePairing pairing = new LinePairing(report);
+      call.answers().writeResults(pairing.results());
+      if (newWork && !call.isInQuietResume()) {
+        pairing.mismatch(firstBlank).ifPresent(this::noteMismatch);
+      }
     } else if (success && !call.quiet()) {
       call.answers().writeResults(Pieces.ofLines(files.get()));
     }

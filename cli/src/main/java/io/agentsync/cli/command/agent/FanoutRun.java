@@ -334,7 +334,7 @@ final class FanoutRun implements CommandBatch {
 
   private ExitCode print(FanoutReport report) {
     boolean success = report.gather().success();
-    output.print(report);
+    output.print(report, stored < inputs.size());
     report
         .gather()
         .warnings()

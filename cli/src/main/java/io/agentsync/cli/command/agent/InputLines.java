@@ -14,6 +14,7 @@ import java.nio.charset.CharsetEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
 
 /** Reads the inputs of {@code fanout} from standard input. */
 final class InputLines {
@@ -23,11 +24,20 @@ final class InputLines {
 
   private static final String BYTE_ORDER_MARK = "\uFEFF";
 
+  /**
+   * The inputs of a batch.
+   *
+   * @param firstBlank the number of the first row that was skipped, if an input follows it
+   */
+  record Rows(List<String> texts, OptionalInt firstBlank) {}
+
   private final boolean separatedByNul;
   private final List<String> inputs = new ArrayList<>();
   private final CharsetEncoder arguments =
       Charset.forName(System.getProperty("sun.jnu.encoding", "UTF-8")).newEncoder();
   private int number = 1;
+  private OptionalInt firstBlank = OptionalInt.empty();
+  private int lastInput;
 
   private InputLines(boolean separatedByNul) {
     this.separatedByNul = separatedByNul;
@@ -38,7 +48,7 @@ final class InputLines {
    *
    * @throws CommandException if one cannot be passed to a command
    */
-  static List<String> read(Invocation call, boolean separatedByNul, int most) {
+  static Rows read(Invocation call, boolean separatedByNul, int most) {
     if (call.inputIsTerminal()) {
       throw CommandException.usage(
           "fanout reads one input from each line of standard input, which is a terminal. Redirect or pipe the inputs into it, or name files with --files.");
@@ -59,7 +69,7 @@ final class InputLines {
     return beginning.contains("\r") && !beginning.contains("\n") ? '\r' : '\n';
   }
 
-  private List<String> read(InputStream in, int most) throws IOException {
+  private Rows read(InputStream in, int most) throws IOException {
     int separator = separatedByNul ? 0 : lineEnd(in);
     ByteArrayOutputStream item = new ByteArrayOutputStream();
     for (int next = in.read(); next >= 0 && inputs.size() <= most; next = in.read()) {
@@ -76,7 +86,7 @@ final class InputLines {
       }
     }
     add(item.toByteArray());
-    return inputs;
+    return new Rows(inputs, firstBlank);
   }
 
   private void add(byte[] bytes) {
@@ -92,6 +102,10 @@ final class InputLines {
       throw refusal("has characters that the current locale lacks; set LANG to C.UTF-8");
     }
     if (separatedByNul ? !text.isEmpty() : !text.isBlank()) {
+      if (firstBlank.isEmpty() && number > lastInput + 1) {
+        firstBlank = OptionalInt.of(lastInput + 1);
+      }
+      lastInput = number;
       inputs.add(text);
     }
     number++;
