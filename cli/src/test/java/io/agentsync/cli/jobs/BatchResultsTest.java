@@ -86,4 +86,26 @@ class BatchResultsTest {
   void anOptionSilencesTheNoteOnLines(String option) {
     assertThat(batch("a\n\nb\n", ECHO, option).err()).isEmpty();
   }
+
+  @Test
+  void aTrialSaysHowManyFilesItHasDeleted() {
+    batch("a\nb\nc", ECHO, "--results-dir", "out");
+    assertThat(batch("a", "echo new", "--results-dir", "out").err())
+        .contains("deleted 2 files", "stay stored");
+  }
+
+  @Test
+  void theEarlierCommandRestoresDeletedFilesWithoutWork() {
+    String onlyOnce = "mkdir '%s'/\"$1\" && echo old".formatted(directory);
+    batch("a\nb", onlyOnce, "--results-dir", "out");
+    batch("a", "echo new", "--results-dir", "out");
+    batch("a\nb", onlyOnce, "--results-dir", "out");
+    assertThat(directory.resolve("out/b.txt")).hasContent("old");
+  }
+
+  @Test
+  void aQuietRunDeletesInSilence() {
+    batch("a\nb", ECHO, "--results-dir", "out");
+    assertThat(batch("a", ECHO, "--results-dir", "out", "-q").err()).isEmpty();
+  }
 }

@@ -8,6 +8,7 @@ import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.OutputFile;
 import io.agentsync.cli.render.GatherReport;
+import io.agentsync.model.text.Phrases;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
@@ -195,17 +196,25 @@ final class ResultsDirectory {
               foreign.contains(result.file()) ? ResultFiles.moveAside(call, file, Set.of()) : file);
     }
     Set<String> outdated = new TreeSet<>(ownNames);
+    int deleted = 0;
     for (Saved old : earlier) {
       if (old.job().equals(job) && !old.gather().equals(gather) && !ownNames.contains(old.file())) {
         index.add(old);
       } else if (!isAmong(old.file(), names)) {
-        if (hasChecksum(old.file(), old.checksum())) {
-          Files.deleteIfExists(directory.resolve(old.file()));
+        if (hasChecksum(old.file(), old.checksum())
+            && Files.deleteIfExists(directory.resolve(old.file()))) {
+          deleted++;
         }
         outdated.add(old.file());
       }
     }
     writeIndex(index);
+    if (deleted > 0 && !call.quiet() && !call.isInQuietResume()) {
+      call.messages()
+          .printError(
+              "deleted %s of an earlier run from %s. Results stay stored until a cleanup, so running the earlier command again restores %s."
+                  .formatted(Phrases.count(deleted, "file"), given, deleted == 1 ? "it" : "them"));
+    }
     names.values().forEach(outdated::remove);
     index.forEach(kept -> outdated.remove(kept.file()));
     outdated.stream()
