@@ -312,7 +312,21 @@ public record GatherReport(
         .all(GatherFields.outcome(outcome.payloads(), status.failures(), status))
         .all(ErrorDetails.json(details))
         .put("warnings", warnings)
-        .all(jobFields());
+        .all(jobFields())
+        .all(inputFields());
+  }
+
+  private JsonFields inputFields() {
+    Set<String> workers = new HashSet<>(status.succeeded());
+    workers.addAll(status.failures().keySet());
+    workers.addAll(status.point().missing());
+    List<JsonFields> inputs = new ArrayList<>();
+    for (String worker : inOrder(workers)) {
+      names
+          .input(worker)
+          .ifPresent(it -> inputs.add(new JsonFields().put("input", it).put("worker", worker)));
+    }
+    return inputs.isEmpty() ? new JsonFields() : new JsonFields().put("inputs", inputs);
   }
 
   @Override

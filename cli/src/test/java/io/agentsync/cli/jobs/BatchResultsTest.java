@@ -3,10 +3,12 @@ package io.agentsync.cli.jobs;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.cli.testing.AnswerSchema;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.cli.testing.Tool.Ran;
 import java.io.ByteArrayInputStream;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -16,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** How the results of the batch f are matched with its inputs. */
@@ -107,5 +110,37 @@ class BatchResultsTest {
   void aQuietRunDeletesInSilence() {
     batch("a\nb", ECHO, "--results-dir", "out");
     assertThat(batch("a", ECHO, "--results-dir", "out", "-q").err()).isEmpty();
+  }
+
+  private List<String> inputsFromWait() {
+    JsonNode json = JsonMapper.shared().readTree(tool().run("wait", "f", "--json").out());
+    new AnswerSchema("gather").assertDescribes(json);
+    return json.get("inputs").valueStream().map(it -> it.get("input").asString()).toList();
+  }
+
+  @Test
+  void waitListsTheInputsInTheirOrder() {
+    batch("former", ECHO);
+    batch("z/README.md\nbad\na\na", "[ $1 != bad ] && echo x");
+    assertThat(inputsFromWait()).containsExactly("z/README.md", "bad", "a", "a");
+  }
+
+  @Test
+  void waitListsASingleInput() {
+    batch("a", ECHO);
+    assertThat(inputsFromWait()).containsExactly("a");
+  }
+
+  @Test
+  void waitListsTheInputsAfterACleanup() {
+    batch("b/c\na", ECHO);
+    assertThat(tool().run("cleanup", "--older-than", "0s").code()).isZero();
+    assertThat(inputsFromWait()).containsExactly("b/c", "a");
+  }
+
+  @Test
+  void waitMasksAndShortensTheInputs() {
+    batch("https://me:hunter2secret@host/ " + "word ".repeat(100), "echo x");
+    assertThat(inputsFromWait().get(0)).doesNotContain("hunter2secret").hasSize(200);
   }
 }

@@ -29,6 +29,7 @@ public record AnswerSchema(String name) {
           "dropped",
           "errorDetails",
           "gather",
+          "inputs",
           "job",
           "jobs",
           "attempt",

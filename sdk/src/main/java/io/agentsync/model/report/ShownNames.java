@@ -1,5 +1,6 @@
 package io.agentsync.model.report;
 
+import io.agentsync.model.text.FanOutNames;
 import io.agentsync.model.text.Programs;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.WorkerLabels;
@@ -9,6 +10,7 @@ import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
@@ -76,6 +78,21 @@ public final class ShownNames {
       return labels.computeIfAbsent(stage, FanOutStage::labels).of(agent);
     }
     return isProgram(agent) ? PROGRAM : agent;
+  }
+
+  /**
+   * Returns the input of a fan-out's worker, without what tells equal inputs apart. A step has
+   * none.
+   */
+  public Optional<String> input(String agent) {
+    FanOutStage stage = stages.get(agent);
+    if (stage == null) {
+      return Optional.empty();
+    }
+    String stored = stage.displayNames().get(agent);
+    return stored == null && stage.workers().size() > 1
+        ? Optional.of(FanOutNames.withoutDigest(agent))
+        : Optional.ofNullable(stored);
   }
 
   /** Returns the name for a table, where any other agent is shown without its job or run. */

@@ -46,6 +46,7 @@ import picocli.CommandLine.Parameters;
         again. Interrupting the command does not affect the agents.
 
         For a gather, prints the same results and failures as `gather`, even after a cleanup.
+        For a batch, the JSON also lists the inputs, masked and shortened as on the screens.
         After `reopen`, it waits for the latest attempt. Use ID#N for attempt N.
         """)
 public final class WaitCommand extends Subcommand<ExitCode> {
@@ -96,7 +97,7 @@ public final class WaitCommand extends Subcommand<ExitCode> {
           call.store()
               .ask(synchronizer, id.syncId(), () -> awaitFirstArrival(synchronizer, reads, rest));
       gather = reads.of(() -> synchronizer.gathers().status(id.syncId())).flatMap(found -> found);
-      if (gather.isPresent() && call.scope().isJob() && call.forPeople()) {
+      if (gather.isPresent() && call.scope().isJob()) {
         names = reads.of(() -> synchronizer.admin().names(id.syncId())).orElse(names);
       }
       if (resultsDir.isPresent() && gather.isEmpty()) {
