@@ -72,7 +72,7 @@ final class ExplainCommand extends Subcommand<ExitCode> {
       paramLabel = "AGENT",
       description =
           "Show what one agent of the job has delivered, with its errors and steps."
-              + " The beginning of its name is enough.")
+              + " The beginning of its name or input is enough.")
   Optional<String> agent = Optional.empty();
 
   ExplainCommand(Invocation call) {

@@ -8,8 +8,10 @@ import io.agentsync.model.NearNames;
 import io.agentsync.model.report.JobStory;
 import io.agentsync.model.report.JobStory.Member;
 import io.agentsync.model.report.ShownNames;
+import io.agentsync.model.text.FreeText;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Programs;
+import io.agentsync.model.text.WorkerLabels;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -38,8 +40,22 @@ record TypedAgent(JobStory story, String typed) {
                       ? "; its agents are " + Phrases.some(all)
                       : NearNames.question(near)));
     }
+    // A label tells the workers of one stage apart, but not the workers of different stages.
+    boolean byLabel =
+        forPeople
+            && found.stream().map(it -> words.name(it.name())).distinct().count() == found.size();
     String names =
-        Phrases.first(found.stream().map(Member::name).sorted().toList(), MOST_CANDIDATES);
+        Phrases.first(
+            found.stream()
+                .map(Member::name)
+                .map(
+                    it ->
+                        byLabel && words.names().isWorker(it)
+                            ? WorkerLabels.asChoice(words.name(it), it)
+                            : it)
+                .sorted()
+                .toList(),
+            MOST_CANDIDATES);
     throw unknown(
         forPeople
             ? "\"%s\" matches %d agents of %s: %s. Type more of the name."
@@ -50,20 +66,30 @@ record TypedAgent(JobStory story, String typed) {
 
   /** Whole words come first, so that {@code page-1} is not confused with {@code page-10}. */
   private List<Member> matching(StoryWords words) {
+    String whole = FreeText.displayName(typed);
     List<Predicate<String>> closestFirst =
         List.of(
             typed::equals,
             it -> it.equals(Programs.AGENT) && typed.equals(ShownNames.PROGRAM),
-            it -> words.name(it).equals(typed) && !words.names().isFormerWorker(it),
             it -> words.name(it).equals(typed),
+            it -> words.names().input(it).filter(whole::equals).isPresent(),
             it -> it.startsWith(typed + "-"),
-            it -> it.startsWith(typed),
+            it ->
+                it.startsWith(typed)
+                    || (words.names().isWorker(it) && FreeText.begins(typed, words.name(it))),
             it -> typed.contains(TextWidth.GAP) && TextWidth.shortens(typed, words.name(it)));
     return closestFirst.stream()
         .map(rule -> story.agents().stream().filter(it -> rule.test(it.name())).toList())
         .filter(it -> !it.isEmpty())
         .findFirst()
+        .map(it -> preferCurrent(it, words.names()))
         .orElse(List.of());
+  }
+
+  /** After a change to its command, a batch has a former and a current worker for each input. */
+  private static List<Member> preferCurrent(List<Member> found, ShownNames names) {
+    List<Member> current = found.stream().filter(it -> !names.isFormerWorker(it.name())).toList();
+    return current.isEmpty() ? found : current;
   }
 
   private static CommandException unknown(String message) {

@@ -143,4 +143,43 @@ class BatchResultsTest {
     batch("https://me:hunter2secret@host/ " + "word ".repeat(100), "echo x");
     assertThat(inputsFromWait().get(0)).doesNotContain("hunter2secret").hasSize(200);
   }
+
+  private static String row(int id) {
+    return "{\"id\": %d, \"text\": \"%s\"}".formatted(id, "wrong invoice ".repeat(30));
+  }
+
+  private void labelRows(String label) {
+    batch(
+        row(449) + "\n" + row(450) + "\n" + row(451),
+        "echo %s-$(echo \"$1\" | cut -c8-10)".formatted(label));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {10, 150, 300, 443})
+  void explainFindsAnInputByItsBeginning(int length) {
+    labelRows("old");
+    labelRows("new");
+    assertThat(tool().run("explain", "--agent", row(450).substring(0, length)).out())
+        .contains("new-450");
+  }
+
+  @Test
+  void explainListsTheInputsThatShareABeginning() {
+    labelRows("x");
+    assertThat(tool().run("explain", "--agent", "{\"id\": 45").err())
+        .contains("matches 2 agents", "{\"id\": 450,", "{\"id\": 451,");
+  }
+
+  @Test
+  void redoListsTheInputsThatBeginLikeThat_withNamesThatItAccepts() {
+    labelRows("x");
+    String refusal = tool().run("redo", "f", "{\"id\": 45").err();
+    assertThat(refusal)
+        .contains("2 inputs begin")
+        .doesNotContain("{\"id\": 449")
+        .hasSizeLessThan(400);
+
+    String name = refusal.substring(refusal.indexOf('(') + 1, refusal.indexOf(')'));
+    assertThat(tool().run("redo", "f", name).code()).isZero();
+  }
 }

@@ -38,6 +38,16 @@ public final class FreeText {
     return truncate(name, half - 1) + name.substring(name.offsetByCodePoints(name.length(), -half));
   }
 
+  /** Returns whether a text may be the beginning of what a {@link #displayName} was made from. */
+  public static boolean begins(String text, String displayName) {
+    String beginning = SafeText.of(Secrets.mask(text).stripLeading());
+    int kept = LONGEST_DISPLAY_NAME / 2 - 1;
+    boolean shortened = displayName.codePointCount(0, displayName.length()) >= LONGEST_DISPLAY_NAME;
+    return !beginning.isEmpty()
+        && (displayName.startsWith(beginning)
+            || (shortened && displayName.startsWith(truncate(beginning, kept))));
+  }
+
   /** Returns the text with its {@linkplain Secrets secrets} masked, and then truncated. */
   public static String toStore(String text, int limit) {
     return text.isEmpty() ? text : truncate(Secrets.mask(text), limit);

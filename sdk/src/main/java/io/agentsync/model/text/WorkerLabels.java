@@ -22,6 +22,8 @@ public final class WorkerLabels {
   /** A label of this length may be only the beginning of a name. */
   private static final int CUT_LABEL = 23;
 
+  private static final int LONGEST_IN_LIST = 60;
+
   private static final Pattern NOT_A_WORD = Pattern.compile("[^A-Za-z0-9]+");
 
   private final Map<String, String> displayNames;
@@ -75,6 +77,19 @@ public final class WorkerLabels {
   public String of(String worker) {
     String known = shown.get(worker);
     return known == null && !shown.isEmpty() ? plain(worker) : shown.getOrDefault(worker, worker);
+  }
+
+  /**
+   * Returns a label for a list of choices. A long one is cut, and followed by the worker's name.
+   */
+  public static String asChoice(String label, String worker) {
+    String cut = FreeText.truncate(label, LONGEST_IN_LIST);
+    return cut.equals(label) || label.equals(worker) ? label : "%s (%s)".formatted(cut, worker);
+  }
+
+  /** Returns the workers whose input begins with a text. */
+  public List<String> beginningWith(String typed) {
+    return shown.keySet().stream().filter(it -> FreeText.begins(typed, of(it))).toList();
   }
 
   /** Returns the workers that someone may mean. A name as it is stored or shown wins. */

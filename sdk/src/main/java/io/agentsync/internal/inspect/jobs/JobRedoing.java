@@ -150,6 +150,18 @@ public final class JobRedoing {
   }
 
   private RedoReport unknown(String typed) {
+    List<String> begun = labels.beginningWith(typed);
+    if (!begun.isEmpty()) {
+      return refused(
+          Kind.UNKNOWN,
+          "%s in job %s has no worker \"%s\", but %s like that: %s. Give the whole input, or the worker's name."
+              .formatted(
+                  stage,
+                  reopening.job(),
+                  typed,
+                  begun.size() == 1 ? "1 input begins" : begun.size() + " inputs begin",
+                  list(begun)));
+    }
     return refused(
         Kind.UNKNOWN,
         "%s in job %s has no worker \"%s\". %s"
@@ -170,7 +182,9 @@ public final class JobRedoing {
   }
 
   private String list(Collection<String> workers) {
-    return Phrases.first(workers.stream().map(labels::of).toList(), MOST_CANDIDATES);
+    return Phrases.first(
+        workers.stream().map(it -> WorkerLabels.asChoice(labels.of(it), it)).toList(),
+        MOST_CANDIDATES);
   }
 
   private RedoReport refused(Kind kind, String message) {
