@@ -53,7 +53,8 @@ class PageExamplesTest {
       }
       """;
 
-  private static final List<String> OPTIONAL_PROGRAMS = List.of("node", "parallel", "python3");
+  private static final List<String> OPTIONAL_PROGRAMS =
+      List.of("jq", "node", "parallel", "python3");
 
   @TempDir Path directory;
 
