@@ -35,7 +35,7 @@ public final class ReplaceableJournal<R, S extends JournalState<R>> implements A
   private final List<R> records = new ArrayList<>();
 
   /** A record that stays is copied as it was written, with any fields that this version skips. */
-  private final Map<R, byte[]> lines = new IdentityHashMap<>();
+  private final IdentityHashMap<R, byte[]> lines = new IdentityHashMap<>();
 
   private boolean damaged;
 
