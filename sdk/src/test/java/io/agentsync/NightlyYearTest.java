@@ -72,7 +72,8 @@ class NightlyYearTest {
   void runForAYear(@TempDir Path directory) throws Exception {
     try (JobProcesses processes = new JobProcesses(directory)) {
       jobs = processes;
-      for (night = 1; night <= 365; night = night + 1) {
+      for (int next = 1; next <= 365; next++) {
+        night = next;
         changeNotes();
         cleanUp(directory);
         jobs.time.advance(Duration.ofHours(1));
