@@ -1,5 +1,6 @@
 package io.agentsync;
 
+import io.agentsync.internal.engine.ReplacingStore;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.journal.Engines;
 import io.agentsync.journal.Journal;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -33,8 +35,11 @@ import java.util.stream.Stream;
  */
 final class JobProcesses implements AutoCloseable {
 
+  /** Reported like a call, when a journal has been sealed and is about to be replaced. */
+  static final String EXCHANGE = "exchange";
+
   private static final Set<String> LOCAL =
-      Set.of("close", "name", "place", "onOneMachine", "holdsLargeResults");
+      Set.of("close", "name", "place", "onOneMachine", "holdsLargeResults", "canReplace");
 
   final ManualTime time = new ManualTime();
   final JournalStore store;
@@ -138,7 +143,11 @@ final class JobProcesses implements AutoCloseable {
       implements InvocationHandler {
 
     <T> T as(Class<T> type) {
-      return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, this));
+      Class<?>[] types =
+          target instanceof ReplacingStore
+              ? new Class<?>[] {type, ReplacingStore.class}
+              : new Class<?>[] {type};
+      return type.cast(Proxy.newProxyInstance(type.getClassLoader(), types, this));
     }
 
     @Override
@@ -150,11 +159,21 @@ final class JobProcesses implements AutoCloseable {
       if (!LOCAL.contains(call)) {
         beforeCall.accept(call);
       }
+      if (call.equals("replace")) {
+        BooleanSupplier seal = (BooleanSupplier) arguments[2];
+        arguments[2] = (BooleanSupplier) () -> sealAndReport(seal);
+      }
       try {
         return wrapped(method.invoke(target, arguments));
       } catch (InvocationTargetException e) {
         throw e.getCause();
       }
+    }
+
+    private boolean sealAndReport(BooleanSupplier seal) {
+      boolean sealed = seal.getAsBoolean();
+      beforeCall.accept(EXCHANGE);
+      return sealed;
     }
 
     private Object wrapped(Object result) {

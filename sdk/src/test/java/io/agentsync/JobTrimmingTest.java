@@ -199,6 +199,33 @@ class JobTrimmingTest {
   }
 
   @Test
+  void aResultThatHasReplacedAnUnreadableOneIsStillFound() throws Exception {
+    run(job -> job.step("count", "a", String.class, MINUTE, this::work));
+    Program count = job -> job.step("count", "a", Integer.class, MINUTE, (me, it) -> length(it));
+    assertThat(run(count)).containsExactly("a");
+
+    assertThat(cleanUpAfter(HISTORY).removed()).isNotEmpty();
+
+    assertThat(run(count)).isEmpty();
+  }
+
+  @Test
+  void aStageThatSeveralLeadsHaveCollectedIsTrimmedOnlyOnce() throws Exception {
+    for (String lead : List.of("first", "second", "second", "second")) {
+      run(
+          job -> {
+            Gathers gathers = job.synchronizer().gathers();
+            gathers.deliver("notes", "a", "about a");
+            gathers.gather("notes", lead, String.class).from("a").await();
+          });
+    }
+
+    assertThat(cleanUpAfter(HISTORY).removed()).isNotEmpty();
+
+    assertThat(cleanUpAfter(DAY).removed()).isEmpty();
+  }
+
+  @Test
   void aRedoIsStillOwedAfterACleanup() throws Exception {
     night("old", "a");
     night("b", "a");
@@ -381,6 +408,11 @@ class JobTrimmingTest {
       throw new IOException(me.name() + " has no sources");
     }
     return resultOf(input);
+  }
+
+  private int length(String input) {
+    calls.add(input);
+    return input.length();
   }
 
   private static String resultOf(String input) {

@@ -474,7 +474,11 @@ public final class Courier {
     StoredPayload result = content.result().orElseThrow();
     ResultReference reference;
     try {
-      reference = retries.run(() -> ResultValueWriter.write(values, ShortIds.random(), result));
+      reference =
+          retries.run(
+              () ->
+                  ResultValueWriter.write(
+                      values, ResultValues.nameOf(ShortIds.random(), now()), result));
     } catch (JournalAlteredException deleted) {
       if (route.store().list(route.gather().space()).contains(route.gather())) {
         throw deleted;

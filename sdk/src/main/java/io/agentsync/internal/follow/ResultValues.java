@@ -13,6 +13,7 @@ import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.JournalAlteredException;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.StoredPayload;
+import java.time.Instant;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,6 +23,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 
 /**
@@ -33,6 +36,8 @@ public record ResultValues(JournalStore store, Scope scope) {
   /** The kind of the spaces. Reports never read them, so it is not among the kinds of a job. */
   public static final String KIND = "jobresults";
 
+  private static final Pattern DATED = Pattern.compile(".*-(\\d{1,18})");
+
   /** Returns whether the gathers of a scope can have large results. */
   public boolean areOffered() {
     return scope.isJob() && store.holdsLargeResults();
@@ -40,6 +45,17 @@ public record ResultValues(JournalStore store, Scope scope) {
 
   public Space space() {
     return new Space(KIND, scope.run());
+  }
+
+  /** Returns the name for a new result, given a random ID. */
+  public static String nameOf(String random, Instant now) {
+    return random + "-" + now.toEpochMilli();
+  }
+
+  /** Returns whether a result's name says that it was begun after a time. Older names have none. */
+  public static boolean wasBegunAfter(String name, Instant time) {
+    Matcher dated = DATED.matcher(name);
+    return dated.matches() && Long.parseLong(dated.group(1)) > time.toEpochMilli();
   }
 
   /** Returns the large results that an attempt depends on, by worker. */

@@ -175,6 +175,23 @@ public final class StoredNames {
     }
   }
 
+  /**
+   * Returns the results through which {@link #findResult} reaches some workers, who are their
+   * successors. Without those results, it would not find the workers.
+   */
+  public static Set<String> predecessors(Set<String> workers, Set<String> results) {
+    Map<String, String> bySuccessor = new HashMap<>();
+    results.forEach(it -> bySuccessor.put(WorkerNames.successorId(it), it));
+    Set<String> found = new HashSet<>();
+    for (String worker : workers) {
+      String earlier = bySuccessor.get(WorkerNames.idIn(worker));
+      while (earlier != null && found.add(earlier)) {
+        earlier = bySuccessor.get(WorkerNames.idIn(earlier));
+      }
+    }
+    return found;
+  }
+
   /** A name that has an unusable result can never get another. */
   private boolean canTake(Choice choice, @Nullable String name) {
     return name != null

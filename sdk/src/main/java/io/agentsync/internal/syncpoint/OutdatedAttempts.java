@@ -97,8 +97,9 @@ public record OutdatedAttempts(
   private static Optional<OutdatedAttempts> before(Gather kept, Instant began, List<Gather> all) {
     int count = all.indexOf(kept);
     if (count == 0) {
-      boolean oldReplays = kept.leads.runs().stream().filter(it -> it.isBefore(began)).count() > 1;
-      return oldReplays
+      // Each lead's first record stays, so only more runs than leads prove that one can go.
+      long oldRuns = kept.leads.runs().stream().filter(it -> it.isBefore(began)).count();
+      return oldRuns > kept.leads.collectors().size()
           ? Optional.of(new OutdatedAttempts(kept.number(), began, Set.of(), Set.of(), 0))
           : Optional.empty();
     }
@@ -158,6 +159,13 @@ public record OutdatedAttempts(
     left.addAll(newest.allResults().keySet());
     left.removeAll(results);
     return left;
+  }
+
+  /** Returns the same trim, but keeps the results of some more workers. */
+  public OutdatedAttempts keeping(Set<String> workers) {
+    Set<String> fewer = new TreeSet<>(results);
+    fewer.removeAll(workers);
+    return new OutdatedAttempts(keepFrom, runBegan, fewer, pinned, attempts);
   }
 
   /** Returns the trim that deletes nothing. */

@@ -11,7 +11,7 @@ import java.time.Instant;
  */
 public record RunSpan(Instant from, Instant until, boolean returned, boolean inner) {
 
-  boolean contains(Instant time) {
+  public boolean contains(Instant time) {
     return !time.isBefore(from) && !time.isAfter(until);
   }
 }

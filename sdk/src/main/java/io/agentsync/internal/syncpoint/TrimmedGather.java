@@ -131,7 +131,7 @@ public final class TrimmedGather {
                   new Carry(
                       success, oldest.commandOf(it.worker), outdated.pinned().contains(it.worker)));
             });
-    new TreeMap<>(oldest.acceptedFailures())
+    acceptedBefore(oldest)
         .forEach(
             (worker, failure) -> {
               if (left.contains(worker)) {
@@ -151,6 +151,21 @@ public final class TrimmedGather {
           .forEach(worker -> names.put(worker, oldest.displayNames().getOrDefault(worker, "")));
       addInputs(oldest, new InputChanges(List.of(), names));
     }
+  }
+
+  /** A program accepts failures when it returns, which may be after the next attempt has begun. */
+  private Map<String, WorkerFailure> acceptedBefore(Gather oldest) {
+    Map<String, WorkerFailure> accepted = new TreeMap<>(oldest.acceptedFailures());
+    for (Gather earlier : oldest.attempts()) {
+      Gather inTheEnd = whole.attempt(earlier.number()).orElseThrow();
+      if (earlier.number() < oldest.number()
+          && earlier.dismissal().isEmpty()
+          && inTheEnd.dismissal().isPresent()) {
+        accepted.putAll(inTheEnd.failures());
+      }
+    }
+    accepted.keySet().removeAll(oldest.redone());
+    return accepted;
   }
 
   /** An attempt may have had the order of its inputs from one that is trimmed (JOB-14). */

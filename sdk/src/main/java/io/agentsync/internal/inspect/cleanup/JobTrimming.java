@@ -161,7 +161,11 @@ record JobTrimming(JournalStore store, Duration age, boolean dryRun, Moment now,
       return;
     }
     // Listed first: by the time the job is found quiet, their writers have delivered or died.
-    List<JournalName> stored = store.list(new ResultValues(store, Scope.ofJob(job)).space());
+    // Nothing shows a late worker that is not registered, so recent results stay in any case.
+    List<JournalName> stored =
+        store.list(new ResultValues(store, Scope.ofJob(job)).space()).stream()
+            .filter(it -> !ResultValues.wasBegunAfter(it.id(), cutoff()))
+            .toList();
     StoredJob quiet = stored.isEmpty() ? null : quietJob(job).orElse(null);
     if (quiet != null) {
       Set<String> used =

@@ -1,7 +1,10 @@
 package io.agentsync.internal.inspect.cleanup;
 
+import io.agentsync.internal.follow.AgentJournals;
+import io.agentsync.internal.naming.StoredNames;
 import io.agentsync.internal.naming.WorkerNames;
 import io.agentsync.internal.registry.AgentState;
+import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.registry.Stint;
 import io.agentsync.internal.registry.TrimmedAgent;
 import io.agentsync.internal.syncpoint.Gather;
@@ -11,6 +14,7 @@ import io.agentsync.internal.syncpoint.RunSpan;
 import io.agentsync.journal.JournalName;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Programs;
+import io.agentsync.model.text.Scope;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -39,12 +43,25 @@ final class TrimPlan {
 
   private final Instant cutoff;
 
+  /** The runs of the job's outermost program. */
+  private final List<RunSpan> programRuns;
+
+  /** Before this time, a batch may have been part of a run that has been trimmed. */
+  private final Instant knownSince;
+
   /** Whether a gather has outdated attempts, but cannot be trimmed while its newest one is open. */
   private boolean postponed;
 
   TrimPlan(StoredJob job, Instant cutoff) {
     this.job = job;
     this.cutoff = cutoff;
+    AgentState program =
+        job.agents()
+            .getOrDefault(
+                AgentJournals.of(Scope.ofJob(job.id()), Programs.AGENT), new AgentState());
+    this.programRuns = Stint.of(List.of(program)).stream().map(it -> span(it, false)).toList();
+    boolean lacksRuns = program.head().filter(it -> it.after() > 0).isPresent();
+    this.knownSince = lacksRuns && !programRuns.isEmpty() ? programRuns.get(0).from() : Instant.MIN;
     job.waits().forEach((name, point) -> point.gather().ifPresent(it -> planGather(name, it)));
     if (!gathers.isEmpty() || hasTrimmedGather()) {
       planWorkers();
@@ -63,18 +80,19 @@ final class TrimPlan {
 
   /** Returns what is outdated in a gather of this job, which may have been read again. */
   Optional<OutdatedAttempts> outdated(JournalName name, Gather newest) {
-    List<RunSpan> runs = new ArrayList<>();
+    List<RunSpan> runs = new ArrayList<>(programRuns);
     job.agents()
         .forEach(
             (agent, state) -> {
-              boolean inner =
-                  agent.id().equals(WorkerNames.ofBatch(name.id()))
-                      || Programs.isNested(agent.id());
-              if (inner || agent.id().equals(Programs.AGENT)) {
-                Stint.of(List.of(state)).forEach(it -> runs.add(span(it, inner)));
+              if (agent.id().equals(WorkerNames.ofBatch(name.id()))
+                  || Programs.isNested(agent.id())) {
+                Stint.of(List.of(state)).stream()
+                    .filter(it -> !it.from().isBefore(knownSince))
+                    .forEach(it -> runs.add(span(it, true)));
               }
             });
-    return OutdatedAttempts.of(newest, runs, cutoff);
+    return OutdatedAttempts.of(newest, runs, cutoff)
+        .map(it -> it.keeping(StoredNames.predecessors(it.workersLeft(newest), it.results())));
   }
 
   private static RunSpan span(Stint run, boolean inner) {
@@ -117,11 +135,25 @@ final class TrimPlan {
               boolean program = Programs.standsForProgram(name.id());
               if (agent.nextNumber() > 2 && !workers.containsKey(name) && !(program && postponed)) {
                 Instant until = program ? firstFailure() : cutoff;
+                if (program && !name.id().equals(Programs.AGENT)) {
+                  until = beforeEnclosingRun(agent, until);
+                }
                 if (TrimmedAgent.oldestToKeep(agent, until, program).isPresent()) {
                   registrations.put(name, until);
                 }
               }
             });
+  }
+
+  /** A run keeps all of its batches, because their number tells what it may have replayed. */
+  private Instant beforeEnclosingRun(AgentState inner, Instant until) {
+    Registration oldest = TrimmedAgent.oldestToKeep(inner, until, true).orElse(null);
+    for (RunSpan run : programRuns) {
+      if (oldest != null && run.contains(oldest.since().wall())) {
+        return run.from();
+      }
+    }
+    return until;
   }
 
   /** A program answers for a failed agent only while it has the run of that failure (JOB-9). */
