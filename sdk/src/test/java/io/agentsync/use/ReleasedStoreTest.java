@@ -5,12 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Check;
+import io.agentsync.model.CleanupOptions;
+import io.agentsync.model.ManualTime;
+import io.agentsync.model.SyncState;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -99,8 +108,39 @@ class ReleasedStoreTest {
             Files.readAllLines(RECORDED.resolve("9fd4d8fb-stages/facts.txt")));
   }
 
+  @Test
+  void job15_aJobOf176NightsIsTrimmed_andContinuesWithoutRepeatingACall() throws Exception {
+    Path store = unzip("9fd4d8fb-nights");
+    ManualTime time = new ManualTime();
+    time.advance(Duration.between(time.now().wall(), Instant.parse("2100-01-01T00:00:00Z")));
+    CleanupOptions trim =
+        new CleanupOptions(Duration.ofDays(100_000), Set.of(SyncState.COMPLETED), false);
+    try (AgentSynchronizer sync = AgentSynchronizer.builder().store(store).time(time).build()) {
+      assertThat(sync.cleanup(trim).problems()).isEmpty();
+
+      assertThat(store.resolve("runs/digest/jobagents").toFile().list()).hasSizeLessThan(20);
+      assertThat(sync.checkUp()).extracting(Check::grade).doesNotContain(Check.Grade.PROBLEM);
+      assertThat(SampleNights.run(sync, SampleNights.NIGHTS)).isEmpty();
+      assertThat(SampleNights.run(sync, SampleNights.NIGHTS + 1)).hasSize(2);
+    }
+  }
+
+  private Path unzip(String release) throws IOException {
+    Path archive = directory.resolve("store.zip");
+    try (InputStream in =
+        new GZIPInputStream(Files.newInputStream(RECORDED.resolve(release + "/store.zip.gz")))) {
+      Files.copy(in, archive);
+    }
+    try (FileSystem zip = FileSystems.newFileSystem(archive)) {
+      return copy(zip.getPath("/store"));
+    }
+  }
+
   private Path copy(String release) throws IOException {
-    Path source = RECORDED.resolve(release).resolve("store");
+    return copy(RECORDED.resolve(release).resolve("store"));
+  }
+
+  private Path copy(Path source) throws IOException {
     try (Stream<Path> files = Files.walk(source)) {
       for (Path file : files.toList()) {
         Files.copy(file, directory.resolve("store").resolve(source.relativize(file).toString()));
