@@ -3,6 +3,7 @@ package io.agentsync.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.entry;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.agentsync.Agent;
 import io.agentsync.AgentSynchronizer;
@@ -493,6 +494,26 @@ public interface JobContract extends StoreOfTest {
 
       assertThatThrownBy(() -> job.synchronizer().awaitSyncPoint("p", 1, Duration.ofMinutes(1)))
           .hasMessageContaining("cleaned up");
+    }
+  }
+
+  /** A job that is in use loses only its outdated results, if the engine can replace journals. */
+  @Test
+  default void job15_aTrimmedJobContinuesWithoutRepeatingACall() throws Exception {
+    assumeTrue(NightlyJob.canBeTrimmedIn(location()), "The engine cannot replace journals.");
+    try (AgentSynchronizer service = synchronizer();
+        AgentSynchronizer operator = synchronizer();
+        SyncJob job = service.job(NightlyJob.ID)) {
+      List<String> calls = new CopyOnWriteArrayList<>();
+      NightlyJob.run(job, List.of("old", "same"), input -> {});
+      NightlyJob.run(job, List.of("new", "same"), input -> {});
+
+      assertThat(Eventually.so(() -> NightlyJob.trim(operator))).isTrue();
+
+      NightlyJob.run(job, List.of("same", "new"), calls::add);
+      assertThat(calls).isEmpty();
+      NightlyJob.run(job, List.of("old", "same"), calls::add);
+      assertThat(calls).containsExactly("old");
     }
   }
 

@@ -84,6 +84,24 @@ public interface TortureContract {
     }
   }
 
+  /**
+   * A job is run again and again beside cleanups that trim it, and both are killed at random. No
+   * result of a run that has returned is computed again.
+   */
+  @Test
+  default void job15_aJobThatIsTrimmedAndKilledRepeatsNoFinishedCall() throws Exception {
+    assumeTrue(NightlyJob.canBeTrimmedIn(location()), "The engine cannot replace journals.");
+    long seed = Long.getLong("agentsync.seed", System.nanoTime());
+    try (TortureNights nights = new TortureNights(location(), new Random(seed))) {
+      long end = System.nanoTime() + duration().toNanos();
+      do {
+        nights.disturb();
+      } while (System.nanoTime() - end < 0);
+
+      assertThat(nights.finish()).as("seed %d, store %s", seed, location()).isEmpty();
+    }
+  }
+
   private static Duration duration() {
     return TortureLength.or(Duration.ofSeconds(12));
   }
