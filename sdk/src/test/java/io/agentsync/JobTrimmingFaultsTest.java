@@ -1,8 +1,12 @@
 package io.agentsync;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.internal.follow.ResultValues;
+import io.agentsync.internal.view.SyncSpaces;
+import io.agentsync.journal.Journal;
+import io.agentsync.journal.JournalStore;
 import io.agentsync.model.Check;
 import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.CleanupReport;
@@ -12,6 +16,7 @@ import io.agentsync.model.SyncState;
 import io.agentsync.model.text.Scope;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -202,6 +207,30 @@ class JobTrimmingFaultsTest {
 
       assertThat(cleaned).isTrue();
       assertThat(job.processes.store.list(values.space())).hasSize(2);
+    }
+  }
+
+  @Test
+  void aSealedJournalThatAnEarlierVersionHasArchivedIsStillReplayed() throws Exception {
+    try (Nightly job = new Nightly(directory)) {
+      assertThatThrownBy(
+              () ->
+                  job.cleanUp(
+                      call -> {
+                        if (call.equals(JobProcesses.EXCHANGE)) {
+                          throw new CancellationException();
+                        }
+                      }))
+          .isInstanceOf(CancellationException.class);
+      JournalStore store = job.processes.store;
+      try (Journal sealed =
+          store.open(SyncSpaces.gathers(Scope.ofJob("j")).journal("notes")).orElseThrow()) {
+        String head =
+            "{\"kind\":\"journal\",\"version\":1,\"epoch\":2,\"after\":2,\"completed\":2}";
+        store.remove(sealed, head.getBytes(StandardCharsets.UTF_8));
+      }
+
+      assertThat(job.run(Runner.NEW_PROCESS, IN_USE)).isEmpty();
     }
   }
 

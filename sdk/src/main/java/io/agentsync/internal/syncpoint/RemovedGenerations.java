@@ -15,7 +15,7 @@ public final class RemovedGenerations {
 
   /** Adds the next journal; the oldest comes first. */
   public void add(SyncPoint journal) {
-    if (journal.removed().isEmpty()) {
+    if (!journal.closed()) {
       // It was archived without being closed: it began beside a newer journal and never counted.
       return;
     }

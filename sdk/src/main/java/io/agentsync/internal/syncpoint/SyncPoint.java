@@ -56,7 +56,7 @@ public final class SyncPoint implements JournalState<SyncRecord> {
   private @Nullable Head head;
   private @Nullable Spec bound;
   private @Nullable Removed removed;
-  private boolean sealed;
+  private @Nullable Removed seal;
 
   /** The number of rotations between the journals that this state was joined from. */
   private int rotations;
@@ -368,12 +368,12 @@ public final class SyncPoint implements JournalState<SyncRecord> {
 
   @Override
   public boolean closed() {
-    return removed != null || sealed;
+    return removed != null || seal != null;
   }
 
   @Override
   public boolean sealed() {
-    return sealed;
+    return seal != null;
   }
 
   @Override
@@ -388,10 +388,12 @@ public final class SyncPoint implements JournalState<SyncRecord> {
 
   @Override
   public Head successor() {
-    if (removed == null) {
+    // A version without J-9 archives a sealed journal.
+    Removed closing = removed == null ? seal : removed;
+    if (closing == null) {
       throw new IllegalStateException("this journal is not closed");
     }
-    return headAfterThis(epoch() + 1, removed.rotated(), Optional.of(removed.at()));
+    return headAfterThis(epoch() + 1, closing.rotated(), Optional.of(closing.at()));
   }
 
   /** Returns the head for beginning this journal again if its records are lost, except arrivals. */
@@ -457,8 +459,8 @@ public final class SyncPoint implements JournalState<SyncRecord> {
   void close(Removed record) {
     boolean newest = record.generation() == nextNumber() - 1;
     if (newest && known(record.generation(), record.nonce()).isPresent() && open().isEmpty()) {
-      sealed = record.seal();
-      removed = sealed ? null : record;
+      seal = record.seal() ? record : null;
+      removed = record.seal() ? null : record;
     }
   }
 
