@@ -4,6 +4,7 @@ import io.agentsync.cli.text.JsonFields;
 import io.agentsync.cli.text.Pieces;
 import io.agentsync.cli.text.PlainLine;
 import io.agentsync.cli.text.TextStyle;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
