@@ -112,16 +112,13 @@ public final class Invocation {
     return options.outfile.isPresent();
   }
 
-  /**
-   * Returns the value of {@code --outfile} if it contains a placeholder. The caller then writes the
-   * files, and the output goes to stdout.
-   */
-  public Optional<Path> takeOutfileWith(String placeholder) {
-    Optional<Path> template = options.outfile.filter(it -> it.toString().contains(placeholder));
-    if (template.isPresent()) {
-      options.outfile = Optional.empty();
-    }
-    return template;
+  public Optional<Path> outfile() {
+    return options.outfile;
+  }
+
+  /** Sends the output to stdout, for a subcommand that gives {@code --outfile} another meaning. */
+  public void bypassOutfile() {
+    options.outfile = Optional.empty();
   }
 
   public boolean hasStoreOption() {

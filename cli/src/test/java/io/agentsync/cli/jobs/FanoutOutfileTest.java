@@ -81,6 +81,24 @@ class FanoutOutfileTest {
     assertThat(file("all.txt")).hasContent("a\nb\n");
   }
 
+  @ParameterizedTest
+  @CsvSource({"all.txt", "de/{}"})
+  void aDryRunCreatesNothing(String outfile) {
+    assertThat(run(outfile, "a", ECHO, "--dry-run").out()).contains("sh -c");
+    assertThat(directory).isEmptyDirectory();
+  }
+
+  @Test
+  void aDryRunRefusesAnUnsafePath() {
+    assertThat(run("de/{}", "../a", ECHO, "--dry-run").err()).contains("leads out of");
+  }
+
+  @Test
+  void itFollowsAnotherPlaceholder() {
+    run("de/{}-%%", "a", ECHO, "-I", "%%");
+    assertThat(file("de/{}-a")).hasContent("a");
+  }
+
   @Test
   void jsonGoesToStandardOutput() {
     assertThat(run("de/{}", "a", ECHO, "--json").out()).contains("\"success\":true");

@@ -168,6 +168,8 @@ public final class FanoutCommand extends Subcommand<Integer> {
         new FanoutRun.Settings(id, atATime, limit, atLeast, failFast, template(), notes(inputs));
     try (AgentSynchronizer synchronizer = call.store().openOrCreate()) {
       if (dryRun) {
+        // The file is for the results, which a preview must not replace.
+        call.bypassOutfile();
         new FanoutPreview(call, settings, inputs).print(synchronizer);
         return ExitCode.DONE.code();
       }

@@ -34,11 +34,12 @@ final class FanoutOutput {
     this.call = call;
     this.id = id;
     this.firstBlank = firstBlank;
-    Path template = call.takeOutfileWith(placeholder).orElse(null);
+    Path template = call.outfile().filter(it -> it.toString().contains(placeholder)).orElse(null);
     if (template == null) {
       destination =
           resultsDir.map(it -> new BatchFiles.InDirectory(new ResultsDirectory(call, it), inputs));
     } else if (resultsDir.isEmpty()) {
+      call.bypassOutfile();
       destination =
           Optional.of(new OutfileTemplate(call, template.toString(), placeholder, inputs));
     } else {
