@@ -33,6 +33,10 @@ class RateLimitsTest {
         "io.grpc.StatusRuntimeException: RESOURCE_EXHAUSTED: quota",
         "google.api_core.exceptions.ResourceExhausted: quota",
         "HttpClientErrorException$TooManyRequests",
+        "429 Quota exceeded for quota metric 'Requests' and limit 'Requests per minute'",
+        "429 You exceeded your current quota, please check your plan. Please retry in 12.5s.",
+        "429 Resource has been exhausted (e.g. check quota).",
+        "Rate limit reached on tokens per min (TPM). Add a payment method at /account/billing",
         "ThrottlingException: Rate exceeded"
       })
   void recognizesARateLimit(String message) {
@@ -63,6 +67,29 @@ class RateLimitsTest {
         "the separate limit is missing"
       })
   void ignoresOtherErrors(String message) {
+    assertThat(RateLimits.isReportedIn(message)).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "Error code: 429 - {'error': {'type': 'insufficient_quota'}}",
+        "RateLimitError: You exceeded your current quota, please check your plan",
+        "HTTP 429: Your credit balance is too low",
+        "HTTP 429: Insufficient Balance",
+        "HTTP 429: exceeded_current_quota_error",
+        "HTTP 429: you are out of credits",
+        "HTTP 429: quota exhausted",
+        "HTTP 429: Your team has used all available credits",
+        "HTTP 429: Your project has reached its spending cap",
+        "HTTP 429: billing_hard_limit_reached",
+        "RESOURCE_EXHAUSTED: Your prepayment credits are depleted",
+        "RESOURCE_EXHAUSTED: GenerateRequestsPerDayPerProject. Please retry in 30s",
+        "RateLimitError: Budget has been exceeded",
+        "Rate limit exceeded: free-models-per-day",
+        "HTTP 429: monthly usage limit reached"
+      })
+  void anEmptyAccountIsNotARateLimit(String message) {
     assertThat(RateLimits.isReportedIn(message)).isFalse();
   }
 }
