@@ -132,6 +132,18 @@ class FanoutFailuresTest {
   }
 
   @Test
+  void jobsShowsTheErrorThatMostInputsShare() {
+    batch(4, "[ $1 = 1 ] && exit 3; echo \"HTTP 503 (req_x$1)\" >&2; exit 1");
+    assertThat(tool().run("jobs").out()).contains("2, 3 and 4 have failed", "HTTP 503");
+  }
+
+  @Test
+  void jobsShowsTheErrorInsteadOfTheSkippedInputs() {
+    batch(12, FAILS_FOR_2_AND_4, "-P1", "--fail-fast");
+    assertThat(tool().run("jobs").out()).contains("2 has failed (exited with code 3)");
+  }
+
+  @Test
   void ifEverythingFailsInTheSameWay_failFastIsMentioned() {
     assertThat(batch(3, "exit 3").err()).contains("--fail-fast");
   }

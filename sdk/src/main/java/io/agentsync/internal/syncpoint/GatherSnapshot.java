@@ -26,6 +26,7 @@ import java.util.stream.Collectors;
  * @param cause the cause that was stored with the end
  * @param evidence what was recorded about the workers that have no result
  * @param unstarted the missing workers that, unlike other workers, have not recorded a start
+ * @param skipped the workers of a fan-out that have failed without being started
  * @param due when the wait was over, or else when the copy was made
  * @param receipts the receipt for each worker's last delivery since its newest start
  * @param firstResults the first success of each worker
@@ -50,6 +51,7 @@ public record GatherSnapshot(
     Optional<CauseFacts> cause,
     Map<String, CauseFacts> evidence,
     Set<String> unstarted,
+    Set<String> skipped,
     Instant due,
     Map<String, Delivery.Status> receipts,
     Map<String, FirstResult> firstResults,
@@ -86,6 +88,7 @@ public record GatherSnapshot(
         cause,
         other,
         unstarted,
+        skipped,
         due,
         receipts,
         firstResults,
@@ -129,12 +132,18 @@ public record GatherSnapshot(
     }
     Set<String> others = new HashSet<>(status.unexpected());
     others.addAll(status.late());
+    Optional<FanOutStage> stage = FanOutStages.of(id, gather, others);
     return new GatherSnapshot(
         status,
         gather.end().map(end -> SyncResults.of(id, gather)),
         gather.end().flatMap(End::cause),
         evidence,
         status.failures().keySet().stream().filter(gather::isUnstarted).collect(Collectors.toSet()),
+        stage.isEmpty()
+            ? Set.of()
+            : gather.failedWorkers().stream()
+                .filter(it -> gather.startOf(it).isEmpty())
+                .collect(Collectors.toSet()),
         gather.end().map(End::due).orElse(now.wall()),
         Map.copyOf(gather.lastReceipts()),
         gather.firstResults(),
@@ -149,7 +158,7 @@ public record GatherSnapshot(
         gather.inputOrder(),
         gather.eachWithin().isPresent(),
         gather.acceptedFailures(),
-        FanOutStages.of(id, gather, others),
+        stage,
         gather.isInProgram(),
         gather.stopping());
   }

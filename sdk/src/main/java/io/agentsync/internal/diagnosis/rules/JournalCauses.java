@@ -1,6 +1,7 @@
 package io.agentsync.internal.diagnosis.rules;
 
 import io.agentsync.internal.diagnosis.reason.EndedAgent.ArrivedFailed;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.Failed;
 import io.agentsync.internal.diagnosis.reason.ErrorClue;
 import io.agentsync.internal.diagnosis.reason.LastSign;
 import io.agentsync.internal.diagnosis.reason.Reason;
@@ -24,13 +25,17 @@ import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.WorkerFailure.Kind;
+import io.agentsync.model.report.SameReason;
 import io.agentsync.model.text.RateLimits;
+import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.StoredPayload;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -72,7 +77,7 @@ public final class JournalCauses {
     boolean endedByReopening = aborted && gather.reopened() && point.actor().isEmpty();
     if ((gather.endedEarly() || endedByReopening) && count(status, Kind.FAILED, Kind.LOST) > 0) {
       // The other workers did not get their time, so they are not to blame.
-      return OtherAgentsText.firstOf(failedWorkers(gather, any -> true));
+      return OtherAgentsText.firstOf(failedByError(gather));
     }
     boolean allAccountedFor =
         status
@@ -83,7 +88,7 @@ public final class JournalCauses {
                         + count(status, Kind.FAILED, Kind.LOST, Kind.EXCUSED)));
     if (allAccountedFor
         || (point.outcome().equals(Optional.of(SyncOutcome.TIMED_OUT)) && isDoomed(gather))) {
-      List<RootCause> causes = new ArrayList<>(failedWorkers(gather, any -> true));
+      List<RootCause> causes = new ArrayList<>(failedByError(gather));
       List<RootCause> missing =
           status.failures().entrySet().stream()
               .filter(it -> it.getValue().kind() == Kind.MISSING)
@@ -141,7 +146,36 @@ public final class JournalCauses {
     // An ended gather gives only the advice for its first cause.
     failed.sort(Comparator.comparing(it -> Collections.disjoint(limited, it.agents())));
     failed.addAll(lost);
-    return RootCause.grouped(failed);
+    List<RootCause> causes = new ArrayList<>(RootCause.grouped(failed));
+    causes.sort(Comparator.comparing(it -> gather.skipped().containsAll(it.agents())));
+    return causes;
+  }
+
+  /** Merges the errors that differ only in details such as a request ID, and shows the first. */
+  private static List<RootCause> failedByError(GatherSnapshot gather) {
+    Map<Object, List<RootCause>> groups = new LinkedHashMap<>();
+    for (RootCause cause : failedWorkers(gather, any -> true)) {
+      Object key =
+          cause.reason() instanceof Failed failed && cause.waits().isEmpty()
+              ? List.of(SameReason.ofError(failed.gist(), Scope.NONE), failed.clue().frame())
+              : groups.size();
+      groups.computeIfAbsent(key, any -> new ArrayList<>()).add(cause);
+    }
+    List<RootCause> merged = new ArrayList<>();
+    for (List<RootCause> same : groups.values()) {
+      Set<String> workers = new HashSet<>();
+      same.forEach(it -> workers.addAll(it.agents()));
+      merged.add(same.get(0).about(workers, same.get(0).waits()));
+    }
+    if (gather.stage().isPresent()) {
+      // An error of one input must not hide the one that has hit all the others.
+      Set<String> limited = rateLimited(gather.status());
+      merged.sort(
+          Comparator.comparing((RootCause it) -> gather.skipped().containsAll(it.agents()))
+              .thenComparing(it -> Collections.disjoint(limited, it.agents()))
+              .thenComparing(it -> -it.agents().size()));
+    }
+    return merged;
   }
 
   /** Returns the workers that have hit a rate limit, if there are several. */
