@@ -190,7 +190,8 @@ public record DiagnosesReport(
     return new Verdict(
         waits.errors() + failedAgents.size(),
         waits.warnings(),
-        waits.waiting() || !quiet.isEmpty());
+        waits.waiting() || !quiet.isEmpty(),
+        waits.stopped());
   }
 
   private FailedAgentLines agents() {

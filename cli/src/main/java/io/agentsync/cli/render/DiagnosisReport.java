@@ -30,7 +30,7 @@ public record DiagnosisReport(
     lines.addAll(DiagnosisText.lines(this, style));
     lines.add("");
     Verdict verdict = Verdict.of(diagnosis.causes(), List.of(diagnosis));
-    lines.add(style.paint(verdict.tone(), verdict.sentence()));
+    lines.addAll(style.wrap(style.paint(verdict.tone(), verdict.sentence())));
     return lines;
   }
 
