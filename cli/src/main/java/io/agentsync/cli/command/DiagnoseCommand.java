@@ -137,12 +137,8 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
     try {
       return synchronizer.admin().reports().diagnose(latest.syncId(), number);
     } catch (UnknownSyncPointException e) {
-      String why = number > latest.generation() ? "does not exist" : "is no longer recorded";
-      throw new CommandException(
-          ExitCode.UNKNOWN,
-          "generation %s#%d %s in %s; the latest generation is %d"
-              .formatted(
-                  latest.syncId(), number, why, synchronizer.location(), latest.generation()));
+      throw new GenerationId(latest.syncId(), number)
+          .notIn(synchronizer.location(), latest.generation());
     }
   }
 

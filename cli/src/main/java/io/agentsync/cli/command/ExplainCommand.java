@@ -16,6 +16,7 @@ import io.agentsync.cli.render.JobStoryReport;
 import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.cli.render.StoryReport;
 import io.agentsync.cli.render.StoryWords;
+import io.agentsync.model.StoryLine;
 import io.agentsync.model.SyncStory;
 import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.Explanation;
@@ -227,9 +228,8 @@ final class ExplainCommand extends Subcommand<ExitCode> {
     }
     SyncStory one = all.only(wanted.generation());
     if (one.lines().isEmpty()) {
-      throw new CommandException(
-          ExitCode.UNKNOWN,
-          "generation %s does not exist in %s".formatted(wanted, synchronizer.location()));
+      long latest = all.lines().stream().mapToLong(StoryLine::generation).max().orElse(0);
+      throw wanted.notIn(synchronizer.location(), latest);
     }
     return one;
   }

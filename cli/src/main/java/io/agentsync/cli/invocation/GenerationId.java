@@ -18,6 +18,14 @@ public record GenerationId(String syncId, long generation) {
     return generation > 0;
   }
 
+  /** Returns the error for a generation that the store does not have. */
+  public CommandException notIn(String store, long latest) {
+    String why = generation > latest ? "does not exist" : "is no longer recorded";
+    return new CommandException(
+        ExitCode.UNKNOWN,
+        "generation %s %s in %s; the latest generation is %d".formatted(this, why, store, latest));
+  }
+
   @Override
   public String toString() {
     return named() ? syncId + "#" + generation : syncId;

@@ -132,6 +132,15 @@ class TrimmedScriptsTest {
   }
 
   @Test
+  void explainSaysThatATrimmedAttemptIsNoLongerRecorded() throws Exception {
+    fanout("old");
+    fanout("new");
+    cleanUp();
+
+    assertThat(later().run("explain", "notes#1", "--job", "j").err()).contains("no longer");
+  }
+
+  @Test
   void theTableHasOneRowForTheJob_andNoReportRaisesAnAlarm() throws Exception {
     fanout("old same");
     fanout("new same");

@@ -50,7 +50,7 @@ public record WatchOperation(String syncId, String location, long number, boolea
     }
     if (point.head().filter(archived).isPresent()) {
       throw new AgentSyncException(
-          "Generation %d of \"%s\" in %s has been cleaned up, so its outcome is no longer known. Wait for the next generation instead."
+          "Generation %d of \"%s\" in %s has been cleaned up, so its outcome is no longer known. Ask for a later generation."
               .formatted(pinned, syncId, location));
     }
     return new Step.Wait<>(pinnedTo(pinned));
