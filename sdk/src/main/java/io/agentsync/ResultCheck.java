@@ -2,13 +2,13 @@ package io.agentsync;
 
 import io.agentsync.admin.CommandBatch;
 import io.agentsync.admin.CommandFailure;
-import io.agentsync.admin.CommandFailure.Unusable;
 import io.agentsync.internal.codec.ResultWriter;
 import io.agentsync.internal.codec.UnusableValueException;
 import io.agentsync.internal.syncpoint.ResultLimits.Limit;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.ResultType;
+import io.agentsync.model.report.UnusableOutput;
 import io.agentsync.model.text.StoredPayload;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -121,12 +121,12 @@ final class ResultCheck {
   synchronized void noteFailure(CommandFailure failure) {
     failures++;
     cannotRun = cannotRun.or(failure::reasonToGiveUp);
-    Unusable why = failure.unusable().orElse(null);
+    UnusableOutput why = failure.unusable().orElse(null);
     if (why == null) {
       return;
     }
     unusable++;
-    if (why != Unusable.TOO_LARGE) {
+    if (why != UnusableOutput.TOO_LARGE) {
       tolerated++;
     }
     lastUnusable =

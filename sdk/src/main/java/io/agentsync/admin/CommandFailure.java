@@ -2,6 +2,7 @@ package io.agentsync.admin;
 
 import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.WorkerFailure;
+import io.agentsync.model.report.UnusableOutput;
 import java.util.Optional;
 
 /**
@@ -11,17 +12,10 @@ import java.util.Optional;
 public final class CommandFailure extends Exception {
   private static final long serialVersionUID = 1;
 
-  /** Why a command that has exited with 0 has no result. */
-  public enum Unusable {
-    TOO_LARGE,
-    NOT_TEXT,
-    INPUT_EDITED
-  }
-
   private final transient WorkerFailure failure;
   private final transient ErrorDetail detail;
   private final transient Optional<String> reasonToGiveUp;
-  private final transient Optional<Unusable> unusable;
+  private final transient Optional<UnusableOutput> unusable;
 
   /** Creates the failure of a command that has printed nothing. */
   public CommandFailure(String message) {
@@ -39,7 +33,7 @@ public final class CommandFailure extends Exception {
   }
 
   /** Creates the failure of a command whose work is paid for, but cannot be used. */
-  public CommandFailure(WorkerFailure failure, Unusable why) {
+  public CommandFailure(WorkerFailure failure, UnusableOutput why) {
     this(failure, ErrorDetail.NONE, Optional.empty(), Optional.of(why));
   }
 
@@ -47,7 +41,7 @@ public final class CommandFailure extends Exception {
       WorkerFailure failure,
       ErrorDetail detail,
       Optional<String> reasonToGiveUp,
-      Optional<Unusable> unusable) {
+      Optional<UnusableOutput> unusable) {
     super(failure.message(), null, true, false);
     this.unusable = unusable;
     this.failure = failure;
@@ -63,7 +57,7 @@ public final class CommandFailure extends Exception {
     return detail;
   }
 
-  public Optional<Unusable> unusable() {
+  public Optional<UnusableOutput> unusable() {
     return unusable;
   }
 

@@ -1,11 +1,11 @@
 package io.agentsync.cli.render;
 
-import io.agentsync.admin.CommandFailure.Unusable;
 import io.agentsync.cli.render.FanoutReport.Input;
 import io.agentsync.cli.text.TextStyle;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.report.Outcomes;
 import io.agentsync.model.report.SameReason;
+import io.agentsync.model.report.UnusableOutput;
 import io.agentsync.model.text.ExitCodes;
 import io.agentsync.model.text.FreeText;
 import io.agentsync.model.text.Phrases;
@@ -40,7 +40,7 @@ public final class BatchFailures {
       boolean failFast,
       Set<String> tried,
       Set<String> failedBefore,
-      Map<String, Unusable> unusable) {}
+      Map<String, UnusableOutput> unusable) {}
 
   /** An input without a result, and its error with {@code {}} wherever that quotes the input. */
   private record Failed(
@@ -135,7 +135,7 @@ public final class BatchFailures {
         !agree(same, Failed::message)
             && (agree(same, Failed::general) || !agree(same, it -> key(it.message())));
     // The advice is to leave out the files that were edited, so the user needs all of their names.
-    boolean edited = run.unusable().get(first.worker()) == Unusable.INPUT_EDITED;
+    boolean edited = run.unusable().get(first.worker()) == UnusableOutput.INPUT_EDITED;
     int most = edited && same.size() < failed.size() ? same.size() : MOST_INPUTS;
     List<String> lines = new ArrayList<>();
     lines.add(same.size() + style.times() + (quotes ? first.general() : first.message()));
@@ -157,7 +157,7 @@ public final class BatchFailures {
           "An operator has ended it. To continue, run `%s`, and then the same command again."
               .formatted(JobAdvice.reopen(job, id())));
     }
-    if (run.unusable().containsValue(Unusable.INPUT_EDITED)) {
+    if (run.unusable().containsValue(UnusableOutput.INPUT_EDITED)) {
       return List.of(
           "The edits were made, and running the same command again would edit those files a second time.",
           "If the command edits its own file, pass the names as lines on standard input, without --files, --stdin or --no-stdin, and leave out the files that are done. If something else has changed them, run the same command again.");

@@ -146,7 +146,7 @@ public record CleanupSummary(String store, CleanupReport cleanup, boolean verbos
       sentences.add(
           (cleanup.dryRun() ? "Would delete" : "Deleted")
               + " the outdated parts of "
-              + Phrases.count((int) trimmed, "job"));
+              + Phrases.count(trimmed, "job"));
     }
     if (sentences.isEmpty()) {
       sentences.add("Nothing to clean up");

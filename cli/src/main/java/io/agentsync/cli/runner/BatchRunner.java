@@ -1,7 +1,6 @@
 package io.agentsync.cli.runner;
 
 import io.agentsync.admin.CommandFailure;
-import io.agentsync.admin.CommandFailure.Unusable;
 import io.agentsync.admin.JobAdmin;
 import io.agentsync.admin.SampledCommand;
 import io.agentsync.cli.invocation.CommandException;
@@ -13,6 +12,7 @@ import io.agentsync.internal.machine.ProcessProbe;
 import io.agentsync.model.Durations;
 import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.WorkerFailure;
+import io.agentsync.model.report.UnusableOutput;
 import io.agentsync.model.text.ExitCodes;
 import java.io.File;
 import java.io.IOException;
@@ -222,7 +222,7 @@ public final class BatchRunner implements AutoCloseable {
         throw new InterruptedException();
       }
       WorkerFailure failure = WorkerFailure.exited(0, ExecWorker.NO_RESULT + e.getMessage());
-      Unusable why = output.whyUnusable().orElse(null);
+      UnusableOutput why = output.whyUnusable().orElse(null);
       throw why == null ? failure(failure, ErrorDetail.NONE) : new CommandFailure(failure, why);
     }
   }

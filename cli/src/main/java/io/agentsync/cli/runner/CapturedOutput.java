@@ -1,9 +1,9 @@
 package io.agentsync.cli.runner;
 
-import io.agentsync.admin.CommandFailure.Unusable;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.model.ErrorDetail;
+import io.agentsync.model.report.UnusableOutput;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -123,13 +123,13 @@ final class CapturedOutput implements AutoCloseable {
   }
 
   /** Returns why {@link #result} has failed; empty if the output was only captured in part. */
-  Optional<Unusable> whyUnusable() {
+  Optional<UnusableOutput> whyUnusable() {
     if (printed.isTooLarge()) {
-      return Optional.of(Unusable.TOO_LARGE);
+      return Optional.of(UnusableOutput.TOO_LARGE);
     }
     return wasCut.getNow(false) || printed.hasWriteError()
         ? Optional.empty()
-        : Optional.of(Unusable.NOT_TEXT);
+        : Optional.of(UnusableOutput.NOT_TEXT);
   }
 
   /** Returns the error in what a failed command has printed. */

@@ -6,7 +6,6 @@ import io.agentsync.FanOut;
 import io.agentsync.SyncJob;
 import io.agentsync.admin.CommandBatch;
 import io.agentsync.admin.CommandFailure;
-import io.agentsync.admin.CommandFailure.Unusable;
 import io.agentsync.admin.Courier;
 import io.agentsync.admin.DelayedWrites;
 import io.agentsync.admin.StageRerun;
@@ -25,6 +24,7 @@ import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.report.Cancellation;
+import io.agentsync.model.report.UnusableOutput;
 import io.agentsync.model.text.FreeText;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.WorkerLabels;
@@ -80,7 +80,7 @@ final class FanoutRun implements CommandBatch {
   private final Set<Integer> blank = new ConcurrentSkipListSet<>();
 
   private final Set<String> tried = ConcurrentHashMap.newKeySet();
-  private final Map<String, Unusable> unusable = new ConcurrentHashMap<>();
+  private final Map<String, UnusableOutput> unusable = new ConcurrentHashMap<>();
   private Set<String> failedBefore = Set.of();
   private volatile boolean printedAny;
   private boolean announced;
@@ -301,7 +301,7 @@ final class FanoutRun implements CommandBatch {
     throw new CommandFailure(
         WorkerFailure.reported(
             "its file was changed while its command was running; to edit files, pass their names as lines"),
-        Unusable.INPUT_EDITED);
+        UnusableOutput.INPUT_EDITED);
   }
 
   private void warnOfEmptyResults(EmptyResults empty) {
