@@ -345,7 +345,10 @@ abstract class FieldReader {
   }
 
   void requireKnownVersion() throws DamagedRecordException, UnknownFormatException {
-    long version = number("version");
+    requireKnownVersion(number("version"));
+  }
+
+  static void requireKnownVersion(long version) throws UnknownFormatException {
     if (version != FieldWriter.VERSION) {
       throw new UnknownFormatException(version, FieldWriter.VERSION);
     }

@@ -149,9 +149,10 @@ public final class SyncRecordCodec {
               CauseCodec.read(in),
               in.moment());
       case FieldWriter.HEAD -> {
-        boolean trimmed = in.number("version") == TRIMMED && in.find("began") != null;
+        long version = in.number("version");
+        boolean trimmed = version == TRIMMED && in.find("began") != null;
         if (!trimmed) {
-          in.requireKnownVersion();
+          FieldReader.requireKnownVersion(version);
         }
         yield new Head(
             in.count("epoch", 1),
