@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -276,9 +277,20 @@ final class Workers {
   }
 
   List<Success> successesAfter(int known) {
+    if (plan == null) {
+      return Stream.concat(
+              carried.in(attempt).map(it -> new Success(it.worker, it.fate.result())),
+              successes.stream().map(this::success))
+          .skip(known)
+          .toList();
+    }
     return successes.subList(Math.min(known, successes.size()), successes.size()).stream()
-        .map(worker -> new Success(worker, Objects.requireNonNull(fates.get(worker)).result()))
+        .map(this::success)
         .toList();
+  }
+
+  private Success success(String worker) {
+    return new Success(worker, Objects.requireNonNull(fates.get(worker)).result());
   }
 
   /** Returns the matching fates of the workers that have a place, sorted by worker. */
