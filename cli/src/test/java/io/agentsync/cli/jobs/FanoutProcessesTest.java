@@ -209,7 +209,7 @@ class FanoutProcessesTest {
   }
 
   private Copy start(String... options) throws IOException {
-    StringBuilder script = new StringBuilder("exec \"$@\" --files");
+    StringBuilder script = new StringBuilder("exec \"$@\" --stdin --files");
     range(0, texts.size()).forEach(n -> script.append(' ').append(ShellWord.of(name(n))));
     String file = "run" + started.size();
     Files.writeString(directory.resolve(file), script + " -- ./work {}\n");

@@ -77,7 +77,7 @@ class JobCommandsTest {
         "fanout f --job j -P 0 true | -P must be 1 or more",
         "fanout f --job j --timeout 0 true | A timeout of 0s is out of range",
         "fanout f --job j --at-least 1 true | --at-least 1 is not possible with 0 inputs",
-        "fanout f --job j -0 --files a -- true | -0 conflicts with --files",
+        "fanout f --job j -0 --files a -- true | -0 conflicts with the files after --files",
         "fanout f --job j --files a cat | must be followed by -- and the command",
         "fanout f --job j --file a -- cat | use --files",
         "setup claude --job j --dry-run | setup does not accept --job",

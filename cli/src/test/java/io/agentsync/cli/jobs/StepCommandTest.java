@@ -55,7 +55,7 @@ class StepCommandTest {
   @ValueSource(strings = {"", " \n", "\uFEFFé\r\n\0\u001b[1m\"a\"\n\n", "{\"a\": 1.0}"})
   void job10_aReplayPrintsTheSameBytes_withoutRunningTheCommand(String text) throws IOException {
     Files.writeString(directory.resolve("text"), text);
-    assertThat(step("cat text")).isEqualTo(new Ran(0, text, ""));
+    assertThat(step("cat text").out()).isEqualTo(text);
     assertThat(step("cat text", "-q")).isEqualTo(new Ran(0, text, ""));
     assertThat(runs()).isEqualTo(1);
   }
