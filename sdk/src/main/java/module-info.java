@@ -17,6 +17,10 @@ module io.agentsync {
   exports io.agentsync.model;
   exports io.agentsync.admin to
       io.agentsync.cli;
+  exports io.agentsync.internal.command to
+      io.agentsync.cli;
+  exports io.agentsync.internal.delivery to
+      io.agentsync.cli;
   exports io.agentsync.model.report to
       io.agentsync.cli;
   exports io.agentsync.model.text to

@@ -1,7 +1,11 @@
 package io.agentsync;
 
-import io.agentsync.internal.session.RunningWorkers.Run;
-import io.agentsync.internal.session.StoreHandle;
+import io.agentsync.internal.agent.Deliveries;
+import io.agentsync.internal.agent.JoinedAgent;
+import io.agentsync.internal.barrier.Barriers;
+import io.agentsync.internal.barrier.PhaseWaits;
+import io.agentsync.internal.lead.GatherLead;
+import io.agentsync.internal.synchronizer.ScopeContext;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Arguments;
 import io.agentsync.model.ArrivalStatus;
@@ -80,16 +84,18 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Agent implements AutoCloseable {
 
-  private final AgentSynchronizer synchronizer;
+  private final JoinedAgent joined;
+  private final ScopeContext context;
+  private final Barriers barriers;
   private final String name;
   private final Set<String> others;
-  final JoinedAgent joined;
 
-  Agent(AgentSynchronizer synchronizer, String name, Set<String> others, JoinedAgent joined) {
-    this.synchronizer = synchronizer;
-    this.name = name;
-    this.others = others;
+  Agent(JoinedAgent joined, Set<String> others) {
     this.joined = joined;
+    this.context = joined.context;
+    this.barriers = new Barriers(context);
+    this.name = joined.name;
+    this.others = others;
   }
 
   /** The work of an agent, which may throw a checked exception {@code E}. */
@@ -147,7 +153,7 @@ public final class Agent implements AutoCloseable {
     }
     return Phases.join(
         new PhaseWaits(
-            synchronizer,
+            context,
             name,
             others,
             joined::requireOpen,
@@ -168,7 +174,7 @@ public final class Agent implements AutoCloseable {
   /** Like {@link #gather(String, Class)}, for generic results such as {@code List<Finding>}. */
   public <T> Gathering<T> gather(String gatherId, ResultType<T> type) {
     joined.requireOpen();
-    return synchronizer.gathers().gather(gatherId, name, type, joined.waits);
+    return new Gathering<>(new GatherLead<>(context, gatherId, name, type, joined.waits));
   }
 
   /**
@@ -189,10 +195,7 @@ public final class Agent implements AutoCloseable {
    */
   public Delivery deliver(String gatherId, @Nullable Object result) {
     joined.requireOpen();
-    return WorkerBlock.logged(
-        synchronizer.lasting().gathers().deliver(gatherId, name, result),
-        name,
-        synchronizer.scope());
+    return new Deliveries(context.lasting()).deliverOrWarn(gatherId, name, result);
   }
 
   /**
@@ -253,14 +256,14 @@ public final class Agent implements AutoCloseable {
    * {@link AgentSynchronizer#agent}. This class is not thread-safe.
    */
   public static final class Builder {
-    private final AgentSynchronizer synchronizer;
+    private final ScopeContext context;
     private final String name;
     private String role = "";
     private Set<String> capabilities = Set.of();
     private Set<String> others = Set.of();
 
-    Builder(AgentSynchronizer synchronizer, String name) {
-      this.synchronizer = synchronizer;
+    Builder(ScopeContext context, String name) {
+      this.context = context;
       this.name = Names.require("agent ID", name);
     }
 
@@ -324,7 +327,7 @@ public final class Agent implements AutoCloseable {
         throws E, InterruptedException {
       Arguments.require("block", block);
       Agent agent = join();
-      return agent.joined.runAndClose(agent, block);
+      return agent.joined.<T, E>runAndClose(me -> block.call(agent));
     }
 
     /**
@@ -342,26 +345,8 @@ public final class Agent implements AutoCloseable {
         throws E, InterruptedException {
       Names.require("gather ID", gatherId);
       Arguments.require("block", block);
-      // Closing a job discards no result, so a worker that has begun outlives the job's view.
-      AgentSynchronizer owner = synchronizer.isClosed() ? synchronizer : synchronizer.lasting();
-      StoreHandle handle = owner.gathers().handle;
-      try (Run unused =
-          handle
-              .workers()
-              .admit(handle.workers().ofThisThread())
-              .orElseThrow(() -> handle.refusal("Worker " + name))) {
-        return deliver(owner, gatherId, block);
-      }
-    }
-
-    private <E extends Exception> Delivery deliver(
-        AgentSynchronizer owner, String gatherId, Task<?, E> block) throws E, InterruptedException {
-      Agent worker = register(owner, Optional.of(gatherId));
-      JoinedAgent joined = worker.joined;
-      WorkerBlock work =
-          new WorkerBlock(owner.gathers(), gatherId, name, joined.need, joined::failure);
-      return joined.<Delivery, E>runAndClose(
-          worker, me -> work.<E>run(() -> joined.returned(block.call(me))));
+      return JoinedAgent.<E>deliver(
+          context, name, role, capabilities, gatherId, me -> block.call(new Agent(me, others)));
     }
 
     /**
@@ -372,12 +357,8 @@ public final class Agent implements AutoCloseable {
      * @throws io.agentsync.model.AgentConflictException if another agent is using the name
      */
     public Agent join() {
-      return register(synchronizer, Optional.empty());
-    }
-
-    private Agent register(AgentSynchronizer owner, Optional<String> gatherId) {
       return new Agent(
-          owner, name, others, JoinedAgent.join(owner, name, role, capabilities, gatherId));
+          JoinedAgent.join(context, name, role, capabilities, Optional.empty()), others);
     }
   }
 
@@ -480,7 +461,7 @@ public final class Agent implements AutoCloseable {
     public SyncResult meet() throws InterruptedException {
       SyncResult result = arriveAndWait();
       if (!result.success()) {
-        throw new SyncFailedException(result, agent.synchronizer.admin().adviceOn(syncId));
+        throw new SyncFailedException(result, agent.context.adviceOn(syncId));
       }
       return result;
     }
@@ -508,8 +489,7 @@ public final class Agent implements AutoCloseable {
     public CompletableFuture<SyncResult> meetAsync() {
       agent.joined.requireOpen();
       CompletableFuture<SyncResult> call =
-          agent.synchronizer.joinOrCreateSyncPoint(
-              syncId, agent.name, prepare(this::others), prepare(options::build));
+          agent.barriers.join(syncId, agent.name, prepare(this::others), prepare(options::build));
       agent.joined.cancelOnClose(call);
       return call;
     }
@@ -520,7 +500,7 @@ public final class Agent implements AutoCloseable {
      */
     public SyncStatus arrive() {
       agent.joined.requireOpen();
-      return agent.synchronizer.arrive(
+      return agent.barriers.arrive(
           syncId, agent.name, prepare(this::others), prepare(options::build));
     }
 
@@ -549,7 +529,7 @@ public final class Agent implements AutoCloseable {
 
     private SyncResult arriveAndWait() throws InterruptedException {
       agent.joined.requireOpen();
-      return agent.synchronizer.meet(
+      return agent.barriers.meet(
           syncId,
           agent.name,
           prepare(this::others),
@@ -563,7 +543,7 @@ public final class Agent implements AutoCloseable {
     }
 
     private <T> T prepare(Supplier<T> step) {
-      return agent.synchronizer.prepareArrival(syncId, agent.name, step);
+      return agent.barriers.prepareArrival(syncId, agent.name, step);
     }
 
     private Set<String> others() {

@@ -1,22 +1,13 @@
 package io.agentsync;
 
-import io.agentsync.admin.FailureLog;
 import io.agentsync.admin.StoreAdmin;
+import io.agentsync.internal.agent.Leases;
+import io.agentsync.internal.agent.StartedCommands;
+import io.agentsync.internal.barrier.Barriers;
 import io.agentsync.internal.naming.ShortIds;
-import io.agentsync.internal.session.ArrivalLog;
-import io.agentsync.internal.session.ArrivalLog.Call;
-import io.agentsync.internal.session.StoreHandle;
-import io.agentsync.internal.session.StoreSession;
-import io.agentsync.internal.syncpoint.DeclareOperation;
-import io.agentsync.internal.syncpoint.Gather;
-import io.agentsync.internal.syncpoint.Lookback;
-import io.agentsync.internal.syncpoint.NamedRound;
-import io.agentsync.internal.syncpoint.Spec;
-import io.agentsync.internal.syncpoint.WithdrawOperation;
-import io.agentsync.internal.view.SyncSpaces;
+import io.agentsync.internal.synchronizer.ScopeContext;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
-import io.agentsync.journal.Space;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Arguments;
 import io.agentsync.model.Cause;
@@ -48,7 +39,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -109,13 +99,13 @@ public final class AgentSynchronizer implements AutoCloseable {
   /** The timeout that applies when neither the call nor the builder sets one: 30 seconds. */
   public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
 
-  private final SharedParts shared;
-  private final StoreHandle handle;
-  private final Space space;
-  private final ExpectedSpecs specs;
-  private final ObservedWaits waits;
-  final ArrivalLog arrivals;
-  final FailureLog failures = new FailureLog();
+  final ScopeContext context;
+  private final Barriers barriers;
+  private final StartedCommands commands;
+  private final String jobVariable;
+
+  /** Empty for a view, because the listeners belong to the synchronizer that it was made from. */
+  private final Optional<ListenerThread> listener;
 
   // Created lazily, because most agents never need them.
   private @Nullable SynchronizedAgentRegistry registry;
@@ -123,17 +113,21 @@ public final class AgentSynchronizer implements AutoCloseable {
 
   AgentSynchronizer(
       JournalStore store, Scope scope, Supplier<Audience> audience, SynchronizerBuilder settings) {
-    this(new SharedParts(store, scope, audience, settings), scope, false);
+    this.listener = ListenerThread.of(settings.listeners);
+    Optional<PolledRuns> polled = listener.map(any -> new PolledRuns(scope));
+    this.context = ScopeContext.open(store, scope, settings.settings(audience, listener, polled));
+    this.barriers = new Barriers(context);
+    this.commands = new StartedCommands(store, context.handle(), context.time());
+    this.jobVariable = settings.jobVariable();
+    polled.ifPresent(it -> listener.orElseThrow().watchCauses(it.causes(context), context.time()));
   }
 
-  private AgentSynchronizer(SharedParts shared, Scope scope, boolean view) {
-    Optional<String> run = scope.run();
-    this.shared = shared;
-    this.handle = view ? shared.handle.view(scope) : shared.handle;
-    this.space = SyncSpaces.syncPoints(scope);
-    this.arrivals = shared.arrivals.in(scope);
-    this.specs = new ExpectedSpecs(run);
-    this.waits = new ObservedWaits(shared, scope);
+  private AgentSynchronizer(AgentSynchronizer parent, Scope scope) {
+    this.listener = Optional.empty();
+    this.context = parent.context.in(scope);
+    this.barriers = new Barriers(context);
+    this.commands = parent.commands.in(scope);
+    this.jobVariable = parent.jobVariable;
   }
 
   /** Opens the default store, which is chosen as described in {@link StoreLocation}. */
@@ -173,7 +167,7 @@ public final class AgentSynchronizer implements AutoCloseable {
    */
   public SyncJob job() {
     String id = ShortIds.random();
-    RunName.warnIfIgnored(shared.jobVariable, id);
+    RunName.warnIfIgnored(jobVariable, id);
     return new SyncJob(this, id, true);
   }
 
@@ -195,25 +189,12 @@ public final class AgentSynchronizer implements AutoCloseable {
   /** Returns a view in a run or a job. This is only for {@code sync-diag}. */
   @SuppressWarnings("exports")
   public AgentSynchronizer in(Scope scope) {
-    return new AgentSynchronizer(shared, Arguments.require("scope", scope), true);
-  }
-
-  /** Returns, in a job, a view that stays open when this one is closed. */
-  AgentSynchronizer lasting() {
-    return scope().isJob() ? in(scope()) : this;
-  }
-
-  boolean isClosed() {
-    return handle.isClosed();
-  }
-
-  Scope scope() {
-    return handle.scope();
+    return new AgentSynchronizer(this, Arguments.require("scope", scope));
   }
 
   /** Returns the location of the store. */
   public String location() {
-    return shared.store.location();
+    return context.location();
   }
 
   /**
@@ -221,7 +202,7 @@ public final class AgentSynchronizer implements AutoCloseable {
    * if neither is set.
    */
   public Optional<String> run() {
-    return space.run();
+    return context.run();
   }
 
   /** Returns whether the store's location exists, even if no store has been created there yet. */
@@ -234,9 +215,11 @@ public final class AgentSynchronizer implements AutoCloseable {
    * synchronizer is closed.
    */
   public SynchronizedAgentRegistry registry() {
-    synchronized (handle) {
+    synchronized (context) {
       if (registry == null) {
-        registry = shared.registry(run(), handle);
+        registry =
+            new SynchronizedAgentRegistry(
+                context.store(), context.time(), context.handle(), commands, false);
       }
       return registry;
     }
@@ -248,9 +231,9 @@ public final class AgentSynchronizer implements AutoCloseable {
    */
   @SuppressWarnings("exports")
   public StoreAdmin admin() {
-    synchronized (handle) {
+    synchronized (context) {
       if (admin == null) {
-        admin = shared.admin(scope(), handle);
+        admin = new StoreAdmin(context);
       }
       return admin;
     }
@@ -262,12 +245,12 @@ public final class AgentSynchronizer implements AutoCloseable {
    * @throws InvalidRequestException if the name is not {@linkplain Names valid}
    */
   public Agent.Builder agent(String name) {
-    return new Agent.Builder(this, name);
+    return new Agent.Builder(context, name);
   }
 
   /** Returns the low-level calls for a lead and its workers; see {@link Gathering}. */
   public Gathers gathers() {
-    return new Gathers(this, shared, handle, waits);
+    return new Gathers(context, commands);
   }
 
   /**
@@ -291,14 +274,7 @@ public final class AgentSynchronizer implements AutoCloseable {
    */
   public SyncStatus createSyncPoint(
       String syncId, Set<String> requiredAgents, SyncOptions options) {
-    JournalName point = point(syncId);
-    Spec spec = specs.declared(requiredAgents, options, shared.timeout);
-    boolean given = options.timeout().isPresent();
-    return session()
-        .run(
-            point,
-            new DeclareOperation(syncId, space.in(location()), spec, given, Optional.empty()))
-        .inRun(run());
+    return barriers.declare(syncId, requiredAgents, options);
   }
 
   /**
@@ -315,7 +291,7 @@ public final class AgentSynchronizer implements AutoCloseable {
    */
   public CompletableFuture<SyncResult> joinSyncPoint(
       String syncId, String agent, SyncOptions options) {
-    return join(syncId, agent, options, () -> asDeclared(agent, options));
+    return barriers.joinAsDeclared(syncId, agent, options);
   }
 
   /**
@@ -372,26 +348,7 @@ public final class AgentSynchronizer implements AutoCloseable {
    */
   public CompletableFuture<SyncResult> joinOrCreateSyncPoint(
       String syncId, String agent, Set<String> agents, SyncOptions options) {
-    return join(syncId, agent, options, () -> expecting(agent, agents, options));
-  }
-
-  private CompletableFuture<SyncResult> join(
-      String syncId, String agent, SyncOptions options, Supplier<Optional<Spec>> spec) {
-    Supplier<CompletableFuture<SyncResult>> call =
-        () -> {
-          JournalName point = point(syncId);
-          Optional<Spec> expected = spec.get();
-          return session().join(handle, point, agent, expected, options);
-        };
-    return waits.async(syncId, agent, () -> arrivals.join(syncId, agent, call));
-  }
-
-  private Optional<Spec> expecting(String agent, Set<String> agents, SyncOptions options) {
-    return Optional.of(specs.of(agent, agents, options, shared.timeout));
-  }
-
-  private Optional<Spec> asDeclared(String agent, SyncOptions options) {
-    return specs.ofArrival(agent, Set.of(), options);
+    return barriers.join(syncId, agent, agents, options);
   }
 
   /**
@@ -400,18 +357,7 @@ public final class AgentSynchronizer implements AutoCloseable {
    * already ended.
    */
   public void beginAnew(String agent) {
-    Names.require("agent ID", agent);
-    session().beginAnew(space, agent);
-  }
-
-  /** Runs a step that prepares an arrival, and records it if the step rejects the arrival. */
-  <T> T prepareArrival(String syncId, String agent, Supplier<T> step) {
-    try {
-      return step.get();
-    } catch (RuntimeException e) {
-      arrivals.rejectIfInvalid(syncId, agent, e);
-      throw e;
-    }
+    new Leases(context).beginAnew(Names.require("agent ID", agent));
   }
 
   /**
@@ -427,56 +373,7 @@ public final class AgentSynchronizer implements AutoCloseable {
    */
   public SyncResult meet(String syncId, String agent, Set<String> agents, SyncOptions options)
       throws InterruptedException {
-    return meet(syncId, agent, agents, options, call -> {});
-  }
-
-  /** Like the public form, but passes the call's future to {@code begun} before blocking. */
-  SyncResult meet(
-      String syncId,
-      String agent,
-      Set<String> agents,
-      SyncOptions options,
-      Consumer<CompletableFuture<SyncResult>> begun)
-      throws InterruptedException {
-    return joinAndWait(
-        syncId, agent, options, () -> expecting(agent, agents, options), Optional.empty(), begun);
-  }
-
-  /** Like {@link #meet}, for a round of a phase, which needs no job or run. */
-  SyncResult meetInRound(
-      String syncId,
-      String agent,
-      Set<String> agents,
-      long round,
-      Consumer<CompletableFuture<SyncResult>> begun)
-      throws InterruptedException {
-    SyncOptions none = SyncOptions.none();
-    return joinAndWait(
-        syncId,
-        agent,
-        none,
-        () -> expecting(agent, agents, none),
-        Optional.of(NamedRound.withoutFailures(round)),
-        begun);
-  }
-
-  private SyncResult joinAndWait(
-      String syncId,
-      String agent,
-      SyncOptions options,
-      Supplier<Optional<Spec>> spec,
-      Optional<Lookback> lookback,
-      Consumer<CompletableFuture<SyncResult>> begun)
-      throws InterruptedException {
-    Call<SyncResult, InterruptedException> call =
-        () -> {
-          JournalName point = point(syncId);
-          Optional<Spec> expected = spec.get();
-          return session()
-              .joinAndWait(
-                  handle, point, agent, expected, options.whileBlocking(), lookback, begun);
-        };
-    return waits.blocking(syncId, agent, () -> arrivals.meet(syncId, agent, call));
+    return barriers.meet(syncId, agent, agents, options, call -> {});
   }
 
   /**
@@ -487,8 +384,7 @@ public final class AgentSynchronizer implements AutoCloseable {
    */
   public SyncResult meetAsDeclared(String syncId, String agent, SyncOptions options)
       throws InterruptedException {
-    return joinAndWait(
-        syncId, agent, options, () -> asDeclared(agent, options), Optional.empty(), call -> {});
+    return barriers.meetAsDeclared(syncId, agent, options);
   }
 
   /** Like {@link #meet(String, String, Set, SyncOptions)}, with the default options. */
@@ -513,14 +409,7 @@ public final class AgentSynchronizer implements AutoCloseable {
    *     could be either a retry or a new arrival; nothing is recorded
    */
   public SyncStatus arrive(String syncId, String agent, Set<String> agents, SyncOptions options) {
-    return arrivals.arrive(
-        syncId,
-        agent,
-        () -> {
-          JournalName point = point(syncId);
-          Optional<Spec> expected = specs.ofArrival(agent, agents, options);
-          return session().arrive(point, agent, expected, options).inRun(run());
-        });
+    return barriers.arrive(syncId, agent, agents, options);
   }
 
   /**
@@ -529,9 +418,7 @@ public final class AgentSynchronizer implements AutoCloseable {
    * @return false if there is no such arrival, or the generation has ended
    */
   public boolean withdraw(String syncId, long generation, String agent) {
-    JournalName point = point(syncId);
-    Names.require("agent ID", agent);
-    return session().run(point, new WithdrawOperation(generation, agent, false));
+    return barriers.withdraw(syncId, generation, agent);
   }
 
   /**
@@ -540,7 +427,8 @@ public final class AgentSynchronizer implements AutoCloseable {
    * @throws AgentSyncException if the synchronizer is closed during the wait
    */
   public SyncResult awaitSyncPoint(String syncId) throws InterruptedException {
-    return awaitKnown(point(syncId), 0, Optional.empty(), true)
+    return barriers
+        .watch(context.point(syncId), 0, Optional.empty(), () -> getSyncStatus(syncId))
         .orElseThrow(
             () ->
                 new AgentSyncException(
@@ -561,9 +449,10 @@ public final class AgentSynchronizer implements AutoCloseable {
   public Optional<SyncResult> awaitSyncPoint(String syncId, Duration maxWait)
       throws InterruptedException {
     Optional<Duration> most = Optional.of(Timeouts.require(maxWait));
-    JournalName point = point(syncId);
+    JournalName point = context.point(syncId);
     // On a server, this read would have no time limit. The wait rejects an unknown ID by itself.
-    return awaitKnown(point, 0, most, shared.store.onOneMachine() || !shared.store.exists());
+    boolean check = context.store().onOneMachine() || !context.store().exists();
+    return barriers.watch(point, 0, most, check ? () -> getSyncStatus(syncId) : () -> {});
   }
 
   /**
@@ -574,44 +463,16 @@ public final class AgentSynchronizer implements AutoCloseable {
    */
   public Optional<SyncResult> awaitSyncPoint(String syncId, long generation, Duration maxWait)
       throws InterruptedException {
-    JournalName point = point(syncId);
+    JournalName point = context.point(syncId);
     Timeouts.require(maxWait);
     if (generation < 1) {
       throw new InvalidRequestException(
           "Generation %d is not valid. Generations are numbered from 1.".formatted(generation));
     }
-    if (!shared.store.exists()) {
+    if (!context.store().exists()) {
       throw new UnknownSyncPointException(point.id(), location());
     }
-    return awaitKnown(point, generation, Optional.of(maxWait), false);
-  }
-
-  /**
-   * Waits at a sync point or, if there is none, at the gather with the same ID.
-   *
-   * @param check whether to reject an unknown ID before anything is written to the store
-   */
-  private Optional<SyncResult> awaitKnown(
-      JournalName point, long generation, Optional<Duration> maxWait, boolean check)
-      throws InterruptedException {
-    return waits.watching(
-        point.id(),
-        () -> {
-          try {
-            if (check) {
-              admin().status(point.id());
-            }
-            return shared.await(handle, point, generation, maxWait);
-          } catch (UnknownSyncPointException unknown) {
-            JournalName gather = SyncSpaces.gather(point);
-            boolean hasAttempts = scope().isJob();
-            if ((generation > Gather.NUMBER && !hasAttempts)
-                || !SyncSpaces.isUsed(shared.store, gather)) {
-              throw unknown;
-            }
-            return shared.await(handle, gather, hasAttempts ? generation : Gather.NUMBER, maxWait);
-          }
-        });
+    return barriers.watch(point, generation, Optional.of(maxWait), () -> {});
   }
 
   /** Returns the status of a sync point's newest generation. */
@@ -817,14 +678,10 @@ public final class AgentSynchronizer implements AutoCloseable {
    */
   @Override
   public void close() {
-    shared.close(handle);
-  }
-
-  private JournalName point(String syncId) {
-    return space.journal(Names.require("sync point ID", syncId));
-  }
-
-  private StoreSession session() {
-    return handle.session();
+    try {
+      context.close();
+    } finally {
+      listener.ifPresent(ListenerThread::close);
+    }
   }
 }

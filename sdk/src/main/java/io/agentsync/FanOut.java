@@ -1,15 +1,8 @@
 package io.agentsync;
 
-import io.agentsync.admin.CommandBatch;
-import io.agentsync.admin.DelayedWrites;
-import io.agentsync.admin.JobAdmin.StoredWorkers;
-import io.agentsync.admin.StageRerun;
-import io.agentsync.internal.codec.ResultWriter;
-import io.agentsync.internal.follow.ResultValues;
-import io.agentsync.internal.naming.InputDigest;
-import io.agentsync.internal.naming.StoredNames;
-import io.agentsync.internal.naming.UnreadableInputException;
-import io.agentsync.internal.naming.WorkerNames;
+import io.agentsync.internal.job.FanOutRunner;
+import io.agentsync.internal.job.JobFanOuts;
+import io.agentsync.internal.lead.GatherLead;
 import io.agentsync.model.AgentConflictException;
 import io.agentsync.model.Arguments;
 import io.agentsync.model.GatherFailedException;
@@ -18,28 +11,17 @@ import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Names;
 import io.agentsync.model.ResultType;
 import io.agentsync.model.Timeouts;
-import io.agentsync.model.text.FanOutNames;
-import io.agentsync.model.text.FreeText;
-import io.agentsync.model.text.StoredPayload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs one worker for each input, and gathers their results. Obtain a fan-out from a {@link
@@ -88,31 +70,9 @@ public final class FanOut<I extends @Nullable Object, T> {
     @Nullable T call(Agent me, I input) throws Exception;
   }
 
-  private static final Logger LOG = LoggerFactory.getLogger(FanOut.class);
-
-  private final JobFanOuts job;
   private final String gatherId;
   private final List<I> inputs;
-  private final ResultType<T> type;
-  private final Worker<? super I, ? extends T> worker;
-  private final List<Consumer<Gathering<T>>> options = new ArrayList<>();
-
-  /** The workers whose results the callback has received, in any wait. */
-  private final Set<String> passed = ConcurrentHashMap.newKeySet();
-
-  private List<?> keys;
-  private boolean keyed;
-  private boolean step;
-  private List<String> displayNames = List.of();
-  private Optional<Integer> atATime = Optional.empty();
-  private Optional<CommandBatch> batch = Optional.empty();
-  private Optional<Executor> executor = Optional.empty();
-  private Optional<Duration> timeout = Optional.empty();
-  private Optional<Duration> workerTimeout = Optional.empty();
-  private Optional<BiConsumer<Integer, ? super T>> callback = Optional.empty();
-
-  /** The wait that {@link #poll} has left running. */
-  private @Nullable FanOutLead<T> polled;
+  private final FanOutRunner<T> runner;
 
   FanOut(
       JobFanOuts job,
@@ -120,17 +80,16 @@ public final class FanOut<I extends @Nullable Object, T> {
       Collection<? extends I> inputs,
       ResultType<T> type,
       Worker<? super I, ? extends T> worker) {
-    this.job = job;
     this.gatherId = Names.require("gather ID", gatherId);
     this.inputs = new ArrayList<>(Arguments.require("inputs", inputs));
-    this.keys = this.inputs;
-    this.type = job.view.gathers().readable(type);
-    this.worker = Arguments.require("worker", worker);
-    if (inputs.size() > WorkerNames.MOST) {
-      throw new InvalidRequestException(
-          "The fan-out \"%s\" has %d inputs, but the limit is %d. Give each worker a list of inputs, or use several fan-outs."
-              .formatted(gatherId, inputs.size(), WorkerNames.MOST));
-    }
+    Arguments.require("worker", worker);
+    this.runner =
+        FanOutRunner.of(
+            job,
+            gatherId,
+            this.inputs,
+            type,
+            (me, index) -> worker.call(new Agent(me, Set.of()), this.inputs.get(index)));
   }
 
   /**
@@ -139,7 +98,7 @@ public final class FanOut<I extends @Nullable Object, T> {
    * queued. A worker that the executor rejects has failed.
    */
   public FanOut<I, T> on(Executor threads) {
-    this.executor = Optional.of(Arguments.require("executor", threads));
+    runner.on(Arguments.require("executor", threads));
     return this;
   }
 
@@ -161,7 +120,7 @@ public final class FanOut<I extends @Nullable Object, T> {
           "The fan-out \"%s\" cannot run %d workers at a time. Use 1 or more."
               .formatted(gatherId, workers));
     }
-    this.atATime = Optional.of(workers);
+    runner.atATime(workers);
     return this;
   }
 
@@ -173,10 +132,10 @@ public final class FanOut<I extends @Nullable Object, T> {
    */
   public FanOut<I, T> namedBy(Function<? super I, ?> name) {
     Arguments.require("name", name);
-    this.displayNames =
+    runner.namedBy(
         inputs.stream()
             .map(input -> Arguments.require("name of an input", name.apply(input)).toString())
-            .toList();
+            .toList());
     return this;
   }
 
@@ -200,11 +159,10 @@ public final class FanOut<I extends @Nullable Object, T> {
    */
   public FanOut<I, T> keyedBy(Function<? super I, ?> key) {
     Arguments.require("key", key);
-    this.keys =
+    runner.keyedBy(
         inputs.stream()
             .map(input -> Arguments.require("key of an input", key.apply(input)))
-            .toList();
-    this.keyed = true;
+            .toList());
     return this;
   }
 
@@ -213,7 +171,7 @@ public final class FanOut<I extends @Nullable Object, T> {
    * Gathering#within}.
    */
   public FanOut<I, T> within(Duration timeout) {
-    this.timeout = Optional.of(Timeouts.require(timeout));
+    runner.within(Timeouts.require(timeout));
     return this;
   }
 
@@ -230,25 +188,25 @@ public final class FanOut<I extends @Nullable Object, T> {
    * timeout of the fan-out.
    */
   public FanOut<I, T> eachWithin(Duration timeout) {
-    this.workerTimeout = Optional.of(Timeouts.require(timeout));
+    runner.eachWithin(Timeouts.require(timeout));
     return this;
   }
 
   /** Waits for all workers, but succeeds with this many results; see {@link Gathering#atLeast}. */
   public FanOut<I, T> atLeast(int results) {
-    options.add(it -> it.atLeast(results));
+    runner.addOption(it -> it.atLeast(results));
     return this;
   }
 
   /** Succeeds as soon as this many results are in; see {@link Gathering#quorum}. */
   public FanOut<I, T> quorum(int results) {
-    options.add(it -> it.quorum(results));
+    runner.addOption(it -> it.quorum(results));
     return this;
   }
 
   /** Fails as soon as success is impossible; see {@link Gathering#failFast}. */
   public FanOut<I, T> failFast() {
-    options.add(Gathering::failFast);
+    runner.addOption(GatherLead::failFast);
     return this;
   }
 
@@ -264,8 +222,7 @@ public final class FanOut<I extends @Nullable Object, T> {
 
   /** Like {@link #onResult}, with the position of the input, which tells duplicates apart. */
   public FanOut<I, T> onResultAt(BiConsumer<Integer, ? super T> callback) {
-    this.callback = Optional.of(Arguments.require("callback", callback));
-    passed.clear();
+    runner.onResult(Arguments.require("callback", callback));
     return this;
   }
 
@@ -280,15 +237,7 @@ public final class FanOut<I extends @Nullable Object, T> {
    * @throws InterruptedException if the thread is interrupted, which leaves the gather open
    */
   public Gathered<T> await() throws InterruptedException {
-    FanOutLead<T> lead = lead();
-    Gathered<T> gathered = lead.await(Optional.empty()).orElseThrow();
-    if (!gathered.success()) {
-      throw lead.failure(gathered);
-    }
-    if (step) {
-      job.steps.succeeded(gathered.workers().get(0));
-    }
-    return gathered;
+    return runner.await();
   }
 
   /**
@@ -296,7 +245,7 @@ public final class FanOut<I extends @Nullable Object, T> {
    * Gathered#success}.
    */
   public Gathered<T> awaitOutcome() throws InterruptedException {
-    return lead().await(Optional.empty()).orElseThrow();
+    return runner.awaitOutcome();
   }
 
   /**
@@ -305,12 +254,7 @@ public final class FanOut<I extends @Nullable Object, T> {
    * gather open.
    */
   public CompletableFuture<Gathered<T>> awaitAsync() {
-    try {
-      return lead().awaitAsync();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return CompletableFuture.failedFuture(e);
-    }
+    return runner.awaitAsync();
   }
 
   /**
@@ -319,193 +263,6 @@ public final class FanOut<I extends @Nullable Object, T> {
    * reach the callback only during a call. Set all options before the first call.
    */
   public Optional<Gathered<T>> poll(Duration maxWait) throws InterruptedException {
-    Timeouts.require(maxWait);
-    FanOutLead<T> lead = lead();
-    Optional<Gathered<T>> gathered = lead.await(Optional.of(maxWait));
-    if (gathered.isEmpty()) {
-      polled = lead;
-    }
-    return gathered;
-  }
-
-  /**
-   * Like {@link #awaitOutcome} inside a {@link SyncJob#resume} that covers only this gather. This
-   * is only for {@code sync-diag}.
-   */
-  @SuppressWarnings("exports")
-  public Gathered<T> awaitCommands(CommandBatch commands) throws InterruptedException {
-    batch = Optional.of(commands);
-    return ResumedRun.ofBatch(job, gatherId, commands, me -> awaitOutcome()).call();
-  }
-
-  /**
-   * Makes this fan-out follow its inputs even outside {@code resume}, and replay any number of
-   * times.
-   */
-  FanOut<I, T> asStep() {
-    step = true;
-    return this;
-  }
-
-  private FanOutLead<T> lead() throws InterruptedException {
-    job.requireOpen();
-    FanOutLead<T> lead = polled == null ? newLead() : polled;
-    polled = null;
-    return lead;
-  }
-
-  private FanOutLead<T> newLead() throws InterruptedException {
-    boolean replaces = step || job.isInResume();
-    List<StoredNames.Input> named = identified(replaces);
-    StoredWorkers stored = job.view.admin().job().workers(gatherId);
-    SharedParts shared = job.view.gathers().shared;
-    ResultWriter writer =
-        shared.results.allowingLarge(new ResultValues(shared.store, job.view.scope()).areOffered());
-    Map<String, FanOutWork.Task> tasks = tasks(named, stored, writer, replaces);
-    ResultCheck results = new ResultCheck(job.view.scope().inLog(gatherId), type, writer, batch);
-    if (stored.isFullWith(tasks.keySet())) {
-      results.noteFull();
-    }
-    boolean queueIsFree = atATime.isPresent() && timeout.isEmpty();
-    Optional<Duration> each =
-        queueIsFree ? Optional.of(workerTimeout.orElse(shared.timeout)) : workerTimeout;
-    FanOutWork work =
-        new FanOutWork(
-            tasks,
-            executor,
-            each,
-            atATime,
-            batch.map(CommandBatch::command).orElse(List.of()),
-            results,
-            batch.map(CommandBatch::delayedWrites).orElseGet(DelayedWrites::new),
-            stored.lastTried());
-    FanOutLead<T> lead = new FanOutLead<>(job, gatherId, type, work, replaces);
-    if (queueIsFree) {
-      lead.gathering.withoutCountingQueue(each.orElseThrow());
-    } else {
-      timeout.or(() -> each.map(shared.timeout::plus)).ifPresent(lead.gathering::within);
-    }
-    options.forEach(option -> option.accept(lead.gathering));
-    if (step) {
-      job.attempts.forget(gatherId);
-    }
-    // A nested fan-out with its parent's ID would wait for itself, so it gets the usual conflict.
-    if (replaces && !tasks.isEmpty() && !job.isRunning(gatherId)) {
-      job.view.admin().job().makeWayFor(gatherId, lead.gathering.plan());
-    }
-    if (callback.isPresent()) {
-      BiConsumer<String, T> once =
-          (name, result) -> {
-            if (!passed.contains(name)) {
-              callback
-                  .orElseThrow()
-                  .accept(Objects.requireNonNull(tasks.get(name)).index(), result);
-              passed.add(name);
-            }
-          };
-      if (batch.isPresent()) {
-        lead.onStoredResult(once);
-      } else {
-        lead.onResult(once);
-      }
-    }
-    return lead;
-  }
-
-  private List<StoredNames.Input> identified(boolean replaces) {
-    List<StoredNames.Input> named = new ArrayList<>();
-    for (Object key : keys) {
-      InputDigest digest = replaces ? lastingDigest(key, named.size()) : job.names.digestAny(key);
-      String label =
-          displayName(named.size())
-              .map(name -> WorkerNames.labelOfName(gatherId, name))
-              .orElseGet(() -> WorkerNames.label(gatherId, key));
-      named.add(new StoredNames.Input(digest, label));
-    }
-    return named;
-  }
-
-  /**
-   * Returns the work by worker, under the names that the gather already has for these inputs.
-   *
-   * @param replaces whether changed inputs and unreadable results get a new attempt
-   */
-  private Map<String, FanOutWork.Task> tasks(
-      List<StoredNames.Input> named, StoredWorkers stored, ResultWriter writer, boolean replaces)
-      throws InterruptedException {
-    ParsableResults results =
-        new ParsableResults(job.view.scope().inLog(gatherId), type, writer, stored.results());
-    StoredNames names =
-        new StoredNames(gatherId, stored.planned(), stored.results().keySet(), results::contains);
-
-    Map<String, FanOutWork.Task> tasks = new LinkedHashMap<>();
-    Map<String, String> repeated = new LinkedHashMap<>();
-    Set<String> copied = new HashSet<>();
-    for (StoredNames.Worker each : names.workersFor(named, replaces)) {
-      int index = tasks.size();
-      FanOutWork.Block block = me -> worker.call(me, inputs.get(index));
-      if (each.copies() != null) {
-        StoredPayload result = results.of(each.copies());
-        block = me -> result;
-        copied.add(each.name());
-      }
-      tasks.put(each.name(), new FanOutWork.Task(index, displayName(index), block));
-      if (each.repeats() != null) {
-        repeated.put(each.name(), each.repeats());
-      }
-    }
-    if (!repeated.isEmpty()) {
-      Map.Entry<String, String> first = repeated.entrySet().iterator().next();
-      String shown =
-          Objects.requireNonNull(tasks.get(first.getKey()))
-              .displayName()
-              .map(FreeText::displayName)
-              .orElse(FanOutNames.withoutDigest(first.getValue()));
-      results.warnOfRepeating(repeated.size(), first.getValue(), shown);
-    }
-    boolean retried = step && job.steps.prepare(gatherId, tasks.keySet(), stored);
-    boolean keepsPartial = job.view.gathers().keepsPartial();
-    Optional<StageRerun> rerun =
-        retried || (replaces ? !stored.hasEndedFor(tasks.keySet()) : stored.planned().isEmpty())
-            ? stored.rerun(gatherId, tasks.keySet(), copied, repeated.keySet(), keepsPartial)
-            : Optional.empty();
-    if (batch.isPresent()) {
-      long done = tasks.keySet().stream().filter(stored.results()::containsKey).count();
-      batch.get().begins(List.copyOf(tasks.keySet()), (int) done, rerun);
-    } else {
-      rerun.ifPresent(this::log);
-    }
-    return tasks;
-  }
-
-  private void log(StageRerun rerun) {
-    String id = job.view.scope().id();
-    String unmatched = step ? null : rerun.withoutMatch().orElse(null);
-    if (unmatched == null) {
-      LOG.info("{} (job {})", rerun.line(), id);
-    } else {
-      LOG.warn("In job {}, {} {}", id, unmatched, FanOutText.usualReasons(keyed));
-    }
-  }
-
-  private Optional<String> displayName(int index) {
-    return displayNames.isEmpty() ? Optional.empty() : Optional.of(displayNames.get(index));
-  }
-
-  private InputDigest lastingDigest(@Nullable Object key, int index) {
-    try {
-      return InputDigest.of(key);
-    } catch (UnreadableInputException e) {
-      String why = String.valueOf(e.getMessage());
-      InvalidRequestException refusal =
-          new InvalidRequestException(
-              step
-                  ? FanOutText.unrecognizableStep(gatherId, why)
-                  : FanOutText.unrecognizable(gatherId, index, keyed, why));
-      if (e.getCause() != null) {
-        refusal.addSuppressed(e.getCause());
-      }
-      throw refusal;
-    }
+    return runner.poll(Timeouts.require(maxWait));
   }
 }

@@ -1,13 +1,14 @@
 package io.agentsync;
 
-import io.agentsync.admin.Courier;
+import io.agentsync.internal.agent.Deliveries;
+import io.agentsync.internal.agent.Failures;
+import io.agentsync.internal.agent.Leases;
+import io.agentsync.internal.agent.StartedCommands;
+import io.agentsync.internal.delivery.Courier;
 import io.agentsync.internal.diagnosis.GatherOutcomes;
-import io.agentsync.internal.follow.AgentJournals;
+import io.agentsync.internal.lead.GatherLead;
 import io.agentsync.internal.registry.Assignment;
-import io.agentsync.internal.session.StoreHandle;
-import io.agentsync.internal.session.context.LoggedAgents;
-import io.agentsync.internal.view.SyncSpaces;
-import io.agentsync.journal.JournalName;
+import io.agentsync.internal.synchronizer.ScopeContext;
 import io.agentsync.model.Arguments;
 import io.agentsync.model.Delivery;
 import io.agentsync.model.ErrorDetail;
@@ -17,7 +18,6 @@ import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Names;
 import io.agentsync.model.ResultType;
 import io.agentsync.model.WorkerFailure;
-import io.agentsync.model.text.Scope;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
@@ -25,8 +25,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The low-level calls for gathers, which register no agent. Obtain them from {@link
@@ -38,19 +36,14 @@ import org.slf4j.LoggerFactory;
  */
 public final class Gathers {
 
-  private static final Logger LOG = LoggerFactory.getLogger(Gathers.class);
+  private final ScopeContext context;
+  private final StartedCommands commands;
+  private final Deliveries deliveries;
 
-  final AgentSynchronizer synchronizer;
-  final SharedParts shared;
-  final StoreHandle handle;
-  final ObservedWaits waits;
-
-  Gathers(
-      AgentSynchronizer synchronizer, SharedParts shared, StoreHandle handle, ObservedWaits waits) {
-    this.synchronizer = synchronizer;
-    this.shared = shared;
-    this.handle = handle;
-    this.waits = waits;
+  Gathers(ScopeContext context, StartedCommands commands) {
+    this.context = context;
+    this.commands = commands;
+    this.deliveries = new Deliveries(context);
   }
 
   /**
@@ -60,7 +53,7 @@ public final class Gathers {
    * @return what would become of a delivery now
    */
   public Delivery start(String gatherId, String worker) {
-    return courier(gatherId, worker).start();
+    return deliveries.courier(gatherId, worker).start();
   }
 
   /**
@@ -96,7 +89,7 @@ public final class Gathers {
       ProcessBuilder command,
       Consumer<Delivery> started)
       throws IOException {
-    return supervise(courier(gatherId, worker), role, capabilities, command, started);
+    return supervise(deliveries.courier(gatherId, worker), role, capabilities, command, started);
   }
 
   /** Like the other forms, with the courier for the start. This is only for {@code sync-diag}. */
@@ -115,17 +108,12 @@ public final class Gathers {
       start.run();
       start = () -> {};
     }
-    return synchronizer
-        .registry()
-        .commands
-        .supervise(
-            courier.worker(),
-            SynchronizedAgentRegistry.profile(role, capabilities, Map.of())
-                .assigned(
-                    Optional.of(
-                        new Assignment(synchronizer.run(), Optional.of(courier.gatherId())))),
-            Arguments.require("command", command),
-            start);
+    return commands.supervise(
+        courier.worker(),
+        Leases.profile(role, capabilities, Map.of())
+            .assigned(Optional.of(new Assignment(context.run(), Optional.of(courier.gatherId())))),
+        Arguments.require("command", command),
+        start);
   }
 
   /**
@@ -136,9 +124,9 @@ public final class Gathers {
    */
   public Optional<Delivery> receipt(String gatherId, String worker) {
     Names.require("agent ID", worker);
-    return synchronizer
-        .admin()
-        .gather(gatherId)
+    return context
+        .gathers()
+        .read(gatherId)
         .map(found -> found.receipts().get(worker))
         .map(status -> new Delivery(gatherId, worker, status));
   }
@@ -159,7 +147,7 @@ public final class Gathers {
    *     which case nothing is recorded
    */
   public Delivery deliver(String gatherId, String worker, @Nullable Object result) {
-    return courier(gatherId, worker).deliver(result, shared.results);
+    return deliveries.courier(gatherId, worker).deliver(result, context.results());
   }
 
   /**
@@ -174,18 +162,14 @@ public final class Gathers {
           "A worker cannot deliver a failure of the kind %s. Use WorkerFailure.reported or threw."
               .formatted(failure.kind()));
     }
-    return courier(gatherId, worker).fail(failure);
+    return deliveries.courier(gatherId, worker).fail(failure);
   }
 
   /** Logs a worker's exception and hands it in as a failure, along with its {@link ErrorDetail}. */
   public Delivery failWith(String gatherId, String worker, Throwable thrown) {
-    Courier courier = courier(gatherId, worker);
-    logFailure(gatherId, worker, Arguments.require("thrown", thrown));
+    Courier courier = deliveries.courier(gatherId, worker);
+    deliveries.logFailure(gatherId, worker, Arguments.require("thrown", thrown));
     return courier.fail(WorkerFailure.threw(thrown), Failures.detail(thrown));
-  }
-
-  void logFailure(String gatherId, String worker, Throwable thrown) {
-    synchronizer.failures.failed(synchronizer.scope().inLog('"' + gatherId + '"'), worker, thrown);
   }
 
   /** Prepares the wait of a lead, as {@link Agent#gather} does. */
@@ -195,25 +179,15 @@ public final class Gathers {
 
   /** Like the other form, for generic results such as {@code List<Finding>}. */
   public <T> Gathering<T> gather(String gatherId, String lead, ResultType<T> type) {
-    return gather(gatherId, lead, type, wait -> {});
-  }
-
-  <T> Gathering<T> gather(String gatherId, String lead, ResultType<T> type, GatherOwner owner) {
-    return new Gathering<>(
-        this, name(gatherId), Names.require("agent ID", lead), readable(type), owner);
-  }
-
-  /** Returns a type that is read with the mapper of this synchronizer. */
-  <T> ResultType<T> readable(ResultType<T> type) {
-    return Arguments.require("type", type).readBy(shared.results.mapper());
+    return new Gathering<>(new GatherLead<>(context, gatherId, lead, type, wait -> {}));
   }
 
   /** Returns the state of a gather, even after a cleanup, or empty if there is no such gather. */
   public Optional<GatherStatus> status(String gatherId) {
-    return synchronizer
-        .admin()
-        .gather(gatherId)
-        .map(synchronizer.admin()::explain)
+    return context
+        .gathers()
+        .read(gatherId)
+        .map(context.gathers()::explain)
         .map(GatherOutcomes::status);
   }
 
@@ -229,62 +203,23 @@ public final class Gathers {
    */
   public <T> Optional<Gathered<T>> result(String gatherId, Class<T> type) {
     Arguments.require("type", type);
-    return synchronizer
-        .admin()
-        .gatherWithResults(gatherId)
-        .map(synchronizer.admin()::explain)
+    return context
+        .gathers()
+        .readWithResults(gatherId)
+        .map(context.gathers()::explain)
         .flatMap(
             it ->
                 it.result()
                     .map(
                         result ->
                             new Gathered<>(
-                                    handle.readable(synchronizer.scope(), result),
+                                    context.handle().readable(context.scope(), result),
                                     it.status(),
                                     Object.class)
-                                .as(readable(ResultType.of(Object.class)), it.gather().inputOrder())
+                                .as(
+                                    ResultType.of(Object.class).readBy(context.results().mapper()),
+                                    it.gather().inputOrder())
                                 .as(ResultType.of(type))
                                 .withErrorDetails(it.gather().errorDetails())));
-  }
-
-  /** Returns the run of the job's program, if that is inside {@code resume} in this process. */
-  Optional<ProgramRun> program() {
-    return shared.program(synchronizer.scope());
-  }
-
-  boolean keepsPartial() {
-    return program().filter(it -> it.keepsPartial).isPresent();
-  }
-
-  JournalName name(String gatherId) {
-    return SyncSpaces.gathers(synchronizer.scope()).journal(Names.require("gather ID", gatherId));
-  }
-
-  /** Sets what the log calls an agent that this process is about to register. */
-  void label(String agent, String label) {
-    handle.session().context.names().label(AgentJournals.of(synchronizer.scope(), agent), label);
-  }
-
-  /** Begins a sentence in the log about a wait of one of this process's agents. */
-  String whose(String agent) {
-    return handle
-        .present()
-        .map(it -> it.context.names())
-        .orElseGet(LoggedAgents::new)
-        .whose(AgentJournals.of(synchronizer.scope(), agent));
-  }
-
-  Courier courier(String gatherId, String worker) {
-    return courier(gatherId, worker, worker);
-  }
-
-  /** Returns a courier whose notes go to the log, where the worker is called {@code label}. */
-  Courier courier(String gatherId, String worker, String label) {
-    Scope scope = synchronizer.scope();
-    Courier.Route route =
-        new Courier.Route(shared.store, shared.time, handle, synchronizer.arrivals, name(gatherId));
-    return new Courier(route, worker, note -> LOG.warn("{}", scope.withJob(note)))
-        .inNotes(label, note -> LOG.info("{}", scope.withJob(note)))
-        .expectingReplay(ResumedJobs.expectsReplays(synchronizer));
   }
 }

@@ -1,5 +1,6 @@
 package io.agentsync;
 
+import io.agentsync.internal.barrier.PhaseWaits;
 import io.agentsync.internal.syncpoint.PhaseCount;
 import io.agentsync.internal.syncpoint.PhasePosition;
 import io.agentsync.model.AgentSyncException;

@@ -1,13 +1,14 @@
 package io.agentsync;
 
 import io.agentsync.admin.StoreAdmin;
+import io.agentsync.internal.synchronizer.ScopeContext;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.text.Scope;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Finds the causes that listeners are notified of. A synchronizer without a run covers the whole
@@ -16,16 +17,12 @@ import java.util.function.Function;
 final class PolledRuns {
 
   private final Scope own;
-  private final StoreAdmin ownAdmin;
-  private final Function<Scope, StoreAdmin> admins;
 
   /** The number of waits by run. A run stays for one more poll, which finds why a wait failed. */
   private final Map<Scope, Integer> waits = new ConcurrentHashMap<>();
 
-  PolledRuns(Scope own, Function<Scope, StoreAdmin> admins) {
+  PolledRuns(Scope own) {
     this.own = own;
-    this.ownAdmin = admins.apply(own);
-    this.admins = admins;
   }
 
   /** Returns an observer that has a scope polled while a view is waiting there. */
@@ -39,12 +36,17 @@ final class PolledRuns {
     };
   }
 
-  /** Reads the current causes from the store. */
-  List<Explanation> causes() {
+  /** Returns what reads the current causes from the store. */
+  Supplier<List<Explanation>> causes(ScopeContext context) {
+    StoreAdmin ownAdmin = new StoreAdmin(context);
+    return () -> causes(context, ownAdmin);
+  }
+
+  private List<Explanation> causes(ScopeContext context, StoreAdmin ownAdmin) {
     List<Explanation> causes = new ArrayList<>(ownAdmin.reports().survey().explanations());
     for (Scope run : List.copyOf(waits.keySet())) {
       waits.remove(run, 0);
-      causes.addAll(admins.apply(run).reports().survey().explanations());
+      causes.addAll(new StoreAdmin(context.in(run)).reports().survey().explanations());
     }
     return causes;
   }

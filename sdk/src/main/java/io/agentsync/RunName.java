@@ -1,5 +1,6 @@
 package io.agentsync;
 
+import io.agentsync.internal.synchronizer.EnvironmentVariables;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Names;
 import io.agentsync.model.text.Scope;
@@ -12,10 +13,10 @@ import org.slf4j.LoggerFactory;
 public final class RunName {
 
   /** The environment variable that names the run. */
-  public static final String VARIABLE = "AGENT_SYNC_RUN";
+  public static final String VARIABLE = EnvironmentVariables.RUN;
 
   /** The environment variable that names the job. */
-  public static final String JOB_VARIABLE = "AGENT_SYNC_JOB";
+  public static final String JOB_VARIABLE = EnvironmentVariables.JOB;
 
   private static final AtomicBoolean WARNED = new AtomicBoolean();
 

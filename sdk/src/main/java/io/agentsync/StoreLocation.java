@@ -3,6 +3,7 @@ package io.agentsync;
 import io.agentsync.internal.engine.SharedDirectory;
 import io.agentsync.internal.follow.StoreFormats;
 import io.agentsync.internal.machine.PathSyntax;
+import io.agentsync.internal.synchronizer.EnvironmentVariables;
 import io.agentsync.journal.DatabaseUrl;
 import io.agentsync.journal.Engines;
 import io.agentsync.journal.JournalStore;
@@ -44,7 +45,7 @@ public record StoreLocation(String location, boolean given) {
   private static final String OF_USER = PATHS.stateBelowHome() + "/" + NAME;
 
   /** The environment variable that names the store. */
-  public static final String VARIABLE = "AGENT_SYNC_STORE";
+  public static final String VARIABLE = EnvironmentVariables.STORE;
 
   /**
    * Determines the location of the store.

@@ -1,21 +1,23 @@
 package io.agentsync;
 
-import io.agentsync.admin.CommandFailure;
 import io.agentsync.admin.JobAdmin;
-import io.agentsync.admin.ProgramCommand;
+import io.agentsync.internal.job.FanOutRunner;
+import io.agentsync.internal.job.JobFanOuts;
+import io.agentsync.internal.job.ResumedRun;
 import io.agentsync.model.Arguments;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.JobStatus;
 import io.agentsync.model.Names;
 import io.agentsync.model.ResultType;
+import io.agentsync.model.Timeouts;
 import io.agentsync.model.report.RedoReport;
 import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,7 +61,7 @@ public final class SyncJob implements AutoCloseable {
     this.id = Names.require("job ID", id);
     this.view = parent.in(Scope.ofJob(id));
     this.lasting = parent.in(Scope.ofJob(id));
-    this.fanOuts = new JobFanOuts(view, lasting);
+    this.fanOuts = new JobFanOuts(view.context);
     this.begun = begun;
   }
 
@@ -116,15 +118,9 @@ public final class SyncJob implements AutoCloseable {
       throws E, InterruptedException {
     Arguments.require("block", block);
     begun = true;
-    return ResumedRun.ofBlock(fanOuts, keepsPartial, block).call();
-  }
-
-  /** Like {@link #resume}, for a command. This is only for {@code sync-diag}. */
-  @SuppressWarnings("exports")
-  public void resumeCommand(ProgramCommand command) throws CommandFailure, InterruptedException {
-    Arguments.require("command", command);
-    begun = true;
-    ResumedRun.ofCommand(fanOuts, command).call();
+    return ResumedRun.<T, E>ofBlock(
+            fanOuts, keepsPartial, me -> block.call(new Agent(me, Set.of())))
+        .call();
   }
 
   /**
@@ -198,8 +194,20 @@ public final class SyncJob implements AutoCloseable {
       Duration timeout,
       FanOut.Worker<? super I, ? extends T> work)
       throws InterruptedException {
-    FanOut<I, T> one = fanOut(stepId, Collections.singletonList(input), type, work);
-    return one.asStep().within(timeout).await().value(0).orElse(null);
+    fanOuts.requireOpen();
+    Names.require("gather ID", stepId);
+    Arguments.require("type", type);
+    Arguments.require("worker", work);
+    begun = true;
+    return FanOutRunner.step(
+            fanOuts,
+            stepId,
+            input,
+            type,
+            Timeouts.require(timeout),
+            (me, index) -> work.call(new Agent(me, Set.of()), input))
+        .value(0)
+        .orElse(null);
   }
 
   /**
@@ -274,7 +282,7 @@ public final class SyncJob implements AutoCloseable {
 
   /** Reads from the store whether any process has canceled the job. */
   public boolean isCanceled() {
-    return admin().cancellation().isPresent();
+    return fanOuts.isCanceled();
   }
 
   /**

@@ -1,6 +1,10 @@
 package io.agentsync;
 
-import io.agentsync.AgentExecution.RememberedResults;
+import io.agentsync.internal.agent.AgentExecution;
+import io.agentsync.internal.agent.AgentExecution.RememberedResults;
+import io.agentsync.internal.barrier.Barriers;
+import io.agentsync.internal.barrier.PhaseWaits;
+import io.agentsync.internal.lead.GatherLead;
 import io.agentsync.internal.session.SyncFuture;
 import io.agentsync.model.AgentConflictException;
 import io.agentsync.model.AgentSyncException;
@@ -228,7 +232,8 @@ public abstract class SynchronizedAgent {
     SyncOptions blocking = Arguments.require("options", options).whileBlocking();
     return overridesSyncWithAgents
         ? SyncFuture.resultOf(syncWithAgents(syncId, agents, blocking), name, syncId)
-        : synchronizer.meet(syncId, name, agents, blocking, call -> results.remember(syncId, call));
+        : new Barriers(synchronizer.context)
+            .meet(syncId, name, agents, blocking, call -> results.remember(syncId, call));
   }
 
   /**
@@ -256,7 +261,8 @@ public abstract class SynchronizedAgent {
           }
         };
     return Phases.join(
-        new PhaseWaits(synchronizer, name, Set.copyOf(agents), requireExecuting, results::remember),
+        new PhaseWaits(
+            synchronizer.context, name, Set.copyOf(agents), requireExecuting, results::remember),
         phases);
   }
 
@@ -289,7 +295,8 @@ public abstract class SynchronizedAgent {
   public <T> Gathering<T> gatherAsLead(String gatherId, ResultType<T> type) {
     Names.require("gather ID", gatherId);
     Arguments.require("type", type);
-    return synchronizer.gathers().gather(gatherId, name, type, current().gathers);
+    return new Gathering<>(
+        new GatherLead<>(synchronizer.context, gatherId, name, type, current().gathers));
   }
 
   /**
@@ -359,12 +366,56 @@ public abstract class SynchronizedAgent {
               .formatted(name, synchronizer.location()));
     }
     try {
-      AgentExecution current = new AgentExecution(this, synchronizer, results, refusals);
+      AgentExecution current =
+          new AgentExecution(new OwnLifecycle(), synchronizer.context, results, refusals);
       execution = current;
       return current.run();
     } finally {
       execution = null;
       executing.set(false);
+    }
+  }
+
+  /** Lets an execution call the methods that a subclass overrides. */
+  private final class OwnLifecycle implements AgentExecution.Lifecycle {
+    @Override
+    public String name() {
+      return SynchronizedAgent.this.getName();
+    }
+
+    @Override
+    public String role() {
+      return SynchronizedAgent.this.role();
+    }
+
+    @Override
+    public Set<String> capabilities() {
+      return SynchronizedAgent.this.syncCapabilities();
+    }
+
+    @Override
+    public Map<String, String> metadata() {
+      return SynchronizedAgent.this.metadata();
+    }
+
+    @Override
+    public boolean validateConfig() {
+      return SynchronizedAgent.this.validateConfig();
+    }
+
+    @Override
+    public void setup() throws Exception {
+      SynchronizedAgent.this.setup();
+    }
+
+    @Override
+    public Map<String, Object> run() throws Exception {
+      return SynchronizedAgent.this.run();
+    }
+
+    @Override
+    public void cleanup() throws Exception {
+      SynchronizedAgent.this.cleanup();
     }
   }
 }

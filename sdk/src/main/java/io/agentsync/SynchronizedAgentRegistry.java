@@ -1,6 +1,8 @@
 package io.agentsync;
 
 import io.agentsync.admin.StoreAdmin;
+import io.agentsync.internal.agent.Leases;
+import io.agentsync.internal.agent.StartedCommands;
 import io.agentsync.internal.clock.StoreClock;
 import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.internal.follow.ActivityReader;
@@ -12,7 +14,6 @@ import io.agentsync.internal.machine.ProcessTable;
 import io.agentsync.internal.machine.SystemTime;
 import io.agentsync.internal.registry.Assignment;
 import io.agentsync.internal.registry.Profile;
-import io.agentsync.internal.session.AgentLease;
 import io.agentsync.internal.session.GroupRemoval;
 import io.agentsync.internal.session.StoreHandle;
 import io.agentsync.internal.session.agents.RegisteredAgents;
@@ -43,13 +44,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -79,10 +77,10 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
   private final TimeSource time;
   private final AgentReader reader;
   private final StoreHandle sessionHandle;
-  private final StoreHandle leaseOwner;
+  private final Scope scope;
   private final boolean ownsSession;
   private final Optional<String> run;
-  final StartedCommands commands;
+  private final StartedCommands commands;
 
   /**
    * Creates the registry of a store.
@@ -90,30 +88,19 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
    * @param ownsSession false if a synchronizer is responsible for closing the store and the session
    */
   SynchronizedAgentRegistry(
-      JournalStore store, TimeSource time, StoreHandle sessionHandle, boolean ownsSession) {
+      JournalStore store,
+      TimeSource time,
+      StoreHandle handle,
+      StartedCommands commands,
+      boolean ownsSession) {
     this.store = store;
     this.time = StoreClock.forReaders(time);
-    this.reader = new AgentReader(store, this.time, sessionHandle.scope());
-    this.sessionHandle = sessionHandle;
-    this.leaseOwner = sessionHandle;
+    this.scope = handle.scope();
+    this.reader = new AgentReader(store, this.time, scope);
+    this.sessionHandle = handle.root();
     this.ownsSession = ownsSession;
-    this.run = sessionHandle.scope().run();
-    this.commands = new StartedCommands(store, sessionHandle, time);
-  }
-
-  /**
-   * Creates the same registry for a synchronizer, whose closing ends the executions that it began.
-   */
-  SynchronizedAgentRegistry(
-      SynchronizedAgentRegistry shared, StoreHandle view, Optional<String> run) {
-    this.store = shared.store;
-    this.time = shared.time;
-    this.reader = new AgentReader(store, time, view.scope());
-    this.sessionHandle = shared.sessionHandle;
-    this.leaseOwner = view;
-    this.ownsSession = false;
-    this.run = run;
-    this.commands = shared.commands.in(view.scope());
+    this.run = scope.run();
+    this.commands = commands;
   }
 
   /**
@@ -158,7 +145,8 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
     boolean sampling = SynchronizerBuilder.samplingIn(System.getenv());
     StoreHandle handle = new StoreHandle(store, time, Duration.ZERO, Optional.empty(), sampling);
     handle.useScope(scope);
-    return new SynchronizedAgentRegistry(store, time, handle, true);
+    return new SynchronizedAgentRegistry(
+        store, time, handle, new StartedCommands(store, handle, time), true);
   }
 
   /** Returns the location of the store. */
@@ -199,7 +187,7 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
   public AgentInfo registerAgent(
       String agentId, String role, Collection<String> capabilities, Map<String, String> metadata) {
     Names.require("agent ID", agentId);
-    Profile profile = profile(role, capabilities, metadata).assigned(assignmentToRun());
+    Profile profile = Leases.profile(role, capabilities, metadata).assigned(assignmentToRun());
     RegisteredAgents agents = agentsForRegistering();
     agents.held().register(journalOf(agentId), profile);
     agents.held().sendHeartbeats(journalOf(agentId));
@@ -224,7 +212,7 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
   public AgentInfo registerUnattended(
       String agentId, String role, Collection<String> capabilities, Map<String, String> metadata) {
     Names.require("agent ID", agentId);
-    Profile profile = profile(role, capabilities, metadata).assigned(assignmentToRun());
+    Profile profile = Leases.profile(role, capabilities, metadata).assigned(assignmentToRun());
     agentsForRegistering().unheld().registerUnattended(journalOf(agentId), profile);
     return registered(agentId);
   }
@@ -259,7 +247,7 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
       throws IOException {
     Names.require("agent ID", agentId);
     Profile profile =
-        profile(role, capabilities, Map.of()).assigned(Optional.of(Assignment.in(run)));
+        Leases.profile(role, capabilities, Map.of()).assigned(Optional.of(Assignment.in(run)));
     Arguments.require("command", command);
     return commands.start(agentId, profile, command);
   }
@@ -310,7 +298,7 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
       Map<String, String> metadata,
       ProcessHandle process) {
     Names.require("agent ID", agentId);
-    Profile profile = profile(role, capabilities, metadata).assigned(assignmentToRun());
+    Profile profile = Leases.profile(role, capabilities, metadata).assigned(assignmentToRun());
     long pid = Arguments.require("process", process).pid();
     agentsForRegistering()
         .unheld()
@@ -412,32 +400,6 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
         || (isRegistered(agentId) && agentsOfSession().updates().heartbeat(journalOf(agentId)));
   }
 
-  /** Registers an agent for one execution in this process. */
-  AgentLease lease(
-      String agentId, String role, Set<String> capabilities, Map<String, String> metadata) {
-    Profile profile =
-        profile(role, capabilities, metadata).assigned(Optional.of(Assignment.in(run)));
-    return leaseOwner.session().lease(leaseOwner, agentId, earlier -> profile);
-  }
-
-  /** Like the other form, but keeps the existing metadata and any value that is empty here. */
-  AgentLease lease(
-      String agentId, String role, Set<String> capabilities, Optional<String> gatherId) {
-    Profile profile =
-        profile(role, capabilities, Map.of()).assigned(Optional.of(new Assignment(run, gatherId)));
-    return leaseOwner.session().lease(leaseOwner, agentId, profile::or);
-  }
-
-  /**
-   * Registers many agents together, as {@link io.agentsync.internal.session.StoreSession#leaseAll}
-   * describes.
-   */
-  List<AgentLease> leaseAll(Map<String, Profile> agents) {
-    Map<String, UnaryOperator<Profile>> profiles = new LinkedHashMap<>();
-    agents.forEach((agent, profile) -> profiles.put(agent, earlier -> profile));
-    return leaseOwner.session().leaseAll(leaseOwner, profiles);
-  }
-
   /** Returns an agent's entry, or empty if the agent is not registered. */
   public Optional<AgentInfo> getAgent(String agentId) {
     return reader.info(Names.require("agent ID", agentId));
@@ -448,8 +410,7 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
    * registered.
    */
   public Optional<AgentActivity> activity(String agentId) {
-    return new ActivityReader(store, time, leaseOwner.scope())
-        .read(Names.require("agent ID", agentId));
+    return new ActivityReader(store, time, scope).read(Names.require("agent ID", agentId));
   }
 
   /**
@@ -544,9 +505,7 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
     Duration age = CleanupOptions.requireAge(maxAge);
     GroupRemoval together = new GroupRemoval(store, sessionHandle::session);
     return storeExists()
-        ? new AgentCleanup(store, this::agentsOfSession, together, age, time.now())
-            .in(leaseOwner.scope())
-            .run()
+        ? new AgentCleanup(store, this::agentsOfSession, together, age, time.now()).in(scope).run()
         : 0;
   }
 
@@ -612,26 +571,16 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
   }
 
   private JournalName journalOf(String agentId) {
-    return AgentJournals.of(leaseOwner.scope(), agentId);
+    return AgentJournals.of(scope, agentId);
   }
 
   /** A registration makes its job current (JOB-8). */
   private RegisteredAgents agentsForRegistering() {
-    leaseOwner.scope().job().ifPresent(sessionHandle.session().jobs()::enter);
+    scope.job().ifPresent(sessionHandle.session().jobs()::enter);
     return agentsOfSession();
   }
 
   private RegisteredAgents agentsOfSession() {
     return sessionHandle.session().agents();
-  }
-
-  static Profile profile(
-      String role, Collection<String> capabilities, Map<String, String> metadata) {
-    Arguments.requireAll("metadata", Arguments.require("metadata", metadata).keySet());
-    Arguments.requireAll("metadata", metadata.values());
-    return new Profile(
-        Arguments.require("role", role),
-        Set.copyOf(Arguments.requireAll("capabilities", capabilities)),
-        metadata);
   }
 }

@@ -1,6 +1,7 @@
 package io.agentsync;
 
 import io.agentsync.internal.machine.SystemTime;
+import io.agentsync.internal.synchronizer.SynchronizerSettings;
 import io.agentsync.journal.Location;
 import io.agentsync.model.Arguments;
 import io.agentsync.model.Durability;
@@ -23,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Configures and opens an {@link AgentSynchronizer}. Obtain a builder from {@link
@@ -32,16 +34,16 @@ public final class SynchronizerBuilder {
   private Optional<String> store = Optional.empty();
   private Optional<Supplier<String>> password = Optional.empty();
   private Scope scope = Scope.NONE;
-  Duration timeout = AgentSynchronizer.DEFAULT_TIMEOUT;
-  Duration shutdownGrace = Duration.ZERO;
+  private Duration timeout = AgentSynchronizer.DEFAULT_TIMEOUT;
+  private Duration shutdownGrace = Duration.ZERO;
   private Durability durability = Durability.POWER;
   private Optional<String> operator = Optional.empty();
   private Optional<Boolean> sampling = Optional.empty();
   final List<SyncListener> listeners = new ArrayList<>();
-  final List<WaitObserver> observers = new ArrayList<>();
-  final List<UnaryOperator<Runnable>> decorators = new ArrayList<>();
-  Optional<ResultMapper> resultMapper = Optional.empty();
-  TimeSource time = SystemTime.INSTANCE;
+  private final List<WaitObserver> observers = new ArrayList<>();
+  private final List<UnaryOperator<Runnable>> decorators = new ArrayList<>();
+  private Optional<ResultMapper> resultMapper = Optional.empty();
+  private TimeSource time = SystemTime.INSTANCE;
   private Map<String, String> environment = System.getenv();
   private Path directory = Path.of("");
 
@@ -261,12 +263,25 @@ public final class SynchronizerBuilder {
     return environment.getOrDefault(RunName.JOB_VARIABLE, "");
   }
 
-  String resumeVariable() {
-    return environment.getOrDefault(Programs.VARIABLE, "");
-  }
-
-  boolean sampling() {
-    return sampling.orElseGet(() -> samplingIn(environment));
+  SynchronizerSettings settings(
+      Supplier<Audience> audience, Optional<ListenerThread> listener, Optional<PolledRuns> polled) {
+    List<WaitObserver> given = List.copyOf(observers);
+    return new SynchronizerSettings(
+        time,
+        timeout,
+        shutdownGrace,
+        sampling.orElseGet(() -> samplingIn(environment)),
+        operator(),
+        audience,
+        environment.getOrDefault(Programs.VARIABLE, ""),
+        resultMapper,
+        List.copyOf(decorators),
+        listener,
+        scope ->
+            polled.isEmpty()
+                ? given
+                : Stream.concat(given.stream(), Stream.of(polled.get().observerOf(scope)))
+                    .toList());
   }
 
   /** Accepts the other usual words for "off" too, since ignoring one would store unwanted data. */
@@ -275,7 +290,7 @@ public final class SynchronizerBuilder {
     return !Set.of("off", "false", "no", "0").contains(value.strip().toLowerCase(Locale.ROOT));
   }
 
-  String operator() {
+  private String operator() {
     // Java returns "?" if the user has a numeric ID but no name.
     String name = operator.orElse(System.getProperty("user.name", ""));
     return name.isBlank() || name.equals("?") ? "unknown" : name;

@@ -38,6 +38,12 @@ import java.util.stream.Stream;
 @ArchTag("ci")
 class ArchitectureTest {
 
+  private static final String API = "io.agentsync";
+  private static final String ADMIN = "io.agentsync.admin";
+  private static final DescribedPredicate<JavaClass> OBSERVER = belongToAnyOf(WaitObserver.class);
+  private static final String[] MACHINERY = {
+    "delivery", "command", "synchronizer", "barrier", "lead", "agent", "job"
+  };
   private static final String MODEL = "io.agentsync.model..";
   private static final String SPI = "io.agentsync.journal";
   private static final String ROOT = "io.agentsync.internal.";
@@ -126,6 +132,43 @@ class ArchitectureTest {
         "session.worker",
         "session");
   }
+
+  @ArchTest
+  static void theMachineryHasLayers(JavaClasses all) {
+    checkLayers(all, MACHINERY);
+  }
+
+  @ArchTest
+  static final ArchRule theMachineryIsAboveAllOtherInternalPackages =
+      noClasses()
+          .that()
+          .resideInAPackage(ROOT + ".")
+          .and()
+          .resideOutsideOfPackages(inRoot(MACHINERY))
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage(inRoot(MACHINERY));
+
+  @ArchTest
+  static final ArchRule internalPackagesDoNotUseTheApi =
+      noClasses()
+          .that()
+          .resideInAPackage(ROOT + ".")
+          .should()
+          .dependOnClassesThat(resideInAnyPackage(API, ADMIN).and(not(OBSERVER)));
+
+  /** The listeners poll the reports of admin, and only StoreLocation looks for a repository. */
+  @ArchTest
+  static final ArchRule theApiPackageHoldsTheApi =
+      classes()
+          .that()
+          .resideInAPackage(API)
+          .and()
+          .areTopLevelClasses()
+          .and()
+          .haveNameNotMatching(".*\\.(ListenerThread|PolledRuns|GitRepository|package-info)")
+          .should()
+          .bePublic();
 
   @ArchTest
   static final ArchRule aSessionHasOneTicker =
@@ -290,7 +333,11 @@ class ArchitectureTest {
 
   @ArchTest
   static final ArchRule packagesHaveNoCycles =
-      slices().matching("(io.agentsync..)").should().beFreeOfCycles();
+      slices()
+          .matching("(io.agentsync..)")
+          .should()
+          .beFreeOfCycles()
+          .ignoreDependency(resideInAPackage(ROOT + "synchronizer"), OBSERVER);
 
   @ArchTest
   static final ArchRule onlyTheEngineOfADirectoryIsPublic =
@@ -304,7 +351,7 @@ class ArchitectureTest {
 
   /** Checks that each package uses none of the packages after it. */
   private static void checkLayers(JavaClasses all, String... names) {
-    String[] layers = Stream.of(names).map(ROOT::concat).toArray(String[]::new);
+    String[] layers = inRoot(names);
     for (int i = 1; i < layers.length; i++) {
       noClasses()
           .that()
@@ -313,6 +360,10 @@ class ArchitectureTest {
           .dependOnClassesThat(in(layers[i]))
           .check(all);
     }
+  }
+
+  private static String[] inRoot(String... names) {
+    return Stream.of(names).map(ROOT::concat).toArray(String[]::new);
   }
 
   private static ArchRule pure(String checked, String... known) {

@@ -189,7 +189,7 @@ class BoundedStoreTest {
       assertThat(service.registry().cleanupStaleAgents(Duration.ZERO)).isOne();
     }
 
-    assertThat(service.gathers().handle.session().agents().held().reserveSlot()).isLessThan(2);
+    assertThat(service.context.handle().session().agents().held().reserveSlot()).isLessThan(2);
   }
 
   @Test
@@ -232,7 +232,7 @@ class BoundedStoreTest {
     meet();
     service.cleanup(CleanupOptions.COMPLETED);
     store.time.advance(MINUTE);
-    assertThat(service.gathers().handle.session().releaseUnused()).isEmpty();
+    assertThat(service.context.handle().session().releaseUnused()).isEmpty();
 
     assertThat(meet().generation()).isEqualTo(2);
   }

@@ -2,8 +2,9 @@ package io.agentsync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.agentsync.admin.Courier;
-import io.agentsync.internal.inspect.GatherReader;
+import io.agentsync.internal.agent.Deliveries;
+import io.agentsync.internal.delivery.Courier;
+import io.agentsync.internal.synchronizer.StoredGathers;
 import io.agentsync.model.StoryLine;
 import io.agentsync.model.WorkerFailure;
 import java.util.List;
@@ -13,24 +14,25 @@ import org.junit.jupiter.api.Test;
 class DisplayNamesTest extends SyncJobTestBase {
 
   private final Gathers gathers = job.synchronizer().gathers();
+  private final Deliveries deliveries = new Deliveries(job.synchronizer().context);
 
   private Map<String, String> names() {
-    Gathers gathers = job.synchronizer().gathers();
-    SharedParts shared = gathers.shared;
-    return new GatherReader(shared.store, shared.time, gathers.handle)
-        .read(gathers.name("g"), it -> Map.copyOf(it.displayNames()))
+    StoredGathers stored = job.synchronizer().context.gathers();
+    return stored
+        .reader()
+        .read(stored.journal("g"), it -> Map.copyOf(it.displayNames()))
         .orElseThrow();
   }
 
   private String stored(String name) {
-    gathers.courier("g", "a").shownAs(name).start();
+    deliveries.courier("g", "a").shownAs(name).start();
     return names().getOrDefault("a", "");
   }
 
   @Test
   void startsInOneAppendKeepTheirOwnNames() {
     Courier.startAll(
-        List.of(gathers.courier("g", "a").shownAs("第一章.txt"), gathers.courier("g", "b")));
+        List.of(deliveries.courier("g", "a").shownAs("第一章.txt"), deliveries.courier("g", "b")));
 
     assertThat(names()).isEqualTo(Map.of("a", "第一章.txt"));
   }

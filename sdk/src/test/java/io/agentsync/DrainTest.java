@@ -76,7 +76,7 @@ class DrainTest {
 
   private void drainWhileTheCallIsRunning() throws Exception {
     Future<?> drain = callers.submit(sync.admin()::drainWorkers);
-    while (!sync.gathers().handle.workers().isDraining()) {
+    while (!sync.context.handle().workers().isDraining()) {
       Thread.sleep(1);
     }
     mayReturn.countDown();

@@ -3,6 +3,8 @@ package io.agentsync;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.agentsync.internal.agent.Deliveries;
+import io.agentsync.internal.agent.Failures;
 import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.GatherFailedException;
 import io.agentsync.model.Gathered;
@@ -45,7 +47,7 @@ class ErrorDetailsTest {
         new IllegalStateException(message, thrownIn(new IOException("reset"), "okhttp3.Call")),
         "com.openai.Client",
         "com.acme.Research",
-        "io.agentsync.FanOutWorker");
+        "io.agentsync.internal.job.FanOutWorker");
   }
 
   private Gathered<String> gather(String... workers) throws InterruptedException {
@@ -53,7 +55,9 @@ class ErrorDetailsTest {
   }
 
   private void exit(String worker, ErrorDetail detail) {
-    sync.gathers().courier("g", worker).fail(WorkerFailure.exited(1, "exited with code 1"), detail);
+    new Deliveries(sync.context)
+        .courier("g", worker)
+        .fail(WorkerFailure.exited(1, "exited with code 1"), detail);
   }
 
   private static ErrorDetail printed(String line) {
@@ -213,7 +217,7 @@ class ErrorDetailsTest {
     String text = "😀".repeat(20_000);
     ErrorDetail detail =
         ErrorDetail.ofStderr(("\1".repeat(99) + "\n").repeat(99), Optional.of(text));
-    sync.gathers().courier("g", "w").fail(WorkerFailure.exited(1, text), detail);
+    new Deliveries(sync.context).courier("g", "w").fail(WorkerFailure.exited(1, text), detail);
 
     assertThat(gather("w").errorDetails()).containsEntry("w", detail);
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.internal.follow.AgentJournals;
+import io.agentsync.internal.job.FanOutLimits;
 import io.agentsync.internal.naming.WorkerNames;
 import io.agentsync.journal.Engines;
 import io.agentsync.journal.JournalStore;
@@ -35,7 +36,7 @@ import org.junit.jupiter.api.Test;
 class FanOutRegistrationTest {
 
   private static final List<Integer> INPUTS =
-      IntStream.range(0, 3 * FanOutAgents.PORTION).boxed().toList();
+      IntStream.range(0, 3 * FanOutLimits.PORTION).boxed().toList();
 
   private final String location = "memory://" + UUID.randomUUID();
   private final JournalStore store = Engines.open(location, Durability.POWER);
@@ -109,7 +110,7 @@ class FanOutRegistrationTest {
 
   @Test
   void job11_aDrainEndsTheRegistrations() {
-    whileRegistering.set(sync.gathers().handle::drain);
+    whileRegistering.set(sync.context.handle()::drain);
 
     assertThatThrownBy(fanOut(job)::await).hasMessageContaining("was stopped");
     assertStoppedAfterOnePortion();
@@ -138,8 +139,8 @@ class FanOutRegistrationTest {
   private void assertStoppedAfterOnePortion() {
     SyncJob seen = observer.job("j");
     assertThat(ran).isEmpty();
-    assertThat(store.list(AgentJournals.of(seen.synchronizer().scope(), "any").space()))
-        .hasSizeBetween(FanOutAgents.PORTION, 2 * FanOutAgents.PORTION - 1);
+    assertThat(store.list(AgentJournals.of(seen.synchronizer().context.scope(), "any").space()))
+        .hasSizeBetween(FanOutLimits.PORTION, 2 * FanOutLimits.PORTION - 1);
     assertThat(seen.synchronizer().registry().agents()).isEmpty();
   }
 

@@ -3,16 +3,8 @@ package io.agentsync;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.agentsync.admin.DelayedWrites;
-import io.agentsync.internal.codec.ResultWriter;
-import io.agentsync.internal.syncpoint.LeadOperation.Request;
-import io.agentsync.model.Gathered;
-import io.agentsync.model.ResultType;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class FanOutRetryTest extends SyncJobTestBase {
@@ -52,50 +44,6 @@ class FanOutRetryTest extends SyncJobTestBase {
     fanOut(this::echo).await();
 
     assertThatThrownBy(fanOut(this::echo)::await).hasMessageContaining("put the round into the ID");
-  }
-
-  @Test
-  void aLeadThatIsOvertakenByAReopeningGetsTheAttemptThatItRead() throws Exception {
-    List<String> workers = fanOut((me, input) -> broken()).awaitOutcome().workers();
-    AgentSynchronizer view = job.synchronizer();
-    FanOutLead<String> lead =
-        new FanOutLead<>(
-            new JobFanOuts(view, view),
-            "g",
-            ResultType.of(String.class),
-            new FanOutWork(
-                Map.of(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                List.of(),
-                new ResultCheck(
-                    "g", ResultType.of(String.class), ResultWriter.BUILT_IN, Optional.empty()),
-                new DelayedWrites(),
-                Map.of()),
-            false);
-    GatherOwner overtaken =
-        new GatherOwner() {
-          @Override
-          public Request prepare(Request request) {
-            Request prepared = lead.prepare(request);
-            job.reopen();
-            return prepared;
-          }
-
-          @Override
-          public void begun(CompletableFuture<?> wait) {
-            lead.begun(wait);
-          }
-        };
-
-    Gathered<String> found =
-        view.gathers()
-            .gather("g", "g-lead", ResultType.of(String.class), overtaken)
-            .from(workers)
-            .awaitOutcome();
-
-    assertThat(found.result().generation()).isEqualTo(1);
   }
 
   @Test

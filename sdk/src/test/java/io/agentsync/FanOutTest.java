@@ -3,6 +3,7 @@ package io.agentsync;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.agentsync.internal.job.FanOutLimits;
 import io.agentsync.model.GatherFailedException;
 import io.agentsync.model.Gathered;
 import io.agentsync.model.InvalidRequestException;
@@ -135,7 +136,7 @@ class FanOutTest extends SyncJobTestBase {
     assertThat(
             job.fanOut(
                     "g",
-                    Collections.nCopies(FanOutTeam.MOST_THREADS + 5, 0),
+                    Collections.nCopies(FanOutLimits.MOST_THREADS + 5, 0),
                     Boolean.class,
                     (me, input) -> Thread.currentThread().isDaemon())
                 .await()

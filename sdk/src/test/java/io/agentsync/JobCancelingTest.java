@@ -4,9 +4,9 @@ import static io.agentsync.JobProcesses.lead;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.agentsync.admin.Courier;
 import io.agentsync.admin.JobAdmin;
 import io.agentsync.admin.StoreAdmin;
+import io.agentsync.internal.delivery.Courier;
 import io.agentsync.internal.follow.JobJournals;
 import io.agentsync.internal.syncpoint.JobRecord;
 import io.agentsync.model.Delivery;

@@ -528,7 +528,7 @@ class JobCleanupTest {
   private static String leaveDeadAgent(JobProcesses store, String job) {
     try (AgentSynchronizer process = store.in(job)) {
       process.registry().registerAgent("dead", "worker", List.of());
-      return process.gathers().handle.session().id();
+      return process.context.handle().session().id();
     }
   }
 }

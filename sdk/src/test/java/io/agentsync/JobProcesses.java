@@ -115,7 +115,7 @@ final class JobProcesses implements AutoCloseable {
 
   /** Does what the timer of a process does once a second. */
   static void poll(AgentSynchronizer process) {
-    process.gathers().handle.session().jobs().poll();
+    process.context.handle().session().jobs().poll();
   }
 
   /** Returns the size of each journal and tombstone. */

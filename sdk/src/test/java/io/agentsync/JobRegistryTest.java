@@ -3,6 +3,7 @@ package io.agentsync;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.agentsync.internal.agent.Leases;
 import io.agentsync.internal.follow.ActivityJournals;
 import io.agentsync.internal.follow.JobJournals;
 import io.agentsync.internal.registry.Profile;
@@ -91,12 +92,12 @@ class JobRegistryTest {
 
   @Test
   void aRefusedGroupLeavesItsOtherNamesFree() {
-    SynchronizedAgentRegistry registry = sync.in(JOB).registry();
+    Leases leases = new Leases(sync.in(JOB).context);
     sync.in(JOB).agent("b").join();
 
-    assertThatThrownBy(() -> registry.leaseAll(new TreeMap<>(Map.of("a", PLAIN, "b", PLAIN))))
+    assertThatThrownBy(() -> leases.leaseAll(new TreeMap<>(Map.of("a", PLAIN, "b", PLAIN))))
         .isInstanceOf(AgentConflictException.class);
-    assertThat(registry.leaseAll(Map.of("a", PLAIN))).hasSize(1);
+    assertThat(leases.leaseAll(Map.of("a", PLAIN))).hasSize(1);
   }
 
   @Test

@@ -75,7 +75,7 @@ class LargeResultCostTest {
 
       process.job("j").resume(lead -> "nothing to do");
 
-      assertThat(process.admin().job().workers("g").results()).containsOnlyKeys("kept");
+      assertThat(process.admin().job().results("g")).containsOnlyKeys("kept");
     }
   }
 

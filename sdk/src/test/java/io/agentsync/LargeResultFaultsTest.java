@@ -303,7 +303,7 @@ class LargeResultFaultsTest {
   /** Fails if the result is neither whole nor absent. */
   private static boolean isStored(AgentSynchronizer reader) {
     try (reader) {
-      var result = reader.admin().job().workers("g").results().get("w");
+      var result = reader.admin().job().results("g").get("w");
       assertThat(result == null || result.orElseThrow().parse().equals(BOOK)).isTrue();
       return result != null;
     }

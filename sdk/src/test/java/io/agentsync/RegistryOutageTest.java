@@ -306,6 +306,8 @@ class RegistryOutageTest {
 
     SyncJob retry = other.job("j");
     await(() -> retry.synchronizer().registry().agents().isEmpty());
-    await(() -> retry.synchronizer().admin().gather("g").orElseThrow().receipts().size() == 2);
+    await(
+        () ->
+            retry.synchronizer().context.gathers().read("g").orElseThrow().receipts().size() == 2);
   }
 }

@@ -2,7 +2,7 @@ package io.agentsync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.agentsync.admin.CommandBatch;
+import io.agentsync.internal.command.CommandBatch;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.admin.HealthCheck;
 import io.agentsync.admin.Reports;
+import io.agentsync.internal.lead.GatherLead;
 import io.agentsync.model.Finding;
 import io.agentsync.model.Gathered;
+import io.agentsync.model.ResultType;
 import io.agentsync.model.Severity;
 import io.agentsync.model.StoryLine;
 import io.agentsync.model.SyncOutcome;
@@ -14,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -26,11 +29,12 @@ class RenewedDeadlineTest extends SyncJobTestBase {
   private final Gathers gathers = job.synchronizer().gathers();
 
   private CompletableFuture<Gathered<String>> lead(Duration each) {
-    return gathers
-        .gather("g", "lead", String.class)
-        .from("a")
-        .withoutCountingQueue(each)
-        .awaitAsync();
+    GatherLead<String> lead =
+        new GatherLead<>(
+            job.synchronizer().context, "g", "lead", ResultType.of(String.class), wait -> {});
+    lead.from(Set.of("a"));
+    lead.withoutCountingQueue(each);
+    return lead.awaitAsync();
   }
 
   /** Makes the lead's process take a turn now, instead of within a second. */

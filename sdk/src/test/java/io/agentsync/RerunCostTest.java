@@ -105,8 +105,8 @@ class RerunCostTest {
 
     assertThat(
             process
-                .gathers()
-                .handle
+                .context
+                .handle()
                 .session()
                 .readGather(GATHER, false, it -> it.gather().orElseThrow().hasResults()))
         .contains(false);
@@ -164,7 +164,8 @@ class RerunCostTest {
   void theSnapshotOfAnAttemptNamesOnlyItsOwnWorkers() throws Exception {
     runWithFormerWorkers();
 
-    FanOutStage stage = jobs.in("j").admin().gather("g").orElseThrow().stage().orElseThrow();
+    FanOutStage stage =
+        jobs.in("j").context.gathers().read("g").orElseThrow().stage().orElseThrow();
 
     assertThat(stage.former()).isEmpty();
     assertThat(stage.displayNames()).hasSize(12);

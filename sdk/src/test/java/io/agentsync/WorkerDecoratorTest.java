@@ -3,6 +3,7 @@ package io.agentsync;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.agentsync.internal.job.FanOutLimits;
 import io.agentsync.model.Gathered;
 import java.time.Duration;
 import java.util.List;
@@ -54,8 +55,9 @@ class WorkerDecoratorTest {
   void queuedWorkersGetTheContextOfTheLeadToo() throws Exception {
     USER.set("ada");
 
-    assertThat(users(WorkerDecoratorTest::withUser, FanOutTeam.MOST_THREADS + 1).values().values())
-        .hasSize(FanOutTeam.MOST_THREADS + 1)
+    assertThat(
+            users(WorkerDecoratorTest::withUser, FanOutLimits.MOST_THREADS + 1).values().values())
+        .hasSize(FanOutLimits.MOST_THREADS + 1)
         .containsOnly("ada");
   }
 

@@ -9,6 +9,7 @@ import io.agentsync.cli.invocation.GlobalOptions;
 import io.agentsync.cli.invocation.OutputException;
 import io.agentsync.internal.machine.UserShell;
 import io.agentsync.model.Names;
+import io.agentsync.model.text.LoggerNames;
 import java.io.File;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -62,8 +63,9 @@ public final class Main {
     for (String logger : List.of("session.watch.WaitCauses", "evidence.PauseLog")) {
       System.getProperties().putIfAbsent(INTERNAL_LOG_LEVEL + logger, "off");
     }
-    System.getProperties().putIfAbsent("org.slf4j.simpleLogger.log.io.agentsync.Gathering", "off");
-    System.getProperties().putIfAbsent("org.slf4j.simpleLogger.log.io.agentsync.Gathers", "off");
+    for (String logger : List.of(LoggerNames.GATHERING, LoggerNames.GATHERS)) {
+      System.getProperties().putIfAbsent("org.slf4j.simpleLogger.log." + logger, "off");
+    }
     // Keeps picocli from loading converters that no option needs, and from searching for Groovy.
     System.setProperty("picocli.converters.excludes", "java\\.(sql|time)\\..*");
     System.setProperty("picocli.disable.closures", "true");

@@ -1,7 +1,8 @@
 package io.agentsync.admin;
 
-import io.agentsync.admin.JobAdmin.StoredWorkers;
+import io.agentsync.internal.command.CommandBatch.Input;
 import io.agentsync.internal.follow.ResultValues;
+import io.agentsync.internal.job.StoredWorkers;
 import io.agentsync.internal.naming.InputDigest;
 import io.agentsync.internal.naming.StoredNames;
 import io.agentsync.internal.naming.WorkerNames;
@@ -34,13 +35,6 @@ public record BatchPreview(List<Integer> toRun, int stored, Optional<Block> bloc
     /** The store has no room for further results of this batch. */
     FULL
   }
-
-  /**
-   * One input of a batch.
-   *
-   * @param key the texts that its result depends on
-   */
-  public record Input(List<String> key, String displayName) {}
 
   static BatchPreview ofNewBatch(List<Input> inputs) {
     return new BatchPreview(

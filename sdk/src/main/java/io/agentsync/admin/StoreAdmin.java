@@ -2,14 +2,12 @@ package io.agentsync.admin;
 
 import io.agentsync.internal.clock.StoreClock;
 import io.agentsync.internal.codec.RejectionText;
-import io.agentsync.internal.diagnosis.GatherOutcomes;
-import io.agentsync.internal.evidence.WorkerEvidence;
+import io.agentsync.internal.delivery.Courier;
 import io.agentsync.internal.follow.ActivityReader;
 import io.agentsync.internal.follow.AgentReader;
 import io.agentsync.internal.follow.JobJournals;
 import io.agentsync.internal.follow.ResultValues;
 import io.agentsync.internal.follow.SyncPointReader;
-import io.agentsync.internal.inspect.GatherReader;
 import io.agentsync.internal.inspect.JobCache;
 import io.agentsync.internal.inspect.JobIndex;
 import io.agentsync.internal.inspect.OperatorRepairs;
@@ -20,9 +18,9 @@ import io.agentsync.internal.inspect.cleanup.StoreCleanup;
 import io.agentsync.internal.inspect.health.StoreSurveyor;
 import io.agentsync.internal.session.ArrivalLog;
 import io.agentsync.internal.session.StoreHandle;
+import io.agentsync.internal.synchronizer.ScopeContext;
 import io.agentsync.internal.syncpoint.FanOutStages;
 import io.agentsync.internal.syncpoint.Gather;
-import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.ResultLimits;
 import io.agentsync.internal.view.BoundedRead;
@@ -95,6 +93,7 @@ public final class StoreAdmin {
   /** Keeps {@link #remove} from blocking indefinitely on a busy store. */
   private static final Duration REMOVAL_TIMEOUT = Duration.ofSeconds(5);
 
+  private final ScopeContext context;
   private final JournalStore store;
 
   /** What readers see: the gathers among the sync points. */
@@ -110,7 +109,7 @@ public final class StoreAdmin {
   private final StoreInspector inspector;
   private final JobCache cache;
   private final Reports reports;
-  private final String operator;
+
   private volatile Progress progress = Progress.NONE;
 
   /**
@@ -118,26 +117,21 @@ public final class StoreAdmin {
    *
    * @param operator the name to record with repairs
    */
-  public StoreAdmin(
-      JournalStore store,
-      Space space,
-      TimeSource time,
-      Audience audience,
-      StoreHandle handle,
-      ArrivalLog arrivals,
-      String operator) {
-    this.store = store;
+  @SuppressWarnings("exports")
+  public StoreAdmin(ScopeContext context) {
+    this.context = context;
+    this.store = context.store();
     this.combined = StoreView.of(new CombinedStore(store));
-    this.space = space;
-    this.clock = time;
-    this.time = StoreClock.forReaders(time);
-    this.audience = audience;
-    this.handle = handle;
-    this.arrivals = arrivals;
-    this.operator = operator;
+    this.space = SyncSpaces.syncPoints(context.scope());
+    this.clock = context.time();
+    this.time = context.timeForReaders();
+    this.audience = context.audience();
+    this.handle = context.handle();
+    this.arrivals = context.arrivals();
     this.agents = new AgentReader(store, this.time, scope());
     this.inspector = new StoreInspector(combined, this.time, audience);
-    OperatorRepairs repairs = new OperatorRepairs(store, inspector, handle, this.time, operator);
+    OperatorRepairs repairs =
+        new OperatorRepairs(store, inspector, handle, this.time, context.settings().operator());
     this.cache = new JobCache(store, audience, new JobSettler(this.time, audience));
     this.reports =
         new Reports(
@@ -160,14 +154,7 @@ public final class StoreAdmin {
    * @throws InvalidRequestException outside a job
    */
   public JobAdmin job() {
-    String id =
-        scope()
-            .job()
-            .orElseThrow(
-                () ->
-                    new InvalidRequestException(
-                        "This call needs a job. Specify one with --job, AGENT_SYNC_JOB or job(...)."));
-    return new JobAdmin(store, handle, time, id, operator, this::explain);
+    return new JobAdmin(context);
   }
 
   /** Returns the surveys, diagnoses and repairs in their typed form. */
@@ -318,19 +305,6 @@ public final class StoreAdmin {
     return reports.story(syncId).story();
   }
 
-  /**
-   * Returns a sentence, with a leading space, that says how to diagnose a sync point. It suggests a
-   * command, or a method for an in-memory store, which no other process can see.
-   */
-  public String adviceOn(String syncId) {
-    if (store.location().startsWith("memory:")) {
-      return " For details, call diagnoseSyncIssues(\"%s\").".formatted(syncId);
-    }
-    String run = space.run().map(name -> " --" + scope().noun() + " " + name).orElse("");
-    String command = audience.inCommands("sync-diag diagnose " + syncId + run);
-    return " For details, run: " + command;
-  }
-
   /** Diagnoses all sync points, reading the registry only once. */
   public StoreDiagnosis diagnoseAll() {
     return reports.diagnoseAll().toStoreDiagnosis();
@@ -429,15 +403,11 @@ public final class StoreAdmin {
     return reports.status(syncId).status();
   }
 
-  /** Returns the gather with the given ID, even if it has been cleaned up. */
-  @SuppressWarnings("exports")
-  public Optional<GatherSnapshot> gather(String gatherId) {
-    return new GatherReader(store, time, handle).read(point(gatherId));
-  }
-
   /** Returns the step or fan-out with the given ID; empty for any other wait. */
   public Optional<FanOutStage> stage(String gatherId) {
-    return new GatherReader(store, time, handle)
+    return context
+        .gathers()
+        .reader()
         .read(SyncSpaces.gather(point(gatherId)), it -> FanOutStages.of(gatherId, it))
         .flatMap(stage -> stage);
   }
@@ -446,19 +416,6 @@ public final class StoreAdmin {
   @SuppressWarnings("exports")
   public ShownNames names(String syncId) {
     return ShownNames.ofStages(stage(syncId).stream().toList());
-  }
-
-  /** Like {@link #gather}, but with the workers' results, which may take 16 MiB. */
-  @SuppressWarnings("exports")
-  public Optional<GatherSnapshot> gatherWithResults(String gatherId) {
-    return new GatherReader(store, time, handle).readWithResults(point(gatherId));
-  }
-
-  /** Returns a gather with the evidence about its workers, even if none was stored in time. */
-  @SuppressWarnings("exports")
-  public GatherOutcomes explain(GatherSnapshot gather) {
-    return new GatherOutcomes(
-        new WorkerEvidence(store, time, scope()).completed(gather), scope(), audience);
   }
 
   /** Reads the gather that a status stands for; empty for an ordinary sync point. */
@@ -545,6 +502,7 @@ public final class StoreAdmin {
   }
 
   /** Returns a courier for one worker of a gather, which passes its warnings to {@code notes}. */
+  @SuppressWarnings("exports")
   public Courier courier(String gatherId, String worker, Consumer<String> notes) {
     JournalName gather = SyncSpaces.gather(space.journal(Names.require("gather ID", gatherId)));
     return new Courier(new Courier.Route(store, clock, handle, arrivals, gather), worker, notes);
@@ -563,7 +521,7 @@ public final class StoreAdmin {
   }
 
   private JournalName point(String syncId) {
-    return space.journal(Names.require("sync point ID", syncId));
+    return context.point(syncId);
   }
 
   /** Lists and finds jobs and runs, and reads their stories, for the tool. */

@@ -2,7 +2,7 @@ package io.agentsync.spring;
 
 import io.agentsync.SynchronizedAgent;
 import io.agentsync.SynchronizedAgentRegistry;
-import io.agentsync.admin.FailureLog;
+import io.agentsync.internal.delivery.FailureLog;
 import io.agentsync.model.AgentConflictException;
 import io.agentsync.model.Durations;
 import io.agentsync.model.text.Throwables;

@@ -1,9 +1,8 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.SyncJob;
-import io.agentsync.admin.CommandFailure;
 import io.agentsync.admin.JobAdmin;
+import io.agentsync.admin.JobCommands;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
@@ -13,6 +12,7 @@ import io.agentsync.cli.render.ReopenSummary;
 import io.agentsync.cli.runner.CommandRun;
 import io.agentsync.cli.runner.ExecStderr;
 import io.agentsync.cli.runner.ProgramRunner;
+import io.agentsync.internal.command.CommandFailure;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.report.ReopenReport;
 import java.util.List;
@@ -124,9 +124,9 @@ final class ResumeCommand extends Subcommand<Integer> {
         };
     try (ProgramRunner runner =
             new ProgramRunner(call, synchronizer, command, keepsStderr, onPrepared);
-        SyncJob job = synchronizer.job(id)) {
+        JobCommands job = synchronizer.admin().job().commands()) {
       try {
-        job.resumeCommand(runner);
+        job.resume(runner);
       } catch (CommandFailure | InterruptedException e) {
         // The job has recorded it, and the exit code passes it on.
       } catch (InvalidRequestException e) {

@@ -1,9 +1,9 @@
 package io.agentsync.cli.mcp;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.Courier;
 import io.agentsync.cli.live.ReceiptReader;
 import io.agentsync.cli.render.JobReceipt;
+import io.agentsync.internal.delivery.Courier;
 import io.agentsync.model.Delivery;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.StoreException;

@@ -1,12 +1,12 @@
 package io.agentsync.cli.runner;
 
-import io.agentsync.admin.CommandFailure;
 import io.agentsync.admin.JobAdmin;
 import io.agentsync.admin.SampledCommand;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.TypedArguments;
+import io.agentsync.internal.command.CommandFailure;
 import io.agentsync.internal.machine.CommandProcesses;
 import io.agentsync.internal.machine.ProcessProbe;
 import io.agentsync.model.Durations;

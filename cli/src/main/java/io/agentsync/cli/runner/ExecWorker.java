@@ -2,13 +2,13 @@ package io.agentsync.cli.runner;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.Gathers;
-import io.agentsync.admin.Courier;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.live.ReceiptReader;
 import io.agentsync.cli.live.SignalHandlers;
 import io.agentsync.cli.render.JobReceipt;
+import io.agentsync.internal.delivery.Courier;
 import io.agentsync.model.AgentConflictException;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Delivery;

@@ -1,11 +1,11 @@
 package io.agentsync.cli.runner;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.CommandFailure;
-import io.agentsync.admin.ProgramCommand;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.live.SignalHandlers;
+import io.agentsync.internal.command.CommandFailure;
+import io.agentsync.internal.command.ProgramCommand;
 import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.report.ReopenReport;

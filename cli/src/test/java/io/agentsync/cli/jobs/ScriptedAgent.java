@@ -5,8 +5,9 @@ import io.agentsync.AgentSynchronizer;
 import io.agentsync.Gathering;
 import io.agentsync.SyncJob;
 import io.agentsync.SynchronizedAgent;
-import io.agentsync.admin.CommandFailure;
-import io.agentsync.admin.ProgramCommand;
+import io.agentsync.admin.JobCommands;
+import io.agentsync.internal.command.CommandFailure;
+import io.agentsync.internal.command.ProgramCommand;
 import io.agentsync.model.Delivery;
 import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.GatherFailedException;
@@ -15,6 +16,7 @@ import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.report.ReopenReport;
+import io.agentsync.model.text.Scope;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Arrays;
@@ -131,8 +133,8 @@ final class ScriptedAgent {
         duplicate,
         () -> {
           try (AgentSynchronizer tool = sessions.get();
-              SyncJob own = tool.job(job)) {
-            own.resumeCommand(agent.new Script(tool, sessions));
+              JobCommands own = tool.in(Scope.ofJob(job)).admin().job().commands()) {
+            own.resume(agent.new Script(tool, sessions));
             return 0;
           }
         });

@@ -1,5 +1,6 @@
 package io.agentsync.internal.codec;
 
+import io.agentsync.model.text.LoggerNames;
 import io.agentsync.model.text.PayloadReader;
 import io.agentsync.model.text.Payloads;
 import io.agentsync.model.text.StoredPayload;
@@ -34,6 +35,6 @@ public final class JsonPayloadReader implements PayloadReader {
 
   @Override
   public void warn(String warning) {
-    LoggerFactory.getLogger("io.agentsync.Gathering").warn("{}", warning);
+    LoggerFactory.getLogger(LoggerNames.GATHERING).warn("{}", warning);
   }
 }

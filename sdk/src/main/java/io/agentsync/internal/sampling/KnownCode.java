@@ -21,12 +21,9 @@ enum KnownCode {
       redis.clients. io.lettuce. org.redisson. com.rabbitmq. org.slf4j. ch.qos.logback. org.junit.
       org.awaitility. org.assertj. io.agentsync.internal. io.agentsync.spring. io.agentsync.admin.
       io.agentsync.postgresql. io.agentsync.zookeeper. io.agentsync.Agent. io.agentsync.Agent$
-      io.agentsync.AgentExecution. io.agentsync.AgentSynchronizer. io.agentsync.SynchronizedAgent.
+      io.agentsync.AgentSynchronizer. io.agentsync.SynchronizedAgent. io.agentsync.SynchronizedAgent$
       io.agentsync.SynchronizedAgentRegistry. io.agentsync.Gathering. io.agentsync.Gathers.
-      io.agentsync.WorkerBlock. io.agentsync.ObservedWaits. io.agentsync.SyncJob.
-      io.agentsync.FanOut. io.agentsync.FanOutLead. io.agentsync.FanOutTeam.
-      io.agentsync.FanOutWorker. io.agentsync.JobFanOuts. io.agentsync.ResumedRun.
-      io.agentsync.ResumedJobs. io.agentsync.RepeatedSteps. io.agentsync.LogContext.
+      io.agentsync.SyncJob. io.agentsync.FanOut. io.agentsync.Phases.
       """),
 
   /** Code that only passes a call on, and whose name would tell the reader nothing. */

@@ -1,7 +1,6 @@
 package io.agentsync.cli.command.agent;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.Courier;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
@@ -12,6 +11,7 @@ import io.agentsync.cli.render.JobReceipt;
 import io.agentsync.cli.runner.Redelivery;
 import io.agentsync.cli.runner.SpooledText;
 import io.agentsync.cli.runner.TextSource;
+import io.agentsync.internal.delivery.Courier;
 import io.agentsync.model.Delivery;
 import io.agentsync.model.StoreBusyException;
 import io.agentsync.model.StoreException;

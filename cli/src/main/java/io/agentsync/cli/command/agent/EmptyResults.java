@@ -34,7 +34,7 @@ record EmptyResults(Invocation call, AgentSynchronizer synchronizer, String stag
    */
   boolean neverPrints(int fewest) {
     Collection<Optional<StoredPayload>> results =
-        synchronizer.admin().job().workers(stage).results().values();
+        synchronizer.admin().job().results(stage).values();
     return results.size() >= fewest
         && results.stream().flatMap(Optional::stream).allMatch(EmptyResults::isNothing);
   }

@@ -1,7 +1,6 @@
 package io.agentsync.cli.command.agent;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.CommandBatch;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.DurationConverter;
 import io.agentsync.cli.invocation.ExitCode;
@@ -9,6 +8,7 @@ import io.agentsync.cli.invocation.Format;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.Subcommand;
 import io.agentsync.cli.invocation.TypedArguments;
+import io.agentsync.internal.command.CommandBatch;
 import io.agentsync.model.Names;
 import io.agentsync.model.Timeouts;
 import io.agentsync.model.text.Phrases;

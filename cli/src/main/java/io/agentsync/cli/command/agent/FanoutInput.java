@@ -1,8 +1,8 @@
 package io.agentsync.cli.command.agent;
 
-import io.agentsync.admin.CommandFailure;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.OutputFile;
+import io.agentsync.internal.command.CommandFailure;
 import java.io.File;
 import java.io.FileInputStream;
 import java.io.IOException;

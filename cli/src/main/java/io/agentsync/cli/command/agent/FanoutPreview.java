@@ -19,11 +19,7 @@ record FanoutPreview(Invocation call, FanoutRun.Settings settings, List<FanoutIn
             canceled -> {
               throw FanoutRun.refusal(canceled);
             });
-    BatchPreview preview =
-        job.previewBatch(
-            settings.id(),
-            inputs.stream().map(it -> new BatchPreview.Input(it.identity(), it.text())).toList(),
-            settings.atLeast());
+    BatchPreview preview = job.previewBatch(settings.plan(inputs));
     if (inputs.isEmpty() || !preview.toRun().isEmpty()) {
       settings.printNotes(call);
     }

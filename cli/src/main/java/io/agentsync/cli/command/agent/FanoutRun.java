@@ -1,14 +1,7 @@
 package io.agentsync.cli.command.agent;
 
-import io.agentsync.Agent;
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.FanOut;
-import io.agentsync.SyncJob;
-import io.agentsync.admin.CommandBatch;
-import io.agentsync.admin.CommandFailure;
-import io.agentsync.admin.Courier;
-import io.agentsync.admin.DelayedWrites;
-import io.agentsync.admin.StageRerun;
+import io.agentsync.admin.JobCommands;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
@@ -18,6 +11,11 @@ import io.agentsync.cli.render.FanoutReport;
 import io.agentsync.cli.render.GatherReport;
 import io.agentsync.cli.render.JobAdvice;
 import io.agentsync.cli.runner.BatchRunner;
+import io.agentsync.internal.command.CommandBatch;
+import io.agentsync.internal.command.CommandFailure;
+import io.agentsync.internal.command.StageRerun;
+import io.agentsync.internal.delivery.Courier;
+import io.agentsync.internal.delivery.DelayedWrites;
 import io.agentsync.model.Durations;
 import io.agentsync.model.Gathered;
 import io.agentsync.model.InvalidRequestException;
@@ -38,7 +36,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
-import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 
 /** One run of {@code fanout}. It gives the inputs to the SDK's fan-out, and prints the outcome. */
@@ -58,6 +56,22 @@ final class FanoutRun implements CommandBatch {
       CommandTemplate command,
       List<String> notes) {
 
+    CommandBatch.Plan plan(List<FanoutInput> inputs) {
+      List<String> words = new ArrayList<>(command.words());
+      if (inputs.stream()
+          .anyMatch(it -> it instanceof FanoutInput.InFile file && !file.asStdin())) {
+        words.add("<" + FanoutInput.NO_INPUT);
+      }
+      return new CommandBatch.Plan(
+          id,
+          words,
+          inputs.stream().map(it -> new CommandBatch.Input(it.identity(), it.text())).toList(),
+          atATime,
+          timeout,
+          atLeast,
+          failFast);
+    }
+
     void printNotes(Invocation call) {
       if (!call.quiet() && !call.isInQuietResume()) {
         notes.forEach(call.messages()::printWrapped);
@@ -70,6 +84,7 @@ final class FanoutRun implements CommandBatch {
   private final Settings settings;
   private final String id;
   private final List<FanoutInput> inputs;
+  private final Plan plan;
   private final FanoutOutput output;
   private final BatchProgress progress;
   private final DelayedWrites delays = new DelayedWrites(this::reportDelay);
@@ -96,6 +111,7 @@ final class FanoutRun implements CommandBatch {
     this.settings = settings;
     this.id = settings.id();
     this.inputs = inputs;
+    this.plan = settings.plan(inputs);
     this.output = output;
     this.progress = new BatchProgress(inputs.size(), System::nanoTime);
   }
@@ -105,7 +121,7 @@ final class FanoutRun implements CommandBatch {
     output.open();
     Gathered<Object> gathered = null;
     Optional<String> signal;
-    try (SyncJob job = synchronizer.job(call.jobFor("fanout"));
+    try (JobCommands job = synchronizer.admin().job().commands();
         BatchRunner runner =
             new BatchRunner(call, synchronizer.admin().job(), settings.timeout())) {
       try {
@@ -130,25 +146,13 @@ final class FanoutRun implements CommandBatch {
     return print(new FanoutReport(report, named)).code();
   }
 
-  private Gathered<Object> await(SyncJob job, BatchRunner runner) throws InterruptedException {
-    List<Integer> positions = IntStream.range(0, inputs.size()).boxed().toList();
-    FanOut<Integer, Object> fanOut =
-        job.<Integer, Object>fanOut(id, positions, Object.class, (me, at) -> work(runner, me, at))
-            .keyedBy(at -> inputs.get(at).identity())
-            .namedBy(at -> inputs.get(at).text())
-            .atATime(settings.atATime())
-            .eachWithin(settings.timeout());
-    settings.atLeast().ifPresent(fanOut::atLeast);
-    if (output.streams()) {
-      fanOut.onResultAt((at, result) -> output.stream(named.get(at), at, result));
-    }
+  private Gathered<Object> await(JobCommands job, BatchRunner runner) throws InterruptedException {
     if (inputs.isEmpty()) {
       call.messages().printNote("sync-diag: %s has no inputs, so nothing was run".formatted(id));
       settings.printNotes(call);
-      return fanOut.awaitOutcome();
     }
     try {
-      return awaitDespiteDelays(fanOut);
+      return job.run(this, (worker, at) -> work(runner, worker, at));
     } catch (InvalidRequestException e) {
       Cancellation canceled = synchronizer.admin().job().cancellation().orElseThrow(() -> e);
       throw refusal(canceled);
@@ -160,40 +164,16 @@ final class FanoutRun implements CommandBatch {
         ExitCode.FINDINGS, JobAdvice.canceled(canceled) + " No command was run.");
   }
 
-  /**
-   * A failing store ends the lead's wait at its deadline, but the results that the workers are
-   * still trying to deliver would end with this process.
-   */
-  private Gathered<Object> awaitDespiteDelays(FanOut<Integer, Object> fanOut)
-      throws InterruptedException {
-    while (true) {
-      try {
-        return fanOut.awaitCommands(this);
-      } catch (StoreException e) {
-        if (!delays.any() || !delays.awaitNone(1, TimeUnit.DAYS)) {
-          throw e;
-        }
-      }
-    }
+  @Override
+  public Plan plan() {
+    return plan;
   }
 
   @Override
-  public List<String> command() {
-    List<String> words = new ArrayList<>(settings.command().words());
-    if (inputs.stream().anyMatch(it -> it instanceof FanoutInput.InFile file && !file.asStdin())) {
-      words.add("<" + FanoutInput.NO_INPUT);
-    }
-    return words;
-  }
-
-  @Override
-  public int spare() {
-    return inputs.size() - settings.atLeast().orElse(inputs.size());
-  }
-
-  @Override
-  public boolean failsFast() {
-    return settings.failFast();
+  public Optional<BiConsumer<Integer, Object>> onResult() {
+    return output.streams()
+        ? Optional.of((at, result) -> output.stream(named.get(at), at, result))
+        : Optional.empty();
   }
 
   @Override
@@ -248,25 +228,25 @@ final class FanoutRun implements CommandBatch {
       call.messages().printProgress("sync-diag: " + rerun.line());
     } else if (!call.isInQuietResume()) {
       String why =
-          rerun.hadAnotherCommand(call.jobFor("fanout"), command())
+          rerun.hadAnotherCommand(call.jobFor("fanout"), plan.command())
               ? "The command has changed since the last run."
               : "A result is reused only for the same command line and input, so look for a date or a temporary path in them.";
       call.messages().printNote("sync-diag: %s %s".formatted(unmatched, why));
     }
   }
 
-  private Object work(BatchRunner runner, Agent me, int at)
+  private Object work(BatchRunner runner, String worker, int at)
       throws CommandFailure, InterruptedException {
     FanoutInput input = inputs.get(at);
     boolean success = false;
-    tried.add(me.name());
+    tried.add(worker);
     progress.started(at, input.text());
     try {
       Optional<FileTime> modified = input.requireUnchanged();
       Object result =
           runner.run(
               new BatchRunner.Command(
-                  me.name(),
+                  worker,
                   input.text(),
                   input.words(),
                   input.stdin(),
@@ -281,7 +261,7 @@ final class FanoutRun implements CommandBatch {
       success = true;
       return result;
     } catch (CommandFailure e) {
-      e.unusable().ifPresent(why -> unusable.put(me.name(), why));
+      e.unusable().ifPresent(why -> unusable.put(worker, why));
       throw e;
     } finally {
       progress.ended(at, success);
@@ -345,7 +325,8 @@ final class FanoutRun implements CommandBatch {
       warnOfEmptyResults(empty);
     }
     BatchFailures.Run run =
-        new BatchFailures.Run(settings.atATime(), failsFast(), tried, failedBefore, unusable);
+        new BatchFailures.Run(
+            settings.atATime(), settings.failFast(), tried, failedBefore, unusable);
     List<String> trouble =
         new BatchFailures(report.gather(), named, run).lines(call.answers().style());
     call.messages().printTrouble(trouble.stream().map(call::inCommands).toList());

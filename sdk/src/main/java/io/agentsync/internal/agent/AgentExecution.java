@@ -1,0 +1,297 @@
+package io.agentsync.internal.agent;
+
+import static io.agentsync.internal.agent.Failures.inSpiteOf;
+
+import io.agentsync.internal.registry.AgentFailure;
+import io.agentsync.internal.session.AgentLease;
+import io.agentsync.internal.synchronizer.ScopeContext;
+import io.agentsync.model.AgentConflictException;
+import io.agentsync.model.AgentStatus;
+import io.agentsync.model.AgentSyncException;
+import io.agentsync.model.Delivery;
+import io.agentsync.model.Names;
+import io.agentsync.model.SyncResult;
+import io.agentsync.model.text.FreeText;
+import io.agentsync.model.text.Throwables;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Runs the life cycle of a {@code SynchronizedAgent} once, and handles a failure at any stage. */
+public final class AgentExecution {
+
+  /** The methods of the agent that an execution calls. */
+  public interface Lifecycle {
+    String name();
+
+    String role();
+
+    Set<String> capabilities();
+
+    Map<String, String> metadata();
+
+    boolean validateConfig();
+
+    void setup() throws Exception;
+
+    Map<String, Object> run() throws Exception;
+
+    void cleanup() throws Exception;
+  }
+
+  /** The delay between attempts to register a name that is in use. */
+  private static final long PAUSE_NANOS = Duration.ofSeconds(1).toNanos();
+
+  private enum Stage {
+    VALIDATION("validateConfig()"),
+    REGISTRATION("registration"),
+    SETUP("setup()"),
+    RUN("run()"),
+    CLEANUP("cleanup()"),
+    DEREGISTRATION("deregistration");
+
+    final String label;
+
+    Stage(String label) {
+      this.label = label;
+    }
+  }
+
+  private final Lifecycle agent;
+  private final ScopeContext context;
+  private final RememberedResults results;
+  private final Consumer<AgentConflictException> refusals;
+  public final AgentWaits gathers;
+  private final Need ofJob;
+
+  /** One for each gather that the agent is working for. */
+  private final List<Need> ofGathers = new CopyOnWriteArrayList<>();
+
+  /** What a worker has thrown in order to give up. */
+  private volatile @Nullable Throwable givingUp;
+
+  private Stage stage = Stage.VALIDATION;
+  private volatile @Nullable AgentLease lease;
+  private volatile boolean failed;
+
+  /**
+   * Prepares an execution.
+   *
+   * @param refusals called each time the agent's name turns out to be in use; rethrows the
+   *     exception if the agent should not wait
+   */
+  public AgentExecution(
+      Lifecycle agent,
+      ScopeContext context,
+      RememberedResults results,
+      Consumer<AgentConflictException> refusals) {
+    this.agent = agent;
+    this.context = context;
+    this.results = results;
+    this.refusals = refusals;
+    this.gathers = new AgentWaits(context);
+    this.ofJob = new WatchedNeed(context, Optional.empty());
+  }
+
+  public Map<String, Object> run() throws Exception {
+    try {
+      return takeStages();
+    } finally {
+      ofJob.close();
+      gathers.close();
+      if (lease != null) {
+        lease.close();
+      }
+    }
+  }
+
+  /** Reports an action. After a failure, the registry keeps showing the error instead. */
+  public void report(@Nullable String action, Optional<Duration> expected) {
+    AgentLease held = lease;
+    if (held != null && !failed) {
+      held.update(AgentStatus.ACTIVE, FreeText.action(action), expected);
+    }
+  }
+
+  public void progress() {
+    AgentLease held = lease;
+    if (held != null && !failed) {
+      held.progress();
+    }
+  }
+
+  public boolean isNeeded() {
+    List<Need> needs = List.copyOf(ofGathers);
+    return needs.isEmpty() ? ofJob.isNeeded() : needs.stream().anyMatch(Need::isNeeded);
+  }
+
+  public Delivery deliver(String gatherId, Callable<?> work) throws Exception {
+    ScopeContext owner = context.isClosed() ? context : context.lasting();
+    Need need = new WatchedNeed(context, Optional.of(Names.require("gather ID", gatherId)));
+    ofGathers.add(need);
+    try {
+      return new WorkerBlock(
+              owner, gatherId, agent.name(), need, thrown -> failureOfWorker(thrown, need))
+          .run(work::call);
+    } finally {
+      ofGathers.remove(need);
+      need.close();
+    }
+  }
+
+  private Optional<AgentFailure> failureOfWorker(Throwable thrown, Need need) {
+    if (need.wasStopped()) {
+      givingUp = thrown;
+    }
+    return wasStopped(thrown)
+        ? Optional.empty()
+        : Optional.of(Failures.ofBlock(thrown, context.run()));
+  }
+
+  private boolean wasStopped(Throwable thrown) {
+    AgentLease held = lease;
+    boolean told =
+        (held != null && held.stopped()) || ofJob.wasStopped() || thrown.equals(givingUp);
+    return Failures.isStop(thrown, told, context.scope(), Failures.Interrupt.STOPS);
+  }
+
+  private Map<String, Object> takeStages() throws Exception {
+    AgentLease held;
+    Map<String, Object> result;
+    try {
+      validate();
+      stage = Stage.REGISTRATION;
+      held = registerWhenFree();
+      stage = Stage.SETUP;
+      agent.setup();
+      stage = Stage.RUN;
+      result = agent.run();
+    } catch (Throwable failure) {
+      endWith(failure);
+      inSpiteOf(failure, agent::cleanup);
+      throw failure;
+    }
+    try {
+      stage = Stage.CLEANUP;
+      agent.cleanup();
+      stage = Stage.DEREGISTRATION;
+      held.deregister();
+    } catch (Throwable failure) {
+      endWith(failure);
+      throw failure;
+    }
+    return result;
+  }
+
+  private void validate() {
+    if (!agent.validateConfig()) {
+      throw new AgentSyncException(
+          ("Agent \"%s\" in %s was not started because validateConfig() returned false. Fix its"
+                  + " configuration, or have validateConfig() throw an exception that says what is wrong.")
+              .formatted(agent.name(), context.location()));
+    }
+  }
+
+  private AgentLease registerWhenFree() throws InterruptedException {
+    while (true) {
+      try {
+        return register();
+      } catch (AgentConflictException refusal) {
+        refusals.accept(refusal);
+      }
+      LockSupport.parkNanos(this, PAUSE_NANOS);
+      if (Thread.interrupted()) {
+        throw new InterruptedException();
+      }
+    }
+  }
+
+  private AgentLease register() {
+    AgentLease held =
+        new Leases(context)
+            .lease(agent.name(), agent.role(), agent.capabilities(), agent.metadata());
+    lease = held;
+    held.pinThread();
+    held.activate();
+    new Leases(context).beginAnew(agent.name());
+    return held;
+  }
+
+  private void endWith(Throwable failure) {
+    failed = true;
+    inSpiteOf(failure, results::withdrawAll);
+    inSpiteOf(failure, gathers::close);
+    inSpiteOf(failure, () -> updateRegistry(failure));
+  }
+
+  /**
+   * Deregisters an agent that was stopped. Outside a job, one that failed stays registered, for
+   * operators to see.
+   */
+  private void updateRegistry(Throwable failure) {
+    if (stage == Stage.REGISTRATION) {
+      // Another process may hold the name.
+      return;
+    }
+    AgentLease held = lease == null ? register() : lease;
+    if (wasStopped(failure)) {
+      held.recordStop();
+      held.deregister();
+    } else if (context.scope().isJob()) {
+      // A service would otherwise hold the agent forever. The failure stays on record (JOB-7).
+      held.deregister(Optional.of(Failures.ofBlock(failure, context.run())));
+    } else {
+      String action = "%s failed: %s".formatted(stage.label, Throwables.withRoot(failure));
+      held.fail(FreeText.toStore(action, Failures.LONGEST_TEXT), Failures.ofExecution(failure));
+    }
+  }
+
+  /** Tracks an agent's pending calls and its latest result at each sync point. */
+  public static final class RememberedResults {
+
+    /** By sync point, the newest call first. */
+    private final Map<String, List<CompletableFuture<SyncResult>>> calls =
+        new ConcurrentHashMap<>();
+
+    /** Remembers the result of a call as soon as it has one. */
+    public void remember(String syncId, CompletableFuture<SyncResult> call) {
+      calls.merge(syncId, List.of(call), (known, added) -> join(call, known));
+    }
+
+    /** Returns the result of the newest call that has one. */
+    public Optional<SyncResult> latest(String syncId) {
+      return calls.getOrDefault(syncId, List.of()).stream()
+          .filter(RememberedResults::hasResult)
+          .findFirst()
+          .map(CompletableFuture::join);
+    }
+
+    /** Withdraws all waiting calls. */
+    void withdrawAll() {
+      calls.values().forEach(all -> all.forEach(call -> call.cancel(false)));
+    }
+
+    private static List<CompletableFuture<SyncResult>> join(
+        CompletableFuture<SyncResult> call, List<CompletableFuture<SyncResult>> known) {
+      Stream<CompletableFuture<SyncResult>> newest =
+          known.stream().filter(RememberedResults::hasResult).limit(1);
+      Stream<CompletableFuture<SyncResult>> waiting =
+          known.stream().filter(other -> !other.isDone());
+      return Stream.of(Stream.of(call), waiting, newest).flatMap(some -> some).toList();
+    }
+
+    private static boolean hasResult(CompletableFuture<SyncResult> call) {
+      return call.isDone() && !call.isCompletedExceptionally();
+    }
+  }
+}

@@ -1,0 +1,59 @@
+package io.agentsync.internal.agent;
+
+import io.agentsync.internal.registry.Assignment;
+import io.agentsync.internal.registry.Profile;
+import io.agentsync.internal.session.AgentLease;
+import io.agentsync.internal.session.StoreSession;
+import io.agentsync.internal.synchronizer.ScopeContext;
+import io.agentsync.internal.view.SyncSpaces;
+import io.agentsync.model.Arguments;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+
+/** Registers the agents that this process runs. Closing the context ends their leases. */
+public record Leases(ScopeContext context) {
+
+  /** Registers an agent for one execution in this process. */
+  public AgentLease lease(
+      String agentId, String role, Set<String> capabilities, Map<String, String> metadata) {
+    Profile profile =
+        profile(role, capabilities, metadata).assigned(Optional.of(Assignment.in(context.run())));
+    return context.session().lease(context.handle(), agentId, earlier -> profile);
+  }
+
+  /** Like the other form, but keeps the existing metadata and any value that is empty here. */
+  public AgentLease lease(
+      String agentId, String role, Set<String> capabilities, Optional<String> gatherId) {
+    Profile profile =
+        profile(role, capabilities, Map.of())
+            .assigned(Optional.of(new Assignment(context.run(), gatherId)));
+    return context.session().lease(context.handle(), agentId, profile::or);
+  }
+
+  /** Registers many agents together, as {@link StoreSession#leaseAll} describes. */
+  public List<AgentLease> leaseAll(Map<String, Profile> agents) {
+    Map<String, UnaryOperator<Profile>> profiles = new LinkedHashMap<>();
+    agents.forEach((agent, profile) -> profiles.put(agent, earlier -> profile));
+    return context.session().leaseAll(context.handle(), profiles);
+  }
+
+  public static Profile profile(
+      String role, Collection<String> capabilities, Map<String, String> metadata) {
+    Arguments.requireAll("metadata", Arguments.require("metadata", metadata).keySet());
+    Arguments.requireAll("metadata", metadata.values());
+    return new Profile(
+        Arguments.require("role", role),
+        Set.copyOf(Arguments.requireAll("capabilities", capabilities)),
+        metadata);
+  }
+
+  /** Makes the agent's next arrivals those of a new execution. */
+  public void beginAnew(String agent) {
+    context.session().beginAnew(SyncSpaces.syncPoints(context.scope()), agent);
+  }
+}

@@ -1,0 +1,216 @@
+package io.agentsync.internal.agent;
+
+import io.agentsync.internal.follow.ActivityLog;
+import io.agentsync.internal.follow.ActivityReader;
+import io.agentsync.internal.follow.AgentJournals;
+import io.agentsync.internal.follow.JournalReader;
+import io.agentsync.internal.machine.ProcessProbe;
+import io.agentsync.internal.machine.ProcessTable;
+import io.agentsync.internal.machine.ProcessUsage;
+import io.agentsync.internal.registry.ActivityRecord.Printed;
+import io.agentsync.internal.registry.ActivitySample;
+import io.agentsync.internal.registry.AgentProcess;
+import io.agentsync.internal.registry.Profile;
+import io.agentsync.internal.registry.Registration;
+import io.agentsync.internal.sampling.CommandSampler;
+import io.agentsync.internal.sampling.Survivors;
+import io.agentsync.internal.session.StoreHandle;
+import io.agentsync.internal.synchronizer.EnvironmentVariables;
+import io.agentsync.internal.view.SyncSpaces;
+import io.agentsync.journal.JournalName;
+import io.agentsync.journal.JournalStore;
+import io.agentsync.model.AgentActivity;
+import io.agentsync.model.ErrorDetail;
+import io.agentsync.model.TimeSource;
+import io.agentsync.model.text.Scope;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.WeakHashMap;
+
+/** Starts commands as agents, samples them, and follows the processes that they leave running. */
+public final class StartedCommands {
+
+  private static final String AGENT_VARIABLE = "AGENT_SYNC_AGENT";
+
+  private final JournalStore store;
+  private final StoreHandle handle;
+  private final TimeSource time;
+  private final Map<Process, Command> commands;
+  private final Scope scope;
+
+  /**
+   * A command that was started.
+   *
+   * @param marks the variables by which its descendants can be recognized
+   * @param started the earliest time at which a descendant can have started
+   */
+  private record Command(
+      JournalName agent,
+      Registered target,
+      CommandSampler sampler,
+      Set<String> marks,
+      long started) {
+
+    Optional<ProcessUsage> survivor() {
+      return Survivors.find(ProcessProbe.ofPlatform(), sampler.lastSeen(), marks, started);
+    }
+  }
+
+  public StartedCommands(JournalStore store, StoreHandle handle, TimeSource time) {
+    this(store, handle, time, handle.scope(), Collections.synchronizedMap(new WeakHashMap<>()));
+  }
+
+  private StartedCommands(
+      JournalStore store,
+      StoreHandle handle,
+      TimeSource time,
+      Scope scope,
+      Map<Process, Command> commands) {
+    this.scope = scope;
+    this.commands = commands;
+    this.store = store;
+    this.handle = handle;
+    this.time = time;
+  }
+
+  /** Returns a view that starts its commands as the agents of another scope. */
+  public StartedCommands in(Scope other) {
+    return new StartedCommands(store, handle, time, other, commands);
+  }
+
+  public Process start(String name, Profile profile, ProcessBuilder builder) throws IOException {
+    JournalName agent = AgentJournals.of(scope, name);
+    scope.job().ifPresent(handle.session().jobs()::enter);
+    return follow(
+        agent, handle.session().agents().unheld().start(agent, profile, builder), builder);
+  }
+
+  /** See {@code Gathers.supervise}. */
+  public Process supervise(
+      String name, Profile profile, ProcessBuilder builder, Runnable registered)
+      throws IOException {
+    JournalName agent = AgentJournals.of(scope, name);
+    Optional<AgentProcess> self = ProcessTable.describe(ProcessHandle.current().pid());
+    handle.session().agents().held().hold(agent, self, profile::or);
+    registered.run();
+    return follow(agent, builder.start(), builder);
+  }
+
+  private Process follow(JournalName agent, Process process, ProcessBuilder builder) {
+    ProcessProbe probe = ProcessProbe.ofPlatform();
+    Registered target = new Registered(agent);
+    CommandSampler sampler = new CommandSampler(probe, process.pid(), time, target);
+    // A launcher may have exited already.
+    long started =
+        probe
+            .usage(process.pid())
+            .or(() -> probe.usage(ProcessHandle.current().pid()))
+            .map(ProcessUsage::started)
+            .orElse(Long.MAX_VALUE);
+    commands.put(process, new Command(agent, target, sampler, marks(agent, builder), started));
+    if (handle.sampling()) {
+      sampler.start(() -> process.isAlive() && handle.present().isPresent());
+    }
+    return process;
+  }
+
+  /**
+   * Returns the variables that name the agent, its store and its job, if the command has been given
+   * the first two.
+   */
+  private static Set<String> marks(JournalName agent, ProcessBuilder builder) {
+    Map<String, String> variables = builder.environment();
+    Set<String> marks = new HashSet<>();
+    if (agent.id().equals(variables.get(AGENT_VARIABLE))
+        && variables.containsKey(EnvironmentVariables.STORE)) {
+      marks.add(AGENT_VARIABLE + "=" + agent.id());
+      marks.add(
+          EnvironmentVariables.JOB + "=" + variables.getOrDefault(EnvironmentVariables.JOB, ""));
+      marks.add(EnvironmentVariables.STORE + "=" + variables.get(EnvironmentVariables.STORE));
+    }
+    return marks;
+  }
+
+  public boolean recordStderr(Process process, ErrorDetail detail) {
+    Command command = commands.get(process);
+    if (command == null || command.target().lastHeartbeat().isEmpty()) {
+      return false;
+    }
+    return handle
+        .session()
+        .activityLog()
+        .append(
+            command.agent(),
+            new Printed(command.target().since.orElseThrow(), time.now().wall(), detail));
+  }
+
+  /** See {@code SynchronizedAgentRegistry.handOver}. */
+  public boolean handOver(Process process) {
+    Command command = process.isAlive() ? null : commands.remove(process);
+    if (command != null && process.exitValue() != 0 && !store.onOneMachine()) {
+      handle.session().agents().unheld().recordEndOfProcess(command.agent());
+    }
+    ProcessUsage survivor = command == null ? null : command.survivor().orElse(null);
+    if (command == null || survivor == null) {
+      return false;
+    }
+    // As a starter, its end does not prove the agent dead to versions that do not know the mark.
+    Optional<AgentProcess> heir =
+        ProcessTable.describe(survivor.pid())
+            .filter(any -> process.exitValue() == 0)
+            .map(AgentProcess::asStarter);
+    Registered target = command.target();
+    if (heir.isPresent()) {
+      handle.session().agents().unheld().register(command.agent(), heir, Profile::detached);
+      target = new Registered(command.agent());
+    }
+    if (handle.sampling() && target.lastHeartbeat().isPresent()) {
+      target.write(Survivors.sample(survivor, time.now().wall()));
+    }
+    return heir.isPresent();
+  }
+
+  /** The registration of a command, until another process or a Java agent takes it over. */
+  private final class Registered implements CommandSampler.Target {
+    private final JournalName agent;
+    private volatile Optional<Instant> since = Optional.empty();
+
+    Registered(JournalName agent) {
+      this.agent = agent;
+    }
+
+    @Override
+    public Optional<Instant> lastHeartbeat() {
+      Optional<Registration> held =
+          new JournalReader<>(AgentJournals.KIND, store)
+              .read(agent)
+              .flatMap(reading -> reading.state().registration())
+              .filter(it -> it.session().isEmpty() || it.process().isPresent());
+      Optional<Instant> first = since.or(() -> held.map(it -> it.since().wall()));
+      since = first;
+      return held.filter(it -> first.equals(Optional.of(it.since().wall())))
+          .map(it -> it.lastSeen().wall());
+    }
+
+    @Override
+    public boolean hasSample() {
+      return new ActivityReader(store, time, SyncSpaces.scopeOf(agent.space()))
+          .read(agent.id())
+          .flatMap(AgentActivity::processes)
+          .isPresent();
+    }
+
+    @Override
+    public void write(ActivitySample sample) {
+      ActivityLog log = handle.session().activityLog();
+      since.ifPresent(registeredAt -> log.write(agent, registeredAt, sample));
+      // The sampler decides what is repeated.
+      log.forget(agent);
+    }
+  }
+}

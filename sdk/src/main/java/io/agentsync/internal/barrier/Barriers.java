@@ -1,0 +1,198 @@
+package io.agentsync.internal.barrier;
+
+import io.agentsync.internal.session.ArrivalLog.Call;
+import io.agentsync.internal.synchronizer.ScopeContext;
+import io.agentsync.internal.syncpoint.DeclareOperation;
+import io.agentsync.internal.syncpoint.Gather;
+import io.agentsync.internal.syncpoint.Lookback;
+import io.agentsync.internal.syncpoint.NamedRound;
+import io.agentsync.internal.syncpoint.Spec;
+import io.agentsync.internal.syncpoint.WithdrawOperation;
+import io.agentsync.internal.view.SyncSpaces;
+import io.agentsync.journal.JournalName;
+import io.agentsync.model.Names;
+import io.agentsync.model.SyncOptions;
+import io.agentsync.model.SyncResult;
+import io.agentsync.model.SyncStatus;
+import io.agentsync.model.UnknownSyncPointException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** The calls of agents at the barriers of one scope. This class is thread-safe. */
+public final class Barriers {
+
+  private final ScopeContext context;
+  private final ExpectedSpecs specs;
+
+  public Barriers(ScopeContext context) {
+    this.context = context;
+    this.specs = new ExpectedSpecs(context.run(), context.specs());
+  }
+
+  public SyncStatus declare(String syncId, Set<String> requiredAgents, SyncOptions options) {
+    JournalName point = context.point(syncId);
+    Spec spec = specs.declared(requiredAgents, options, context.settings().timeout());
+    boolean given = options.timeout().isPresent();
+    return context
+        .session()
+        .run(
+            point,
+            new DeclareOperation(
+                syncId, point.space().in(context.location()), spec, given, Optional.empty()))
+        .inRun(context.run());
+  }
+
+  public CompletableFuture<SyncResult> joinAsDeclared(
+      String syncId, String agent, SyncOptions options) {
+    return join(syncId, agent, options, () -> asDeclared(agent, options));
+  }
+
+  public CompletableFuture<SyncResult> join(
+      String syncId, String agent, Set<String> agents, SyncOptions options) {
+    return join(syncId, agent, options, () -> expecting(agent, agents, options));
+  }
+
+  public SyncResult meetAsDeclared(String syncId, String agent, SyncOptions options)
+      throws InterruptedException {
+    return joinAndWait(
+        syncId, agent, options, () -> asDeclared(agent, options), Optional.empty(), call -> {});
+  }
+
+  public SyncStatus arrive(String syncId, String agent, Set<String> agents, SyncOptions options) {
+    return context
+        .arrivals()
+        .arrive(
+            syncId,
+            agent,
+            () -> {
+              JournalName point = context.point(syncId);
+              Optional<Spec> expected = specs.ofArrival(agent, agents, options);
+              return context.session().arrive(point, agent, expected, options).inRun(context.run());
+            });
+  }
+
+  public boolean withdraw(String syncId, long generation, String agent) {
+    JournalName point = context.point(syncId);
+    Names.require("agent ID", agent);
+    return context.session().run(point, new WithdrawOperation(generation, agent, false));
+  }
+
+  /** Arrives and waits. Passes the call's future to {@code begun} before blocking. */
+  public SyncResult meet(
+      String syncId,
+      String agent,
+      Set<String> agents,
+      SyncOptions options,
+      Consumer<CompletableFuture<SyncResult>> begun)
+      throws InterruptedException {
+    return joinAndWait(
+        syncId, agent, options, () -> expecting(agent, agents, options), Optional.empty(), begun);
+  }
+
+  /** Like {@link #meet}, for a round of a phase, which needs no job or run. */
+  public SyncResult meetInRound(
+      String syncId,
+      String agent,
+      Set<String> agents,
+      long round,
+      Consumer<CompletableFuture<SyncResult>> begun)
+      throws InterruptedException {
+    SyncOptions none = SyncOptions.none();
+    return joinAndWait(
+        syncId,
+        agent,
+        none,
+        () -> expecting(agent, agents, none),
+        Optional.of(NamedRound.withoutFailures(round)),
+        begun);
+  }
+
+  /** Runs a step that prepares an arrival, and records it if the step rejects the arrival. */
+  public <T> T prepareArrival(String syncId, String agent, Supplier<T> step) {
+    try {
+      return step.get();
+    } catch (RuntimeException e) {
+      context.arrivals().rejectIfInvalid(syncId, agent, e);
+      throw e;
+    }
+  }
+
+  /**
+   * Waits at a sync point or, if there is none, at the gather with the same ID.
+   *
+   * @param check may reject an unknown ID before anything is written to the store
+   */
+  public Optional<SyncResult> watch(
+      JournalName point, long generation, Optional<Duration> maxWait, Runnable check)
+      throws InterruptedException {
+    return context
+        .waits()
+        .watching(
+            point.id(),
+            () -> {
+              try {
+                check.run();
+                return context.await(point, generation, maxWait);
+              } catch (UnknownSyncPointException unknown) {
+                JournalName gather = SyncSpaces.gather(point);
+                boolean hasAttempts = context.scope().isJob();
+                if ((generation > Gather.NUMBER && !hasAttempts)
+                    || !SyncSpaces.isUsed(context.store(), gather)) {
+                  throw unknown;
+                }
+                return context.await(gather, hasAttempts ? generation : Gather.NUMBER, maxWait);
+              }
+            });
+  }
+
+  private CompletableFuture<SyncResult> join(
+      String syncId, String agent, SyncOptions options, Supplier<Optional<Spec>> spec) {
+    Supplier<CompletableFuture<SyncResult>> call =
+        () -> {
+          JournalName point = context.point(syncId);
+          Optional<Spec> expected = spec.get();
+          return context.session().join(context.handle(), point, agent, expected, options);
+        };
+    return context.waits().async(syncId, agent, () -> context.arrivals().join(syncId, agent, call));
+  }
+
+  private SyncResult joinAndWait(
+      String syncId,
+      String agent,
+      SyncOptions options,
+      Supplier<Optional<Spec>> spec,
+      Optional<Lookback> lookback,
+      Consumer<CompletableFuture<SyncResult>> begun)
+      throws InterruptedException {
+    Call<SyncResult, InterruptedException> call =
+        () -> {
+          JournalName point = context.point(syncId);
+          Optional<Spec> expected = spec.get();
+          return context
+              .session()
+              .joinAndWait(
+                  context.handle(),
+                  point,
+                  agent,
+                  expected,
+                  options.whileBlocking(),
+                  lookback,
+                  begun);
+        };
+    return context
+        .waits()
+        .blocking(syncId, agent, () -> context.arrivals().meet(syncId, agent, call));
+  }
+
+  private Optional<Spec> expecting(String agent, Set<String> agents, SyncOptions options) {
+    return Optional.of(specs.of(agent, agents, options, context.settings().timeout()));
+  }
+
+  private Optional<Spec> asDeclared(String agent, SyncOptions options) {
+    return specs.ofArrival(agent, Set.of(), options);
+  }
+}

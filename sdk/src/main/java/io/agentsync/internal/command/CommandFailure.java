@@ -1,0 +1,67 @@
+package io.agentsync.internal.command;
+
+import io.agentsync.model.ErrorDetail;
+import io.agentsync.model.WorkerFailure;
+import io.agentsync.model.report.UnusableOutput;
+import java.util.Optional;
+
+/**
+ * A failure that is already in words, such as that of a command in a {@link CommandBatch}. It is
+ * recorded as it is, and not logged.
+ */
+public final class CommandFailure extends Exception {
+  private static final long serialVersionUID = 1;
+
+  private final transient WorkerFailure failure;
+  private final transient ErrorDetail detail;
+  private final transient Optional<String> reasonToGiveUp;
+  private final transient Optional<UnusableOutput> unusable;
+
+  /** Creates the failure of a command that has printed nothing. */
+  public CommandFailure(String message) {
+    this(WorkerFailure.reported(message), ErrorDetail.NONE, Optional.empty());
+  }
+
+  /**
+   * Creates a failure.
+   *
+   * @param reasonToGiveUp why no further command is to start, if that is so
+   */
+  public CommandFailure(
+      WorkerFailure failure, ErrorDetail detail, Optional<String> reasonToGiveUp) {
+    this(failure, detail, reasonToGiveUp, Optional.empty());
+  }
+
+  /** Creates the failure of a command whose work is paid for, but cannot be used. */
+  public CommandFailure(WorkerFailure failure, UnusableOutput why) {
+    this(failure, ErrorDetail.NONE, Optional.empty(), Optional.of(why));
+  }
+
+  private CommandFailure(
+      WorkerFailure failure,
+      ErrorDetail detail,
+      Optional<String> reasonToGiveUp,
+      Optional<UnusableOutput> unusable) {
+    super(failure.message(), null, true, false);
+    this.unusable = unusable;
+    this.failure = failure;
+    this.detail = detail;
+    this.reasonToGiveUp = reasonToGiveUp;
+  }
+
+  public WorkerFailure failure() {
+    return failure;
+  }
+
+  public ErrorDetail detail() {
+    return detail;
+  }
+
+  public Optional<UnusableOutput> unusable() {
+    return unusable;
+  }
+
+  public Optional<String> reasonToGiveUp() {
+    return reasonToGiveUp;
+  }
+}

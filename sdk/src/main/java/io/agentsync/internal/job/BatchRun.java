@@ -1,0 +1,54 @@
+package io.agentsync.internal.job;
+
+import io.agentsync.internal.command.CommandBatch;
+import io.agentsync.internal.delivery.DelayedWrites;
+import io.agentsync.model.Gathered;
+import io.agentsync.model.ResultType;
+import io.agentsync.model.StoreException;
+import io.agentsync.model.Timeouts;
+import java.util.concurrent.TimeUnit;
+
+/** Runs a batch of the tool's commands as a fan-out. */
+public final class BatchRun {
+
+  private BatchRun() {}
+
+  public static Gathered<Object> await(
+      JobFanOuts job, CommandBatch batch, CommandBatch.Worker worker) throws InterruptedException {
+    CommandBatch.Plan plan = batch.plan();
+    // Without inputs, there is nothing to prepare or report, and no second copy to keep out.
+    boolean empty = plan.inputs().isEmpty();
+    FanOutRunner<Object> runner =
+        new FanOutRunner<>(
+            job,
+            empty
+                ? new FanOutKind.Inputs(job.context.scope().id(), true)
+                : new FanOutKind.Commands(batch, plan),
+            plan.id(),
+            plan.inputs().stream().map(CommandBatch.Input::key).toList(),
+            ResultType.of(Object.class),
+            (me, index) -> worker.run(me.name, index));
+    runner.namedBy(plan.inputs().stream().map(CommandBatch.Input::displayName).toList());
+    runner.atATime(plan.atATime());
+    runner.eachWithin(Timeouts.require(plan.timeout()));
+    plan.atLeast().ifPresent(results -> runner.addOption(it -> it.atLeast(results)));
+    batch.onResult().ifPresent(runner::onResult);
+    if (empty) {
+      return runner.awaitOutcome();
+    }
+    // A failing store ends the lead's wait at its deadline, but the results that the workers are
+    // still trying to deliver would end with this process.
+    DelayedWrites delays = batch.delayedWrites();
+    while (true) {
+      try {
+        return ResumedRun.<Gathered<Object>, RuntimeException>ofBatch(
+                job, plan.id(), batch, me -> runner.awaitOutcome())
+            .call();
+      } catch (StoreException e) {
+        if (!delays.any() || !delays.awaitNone(1, TimeUnit.DAYS)) {
+          throw e;
+        }
+      }
+    }
+  }
+}

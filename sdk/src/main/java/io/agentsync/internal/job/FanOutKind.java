@@ -1,0 +1,145 @@
+package io.agentsync.internal.job;
+
+import io.agentsync.internal.command.CommandBatch;
+import io.agentsync.internal.command.StageRerun;
+import io.agentsync.internal.delivery.DelayedWrites;
+import io.agentsync.model.text.LoggerNames;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What differs between a fan-out in Java, a step, and a batch of the tool's commands. */
+sealed interface FanOutKind {
+
+  /** Reports that the fan-out is about to run. The rerun is present if it has run before. */
+  void begins(Set<String> workers, StoredWorkers stored, Optional<StageRerun> rerun);
+
+  /** Explains why an input cannot be recognized in a later run. */
+  default String unrecognizable(String id, int index, String why) {
+    return FanOutText.unrecognizable(id, index, true, why);
+  }
+
+  /** Returns whether changed inputs get a new attempt even outside {@code resume}. */
+  default boolean alwaysFollowsInputs() {
+    return false;
+  }
+
+  /** Prepares the gather for being called again in one run, and returns whether it is retried. */
+  default boolean repeat(String id, Set<String> workers, StoredWorkers stored)
+      throws InterruptedException {
+    return false;
+  }
+
+  default <T> void passResults(FanOutLead<T> lead, BiConsumer<String, T> callback) {
+    lead.onResult(callback);
+  }
+
+  /** Returns the command that the workers run, or nothing if they run Java. */
+  default List<String> command() {
+    return List.of();
+  }
+
+  default DelayedWrites delayedWrites() {
+    return new DelayedWrites();
+  }
+
+  /** Returns how many workers may fail before {@link ResultCheck} gives up. */
+  default int spare() {
+    return 0;
+  }
+
+  /** Returns whether no worker is to start once more than {@link #spare} have failed. */
+  default boolean failsFast() {
+    return false;
+  }
+
+  private static Logger log() {
+    return LoggerFactory.getLogger(LoggerNames.FAN_OUT);
+  }
+
+  /**
+   * A fan-out in Java.
+   *
+   * @param keyed whether the application identifies the inputs itself
+   */
+  record Inputs(String job, boolean keyed) implements FanOutKind {
+    @Override
+    public void begins(Set<String> workers, StoredWorkers stored, Optional<StageRerun> rerun) {
+      String unmatched = rerun.flatMap(StageRerun::withoutMatch).orElse(null);
+      if (unmatched == null) {
+        rerun.ifPresent(it -> log().info("{} (job {})", it.line(), job));
+      } else {
+        log().warn("In job {}, {} {}", job, unmatched, FanOutText.usualReasons(keyed));
+      }
+    }
+
+    @Override
+    public String unrecognizable(String id, int index, String why) {
+      return FanOutText.unrecognizable(id, index, keyed, why);
+    }
+  }
+
+  /**
+   * A step, which follows its input even outside {@code resume}, and replays any number of times.
+   */
+  record Step(JobFanOuts job) implements FanOutKind {
+    @Override
+    public void begins(Set<String> workers, StoredWorkers stored, Optional<StageRerun> rerun) {
+      rerun.ifPresent(it -> log().info("{} (job {})", it.line(), job.context.scope().id()));
+    }
+
+    @Override
+    public String unrecognizable(String id, int index, String why) {
+      return FanOutText.unrecognizableStep(id, why);
+    }
+
+    @Override
+    public boolean alwaysFollowsInputs() {
+      return true;
+    }
+
+    @Override
+    public boolean repeat(String id, Set<String> workers, StoredWorkers stored)
+        throws InterruptedException {
+      job.attempts.forget(id);
+      return job.steps.prepare(id, workers, stored);
+    }
+  }
+
+  /** A batch of {@code sync-diag fanout}. */
+  record Commands(CommandBatch batch, CommandBatch.Plan plan) implements FanOutKind {
+    @Override
+    public void begins(Set<String> workers, StoredWorkers stored, Optional<StageRerun> rerun) {
+      long done = workers.stream().filter(stored.results()::containsKey).count();
+      batch.begins(List.copyOf(workers), (int) done, rerun);
+    }
+
+    @Override
+    public <T> void passResults(FanOutLead<T> lead, BiConsumer<String, T> callback) {
+      lead.onStoredResult(callback);
+    }
+
+    @Override
+    public List<String> command() {
+      return plan.command();
+    }
+
+    @Override
+    public DelayedWrites delayedWrites() {
+      return batch.delayedWrites();
+    }
+
+    @Override
+    public int spare() {
+      return plan.atLeast().map(it -> plan.inputs().size() - it).orElse(0);
+    }
+
+    @Override
+    public boolean failsFast() {
+      return plan.failsFast();
+    }
+  }
+}

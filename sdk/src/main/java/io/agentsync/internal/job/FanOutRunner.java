@@ -1,0 +1,325 @@
+package io.agentsync.internal.job;
+
+import io.agentsync.internal.agent.JoinedAgent;
+import io.agentsync.internal.codec.ResultWriter;
+import io.agentsync.internal.command.StageRerun;
+import io.agentsync.internal.follow.ResultValues;
+import io.agentsync.internal.lead.GatherLead;
+import io.agentsync.internal.naming.InputDigest;
+import io.agentsync.internal.naming.StoredNames;
+import io.agentsync.internal.naming.UnreadableInputException;
+import io.agentsync.internal.naming.WorkerNames;
+import io.agentsync.internal.synchronizer.ScopeContext;
+import io.agentsync.model.Arguments;
+import io.agentsync.model.Gathered;
+import io.agentsync.model.InvalidRequestException;
+import io.agentsync.model.Names;
+import io.agentsync.model.ResultType;
+import io.agentsync.model.text.FanOutNames;
+import io.agentsync.model.text.FreeText;
+import io.agentsync.model.text.StoredPayload;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs one fan-out or step. Each wait matches the inputs with the workers that the gather already
+ * has, and gives the remaining work to a {@link FanOutLead}. {@code FanOut} describes the options.
+ *
+ * <p>This class is not thread-safe.
+ */
+public final class FanOutRunner<T> {
+
+  /** The work for the input at an index. */
+  public interface Work {
+    @Nullable Object call(JoinedAgent worker, int index) throws Exception;
+  }
+
+  private final JobFanOuts job;
+  private final String gatherId;
+  private final ResultType<T> type;
+  private final Work worker;
+  private final List<Consumer<GatherLead<T>>> options = new ArrayList<>();
+
+  /** The workers whose results the callback has received, in any wait. */
+  private final Set<String> passed = ConcurrentHashMap.newKeySet();
+
+  private FanOutKind kind;
+  private List<?> keys;
+  private List<String> displayNames = List.of();
+  private Optional<Integer> atATime = Optional.empty();
+  private Optional<Executor> executor = Optional.empty();
+  private Optional<Duration> timeout = Optional.empty();
+  private Optional<Duration> workerTimeout = Optional.empty();
+  private Optional<BiConsumer<Integer, ? super T>> callback = Optional.empty();
+
+  /** The wait that {@link #poll} has left running. */
+  private @Nullable FanOutLead<T> polled;
+
+  public static <T> FanOutRunner<T> of(
+      JobFanOuts job, String gatherId, List<?> inputs, ResultType<T> type, Work worker) {
+    FanOutKind kind = new FanOutKind.Inputs(job.context.scope().id(), false);
+    return new FanOutRunner<>(job, kind, gatherId, inputs, type, worker);
+  }
+
+  /** Runs a step, or replays it, and returns its outcome if it has succeeded. */
+  public static <T> Gathered<T> step(
+      JobFanOuts job,
+      String stepId,
+      @Nullable Object input,
+      ResultType<T> type,
+      Duration timeout,
+      Work worker)
+      throws InterruptedException {
+    FanOutRunner<T> step =
+        new FanOutRunner<>(
+            job, new FanOutKind.Step(job), stepId, Collections.singletonList(input), type, worker);
+    step.within(timeout);
+    Gathered<T> gathered = step.await();
+    job.steps.succeeded(gathered.workers().get(0));
+    return gathered;
+  }
+
+  FanOutRunner(
+      JobFanOuts job,
+      FanOutKind kind,
+      String gatherId,
+      List<?> inputs,
+      ResultType<T> type,
+      Work worker) {
+    this.job = job;
+    this.kind = kind;
+    this.gatherId = Names.require("gather ID", gatherId);
+    this.keys = inputs;
+    this.type = Arguments.require("type", type).readBy(job.context.results().mapper());
+    this.worker = worker;
+    if (inputs.size() > WorkerNames.MOST) {
+      throw new InvalidRequestException(
+          "The fan-out \"%s\" has %d inputs, but the limit is %d. Give each worker a list of inputs, or use several fan-outs."
+              .formatted(gatherId, inputs.size(), WorkerNames.MOST));
+    }
+  }
+
+  public void on(Executor threads) {
+    executor = Optional.of(threads);
+  }
+
+  public void atATime(int workers) {
+    atATime = Optional.of(workers);
+  }
+
+  public void namedBy(List<String> names) {
+    displayNames = names;
+  }
+
+  public void keyedBy(List<?> ownKeys) {
+    keys = ownKeys;
+    kind = new FanOutKind.Inputs(job.context.scope().id(), true);
+  }
+
+  public void within(Duration limit) {
+    timeout = Optional.of(limit);
+  }
+
+  public void eachWithin(Duration limit) {
+    workerTimeout = Optional.of(limit);
+  }
+
+  /** Adds an option for the lead of each wait, which also checks it. */
+  public void addOption(Consumer<GatherLead<T>> option) {
+    options.add(option);
+  }
+
+  public void onResult(BiConsumer<Integer, ? super T> receiver) {
+    callback = Optional.of(receiver);
+    passed.clear();
+  }
+
+  public Gathered<T> await() throws InterruptedException {
+    FanOutLead<T> lead = lead();
+    Gathered<T> gathered = lead.await(Optional.empty()).orElseThrow();
+    if (!gathered.success()) {
+      throw lead.failure(gathered);
+    }
+
+    return gathered;
+  }
+
+  public Gathered<T> awaitOutcome() throws InterruptedException {
+    return lead().await(Optional.empty()).orElseThrow();
+  }
+
+  public CompletableFuture<Gathered<T>> awaitAsync() {
+    try {
+      return lead().awaitAsync();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  public Optional<Gathered<T>> poll(Duration maxWait) throws InterruptedException {
+
+    FanOutLead<T> lead = lead();
+    Optional<Gathered<T>> gathered = lead.await(Optional.of(maxWait));
+    if (gathered.isEmpty()) {
+      polled = lead;
+    }
+    return gathered;
+  }
+
+  private FanOutLead<T> lead() throws InterruptedException {
+    job.requireOpen();
+    FanOutLead<T> lead = polled == null ? newLead() : polled;
+    polled = null;
+    return lead;
+  }
+
+  private FanOutLead<T> newLead() throws InterruptedException {
+    boolean replaces = kind.alwaysFollowsInputs() || job.isInResume();
+    List<StoredNames.Input> named = identified(replaces);
+    ScopeContext context = job.context;
+    JobPreparation preparation = new JobPreparation(context);
+    StoredWorkers stored = preparation.workers(gatherId);
+    ResultWriter writer =
+        context
+            .results()
+            .allowingLarge(new ResultValues(context.store(), context.scope()).areOffered());
+    Map<String, FanOutWork.Task> tasks = tasks(named, stored, writer, replaces);
+    ResultCheck results = new ResultCheck(context.scope().inLog(gatherId), type, writer, kind);
+    if (stored.isFullWith(tasks.keySet())) {
+      results.noteFull();
+    }
+    Duration usual = context.settings().timeout();
+    boolean queueIsFree = atATime.isPresent() && timeout.isEmpty();
+    Optional<Duration> each =
+        queueIsFree ? Optional.of(workerTimeout.orElse(usual)) : workerTimeout;
+    FanOutWork work =
+        new FanOutWork(
+            tasks,
+            executor,
+            each,
+            atATime,
+            kind.command(),
+            results,
+            kind.delayedWrites(),
+            stored.lastTried());
+    FanOutLead<T> lead = new FanOutLead<>(job, gatherId, type, work, replaces);
+    if (queueIsFree) {
+      lead.gathering.withoutCountingQueue(each.orElseThrow());
+    } else {
+      timeout.or(() -> each.map(usual::plus)).ifPresent(lead.gathering::within);
+    }
+    options.forEach(option -> option.accept(lead.gathering));
+
+    // A nested fan-out with its parent's ID would wait for itself, so it gets the usual conflict.
+    if (replaces && !tasks.isEmpty() && !job.isRunning(gatherId)) {
+      preparation.makeWayFor(gatherId, lead.gathering.plan());
+    }
+    if (callback.isPresent()) {
+      BiConsumer<String, T> once =
+          (name, result) -> {
+            if (!passed.contains(name)) {
+              callback
+                  .orElseThrow()
+                  .accept(Objects.requireNonNull(tasks.get(name)).index(), result);
+              passed.add(name);
+            }
+          };
+      kind.passResults(lead, once);
+    }
+    return lead;
+  }
+
+  private List<StoredNames.Input> identified(boolean replaces) {
+    List<StoredNames.Input> named = new ArrayList<>();
+    for (Object key : keys) {
+      InputDigest digest = replaces ? lastingDigest(key, named.size()) : job.names.digestAny(key);
+      String label =
+          displayName(named.size())
+              .map(name -> WorkerNames.labelOfName(gatherId, name))
+              .orElseGet(() -> WorkerNames.label(gatherId, key));
+      named.add(new StoredNames.Input(digest, label));
+    }
+    return named;
+  }
+
+  /**
+   * Returns the work by worker, under the names that the gather already has for these inputs.
+   *
+   * @param replaces whether changed inputs and unreadable results get a new attempt
+   */
+  private Map<String, FanOutWork.Task> tasks(
+      List<StoredNames.Input> named, StoredWorkers stored, ResultWriter writer, boolean replaces)
+      throws InterruptedException {
+    ParsableResults results =
+        new ParsableResults(job.context.scope().inLog(gatherId), type, writer, stored.results());
+    StoredNames names =
+        new StoredNames(gatherId, stored.planned(), stored.results().keySet(), results::contains);
+
+    Map<String, FanOutWork.Task> tasks = new LinkedHashMap<>();
+    Map<String, String> repeated = new LinkedHashMap<>();
+    Set<String> copied = new HashSet<>();
+    for (StoredNames.Worker each : names.workersFor(named, replaces)) {
+      int index = tasks.size();
+      FanOutWork.Block block = me -> worker.call(me, index);
+      if (each.copies() != null) {
+        StoredPayload result = results.of(each.copies());
+        block = me -> result;
+        copied.add(each.name());
+      }
+      tasks.put(each.name(), new FanOutWork.Task(index, displayName(index), block));
+      if (each.repeats() != null) {
+        repeated.put(each.name(), each.repeats());
+      }
+    }
+    if (!repeated.isEmpty()) {
+      Map.Entry<String, String> first = repeated.entrySet().iterator().next();
+      String shown =
+          Objects.requireNonNull(tasks.get(first.getKey()))
+              .displayName()
+              .map(FreeText::displayName)
+              .orElse(FanOutNames.withoutDigest(first.getValue()));
+      results.warnOfRepeating(repeated.size(), first.getValue(), shown);
+    }
+    boolean retried = kind.repeat(gatherId, tasks.keySet(), stored);
+    boolean keepsPartial = job.context.keepsPartial();
+    Optional<StageRerun> rerun =
+        retried || (replaces ? !stored.hasEndedFor(tasks.keySet()) : stored.planned().isEmpty())
+            ? stored.rerun(gatherId, tasks.keySet(), copied, repeated.keySet(), keepsPartial)
+            : Optional.empty();
+    kind.begins(tasks.keySet(), stored, rerun);
+    return tasks;
+  }
+
+  private Optional<String> displayName(int index) {
+    return displayNames.isEmpty() ? Optional.empty() : Optional.of(displayNames.get(index));
+  }
+
+  private InputDigest lastingDigest(@Nullable Object key, int index) {
+    try {
+      return InputDigest.of(key);
+    } catch (UnreadableInputException e) {
+      String why = String.valueOf(e.getMessage());
+      InvalidRequestException refusal =
+          new InvalidRequestException(kind.unrecognizable(gatherId, index, why));
+      if (e.getCause() != null) {
+        refusal.addSuppressed(e.getCause());
+      }
+      throw refusal;
+    }
+  }
+}

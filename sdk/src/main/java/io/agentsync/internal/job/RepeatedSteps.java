@@ -1,0 +1,65 @@
+package io.agentsync.internal.job;
+
+import io.agentsync.internal.diagnosis.text.GatherWarnings;
+import io.agentsync.internal.synchronizer.ProgramRun;
+import io.agentsync.internal.synchronizer.ScopeContext;
+import io.agentsync.model.text.LoggerNames;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Handles a step that one run calls again with the same input: it is retried after a failure, and
+ * replayed with a warning after a success (JOB-10). This class is thread-safe.
+ */
+final class RepeatedSteps {
+
+  private static final Logger LOG = LoggerFactory.getLogger(LoggerNames.JOB);
+
+  private final ScopeContext context;
+
+  /** The workers whose results this run has received, and whether it has been warned since. */
+  private final Map<String, Boolean> warned = new ConcurrentHashMap<>();
+
+  RepeatedSteps(ScopeContext context) {
+    this.context = context;
+  }
+
+  /** Prepares a call, and returns whether it has given the step a new attempt. */
+  boolean prepare(String stepId, Set<String> workers, StoredWorkers stored)
+      throws InterruptedException {
+    String worker = workers.iterator().next();
+    if (stored.results().containsKey(worker) && warned.replace(worker, false, true)) {
+      LOG.warn("{}", context.scope().withJob(GatherWarnings.ofRepeatedStep(stepId)));
+    }
+    if (!stored.hasEndedFor(workers) || !hasFailedInThisRun(stepId, workers, stored)) {
+      return false;
+    }
+    new JobPreparation(context).retryStep(stepId);
+    return true;
+  }
+
+  private boolean hasFailedInThisRun(String stepId, Set<String> workers, StoredWorkers stored) {
+
+    ProgramRun program = context.program().orElse(null);
+    if (program != null) {
+      return program.takeFailureOf(context.gathers().journal(stepId));
+    }
+    List<Instant> runs = context.enclosingResumes();
+    return !runs.isEmpty()
+        && stored.successSince(runs.get(runs.size() - 1), workers).equals(Optional.of(false));
+  }
+
+  void succeeded(String worker) {
+    warned.putIfAbsent(worker, false);
+  }
+
+  void forgetAll() {
+    warned.clear();
+  }
+}

@@ -1,0 +1,64 @@
+package io.agentsync.internal.lead;
+
+import io.agentsync.internal.naming.WorkerNames;
+import io.agentsync.internal.syncpoint.GatherSnapshot;
+import io.agentsync.internal.syncpoint.InputUpdate;
+import io.agentsync.internal.syncpoint.LeadOperation.Request;
+import io.agentsync.model.SyncResult;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+
+/** The agent or fan-out on whose behalf a {@code Gathering} waits. */
+public interface GatherOwner {
+
+  /**
+   * Called before each wait, once its options have been checked. Returns the request to make, or
+   * refuses it.
+   */
+  default Request prepare(Request request) {
+    return request;
+  }
+
+  /** Called on the lead's thread once the wait has begun. Canceling the future withdraws it. */
+  void begun(CompletableFuture<?> wait);
+
+  /** Called when the outcome is known, before the last results are passed to the callback. */
+  default void ended() {}
+
+  /** Called just before the lead gets the outcome. */
+  default void collected(SyncResult result) {}
+
+  /** Returns the order and the names of the owner's inputs, if it has any. */
+  default InputUpdate inputs() {
+    return InputUpdate.NONE;
+  }
+
+  /** Returns the executor for the callback and the end of an asynchronous wait. */
+  default Executor steps() {
+    return new CompletableFuture<>().defaultExecutor();
+  }
+
+  /** Explains a mismatch in the owner's terms, if it has its own. */
+  default Optional<String> mismatch(GatherSnapshot gather) {
+    return Optional.empty();
+  }
+
+  /**
+   * Returns whether other inputs would get a new attempt, so that a replay is never outdated. A
+   * step of the tool has no owner of its own, and is known by the name of its lead.
+   */
+  default boolean followsInputs(String gatherId, String lead) {
+    return lead.equals(WorkerNames.ofLead(gatherId));
+  }
+
+  /** Says how to replace stored results that cannot be read, if there is a way. */
+  default Optional<String> afterUnreadableResults() {
+    return Optional.empty();
+  }
+
+  /** Returns a warning about an outcome that only the owner can give. */
+  default Optional<String> warning(GatherSnapshot gather) {
+    return Optional.empty();
+  }
+}

@@ -1,0 +1,41 @@
+package io.agentsync.internal.synchronizer;
+
+import io.agentsync.internal.diagnosis.GatherOutcomes;
+import io.agentsync.internal.evidence.WorkerEvidence;
+import io.agentsync.internal.inspect.GatherReader;
+import io.agentsync.internal.syncpoint.GatherSnapshot;
+import io.agentsync.internal.view.SyncSpaces;
+import io.agentsync.journal.JournalName;
+import io.agentsync.model.Names;
+import java.util.Optional;
+
+/** Reads the gathers of one scope. */
+public record StoredGathers(ScopeContext context) {
+
+  public JournalName journal(String gatherId) {
+    return SyncSpaces.gathers(context.scope()).journal(Names.require("gather ID", gatherId));
+  }
+
+  /** Returns the gather with the given ID, even if it has been cleaned up. */
+  public Optional<GatherSnapshot> read(String gatherId) {
+    return reader().read(context.point(gatherId));
+  }
+
+  /** Like {@link #read}, but with the workers' results, which may take 16 MiB. */
+  public Optional<GatherSnapshot> readWithResults(String gatherId) {
+    return reader().readWithResults(context.point(gatherId));
+  }
+
+  /** Returns a gather with the evidence about its workers, even if none was stored in time. */
+  public GatherOutcomes explain(GatherSnapshot gather) {
+    return new GatherOutcomes(
+        new WorkerEvidence(context.store(), context.timeForReaders(), context.scope())
+            .completed(gather),
+        context.scope(),
+        context.audience());
+  }
+
+  public GatherReader reader() {
+    return new GatherReader(context.store(), context.timeForReaders(), context.handle());
+  }
+}
