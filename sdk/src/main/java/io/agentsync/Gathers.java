@@ -147,7 +147,7 @@ public final class Gathers {
    *     which case nothing is recorded
    */
   public Delivery deliver(String gatherId, String worker, @Nullable Object result) {
-    return deliveries.courier(gatherId, worker).deliver(result, context.results());
+    return deliveries.courier(gatherId, worker).deliver(result, context.resultWriter());
   }
 
   /**
@@ -217,7 +217,8 @@ public final class Gathers {
                                     it.status(),
                                     Object.class)
                                 .as(
-                                    ResultType.of(Object.class).readBy(context.results().mapper()),
+                                    ResultType.of(Object.class)
+                                        .readBy(context.resultWriter().mapper()),
                                     it.gather().inputOrder())
                                 .as(ResultType.of(type))
                                 .withErrorDetails(it.gather().errorDetails())));

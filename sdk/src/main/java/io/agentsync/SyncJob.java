@@ -49,7 +49,7 @@ public final class SyncJob implements AutoCloseable {
   private final AgentSynchronizer view;
   private final JobFanOuts fanOuts;
 
-  /** A second view, for whatever has to work after {@link #close}. */
+  /** A view for the calls that still work after {@link #close}. */
   private final AgentSynchronizer lasting;
 
   /** Whether the ID cannot be a typo, even if the store does not know the job yet. */

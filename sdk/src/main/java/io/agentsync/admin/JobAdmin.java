@@ -252,7 +252,10 @@ public final class JobAdmin {
     return new JobCommands(context);
   }
 
-  /** See {@link JobRecords#watch}. */
+  /**
+   * Watches for the job's cancellation, and for the end of a gather if one is given. The caller
+   * must close the watch, and the listener must not block.
+   */
   public StopWatcher watch(Optional<String> gatherId, Consumer<Stop> listener) {
     return records.watch(gatherId, listener);
   }

@@ -112,11 +112,7 @@ public final class StoreAdmin {
 
   private volatile Progress progress = Progress.NONE;
 
-  /**
-   * Creates an instance for the run of {@code space}, or for the whole store if it has no run.
-   *
-   * @param operator the name to record with repairs
-   */
+  /** Creates the operations on the job or run of a context, or else on the whole store. */
   @SuppressWarnings("exports")
   public StoreAdmin(ScopeContext context) {
     this.context = context;

@@ -79,10 +79,10 @@ final class ResumeCommand extends Subcommand<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     checkCommand();
-    String id = call.jobFor("resume");
+    call.jobFor("resume");
     boolean keepsStderr = ExecStderr.isKept(call, keepStderr, noKeepStderr, false);
     try (AgentSynchronizer synchronizer = call.store().openOrCreate()) {
-      return command.isEmpty() ? prepare(synchronizer) : run(synchronizer, id, keepsStderr);
+      return command.isEmpty() ? prepare(synchronizer) : run(synchronizer, keepsStderr);
     }
   }
 
@@ -115,7 +115,7 @@ final class ResumeCommand extends Subcommand<Integer> {
     return ExitCode.DONE.code();
   }
 
-  private int run(AgentSynchronizer synchronizer, String id, boolean keepsStderr) {
+  private int run(AgentSynchronizer synchronizer, boolean keepsStderr) {
     Consumer<ReopenReport> onPrepared =
         report -> {
           ReopenSummary summary = summary(synchronizer, report);

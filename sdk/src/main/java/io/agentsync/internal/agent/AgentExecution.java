@@ -136,7 +136,7 @@ public final class AgentExecution {
   }
 
   public Delivery deliver(String gatherId, Callable<?> work) throws Exception {
-    ScopeContext owner = context.isClosed() ? context : context.lasting();
+    ScopeContext owner = context.forWorker();
     Need need = new WatchedNeed(context, Optional.of(Names.require("gather ID", gatherId)));
     ofGathers.add(need);
     try {

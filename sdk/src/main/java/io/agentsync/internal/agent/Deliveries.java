@@ -18,7 +18,7 @@ public record Deliveries(ScopeContext context) {
   /** Delivers a result, and warns if it does not count. */
   public Delivery deliverOrWarn(String gatherId, String worker, @Nullable Object result) {
     return WorkerBlock.logged(
-        courier(gatherId, worker).deliver(result, context.results()), worker, context.scope());
+        courier(gatherId, worker).deliver(result, context.resultWriter()), worker, context.scope());
   }
 
   public Courier courier(String gatherId, String worker) {

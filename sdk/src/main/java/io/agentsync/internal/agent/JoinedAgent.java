@@ -91,8 +91,7 @@ public final class JoinedAgent {
       String gatherId,
       Block<?, E> block)
       throws E, InterruptedException {
-    // Closing a job discards no result, so a worker that has begun outlives the job's view.
-    ScopeContext owner = context.isClosed() ? context : context.lasting();
+    ScopeContext owner = context.forWorker();
     StoreHandle handle = owner.handle();
     try (Run unused =
         handle

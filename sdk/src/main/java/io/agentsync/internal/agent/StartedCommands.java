@@ -55,7 +55,6 @@ public final class StartedCommands {
       CommandSampler sampler,
       Set<String> marks,
       long started) {
-
     Optional<ProcessUsage> survivor() {
       return Survivors.find(ProcessProbe.ofPlatform(), sampler.lastSeen(), marks, started);
     }

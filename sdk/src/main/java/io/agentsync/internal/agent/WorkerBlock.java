@@ -86,7 +86,7 @@ public record WorkerBlock(
       return new Delivery(gatherId, worker, Delivery.Status.LATE);
     }
     try {
-      return courier().deliver(result, context.results());
+      return courier().deliver(result, context.resultWriter());
     } catch (InvalidRequestException unusable) {
       deliverFailure(unusable);
       throw unusable;

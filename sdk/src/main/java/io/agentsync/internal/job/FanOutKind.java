@@ -17,9 +17,14 @@ sealed interface FanOutKind {
   /** Reports that the fan-out is about to run. The rerun is present if it has run before. */
   void begins(Set<String> workers, StoredWorkers stored, Optional<StageRerun> rerun);
 
-  /** Explains why an input cannot be recognized in a later run. */
+  /** Explains why a key cannot be recognized in a later run. */
   default String unrecognizable(String id, int index, String why) {
     return FanOutText.unrecognizable(id, index, true, why);
+  }
+
+  /** Returns this kind for inputs that the caller identifies itself. */
+  default FanOutKind withOwnKeys() {
+    return this;
   }
 
   /** Returns whether changed inputs get a new attempt even outside {@code resume}. */
@@ -28,7 +33,7 @@ sealed interface FanOutKind {
   }
 
   /** Prepares the gather for being called again in one run, and returns whether it is retried. */
-  default boolean repeat(String id, Set<String> workers, StoredWorkers stored)
+  default boolean prepareRepeat(String id, Set<String> workers, StoredWorkers stored)
       throws InterruptedException {
     return false;
   }
@@ -46,7 +51,7 @@ sealed interface FanOutKind {
     return new DelayedWrites();
   }
 
-  /** Returns how many workers may fail before {@link ResultCheck} gives up. */
+  /** Returns how many inputs can fail without failing a batch. */
   default int spare() {
     return 0;
   }
@@ -77,6 +82,11 @@ sealed interface FanOutKind {
     }
 
     @Override
+    public FanOutKind withOwnKeys() {
+      return new Inputs(job, true);
+    }
+
+    @Override
     public String unrecognizable(String id, int index, String why) {
       return FanOutText.unrecognizable(id, index, keyed, why);
     }
@@ -102,7 +112,7 @@ sealed interface FanOutKind {
     }
 
     @Override
-    public boolean repeat(String id, Set<String> workers, StoredWorkers stored)
+    public boolean prepareRepeat(String id, Set<String> workers, StoredWorkers stored)
         throws InterruptedException {
       job.attempts.forget(id);
       return job.steps.prepare(id, workers, stored);

@@ -104,7 +104,7 @@ public final class FanOutRunner<T> {
     this.kind = kind;
     this.gatherId = Names.require("gather ID", gatherId);
     this.keys = inputs;
-    this.type = Arguments.require("type", type).readBy(job.context.results().mapper());
+    this.type = Arguments.require("type", type).readBy(job.context.resultWriter().mapper());
     this.worker = worker;
     if (inputs.size() > WorkerNames.MOST) {
       throw new InvalidRequestException(
@@ -127,7 +127,7 @@ public final class FanOutRunner<T> {
 
   public void keyedBy(List<?> ownKeys) {
     keys = ownKeys;
-    kind = new FanOutKind.Inputs(job.context.scope().id(), true);
+    kind = kind.withOwnKeys();
   }
 
   public void within(Duration limit) {
@@ -172,7 +172,6 @@ public final class FanOutRunner<T> {
   }
 
   public Optional<Gathered<T>> poll(Duration maxWait) throws InterruptedException {
-
     FanOutLead<T> lead = lead();
     Optional<Gathered<T>> gathered = lead.await(Optional.of(maxWait));
     if (gathered.isEmpty()) {
@@ -196,7 +195,7 @@ public final class FanOutRunner<T> {
     StoredWorkers stored = preparation.workers(gatherId);
     ResultWriter writer =
         context
-            .results()
+            .resultWriter()
             .allowingLarge(new ResultValues(context.store(), context.scope()).areOffered());
     Map<String, FanOutWork.Task> tasks = tasks(named, stored, writer, replaces);
     ResultCheck results = new ResultCheck(context.scope().inLog(gatherId), type, writer, kind);
@@ -295,7 +294,7 @@ public final class FanOutRunner<T> {
               .orElse(FanOutNames.withoutDigest(first.getValue()));
       results.warnOfRepeating(repeated.size(), first.getValue(), shown);
     }
-    boolean retried = kind.repeat(gatherId, tasks.keySet(), stored);
+    boolean retried = kind.prepareRepeat(gatherId, tasks.keySet(), stored);
     boolean keepsPartial = job.context.keepsPartial();
     Optional<StageRerun> rerun =
         retried || (replaces ? !stored.hasEndedFor(tasks.keySet()) : stored.planned().isEmpty())

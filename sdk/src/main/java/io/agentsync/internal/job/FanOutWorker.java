@@ -256,7 +256,7 @@ final class FanOutWorker {
   private WorkerTimeout startTimeout(Duration limit) {
     LogContext logging = LogContext.ofThisThread();
     return WorkerTimeout.start(
-        block.context().settings().time(), limit, () -> timeOut(limit, logging));
+        block.context().settings().localTime(), limit, () -> timeOut(limit, logging));
   }
 
   /** The delivery runs on another thread, because it may have to wait for the store. */

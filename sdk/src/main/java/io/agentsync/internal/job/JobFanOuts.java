@@ -53,7 +53,6 @@ public final class JobFanOuts {
 
   /** Lets the fan-outs that begin from now on replace attempts that had other inputs (JOB-10). */
   ResumedJobs.Entered resumed(ProgramRun run) {
-
     CauseListeners causes = context.session().causeListeners();
     ResumedJobs.Entered entered = ResumedJobs.enter(context);
     // The block replays what an earlier call has collected.

@@ -45,7 +45,6 @@ final class RepeatedSteps {
   }
 
   private boolean hasFailedInThisRun(String stepId, Set<String> workers, StoredWorkers stored) {
-
     ProgramRun program = context.program().orElse(null);
     if (program != null) {
       return program.takeFailureOf(context.gathers().journal(stepId));

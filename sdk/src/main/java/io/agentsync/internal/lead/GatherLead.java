@@ -88,7 +88,7 @@ public final class GatherLead<T> {
     this.context = context;
     this.name = context.gathers().journal(gatherId);
     this.lead = Names.require("agent ID", lead);
-    this.type = Arguments.require("type", type).readBy(context.results().mapper());
+    this.type = Arguments.require("type", type).readBy(context.resultWriter().mapper());
     this.owner = owner;
     this.insideResume = ResumedJobs.expectsReplays(context);
   }

@@ -31,7 +31,7 @@ public final class ResumedJobs {
 
   private ResumedJobs() {}
 
-  /** Returns whether this thread is working for the job of a synchronizer; false if it has none. */
+  /** Returns whether this thread is working for the job of a context; false if it has none. */
   public static boolean isOnThisThread(ScopeContext context) {
     return context.scope().isJob() && CURRENT.get().contains(Job.of(context));
   }

@@ -62,6 +62,11 @@ public final class ScopeContext {
     return scope().isJob() ? in(scope()) : this;
   }
 
+  /** Closing a job discards no result, so a worker that has begun outlives the job's view. */
+  public ScopeContext forWorker() {
+    return isClosed() ? this : lasting();
+  }
+
   public Scope scope() {
     return handle.scope();
   }
@@ -95,7 +100,7 @@ public final class ScopeContext {
     return shared.audience();
   }
 
-  public ResultWriter results() {
+  public ResultWriter resultWriter() {
     return shared.results;
   }
 
@@ -184,7 +189,10 @@ public final class ScopeContext {
     return " For details, run: " + command;
   }
 
-  /** See {@link SharedParts#await}. A read-only client can wait too, until this is closed. */
+  /**
+   * Waits for a generation to end, or for the newest one if that is 0, without participating in it.
+   * Returns nothing after {@code maxWait}, or once this is closed.
+   */
   public Optional<SyncResult> await(JournalName point, long generation, Optional<Duration> maxWait)
       throws InterruptedException {
     return shared.await(handle, point, generation, maxWait);

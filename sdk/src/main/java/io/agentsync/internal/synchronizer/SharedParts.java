@@ -49,11 +49,11 @@ final class SharedParts {
   SharedParts(JournalStore store, Scope scope, SynchronizerSettings settings) {
     this.store = store;
     this.settings = settings;
-    this.time = StoreClock.of(store, settings.time());
+    this.time = StoreClock.of(store, settings.localTime());
     this.results = new ResultWriter(settings.resultMapper());
     this.handle =
         new StoreHandle(
-            store, time, settings.shutdownGrace(), settings.results(), settings.sampling());
+            store, time, settings.shutdownGrace(), settings.onResult(), settings.sampling());
     handle.useScope(scope);
     handle.describeStoreAs(() -> settings.audience().get().description().orElseThrow().get());
     this.arrivals = new ArrivalLog(store, time, handle);

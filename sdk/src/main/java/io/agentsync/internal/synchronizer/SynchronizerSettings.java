@@ -18,14 +18,14 @@ import java.util.function.UnaryOperator;
 /**
  * What the application has chosen for a synchronizer.
  *
- * @param time the clock of this process, which keeps working while the store cannot be reached
+ * @param localTime the clock of this process, which keeps working while the store cannot be reached
  * @param audience finds the store's description for messages, which may read files
  * @param resumeVariable the value of {@link Programs#VARIABLE}
- * @param results receives the result of each wait, with the name of its agent
+ * @param onResult receives the result of each wait, with the name of its agent
  * @param observers returns the observers of the waits in a scope
  */
 public record SynchronizerSettings(
-    TimeSource time,
+    TimeSource localTime,
     Duration timeout,
     Duration shutdownGrace,
     boolean sampling,
@@ -34,5 +34,5 @@ public record SynchronizerSettings(
     String resumeVariable,
     Optional<ResultMapper> resultMapper,
     List<UnaryOperator<Runnable>> decorators,
-    Optional<? extends BiConsumer<String, SyncResult>> results,
+    Optional<? extends BiConsumer<String, SyncResult>> onResult,
     Function<Scope, List<WaitObserver>> observers) {}

@@ -32,6 +32,18 @@ class StackReaderTest {
   }
 
   @Test
+  void theClassesOfTheApiAreNotTakenForTheApplication() {
+    ThreadEvidence evidence =
+        read(
+            "java.lang.Thread.sleep",
+            "io.agentsync.internal.barrier.PhaseWaits.meet",
+            "io.agentsync.Phases.advance",
+            "com.acme.Reviewer.ask");
+
+    assertThat(evidence.describe()).contains("Phases.advance, called from Reviewer.ask");
+  }
+
+  @Test
   void aWriteLockWithoutAnOwnerMayBeBlockedByTheThreadsOwnReadLock() {
     String lock = "java.util.concurrent.locks.ReentrantReadWriteLock$WriteLock.lock";
 
