@@ -148,6 +148,7 @@ final class EndedAgentRules {
     Instant start = registry.lastStart(agent.id()).orElse(Instant.MAX);
     return notRestarted.size() < waiting.size()
         || left.isBefore(agent.waitBegan().minus(MissingAgent.SAME_JOB))
-        || agent.lastSighting().filter(it -> !it.at().isBefore(start)).isPresent();
+        || (waiting.stream().allMatch(it -> it.startedAfter(left))
+            && agent.lastSighting().filter(it -> !it.at().isBefore(start)).isPresent());
   }
 }
