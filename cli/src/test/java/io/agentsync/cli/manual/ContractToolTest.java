@@ -52,7 +52,7 @@ class ContractToolTest {
       for (String call : row.code("option")) {
         String mode = call.substring(0, call.indexOf(' '));
         Stream.of(call.split("[ =\\[]", -1))
-            .filter(word -> word.startsWith("--"))
+            .filter(word -> word.matches("-.+"))
             .forEach(option -> explained.add(mode + " " + option));
       }
     }
