@@ -82,12 +82,10 @@ class JobTrimmingFaultsTest {
     }
 
     /** A process that has been killed makes no later write either. */
-    Consumer<String> kill() {
-      return call -> {
-        if (call.matches(WRITES) && writes.add(call) && hasHappened()) {
-          throw new CancellationException();
-        }
-      };
+    void kill(String call) {
+      if (call.matches(WRITES) && writes.add(call) && hasHappened()) {
+        throw new CancellationException();
+      }
     }
 
     boolean hasHappened() {
@@ -347,7 +345,7 @@ class JobTrimmingFaultsTest {
 
     void cleanUpUntilKilled(Disturbance disturbance) {
       try {
-        cleanUp(disturbance.kill());
+        cleanUp(disturbance::kill);
       } catch (CancellationException killed) {
         assertThat(disturbance.hasHappened()).isTrue();
       }
