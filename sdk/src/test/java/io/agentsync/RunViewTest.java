@@ -136,9 +136,7 @@ class RunViewTest {
       agent.meet("p");
     }
     // The handle is what the session knows of a view.
-    var field = AgentSynchronizer.class.getDeclaredField("handle");
-    field.setAccessible(true);
-    WeakReference<Object> handle = new WeakReference<>(field.get(view));
+    WeakReference<Object> handle = new WeakReference<>(view.context.handle());
     view = null;
 
     while (handle.get() != null) {
