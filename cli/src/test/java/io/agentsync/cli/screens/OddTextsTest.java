@@ -95,6 +95,7 @@ class OddTextsTest {
           // Their texts are in the lead's answer, which GatherCommandTest checks.
           "deliver --payload",
           "deliver --fail",
+          "fanout -I",
           "--run",
           "--job",
           "--store",
