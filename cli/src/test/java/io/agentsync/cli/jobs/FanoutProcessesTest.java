@@ -122,10 +122,13 @@ class FanoutProcessesTest {
   }
 
   @Test
-  void anUndisturbedBatchPrintsEveryResult_andNothingElse() throws Exception {
+  void anUndisturbedBatchPrintsEveryResult_andOnlyNotesTheLongerOnes() throws Exception {
     Copy batch = start();
     assertThat(finish(batch, 0)).isEqualTo(undisturbedOutput());
-    assertThat(batch.err()).isEmptyFile();
+    assertThat(Files.readAllLines(batch.err()))
+        .singleElement()
+        .asString()
+        .contains("there are several lines for 5 inputs");
   }
 
   private void surviveEverything() throws Exception {
