@@ -332,7 +332,7 @@ class JobTrimmingFaultsTest {
                       .await()
                       .list());
       assertThat(results.equals(inputs.stream().map(it -> resultOf(it)).toList()))
-          .as("the results are those of the inputs")
+          .as("each input has its own result")
           .isTrue();
       return calls;
     }

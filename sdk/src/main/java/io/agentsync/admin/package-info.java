@@ -2,9 +2,10 @@
  * The operations behind {@code sync-diag}: inspecting, repairing and cleaning up a store, and
  * remembering which problems have been reported.
  *
- * <p>{@link io.agentsync.admin.StoreAdmin} gives the tool what it needs without exposing the
- * internal packages. This package is exported only to the tool. Applications reach the same
- * features through {@code AgentSynchronizer}.
+ * <p>{@link io.agentsync.admin.StoreAdmin} is the tool's entry point. To run commands, the tool
+ * also uses the types of {@code internal.command} and {@code internal.delivery}. This package is
+ * exported only to the tool. Applications reach the same features through {@code
+ * AgentSynchronizer}.
  */
 @NullMarked
 package io.agentsync.admin;

@@ -52,7 +52,7 @@ public record Leases(ScopeContext context) {
         metadata);
   }
 
-  /** Makes the agent's next arrivals those of a new execution. */
+  /** Marks the start of a new execution, to which the agent's next arrivals belong. */
   public void beginAnew(String agent) {
     context.session().beginAnew(SyncSpaces.syncPoints(context.scope()), agent);
   }

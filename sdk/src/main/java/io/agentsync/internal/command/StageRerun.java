@@ -40,7 +40,7 @@ public final class StageRerun {
    * What a gather knows from its earlier runs.
    *
    * @param planned the workers of the last attempt that had a lead
-   * @param failed those of them that failed or were lost, unless they have only ever been skipped
+   * @param failed the planned workers that failed or were lost, unless they were always skipped
    * @param accepted the workers whose failures a program has accepted
    * @param command the command of one planned worker, which stands for all
    */

@@ -48,7 +48,7 @@ public final class AgentReader {
   public interface Omitted {
     Omitted NONE = agents -> Set.of();
 
-    /** Returns at least those of the listed agents that are to be left out. */
+    /** Returns which of the listed agents to leave out. The set may also have other agents. */
     Set<JournalName> among(Collection<JournalName> agents);
   }
 

@@ -90,7 +90,7 @@ final class CarriedResults {
     return inOrder.stream().filter(it -> it.isIn(attempt));
   }
 
-  /** Returns those of some workers, in a time that does not depend on how many others there are. */
+  /** Returns the results of the given workers, without scanning the other results. */
   Stream<Result> in(long attempt, Set<String> workers) {
     return workers.stream()
         .map(worker -> in(attempt, worker))

@@ -43,7 +43,7 @@ public final class FanOutStages {
     return done;
   }
 
-  /** Returns the stage, in which those of the given workers that it does not have are former. */
+  /** Returns the stage. Any of {@code others} that it no longer has counts as a former worker. */
   static Optional<FanOutStage> of(String id, Gather gather, Set<String> others) {
     if (!isFanOut(id, gather)) {
       return Optional.empty();

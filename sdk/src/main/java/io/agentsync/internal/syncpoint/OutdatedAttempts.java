@@ -11,8 +11,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a cleanup may delete from a gather (JOB-15): the attempts before those of the last
- * successful run that is older than the history, and the results that only they have used.
+ * What a cleanup may delete from a gather (JOB-15): the attempts that came before a certain run,
+ * and the results that only they have used. That run is the last successful one that is older than
+ * the history.
  *
  * @param keepFrom the oldest attempt that stays
  * @param runBegan when that run began
