@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -60,6 +61,18 @@ class RerunCostTest {
     fanOut(counted(Scope.NONE), 2);
 
     assertThat(timesRead()).isEqualTo(1);
+  }
+
+  @Test
+  void aFanOutLooksForANewGatherOnce() throws Exception {
+    // The threads that explain a slow wait make reads of their own.
+    ThreadLocal<List<String>> calls = ThreadLocal.withInitial(ArrayList::new);
+
+    try (SyncJob job = jobs.open(Scope.NONE, call -> calls.get().add(call)).job("j")) {
+      job.fanOut("g", List.of(1), String.class, (me, input) -> RESULT).await();
+    }
+
+    assertThat(calls.get()).containsOnlyOnce("history");
   }
 
   @Test

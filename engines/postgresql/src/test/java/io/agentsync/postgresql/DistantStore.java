@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /** A new store that one test uses both directly and through a link that counts round trips. */
 final class DistantStore {
@@ -33,6 +34,10 @@ final class DistantStore {
 
   AgentSynchronizer far(String run) {
     return open(builder(link.through(location)).run(run));
+  }
+
+  AgentSynchronizer far(UnaryOperator<Runnable> workerDecorator) {
+    return open(builder(link.through(location)).workerDecorator(workerDecorator));
   }
 
   long roundTripsOf(Runnable action) {

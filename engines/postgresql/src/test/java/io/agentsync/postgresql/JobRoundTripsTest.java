@@ -11,6 +11,8 @@ import io.agentsync.model.AgentConflictException;
 import io.agentsync.model.Gathered;
 import io.agentsync.model.text.Scope;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CyclicBarrier;
 import java.util.function.UnaryOperator;
@@ -23,8 +25,12 @@ import org.junit.jupiter.api.Test;
 class JobRoundTripsTest {
   private static final Scope JOB = Scope.ofJob("j");
 
+  /** Each heartbeat and poll adds to one job, so this leaves plenty of jobs without any. */
+  private static final int MOST_JOBS = 40;
+
   private final DistantStore store = new DistantStore(Duration.ofMillis(20));
-  private final AgentSynchronizer sync = store.far();
+  private final AgentSynchronizer near = store.near();
+  private int jobs;
 
   @AfterEach
   void close() {
@@ -33,38 +39,39 @@ class JobRoundTripsTest {
 
   @Test
   void aFanOutOfFiveWorkersTakesAtMostTwentyRoundTrips() throws Exception {
-    assertThat(costOfFanOut(5, it -> it)).isLessThanOrEqualTo(20);
+    assertCostOfFanOut(20, 5, it -> it);
   }
 
   @Test
   void theSameHoldsOnTheCallersExecutor() throws Exception {
-    assertThat(costOfFanOut(5, it -> it.on(task -> new Thread(task).start())))
-        .isLessThanOrEqualTo(20);
+    assertCostOfFanOut(20, 5, it -> it.on(task -> new Thread(task).start()));
   }
 
   @Test
   void aFanOutOfOneWorkerTakesAtMostThirteen() throws Exception {
-    assertThat(costOfFanOut(1, it -> it)).isLessThanOrEqualTo(13);
+    assertCostOfFanOut(13, 1, it -> it);
   }
 
   @Test
   @Tag("slow")
   void fiftyWorkersTakeAtMostThreeTimesAsManyAsFive() throws Exception {
-    assertThat(costOfFanOut(50, it -> it)).isLessThanOrEqualTo(3 * costOfFanOut(5, it -> it));
+    long five = Math.min(costOfFanOut(5, it -> it), costOfFanOut(5, it -> it));
+
+    assertCostOfFanOut(3 * five, 50, it -> it);
   }
 
   @Test
   void anotherProcessCannotTakeANameInTheSameJob() {
-    sync.in(JOB).agent("writer").join();
+    store.far().in(JOB).agent("writer").join();
 
-    assertThatThrownBy(() -> store.near().in(JOB).agent("writer").join())
+    assertThatThrownBy(() -> near.in(JOB).agent("writer").join())
         .isInstanceOf(AgentConflictException.class);
   }
 
   @Test
   void closingAnAgentLeavesItsSuccessorRegistered() {
-    Agent first = sync.in(JOB).agent("writer").join();
-    AgentSynchronizer other = store.near().in(JOB);
+    Agent first = store.far().in(JOB).agent("writer").join();
+    AgentSynchronizer other = near.in(JOB);
     other.registry().deregisterAgent("writer");
     other.agent("writer").join();
 
@@ -73,29 +80,41 @@ class JobRoundTripsTest {
     assertThat(other.registry().getActiveAgents()).containsExactly("writer");
   }
 
-  /**
-   * Returns the least of four jobs, which leaves out connecting and most of the session's timers.
-   */
-  private long costOfFanOut(int workers, UnaryOperator<FanOut<Integer, String>> options)
+  /** Repeats a job until one stays within the limit, which leaves out connecting and timers. */
+  private void assertCostOfFanOut(
+      long limit, int workers, UnaryOperator<FanOut<Integer, String>> options)
       throws InterruptedException {
-    long least = Long.MAX_VALUE;
-    for (int i = 0; i < 4; i++) {
-
-      long before = store.link.roundTrips();
-      String id = fanOut(workers, options);
-      least = Math.min(least, store.link.roundTrips() - before);
-      assertThat(store.near().in(Scope.ofJob(id)).registry().agents())
-          .as("agents whose release was not counted")
-          .isEmpty();
-    }
-    return least;
+    List<Long> costs = new ArrayList<>();
+    do {
+      costs.add(costOfFanOut(workers, options));
+    } while (Collections.min(costs) > limit && costs.size() < MOST_JOBS);
+    assertThat(Collections.min(costs)).as("the least of %s", costs).isLessThanOrEqualTo(limit);
   }
 
-  private String fanOut(int workers, UnaryOperator<FanOut<Integer, String>> options)
+  private long costOfFanOut(int workers, UnaryOperator<FanOut<Integer, String>> options)
+      throws InterruptedException {
+    String id = "job" + ++jobs;
+    AgentSynchronizer observer = near.in(Scope.ofJob(id));
+    // Starts that reach the session in time share the lead's requests. This is the worse case.
+    AgentSynchronizer far =
+        store.far(
+            worker -> {
+              TestServer.soon(() -> assertThat(observer.gathers().status("found")).isPresent());
+              return worker;
+            });
+    long before = store.link.roundTrips();
+    fanOut(far.job(id), workers, options);
+    long cost = store.link.roundTrips() - before;
+    assertThat(observer.registry().agents()).as("agents whose release was not counted").isEmpty();
+    return cost;
+  }
+
+  private static void fanOut(
+      SyncJob job, int workers, UnaryOperator<FanOut<Integer, String>> options)
       throws InterruptedException {
     CyclicBarrier together = new CyclicBarrier(workers);
     List<Integer> inputs = IntStream.range(0, workers).boxed().toList();
-    try (SyncJob job = sync.job()) {
+    try (job) {
       Gathered<String> found =
           options
               .apply(
@@ -109,7 +128,6 @@ class JobRoundTripsTest {
                       }))
               .await();
       assertThat(found.values()).hasSize(workers);
-      return job.id();
     }
   }
 }

@@ -50,6 +50,7 @@ final class FanOutLead<T> implements GatherOwner {
   private volatile boolean blocking = true;
   private @Nullable CompletableFuture<Gathered<T>> outcome;
   private boolean over;
+  private boolean gatherIsNew;
 
   FanOutLead(
       JobFanOuts job, String gatherId, ResultType<T> type, FanOutWork work, boolean replaces) {
@@ -67,6 +68,11 @@ final class FanOutLead<T> implements GatherOwner {
   /** Runs the steps in order, whether or not the previous one has failed. */
   private synchronized void addStep(Runnable step) {
     lastStep = lastStep.handle((value, failure) -> true).thenRunAsync(step, FanOutTeam.CHORES);
+  }
+
+  /** Saves the lead its own read, if the caller has just looked for the gather. */
+  void foundNoGather() {
+    gatherIsNew = true;
   }
 
   void onResult(BiConsumer<String, T> callback) {
@@ -175,7 +181,8 @@ final class FanOutLead<T> implements GatherOwner {
   @Override
   public Request prepare(Request request) {
     job.attempts.refuseSecondRound(request.id());
-    Optional<GatherSnapshot> known = job.context.gathers().read(request.id());
+    Optional<GatherSnapshot> known =
+        gatherIsNew ? Optional.empty() : job.context.gathers().read(request.id());
     FanOutTeam own = job.register(request, known, work);
     team = Optional.of(own);
     if (!own.isComplete()) {

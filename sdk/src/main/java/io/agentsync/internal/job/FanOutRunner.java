@@ -192,7 +192,8 @@ public final class FanOutRunner<T> {
     List<StoredNames.Input> named = identified(replaces);
     ScopeContext context = job.context;
     JobPreparation preparation = new JobPreparation(context);
-    StoredWorkers stored = preparation.workers(gatherId);
+    Optional<StoredWorkers> found = preparation.findWorkers(gatherId);
+    StoredWorkers stored = found.orElse(StoredWorkers.NONE);
     ResultWriter writer =
         context
             .resultWriter()
@@ -227,6 +228,8 @@ public final class FanOutRunner<T> {
     // A nested fan-out with its parent's ID would wait for itself, so it gets the usual conflict.
     if (replaces && !tasks.isEmpty() && !job.isRunning(gatherId)) {
       preparation.makeWayFor(gatherId, lead.gathering.plan());
+    } else if (found.isEmpty()) {
+      lead.foundNoGather();
     }
     if (callback.isPresent()) {
       BiConsumer<String, T> once =

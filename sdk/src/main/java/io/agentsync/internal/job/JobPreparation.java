@@ -53,11 +53,15 @@ public final class JobPreparation {
 
   /** Reads the workers of a gather for its next lead, even if the job is in the history. */
   public StoredWorkers workers(String gatherId) {
+    return findWorkers(gatherId).orElse(StoredWorkers.NONE);
+  }
+
+  /** Like {@link #workers}, but returns nothing if the gather does not exist. */
+  Optional<StoredWorkers> findWorkers(String gatherId) {
     ResultValues values = new ResultValues(context.store(), context.scope());
     return context
         .gathers()
         .reader()
-        .readForLead(context.gathers().journal(gatherId), it -> StoredWorkers.of(it, values))
-        .orElse(StoredWorkers.NONE);
+        .readForLead(context.gathers().journal(gatherId), it -> StoredWorkers.of(it, values));
   }
 }
