@@ -15,6 +15,8 @@ import io.agentsync.internal.inspect.jobs.JobStages;
 import io.agentsync.internal.inspect.jobs.LeftoverGathers;
 import io.agentsync.internal.job.JobPreparation;
 import io.agentsync.internal.job.StoredWorkers;
+import io.agentsync.internal.lead.GatherLead;
+import io.agentsync.internal.lead.GatherOwner;
 import io.agentsync.internal.naming.InputDigest;
 import io.agentsync.internal.naming.StoredNames;
 import io.agentsync.internal.naming.WorkerNames;
@@ -45,6 +47,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /** What an operator or {@code sync-diag} can do to one job. This class is thread-safe. */
@@ -199,6 +202,28 @@ public final class JobAdmin {
         succeeded.orElse(false)
             ? Optional.of(GatherWarnings.ofRepeatedStep(gatherId))
             : Optional.empty());
+  }
+
+  /** Leads a step. Its worker is never lost, because each lead is ready to take its place. */
+  public CompletableFuture<Gathered<Object>> leadStep(
+      String gatherId, StepAgents agents, Duration timeout) {
+    GatherLead<Object> lead =
+        new GatherLead<>(
+            context, gatherId, agents.lead(), ResultType.of(Object.class), new StepOwner());
+    lead.from(List.of(agents.worker()));
+    lead.within(timeout);
+    lead.waitForLost();
+    return lead.awaitAsync();
+  }
+
+  private static final class StepOwner implements GatherOwner {
+    @Override
+    public void begun(CompletableFuture<?> wait) {}
+
+    @Override
+    public boolean isFanOut() {
+      return true;
+    }
   }
 
   /**

@@ -20,6 +20,7 @@ import io.agentsync.model.StoryLine;
 import io.agentsync.model.SyncStory;
 import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.FanOutStage;
 import io.agentsync.model.report.JobOutcome;
 import io.agentsync.model.report.JobStory;
 import io.agentsync.model.report.JobStory.Member;
@@ -103,6 +104,8 @@ final class ExplainCommand extends Subcommand<ExitCode> {
       Story all =
           call.store()
               .ask(synchronizer, syncId, () -> synchronizer.admin().reports().story(syncId));
+      Optional<FanOutStage> stage =
+          call.scope().isJob() ? synchronizer.admin().stage(syncId) : Optional.empty();
       StoryReport report =
           new StoryReport(
               synchronizer.location(),
@@ -111,9 +114,8 @@ final class ExplainCommand extends Subcommand<ExitCode> {
               all.succeeded(),
               all.standing(),
               synchronizer.gathers().status(syncId),
-              call.forPeople() && call.scope().isJob()
-                  ? synchronizer.admin().names(syncId)
-                  : ShownNames.of(List.of()));
+              stage,
+              ShownNames.ofStages(call.forPeople() ? stage.stream().toList() : List.of()));
       call.answers().print(report);
       call.messages().printProblems(report.problems());
       return code(report);

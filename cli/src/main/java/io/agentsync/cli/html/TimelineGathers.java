@@ -51,7 +51,6 @@ record TimelineGathers(List<WaitStatus> gathers, Instant now) {
   private Html card(WaitStatus wait) {
     GatherStatus gather = wait.gather().orElseThrow();
     SyncStatus point = gather.point();
-    GatherPhrases text = new GatherPhrases(gather);
     boolean awaits = point.open() && (!wait.missing().isEmpty() || wait.unnamed() > 0);
     return Html.of(
         "<article class='%s'><h3>%s</h3><dl>%s%s%s%s%s</dl></article>",
@@ -61,7 +60,7 @@ record TimelineGathers(List<WaitStatus> gathers, Instant now) {
                 .outcome()
                 .map(it -> it.success() ? TimelineEntry.Style.GOOD : TimelineEntry.Style.FAILED)
                 .orElse(TimelineEntry.Style.OPEN),
-        wait.name().label() + ": " + text.summary(),
+        wait.name().label() + ": " + GatherPhrases.summary(wait),
         item(
             "State",
             SyncPointMark.of(wait, now).word(point)

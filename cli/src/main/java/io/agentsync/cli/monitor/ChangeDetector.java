@@ -196,9 +196,9 @@ final class ChangeDetector {
         "%s (%s)%s"
             .formatted(
                 state,
-                wait.gather()
-                    .map(it -> new GatherPhrases(it).summary())
-                    .orElse(ModelFields.arrivals(point)),
+                wait.gather().isPresent()
+                    ? GatherPhrases.summary(wait)
+                    : ModelFields.arrivals(point),
                 missing));
   }
 

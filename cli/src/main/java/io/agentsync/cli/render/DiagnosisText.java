@@ -141,9 +141,9 @@ public final class DiagnosisText {
   private String facts() {
     List<String> facts = new ArrayList<>();
     facts.add(
-        gather
-            .map(it -> new GatherPhrases(it).summary())
-            .orElse(ModelFields.arrivals(point) + " arrived"));
+        gather.isPresent()
+            ? GatherPhrases.summary(wait)
+            : ModelFields.arrivals(point) + " arrived");
     gather
         .flatMap(GatherStatus::atLeast)
         .ifPresent(least -> facts.add("at least " + least + " needed"));

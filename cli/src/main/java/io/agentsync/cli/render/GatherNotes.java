@@ -64,17 +64,17 @@ record GatherNotes(
         paragraph(
             "Unexpected workers, whose deliveries do not count (check for a typo):",
             latest(it -> !it.unexpected().isEmpty()),
-            it -> Phrases.first(it.unexpected(), MOST_NAMES)));
+            it -> Phrases.first(gather(it).unexpected(), MOST_NAMES)));
     lines.addAll(
         paragraph(
             "Late workers, which delivered after the end:",
             late(),
-            it -> Phrases.first(it.late(), MOST_NAMES)));
+            it -> Phrases.first(gather(it).late(), MOST_NAMES)));
     lines.addAll(
         paragraph(
             "Reopened gathers (start the lead and the workers again):",
             latestWaits(WaitStatus::reopened),
-            it -> "attempt " + it.point().generation() + ", " + new GatherPhrases(it).summary()));
+            it -> "attempt " + it.status().generation() + ", " + GatherPhrases.summary(it)));
     lines.addAll(uncollected());
     return lines;
   }
@@ -84,7 +84,7 @@ record GatherNotes(
     return paragraph(
         "In progress (add its ID to see each worker):",
         latestWaits(it -> it.status().open() && !it.waiting().isEmpty() && it.death().isEmpty()),
-        it -> new GatherPhrases(it).summary());
+        GatherPhrases::summary);
   }
 
   private List<String> uncollected() {
@@ -93,7 +93,7 @@ record GatherNotes(
         paragraph(
             "Deliveries that no lead has collected:",
             found,
-            it -> new GatherPhrases(it).tally() + "; " + age(it));
+            it -> new GatherPhrases(gather(it)).tally() + "; " + age(gather(it)));
     lines.addAll(advice(found));
     return lines;
   }
@@ -126,6 +126,10 @@ record GatherNotes(
     return scopes.size() == 1 && scopes.get(0).isJob() ? scopes.get(0) : Scope.NONE;
   }
 
+  private static GatherStatus gather(WaitStatus wait) {
+    return wait.gather().orElseThrow();
+  }
+
   private String age(GatherStatus gather) {
     return gather
         .point()
@@ -148,7 +152,7 @@ record GatherNotes(
   }
 
   private List<String> paragraph(
-      String heading, List<WaitStatus> found, Function<GatherStatus, String> text) {
+      String heading, List<WaitStatus> found, Function<WaitStatus, String> text) {
     List<String> lines = new ArrayList<>();
     if (found.isEmpty()) {
       return lines;
@@ -157,14 +161,13 @@ record GatherNotes(
     lines.add(style.plain(heading));
     for (WaitStatus wait : found.subList(0, Math.min(found.size(), BusyStore.EXAMPLES))) {
       String name = scopes.label(wait.name());
-      GatherStatus gather = wait.gather().orElseThrow();
       lines.add(
           INDENT
               + style.paint(Tone.STRONG, name)
               + style.plain(
                   ": "
                       + ShortScopes.inText(
-                          text.apply(gather), wait.scope(), gather.leads(), style.names())));
+                          text.apply(wait), wait.scope(), wait.waiting(), style.names())));
     }
     if (found.size() > BusyStore.EXAMPLES) {
       String rest = Phrases.count(found.size() - BusyStore.EXAMPLES, "older gather");

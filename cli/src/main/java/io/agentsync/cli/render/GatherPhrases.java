@@ -7,11 +7,13 @@ import io.agentsync.model.GatherStatus;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.WorkerFailure.Kind;
+import io.agentsync.model.report.FanOutStage;
 import io.agentsync.model.report.ShownNames;
-import io.agentsync.model.text.FanOutNames;
+import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
 import java.util.Optional;
+import java.util.Set;
 
 /** The phrases that describe a gather, worded the same way on every screen. None is escaped. */
 public record GatherPhrases(GatherStatus gather) {
@@ -58,11 +60,9 @@ public record GatherPhrases(GatherStatus gather) {
    * Returns text such as {@code led by boss}, or empty for a fan-out, and for an ended gather
    * without a waiting lead.
    */
-  public Optional<String> lead() {
+  private Optional<String> lead(Optional<FanOutStage> stage) {
     if (!gather.leads().isEmpty()) {
-      if (gather.leads().stream()
-          .allMatch(
-              it -> FanOutNames.isFanOut(gather.point().syncId(), it, gather.point().required()))) {
+      if (stage.isPresent() && gather.leads().equals(Set.of(stage.get().lead()))) {
         return Optional.empty();
       }
       return Optional.of("led by " + Phrases.first(gather.leads(), MOST_LEADS));
@@ -79,8 +79,13 @@ public record GatherPhrases(GatherStatus gather) {
   }
 
   /** Returns the tally and the lead. */
-  public String summary() {
-    return tally() + lead().map(lead -> ", " + lead).orElse("");
+  String summary(Optional<FanOutStage> stage) {
+    return tally() + lead(stage).map(lead -> ", " + lead).orElse("");
+  }
+
+  /** Like the other form, for a wait that is a gather. */
+  public static String summary(WaitStatus wait) {
+    return new GatherPhrases(wait.gather().orElseThrow()).summary(wait.stage());
   }
 
   /** Returns the missing workers of a gather in a given state, as in {@code a, b, 2 unnamed}. */

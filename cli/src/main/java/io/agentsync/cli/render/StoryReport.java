@@ -13,6 +13,7 @@ import io.agentsync.model.Problem;
 import io.agentsync.model.StoryLine;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncStory;
+import io.agentsync.model.report.FanOutStage;
 import io.agentsync.model.report.Outcomes;
 import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.WaitStatus.Standing;
@@ -31,6 +32,7 @@ import java.util.Set;
  * @param standing the standing of the newest generation
  * @param succeeded the numbers of the generations that ended with success
  * @param gather present if the sync point is a gather
+ * @param stage present if it is a step or a fan-out
  */
 public record StoryReport(
     String store,
@@ -39,6 +41,7 @@ public record StoryReport(
     Set<Long> succeeded,
     Standing standing,
     Optional<GatherStatus> gather,
+    Optional<FanOutStage> stage,
     ShownNames names)
     implements Report {
 
@@ -158,7 +161,7 @@ public record StoryReport(
                                     .map(it -> Outcomes.word(outcome, it))
                                     .orElse(outcome.name()))
                     .orElse("is still open"),
-            gather.map(it -> "; " + new GatherPhrases(it).summary()).orElse(""),
+            gather.map(it -> "; " + new GatherPhrases(it).summary(stage)).orElse(""),
             ignored == 0 ? "" : "; %s ignored".formatted(Phrases.count(ignored, "record")),
             story.damaged().isEmpty()
                 ? ""

@@ -77,6 +77,7 @@ public final class GatherRecordCodec {
               in.optionalFlag("streams"),
               in.optionalFlag("stays"),
               in.optionalFlag("inProgram"),
+              in.find("fanOut") instanceof Boolean stated ? Optional.of(stated) : Optional.empty(),
               inputs(in),
               in.moment());
       case "lose" ->
@@ -237,7 +238,7 @@ public final class GatherRecordCodec {
       out.putIfAny("workers", plan.workers()).put("atLeast", plan.atLeast());
       out.put("timeoutMillis", plan.timeout().toMillis());
       out.putIfTrue("streams", it.streams()).putIfTrue("stays", it.stays());
-      out.putIfTrue("inProgram", it.inProgram());
+      out.putIfTrue("inProgram", it.inProgram()).put("fanOut", it.fanOut());
       EndRules rules = plan.endRules();
       out.putIfTrue("quorum", rules.quorum()).putIfTrue("failFast", rules.failFast());
       out.put("retryGraceMillis", rules.retryGrace().map(Duration::toMillis));

@@ -249,7 +249,12 @@ final class FanOutLead<T> implements GatherOwner {
   }
 
   @Override
-  public boolean followsInputs(String gatherId, String lead) {
+  public boolean isFanOut() {
+    return true;
+  }
+
+  @Override
+  public boolean followsInputs() {
     return replaces;
   }
 

@@ -4,6 +4,7 @@ import io.agentsync.internal.registry.Ending;
 import io.agentsync.internal.registry.JobAgent;
 import io.agentsync.internal.syncpoint.Barrier;
 import io.agentsync.internal.syncpoint.End;
+import io.agentsync.internal.syncpoint.FanOutStages;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.model.Moment;
@@ -182,7 +183,8 @@ public record JobWait(
   private boolean hasOutlivedItsLead(Gather gather, JobAgent agent) {
     return gather.collected()
         && agent.ending() instanceof Ending.Died
-        && agent.name().equals(FanOutNames.ofLead(id()));
+        && agent.name().equals(FanOutNames.ofLead(id()))
+        && FanOutStages.isFanOut(id(), gather);
   }
 
   private static boolean beganBeforeReopening(Gather gather, JobAgent agent) {

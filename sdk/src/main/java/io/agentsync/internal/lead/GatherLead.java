@@ -2,7 +2,6 @@ package io.agentsync.internal.lead;
 
 import io.agentsync.internal.diagnosis.GatherOutcomes;
 import io.agentsync.internal.follow.AgentJournals;
-import io.agentsync.internal.naming.WorkerNames;
 import io.agentsync.internal.session.LeadCall;
 import io.agentsync.internal.session.context.LoggedAgents;
 import io.agentsync.internal.synchronizer.ResumedJobs;
@@ -292,6 +291,7 @@ public final class GatherLead<T> {
             stays,
             ResumedJobs.runOf(context, name, !owner.inputs().workers().isEmpty()),
             0,
+            owner.isFanOut(),
             owner.inputs());
     return new LeadCall(
         owner.prepare(request),
@@ -322,8 +322,7 @@ public final class GatherLead<T> {
             .handle()
             .readable(context.scope(), outcomes.forLead(lead, withAdvice(answer), start, now));
     List<String> warnings =
-        new ArrayList<>(
-            new LeadWarnings(context, owner, lead, insideResume).of(answer, now.wall()));
+        new ArrayList<>(new LeadWarnings(context, owner, insideResume).of(answer, now.wall()));
     shown = answer.gather().names();
     warnings.replaceAll(shown::inText);
     Gathered<T> gathered = gathered(result, outcomes, warnings);
@@ -380,10 +379,7 @@ public final class GatherLead<T> {
     String why = context.handle().isExiting() ? ", because its process is shutting down" : "";
     return new AgentSyncException(
         "%s was stopped while it was waiting at %s%s."
-            .formatted(
-                lead.equals(WorkerNames.ofLead(name.id())) ? "The program" : "Agent " + lead,
-                name.id(),
-                why),
+            .formatted(owner.isFanOut() ? "The program" : "Agent " + lead, name.id(), why),
         new CancellationException());
   }
 

@@ -1,6 +1,5 @@
 package io.agentsync.internal.lead;
 
-import io.agentsync.internal.naming.WorkerNames;
 import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.internal.syncpoint.InputUpdate;
 import io.agentsync.internal.syncpoint.LeadOperation.Request;
@@ -44,12 +43,14 @@ public interface GatherOwner {
     return Optional.empty();
   }
 
-  /**
-   * Returns whether other inputs would get a new attempt, so that a replay is never outdated. A
-   * step of the tool has no owner of its own, and is known by the name of its lead.
-   */
-  default boolean followsInputs(String gatherId, String lead) {
-    return lead.equals(WorkerNames.ofLead(gatherId));
+  /** Returns whether the owner is a step or a fan-out. */
+  default boolean isFanOut() {
+    return false;
+  }
+
+  /** Returns whether other inputs would get a new attempt, so that a replay is never outdated. */
+  default boolean followsInputs() {
+    return isFanOut();
   }
 
   /** Says how to replace stored results that cannot be read, if there is a way. */

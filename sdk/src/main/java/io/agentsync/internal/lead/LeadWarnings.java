@@ -1,7 +1,6 @@
 package io.agentsync.internal.lead;
 
 import io.agentsync.internal.diagnosis.text.GatherWarnings;
-import io.agentsync.internal.naming.WorkerNames;
 import io.agentsync.internal.synchronizer.ScopeContext;
 import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.internal.syncpoint.LeadOperation.Answer;
@@ -22,7 +21,7 @@ import org.slf4j.LoggerFactory;
  *
  * @param resumed whether the lead is inside {@code SyncJob.resume}, where a replay is normal
  */
-record LeadWarnings(ScopeContext context, GatherOwner owner, String lead, boolean resumed) {
+record LeadWarnings(ScopeContext context, GatherOwner owner, boolean resumed) {
 
   private static final Logger LOG = LoggerFactory.getLogger(LoggerNames.GATHERING);
 
@@ -40,7 +39,7 @@ record LeadWarnings(ScopeContext context, GatherOwner owner, String lead, boolea
           .ifPresent(
               it -> warnings.add(it + " " + context.gathers().explain(gather).howToRepeat()));
       // A fan-out stops its own workers, and a late lead would name processes that may be gone.
-      if (!answer.late() && !lead.equals(WorkerNames.ofLead(id(gather)))) {
+      if (!answer.late() && !owner.isFanOut()) {
         GatherWarnings.ofRunningWorkers(gather).ifPresent(warnings::add);
       }
     }
@@ -54,7 +53,7 @@ record LeadWarnings(ScopeContext context, GatherOwner owner, String lead, boolea
     if (scope.isJob()
         && GatherWarnings.isReplay(answer, scope)
         && gather.status().point().state() == SyncState.COMPLETED) {
-      boolean followsInputs = owner.followsInputs(id(gather), lead);
+      boolean followsInputs = owner.followsInputs();
       Set<String> changed = followsInputs ? Set.of() : changedSince(gather);
       if (!changed.isEmpty()) {
         return Optional.of(GatherWarnings.ofOutdatedReplay(gather, changed, now));

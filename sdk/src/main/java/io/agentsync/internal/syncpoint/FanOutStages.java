@@ -10,17 +10,30 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Recognizes the gathers of steps and fan-outs by the names of their lead and their workers. */
+/** Tells the gathers of steps and fan-outs from all others (JOB-14). */
 public final class FanOutStages {
 
   private FanOutStages() {}
 
   public static boolean isFanOut(String id, Gather gather) {
     Gather led = gather.lastLed().orElse(null);
-    return led != null
-        && led.first()
-            .filter(it -> FanOutNames.isFanOut(id, it.agent(), led.spec().required()))
-            .isPresent();
+    if (led == null || led.first().isEmpty()) {
+      return false;
+    }
+    return led.statedFanOut().orElseGet(() -> hasNamesOfFanOut(id, led));
+  }
+
+  /** Earlier versions have recorded nothing but the names. */
+  private static boolean hasNamesOfFanOut(String id, Gather led) {
+    Set<String> workers = led.spec().required();
+    return FanOutNames.resemblesLead(id, led.first().orElseThrow().agent())
+        && !workers.isEmpty()
+        && workers.stream().allMatch(FanOutNames::hasDigest);
+  }
+
+  /** Returns what a lead has to record, which is nothing if its name rules out a fan-out. */
+  static Optional<Boolean> toState(String id, String lead, boolean fanOut) {
+    return fanOut || FanOutNames.resemblesLead(id, lead) ? Optional.of(fanOut) : Optional.empty();
   }
 
   /** Returns the stage. For the newest attempt, that includes the workers of all earlier ones. */

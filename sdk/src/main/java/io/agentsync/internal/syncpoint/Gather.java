@@ -108,6 +108,7 @@ public final class Gather extends Generation {
   private boolean refused;
   private boolean begunByRedo;
   private boolean inProgram;
+  private Optional<Boolean> statedFanOut = Optional.empty();
   private Moment changedAt;
 
   Gather(GatherRecord first) {
@@ -664,6 +665,11 @@ public final class Gather extends Generation {
     return lastLed().filter(it -> it.inProgram).isPresent();
   }
 
+  /** Returns the {@link Lead#fanOut} of this attempt's first lead. */
+  Optional<Boolean> statedFanOut() {
+    return statedFanOut;
+  }
+
   /** Returns whether a run of a program, or a batch, has received the outcome (JOB-15). */
   boolean wasCollectedByProgram() {
     return !leads.runs().isEmpty() || (inProgram && !leads.collectors().isEmpty());
@@ -849,6 +855,7 @@ public final class Gather extends Generation {
     claims.add(record.asArrival(number()));
     if (plan().isEmpty()) {
       workers.fix(record.plan());
+      statedFanOut = record.fanOut();
       deadlines = new Deadlines(record.plan().timeout());
       deadlines.arrived(record.asArrival(number()));
     }

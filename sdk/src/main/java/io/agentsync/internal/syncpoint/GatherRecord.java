@@ -105,6 +105,7 @@ public sealed interface GatherRecord extends SyncRecord {
    * @param stays whether the lead waits until the end, so that a withdrawal is not a pause between
    *     two polls (G-14)
    * @param inProgram whether the lead runs under {@code resume} or {@code fanout}
+   * @param fanOut whether it leads a step or a fan-out; empty if that is left to the names
    * @param inputs what has changed about the inputs of its fan-out (JOB-14)
    */
   record Lead(
@@ -115,6 +116,7 @@ public sealed interface GatherRecord extends SyncRecord {
       boolean streams,
       boolean stays,
       boolean inProgram,
+      Optional<Boolean> fanOut,
       InputChanges inputs,
       Moment at)
       implements GatherRecord {
@@ -128,7 +130,8 @@ public sealed interface GatherRecord extends SyncRecord {
         boolean streams,
         boolean stays,
         Moment at) {
-      this(op, agent, session, plan, streams, stays, false, InputChanges.NONE, at);
+      this(
+          op, agent, session, plan, streams, stays, false, Optional.empty(), InputChanges.NONE, at);
     }
 
     /** Creates the record of a lead that says nothing about how it waits. */

@@ -43,6 +43,7 @@ public record LeadOperation(
    * @param stays whether the call has no maximum wait
    * @param program the run of a job's program or a batch, if it makes the call (JOB-10)
    * @param attempt the attempt whose outcome the lead gets if it has ended; 0 for the newest
+   * @param fanOut whether the lead is a step's or a fan-out's
    * @param inputs the inputs, if the lead is a fan-out's
    */
   public record Request(
@@ -57,6 +58,7 @@ public record LeadOperation(
       boolean stays,
       Optional<RunMark> program,
       long attempt,
+      boolean fanOut,
       InputUpdate inputs) {
 
     /** Creates a call for the newest attempt. */
@@ -82,13 +84,15 @@ public record LeadOperation(
           stays,
           Optional.empty(),
           0,
+          false,
           InputUpdate.NONE);
     }
 
     /** Returns this call for an attempt that the lead has read. */
     public Request forAttempt(long number) {
       return new Request(
-          id, run, location, lead, session, plan, resumes, streams, stays, program, number, inputs);
+          id, run, location, lead, session, plan, resumes, streams, stays, program, number, fanOut,
+          inputs);
     }
   }
 
@@ -274,6 +278,7 @@ public record LeadOperation(
             request.streams(),
             request.stays(),
             request.program().isPresent(),
+            FanOutStages.toState(request.id(), request.lead(), request.fanOut()),
             part.fitsIntoLead() ? part.changes() : InputChanges.NONE,
             now);
     return new Step.Append<>(

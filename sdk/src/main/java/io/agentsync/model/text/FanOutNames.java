@@ -1,7 +1,5 @@
 package io.agentsync.model.text;
 
-import java.util.Collection;
-
 /** Recognizes the names of a fan-out's workers, such as {@code solar-power-7k2m9x4qhd0c}. */
 public final class FanOutNames {
 
@@ -36,11 +34,9 @@ public final class FanOutNames {
     return gatherId + "-lead";
   }
 
-  /** Returns whether a gather's lead and workers have the names that a fan-out gives them. */
-  public static boolean isFanOut(String gatherId, String lead, Collection<String> workers) {
+  /** Returns whether a name is one that a fan-out would give its lead. Anyone may use it. */
+  public static boolean resemblesLead(String gatherId, String lead) {
     // A long ID is replaced by its digest.
-    boolean isLead =
-        lead.equals(ofLead(gatherId)) || (withoutDigest(lead).equals("lead") && hasDigest(lead));
-    return isLead && !workers.isEmpty() && workers.stream().allMatch(FanOutNames::hasDigest);
+    return lead.equals(ofLead(gatherId)) || (withoutDigest(lead).equals("lead") && hasDigest(lead));
   }
 }

@@ -110,6 +110,7 @@ class GatherRecordCodecTest {
             false,
             true,
             true,
+            Optional.of(true),
             new InputChanges(List.of(1, 0), Map.of("a", "1.txt")),
             AT),
         new Inputs("o", 1, "lead", new InputChanges(List.of(1, 0), Map.of()), AT),

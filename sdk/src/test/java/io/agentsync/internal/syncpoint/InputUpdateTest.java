@@ -57,6 +57,7 @@ class InputUpdateTest {
             true,
             Optional.of(new RunMark(Instant.EPOCH, true)),
             0,
+            true,
             InputUpdate.of(workers, names)));
   }
 

@@ -205,7 +205,18 @@ class TrimmedGatherPropertyTest {
               random.nextBoolean() ? Optional.of(1) : Optional.empty(),
               TestRecords.TIMEOUT);
       InputChanges inputs = counted ? InputChanges.NONE : new InputChanges(order, names);
-      add(new Lead(op(), "lead", Optional.empty(), plan, false, true, true, inputs, now()));
+      add(
+          new Lead(
+              op(),
+              "lead",
+              Optional.empty(),
+              plan,
+              false,
+              true,
+              true,
+              Optional.empty(),
+              inputs,
+              now()));
       sorted.stream().filter(it -> random.nextInt(12) > 0).forEach(this::work);
       Gather attempt = newest();
       if (attempt.open() && random.nextBoolean()) {

@@ -59,15 +59,8 @@ final class StepAttempt {
   /** Returns the outcome, or nothing if this process leaves the attempt open. */
   Optional<Gathered<Object>> await(Duration timeout) throws InterruptedException {
     try (ExitDelay unused = new ExitDelay()) {
-      // A dead worker is never lost, because each lead is ready to take its place.
       CompletableFuture<Gathered<Object>> outcome =
-          synchronizer
-              .gathers()
-              .gather(id, agents.lead(), Object.class)
-              .from(agents.worker())
-              .within(timeout)
-              .waitForLost()
-              .awaitAsync();
+          synchronizer.admin().job().leadStep(id, agents, timeout);
       for (long pause = FIRST_POLL_MILLIS; ; pause = Math.min(2 * pause, POLL_MILLIS)) {
         if (!outcome.isDone() && run.isEmpty() && needsWorker()) {
           work();
