@@ -169,7 +169,7 @@ public final class Gathers {
   public Delivery failWith(String gatherId, String worker, Throwable thrown) {
     Courier courier = deliveries.courier(gatherId, worker);
     deliveries.logFailure(gatherId, worker, Arguments.require("thrown", thrown));
-    return courier.fail(WorkerFailure.threw(thrown), Failures.detail(thrown));
+    return courier.failAfter(thrown, WorkerFailure.threw(thrown), Failures.detail(thrown));
   }
 
   /** Prepares the wait of a lead, as {@link Agent#gather} does. */

@@ -223,7 +223,7 @@ public final class BatchRunner implements AutoCloseable {
       }
       WorkerFailure failure = WorkerFailure.exited(0, ExecWorker.NO_RESULT + e.getMessage());
       UnusableOutput why = output.whyUnusable().orElse(null);
-      throw why == null ? failure(failure, ErrorDetail.NONE) : new CommandFailure(failure, why);
+      throw why == null ? failure(failure, ErrorDetail.NONE) : new CommandFailure(failure, why, e);
     }
   }
 

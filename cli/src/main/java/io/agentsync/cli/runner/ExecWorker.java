@@ -96,11 +96,15 @@ final class ExecWorker {
     } catch (AgentConflictException e) {
       throw call.scope().isJob() && courier.isAssigned() ? stillWorking(e) : e;
     } catch (CommandException | InvalidRequestException e) {
-      noRoom().ifPresent(reason -> fail(WorkerFailure.reported(reason)));
+      noRoom()
+          .ifPresent(reason -> fail(() -> courier.failWithoutRoom(WorkerFailure.reported(reason))));
       deregister();
       throw e;
     } catch (IOException e) {
-      fail(WorkerFailure.reported("its command could not be started: " + e.getMessage()));
+      fail(
+          () ->
+              courier.fail(
+                  WorkerFailure.reported("its command could not be started: " + e.getMessage())));
       deregister();
       throw e;
     }
@@ -248,7 +252,9 @@ final class ExecWorker {
     } catch (CommandException | InvalidRequestException e) {
       String reason = NO_RESULT + e.getMessage();
       call.messages().printError(label + " " + reason);
-      judge(courier.fail(WorkerFailure.exited(0, reason), stderr.detail(0)), JobReceipt::reason);
+      judge(
+          courier.failAfter(e, WorkerFailure.exited(0, reason), stderr.detail(0)),
+          JobReceipt::reason);
       return ExitCode.FINDINGS;
     }
   }
@@ -277,11 +283,11 @@ final class ExecWorker {
         };
   }
 
-  private void fail(WorkerFailure failure) {
+  private void fail(Runnable delivery) {
     // No work was done, so this is not worth waiting for the store.
     courier.stop();
     try {
-      courier.fail(failure);
+      delivery.run();
     } catch (AgentSyncException e) {
       call.messages()
           .printError("cannot deliver for %s to %s: %s".formatted(label, id, e.getMessage()));

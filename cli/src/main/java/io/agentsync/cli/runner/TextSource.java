@@ -3,6 +3,7 @@ package io.agentsync.cli.runner;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.text.ResultText;
+import io.agentsync.model.text.OversizedResult;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.StoredPayload;
 import java.io.BufferedInputStream;
@@ -91,12 +92,15 @@ public final class TextSource {
 
   /** Returns the error for a result beyond the given limit. */
   public static CommandException tooLarge(String name, int largest) {
+    if (largest > LONGEST) {
+      return OversizedResult.mark(
+          CommandException.usage(
+              "%s is too large: %s; deliver a path or a URL instead of the data"
+                  .formatted(name, Phrases.resultLimit(largest))));
+    }
     return CommandException.usage(
-        largest > LONGEST
-            ? "%s is too large: %s; deliver a path or a URL instead of the data"
-                .formatted(name, Phrases.resultLimit(largest))
-            : name
-                + " is too large: a result must be smaller than 256 KiB, except in a job on a directory or PostgreSQL; deliver a path or a URL instead of the data");
+        name
+            + " is too large: a result must be smaller than 256 KiB, except in a job on a directory or PostgreSQL; deliver a path or a URL instead of the data");
   }
 
   /** Returns the error for a large result that a temporary file could not take. */

@@ -7,6 +7,7 @@ import io.agentsync.internal.syncpoint.GatherRecord.Deliver;
 import io.agentsync.internal.syncpoint.GatherRecord.Lead;
 import io.agentsync.internal.syncpoint.GatherRecord.Lose;
 import io.agentsync.internal.syncpoint.GatherRecord.Start;
+import io.agentsync.internal.syncpoint.StoredFailure;
 import io.agentsync.internal.syncpoint.SyncRecord;
 import io.agentsync.journal.Engines;
 import io.agentsync.journal.Journal;
@@ -60,7 +61,7 @@ final class GatherStore {
   }
 
   GatherStore fail(String worker, String reason) {
-    Optional<WorkerFailure> failure = Optional.of(WorkerFailure.reported(reason));
+    Optional<StoredFailure> failure = Optional.of(StoredFailure.of(WorkerFailure.reported(reason)));
     records.add(new Deliver(op(), worker, Optional.empty(), 4, failure, at()));
     return this;
   }

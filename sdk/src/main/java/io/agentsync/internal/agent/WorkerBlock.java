@@ -6,6 +6,7 @@ import io.agentsync.internal.delivery.DelayedWrites;
 import io.agentsync.internal.registry.AgentFailure;
 import io.agentsync.internal.synchronizer.ResumedJobs;
 import io.agentsync.internal.synchronizer.ScopeContext;
+import io.agentsync.internal.syncpoint.StoredFailure;
 import io.agentsync.model.Delivery;
 import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.InvalidRequestException;
@@ -55,11 +56,12 @@ public record WorkerBlock(
     if (isUnneeded(start) || start.status() == Delivery.Status.ALREADY_DELIVERED) {
       return ResumedJobs.expectsReplays(context) ? start : logged(start);
     }
-    WorkerFailure accepted = acceptedFailure().orElse(null);
-    return logged(accepted == null ? runStarted(block) : courier().fail(accepted));
+    StoredFailure accepted = acceptedFailure().orElse(null);
+    return logged(
+        accepted == null ? runStarted(block) : courier().fail(accepted, ErrorDetail.NONE));
   }
 
-  private Optional<WorkerFailure> acceptedFailure() {
+  private Optional<StoredFailure> acceptedFailure() {
     if (!context.keepsPartial()) {
       return Optional.empty();
     }
@@ -106,17 +108,20 @@ public record WorkerBlock(
   private void deliverFailure(Throwable whole) {
     Throwable thrown = FutureResults.unwrap(whole);
     if (thrown instanceof CommandFailure command) {
-      Failures.inSpiteOf(thrown, () -> deliverFailure(command.failure(), command.detail()));
+      Failures.inSpiteOf(thrown, () -> deliverFailure(command.stored(), command.detail()));
       return;
     }
     log(thrown);
     Optional<String> failedWait = failure.apply(thrown).flatMap(AgentFailure::passedOn);
     Failures.inSpiteOf(thrown, () -> failedWait.ifPresent(courier()::passOn));
     Failures.inSpiteOf(
-        thrown, () -> deliverFailure(WorkerFailure.threw(thrown), Failures.detail(whole)));
+        thrown,
+        () ->
+            deliverFailure(
+                StoredFailure.after(thrown, WorkerFailure.threw(thrown)), Failures.detail(whole)));
   }
 
-  public void deliverFailure(WorkerFailure reason, ErrorDetail detail) {
+  public void deliverFailure(StoredFailure reason, ErrorDetail detail) {
     Delivery receipt = courier().fail(reason, detail);
     // A job's gather may end early, and a failure after that loses nothing.
     if (!isUnneeded(receipt)) {

@@ -19,8 +19,10 @@ import io.agentsync.internal.syncpoint.GatherRecord.Reopen;
 import io.agentsync.internal.syncpoint.GatherRecord.Start;
 import io.agentsync.internal.syncpoint.InputChanges;
 import io.agentsync.internal.syncpoint.ResultLimits;
+import io.agentsync.internal.syncpoint.ResultLimits.Limit;
 import io.agentsync.internal.syncpoint.ResultReference;
 import io.agentsync.internal.syncpoint.RunMark;
+import io.agentsync.internal.syncpoint.StoredFailure;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.text.StoredPayload;
@@ -183,19 +185,23 @@ public final class GatherRecordCodec {
     return Math.max(Gather.NUMBER, in.countOrZero("attempt"));
   }
 
-  private static Optional<WorkerFailure> failure(@Nullable FieldReader in)
+  private static Optional<StoredFailure> failure(@Nullable FieldReader in)
       throws DamagedRecordException {
-    return in == null
-        ? Optional.empty()
-        : Optional.of(
-            new WorkerFailure(
-                WorkerFailure.Kind.FAILED,
-                in.text("message"),
-                in.optionalText("exception"),
-                in.find("exitCode") instanceof Long code
-                    ? Optional.of(code.intValue())
-                    : Optional.empty(),
-                Optional.empty()));
+    if (in == null) {
+      return Optional.empty();
+    }
+    WorkerFailure failure =
+        new WorkerFailure(
+            WorkerFailure.Kind.FAILED,
+            in.text("message"),
+            in.optionalText("exception"),
+            in.find("exitCode") instanceof Long code
+                ? Optional.of(code.intValue())
+                : Optional.empty(),
+            Optional.empty());
+    Optional<String> limit =
+        in.find("limit") instanceof String name ? Optional.of(name) : Optional.empty();
+    return Optional.of(new StoredFailure(failure, Limit.read(limit, failure.message())));
   }
 
   private static GatherPlan plan(FieldReader in) throws DamagedRecordException {
@@ -298,9 +304,11 @@ public final class GatherRecordCodec {
     }
   }
 
-  private static void write(FieldWriter out, WorkerFailure failure) {
+  private static void write(FieldWriter out, StoredFailure stored) {
+    WorkerFailure failure = stored.failure();
     out.begin("failure").put("message", failure.message());
-    out.put("exception", failure.exception()).put("exitCode", failure.exitCode()).end();
+    out.put("exception", failure.exception()).put("exitCode", failure.exitCode());
+    out.put("limit", Limit.write(stored.limit(), failure.message())).end();
   }
 
   private static FieldWriter begin(FieldWriter out, String kind, GatherRecord record) {

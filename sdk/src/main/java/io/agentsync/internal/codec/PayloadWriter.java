@@ -3,6 +3,7 @@ package io.agentsync.internal.codec;
 import io.agentsync.internal.syncpoint.ResultLimits;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.text.FreeText;
+import io.agentsync.model.text.OversizedResult;
 import io.agentsync.model.text.Payloads;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.StoredPayload;
@@ -68,12 +69,13 @@ final class PayloadWriter {
 
   private static void requireAtMostLargest(String worker, int size) {
     if (size > ResultLimits.ONE_RESULT) {
-      throw new InvalidRequestException(
-          "The result of worker %s is too large: it has %s, but %s. Store the data elsewhere, and return a path or a URL."
-              .formatted(
-                  worker,
-                  Phrases.count(size, "byte"),
-                  Phrases.resultLimit(ResultLimits.ONE_RESULT)));
+      throw OversizedResult.mark(
+          new InvalidRequestException(
+              "The result of worker %s is too large: it has %s, but %s. Store the data elsewhere, and return a path or a URL."
+                  .formatted(
+                      worker,
+                      Phrases.count(size, "byte"),
+                      Phrases.resultLimit(ResultLimits.ONE_RESULT))));
     }
   }
 

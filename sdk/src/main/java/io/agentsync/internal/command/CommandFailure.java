@@ -1,5 +1,6 @@
 package io.agentsync.internal.command;
 
+import io.agentsync.internal.syncpoint.StoredFailure;
 import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.report.UnusableOutput;
@@ -12,7 +13,7 @@ import java.util.Optional;
 public final class CommandFailure extends Exception {
   private static final long serialVersionUID = 1;
 
-  private final transient WorkerFailure failure;
+  private final transient StoredFailure failure;
   private final transient ErrorDetail detail;
   private final transient Optional<String> reasonToGiveUp;
   private final transient Optional<UnusableOutput> unusable;
@@ -29,16 +30,31 @@ public final class CommandFailure extends Exception {
    */
   public CommandFailure(
       WorkerFailure failure, ErrorDetail detail, Optional<String> reasonToGiveUp) {
-    this(failure, detail, reasonToGiveUp, Optional.empty());
+    this(StoredFailure.of(failure), detail, reasonToGiveUp, Optional.empty());
   }
 
   /** Creates the failure of a command whose work is paid for, but cannot be used. */
   public CommandFailure(WorkerFailure failure, UnusableOutput why) {
-    this(failure, ErrorDetail.NONE, Optional.empty(), Optional.of(why));
+    this(StoredFailure.of(failure), ErrorDetail.NONE, Optional.empty(), Optional.of(why));
+  }
+
+  /** Like the other form, with the exception by which its output was refused. */
+  public CommandFailure(WorkerFailure failure, UnusableOutput why, Throwable refusal) {
+    this(
+        StoredFailure.after(refusal, failure),
+        ErrorDetail.NONE,
+        Optional.empty(),
+        Optional.of(why));
+  }
+
+  /** Repeats a failure of an earlier attempt. */
+  @SuppressWarnings("exports")
+  public CommandFailure(StoredFailure failure) {
+    this(failure, ErrorDetail.NONE, Optional.empty(), Optional.empty());
   }
 
   private CommandFailure(
-      WorkerFailure failure,
+      StoredFailure failure,
       ErrorDetail detail,
       Optional<String> reasonToGiveUp,
       Optional<UnusableOutput> unusable) {
@@ -50,6 +66,11 @@ public final class CommandFailure extends Exception {
   }
 
   public WorkerFailure failure() {
+    return failure.failure();
+  }
+
+  @SuppressWarnings("exports")
+  public StoredFailure stored() {
     return failure;
   }
 

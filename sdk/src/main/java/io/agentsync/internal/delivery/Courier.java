@@ -32,6 +32,7 @@ import io.agentsync.internal.syncpoint.GatherRecord.Task;
 import io.agentsync.internal.syncpoint.ResultLimits;
 import io.agentsync.internal.syncpoint.ResultLimits.Limit;
 import io.agentsync.internal.syncpoint.ResultReference;
+import io.agentsync.internal.syncpoint.StoredFailure;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
@@ -324,6 +325,13 @@ public final class Courier {
    * Like the other form, with a detail. A command's error line also becomes part of the message.
    */
   public Delivery fail(WorkerFailure failure, ErrorDetail detail) {
+    return fail(StoredFailure.of(failure), detail);
+  }
+
+  /** Like the other form, for a failure that may be due to a limit on results. */
+  @SuppressWarnings("exports")
+  public Delivery fail(StoredFailure given, ErrorDetail detail) {
+    WorkerFailure failure = given.failure();
     String message =
         failure.message() + failure.exitCode().map(code -> afterExit(code, detail)).orElse("");
     WorkerFailure stored =
@@ -333,12 +341,25 @@ public final class Courier {
             failure.exception(),
             failure.exitCode(),
             failure.cause());
-    Content content = new Content(Optional.empty(), 0, Optional.of(stored), detail);
+    Content content =
+        new Content(
+            Optional.empty(), 0, Optional.of(new StoredFailure(stored, given.limit())), detail);
     return route.arrivals().attempt(id, worker, () -> send(content));
   }
 
+  /** Delivers the failure that stands for an exception, which may be the refusal of a result. */
+  public Delivery failAfter(Throwable thrown, WorkerFailure failure, ErrorDetail detail) {
+    return fail(StoredFailure.after(thrown, failure), detail);
+  }
+
+  /** Delivers the failure of a worker that was not started because of {@link #noRoom}. */
+  public Delivery failWithoutRoom(WorkerFailure failure) {
+    return fail(StoredFailure.at(Limit.ofAll(values.areOffered()), failure), ErrorDetail.NONE);
+  }
+
   /** Delivers the same failure for many workers of one gather with one append, and no retries. */
-  public static void failAll(List<Courier> couriers, WorkerFailure failure) {
+  @SuppressWarnings("exports")
+  public static void failAll(List<Courier> couriers, StoredFailure failure) {
     if (!couriers.isEmpty()) {
       Route route = couriers.get(0).route;
       Optional<Content> content = Optional.of(Content.of(failure));
@@ -533,7 +554,7 @@ public final class Courier {
         .filter(it -> it.size() <= ResultLimits.IN_RECORD)
         .map(StoredPayload::parse)
         .flatMap(LoneSurrogates::firstIn)
-        .or(() -> content.failure().map(WorkerFailure::message).flatMap(LoneSurrogates::firstIn))
+        .or(() -> content.failure().map(StoredFailure::message).flatMap(LoneSurrogates::firstIn))
         .ifPresent(
             half ->
                 notes.accept(

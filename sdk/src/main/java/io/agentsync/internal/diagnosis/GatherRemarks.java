@@ -1,14 +1,13 @@
 package io.agentsync.internal.diagnosis;
 
 import io.agentsync.internal.diagnosis.facts.Facts;
-import io.agentsync.internal.diagnosis.reason.EndedAgent.ResultTooLarge;
 import io.agentsync.internal.diagnosis.reason.ErrorClue;
-import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.internal.diagnosis.rules.JournalCauses;
 import io.agentsync.internal.diagnosis.text.EndedAgentText;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherPlan;
 import io.agentsync.internal.syncpoint.GatherSnapshot;
+import io.agentsync.internal.syncpoint.ResultLimits.Limit;
 import io.agentsync.model.Finding;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Severity;
@@ -115,10 +114,9 @@ record GatherRemarks(Facts facts, GatherSnapshot snapshot, GatherStatus gather, 
         gather.point().open()
             ? "restart the worker; its result replaces the failure as long as the gather is open"
             : howToRepeat();
-    for (WorkerFailure failure : failures) {
-      if (StoredReasons.ofDelivery(failure.message()) instanceof ResultTooLarge large) {
-        return EndedAgentText.wayOut(large.limit()) + ", and " + again;
-      }
+    Limit limit = snapshot.limits().values().stream().findFirst().orElse(null);
+    if (limit != null) {
+      return EndedAgentText.wayOut(limit) + ", and " + again;
     }
     int limited = JournalCauses.rateLimited(gather).size();
     if (limited > 0) {

@@ -4,6 +4,7 @@ import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherRecord.Deliver;
 import io.agentsync.internal.syncpoint.GatherRecord.Lose;
 import io.agentsync.internal.syncpoint.GatherRecord.Start;
+import io.agentsync.internal.syncpoint.StoredFailure;
 import io.agentsync.internal.syncpoint.Success;
 import io.agentsync.model.Delivery;
 import io.agentsync.model.ErrorDetail;
@@ -48,7 +49,8 @@ final class WorkerTries {
     }
     Instant at = record.at().wall();
     Optional<WorkerFailure> failure =
-        receipt == Delivery.Status.TOO_LARGE ? Optional.of(record.refusal()) : record.failure();
+        (receipt == Delivery.Status.TOO_LARGE ? Optional.of(record.refusal()) : record.failure())
+            .map(StoredFailure::failure);
     if (failure.isPresent()) {
       end(
           record.agent(),

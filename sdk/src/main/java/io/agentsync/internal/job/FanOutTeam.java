@@ -11,6 +11,7 @@ import io.agentsync.internal.session.context.LoggedAgents;
 import io.agentsync.internal.session.context.Ticker;
 import io.agentsync.internal.synchronizer.ResumedJobs;
 import io.agentsync.internal.synchronizer.ScopeContext;
+import io.agentsync.internal.syncpoint.StoredFailure;
 import io.agentsync.internal.thread.LimitedPool;
 import io.agentsync.internal.thread.Threads;
 import io.agentsync.model.Arguments;
@@ -280,7 +281,12 @@ final class FanOutTeam implements Need {
             e);
       }
     }
-    unlessTaken(worker, () -> worker.skip("its decorator returned without running it"));
+    unlessTaken(
+        worker,
+        () ->
+            worker.skip(
+                StoredFailure.of(
+                    FanOutWorker.notStarted("its decorator returned without running it"))));
   }
 
   /** Ends a worker that has not been run or dropped, and returns whether that was so. */
@@ -320,7 +326,7 @@ final class FanOutTeam implements Need {
       return Optional.empty();
     }
     try {
-      Optional<String> reason = results.reasonNotToStart();
+      Optional<StoredFailure> reason = results.reasonNotToStart();
       if (reason.isPresent()) {
         worker.skip(reason.get());
         skipQueued(reason.get());
@@ -335,7 +341,7 @@ final class FanOutTeam implements Need {
     }
   }
 
-  private void skipQueued(String reason) {
+  private void skipQueued(StoredFailure reason) {
     List<FanOutWorker> skipped = workers.stream().filter(FanOutWorker::take).toList();
     FanOutWorker.skipAll(skipped, reason);
     skipped.forEach(this::finish);

@@ -13,6 +13,7 @@ import io.agentsync.internal.registry.AgentFailure;
 import io.agentsync.internal.sampling.HungThread;
 import io.agentsync.internal.session.AgentLease;
 import io.agentsync.internal.synchronizer.ScopeContext;
+import io.agentsync.internal.syncpoint.StoredFailure;
 import io.agentsync.internal.thread.Threads;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Delivery;
@@ -154,24 +155,23 @@ final class FanOutWorker {
   }
 
   /** Delivers a failure instead of starting the block. */
-  void skip(String reason) {
-    failInPlace(notStarted(reason), ErrorDetail.NONE);
+  void skip(StoredFailure failure) {
+    failInPlace(failure, ErrorDetail.NONE);
     joined.delivered.complete(true);
   }
 
   /** Does the same for many workers with one append. */
-  static void skipAll(List<FanOutWorker> workers, String reason) {
-    WorkerFailure failure = notStarted(reason);
+  static void skipAll(List<FanOutWorker> workers, StoredFailure failure) {
     try {
       Courier.failAll(workers.stream().map(FanOutWorker::courier).toList(), failure);
       workers.forEach(it -> it.joined.delivered.complete(true));
     } catch (AgentSyncException e) {
       // A single delivery is retried until the store is back.
-      workers.forEach(it -> it.skip(reason));
+      workers.forEach(it -> it.skip(failure));
     }
   }
 
-  private static WorkerFailure notStarted(String reason) {
+  static WorkerFailure notStarted(String reason) {
     return WorkerFailure.reported(FreeText.reason("was not started, because " + reason));
   }
 
@@ -184,8 +184,8 @@ final class FanOutWorker {
   }
 
   /** Delivers a failure that the block has not thrown. */
-  private void failInPlace(WorkerFailure reason, ErrorDetail detail) {
-    failure = Optional.of(asAgentFailure(reason, detail));
+  private void failInPlace(StoredFailure reason, ErrorDetail detail) {
+    failure = Optional.of(asAgentFailure(reason.failure(), detail));
     try {
       block.deliverFailure(reason, detail);
     } catch (AgentSyncException undelivered) {
@@ -276,12 +276,13 @@ final class FanOutWorker {
           try {
             block.log(hang);
             failInPlace(
-                new WorkerFailure(
-                    WorkerFailure.Kind.FAILED,
-                    message,
-                    Optional.of(TimeoutException.class.getName()),
-                    Optional.empty(),
-                    Optional.empty()),
+                StoredFailure.of(
+                    new WorkerFailure(
+                        WorkerFailure.Kind.FAILED,
+                        message,
+                        Optional.of(TimeoutException.class.getName()),
+                        Optional.empty(),
+                        Optional.empty())),
                 Failures.detail(hang));
           } finally {
             reported.complete(true);

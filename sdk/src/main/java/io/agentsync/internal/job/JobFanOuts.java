@@ -13,10 +13,9 @@ import io.agentsync.internal.synchronizer.ResumedJobs;
 import io.agentsync.internal.synchronizer.ScopeContext;
 import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.internal.syncpoint.LeadOperation.Request;
+import io.agentsync.internal.syncpoint.StoredFailure;
 import io.agentsync.model.AgentSyncException;
-import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.GatherStatus;
-import io.agentsync.model.WorkerFailure;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -124,7 +123,7 @@ public final class JobFanOuts {
 
   /** Lets a worker deliver the failure that the program has accepted, instead of doing its work. */
   private static void keep(
-      Map<String, FanOutWork.Task> left, String worker, WorkerFailure failure) {
+      Map<String, FanOutWork.Task> left, String worker, StoredFailure failure) {
     left.computeIfPresent(
         worker,
         (name, task) ->
@@ -132,7 +131,7 @@ public final class JobFanOuts {
                 task.index(),
                 task.displayName(),
                 me -> {
-                  throw new CommandFailure(failure, ErrorDetail.NONE, Optional.empty());
+                  throw new CommandFailure(failure);
                 }));
   }
 

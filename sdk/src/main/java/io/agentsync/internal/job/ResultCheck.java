@@ -4,11 +4,13 @@ import io.agentsync.internal.codec.ResultWriter;
 import io.agentsync.internal.codec.UnusableValueException;
 import io.agentsync.internal.command.CommandFailure;
 import io.agentsync.internal.syncpoint.ResultLimits.Limit;
+import io.agentsync.internal.syncpoint.StoredFailure;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.ResultType;
 import io.agentsync.model.report.UnusableOutput;
 import io.agentsync.model.text.LoggerNames;
+import io.agentsync.model.text.OversizedResult;
 import io.agentsync.model.text.StoredPayload;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +47,7 @@ final class ResultCheck {
   private int tolerated;
 
   private String lastUnusable = "";
+  private Optional<Limit> lastLimit = Optional.empty();
   private Optional<String> cannotRun = Optional.empty();
 
   /**
@@ -107,6 +110,7 @@ final class ResultCheck {
   private synchronized AgentSyncException counted(AgentSyncException refusal) {
     failures++;
     lastUnusable = ". " + refusal.getMessage();
+    lastLimit = OversizedResult.isReasonFor(refusal) ? Optional.of(Limit.RESULT) : Optional.empty();
     if (++unusable == ENOUGH_TO_GIVE_UP && !anyUsable) {
       LOG.warn(
           "The fan-out {} starts no more workers, because its first {} results were unusable.",
@@ -128,6 +132,7 @@ final class ResultCheck {
     if (why != UnusableOutput.TOO_LARGE) {
       tolerated++;
     }
+    lastLimit = failure.stored().limit();
     lastUnusable =
         switch (why) {
           case TOO_LARGE -> ": the output was too large";
@@ -141,24 +146,31 @@ final class ResultCheck {
     full = true;
   }
 
-  /** Returns why the queued workers are not to start, if that is so. */
-  synchronized Optional<String> reasonNotToStart() {
+  /** Returns the failure of the queued workers, if they are not to start. */
+  synchronized Optional<StoredFailure> reasonNotToStart() {
     if (full) {
-      return Optional.of(
-          Limit.ofAll(writer.large()).words()
+      Limit limit = Limit.ofAll(writer.large());
+      return notStarted(
+          limit.words()
               + ". Split the inputs among several fan-outs"
-              + (writer.large() ? "" : ", or use a directory or PostgreSQL"));
+              + (writer.large() ? "" : ", or use a directory or PostgreSQL"),
+          Optional.of(limit));
     }
     if (cannotRun.isPresent()) {
-      return cannotRun;
+      return notStarted(cannotRun.get(), Optional.empty());
     }
     boolean hopeless = failures > spare;
     if (!anyUsable && unusable - (hopeless ? 0 : tolerated) >= ENOUGH_TO_GIVE_UP) {
-      return Optional.of(
-          "the first %d results were unusable%s".formatted(ENOUGH_TO_GIVE_UP, lastUnusable));
+      return notStarted(
+          "the first %d results were unusable%s".formatted(ENOUGH_TO_GIVE_UP, lastUnusable),
+          lastLimit);
     }
     return failsFast && hopeless
-        ? Optional.of("the batch could no longer succeed")
+        ? notStarted("the batch could no longer succeed", Optional.empty())
         : Optional.empty();
+  }
+
+  private static Optional<StoredFailure> notStarted(String reason, Optional<Limit> limit) {
+    return Optional.of(new StoredFailure(FanOutWorker.notStarted(reason), limit));
   }
 }

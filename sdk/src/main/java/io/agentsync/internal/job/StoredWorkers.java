@@ -6,7 +6,7 @@ import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherPlan;
 import io.agentsync.internal.syncpoint.ResultLimits;
-import io.agentsync.model.WorkerFailure;
+import io.agentsync.internal.syncpoint.StoredFailure;
 import io.agentsync.model.text.StoredPayload;
 import java.time.Instant;
 import java.util.Map;
@@ -27,7 +27,7 @@ import java.util.Set;
 public record StoredWorkers(
     Set<String> planned,
     Map<String, Optional<StoredPayload>> results,
-    Optional<WorkerFailure> refusal,
+    Optional<StoredFailure> refusal,
     Optional<End> end,
     Optional<StageRerun.Past> past,
     Map<String, Long> lastTried) {
@@ -70,7 +70,7 @@ public record StoredWorkers(
   public static StoredWorkers of(Gather newest, ResultValues values) {
     Map<String, Optional<StoredPayload>> results = newest.allResults();
     results.replaceAll((worker, result) -> result.map(it -> values.onDemand(worker, it)));
-    WorkerFailure refusal = ResultLimits.refusalIn(values.areOffered());
+    StoredFailure refusal = ResultLimits.refusalIn(values.areOffered());
     return new StoredWorkers(
         newest.plan().map(GatherPlan::workers).orElse(Set.of()),
         results,

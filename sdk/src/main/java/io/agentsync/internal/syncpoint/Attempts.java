@@ -2,7 +2,6 @@ package io.agentsync.internal.syncpoint;
 
 import io.agentsync.model.Delivery.Status;
 import io.agentsync.model.Moment;
-import io.agentsync.model.WorkerFailure;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -32,7 +31,7 @@ final class Attempts {
   private final List<Gather> all = new ArrayList<>();
   private final long first;
   private final Map<String, Long> workersSince = new HashMap<>();
-  private final Map<WorkerFailure, Long> refusalsSince = new HashMap<>();
+  private final Map<StoredFailure, Long> refusalsSince = new HashMap<>();
   private boolean hasResults = true;
 
   /**
@@ -102,12 +101,12 @@ final class Attempts {
     return workersSince.getOrDefault(worker, Long.MAX_VALUE) <= attempt;
   }
 
-  void noteRefusal(WorkerFailure refusal, long attempt) {
+  void noteRefusal(StoredFailure refusal, long attempt) {
     refusalsSince.putIfAbsent(refusal, attempt);
   }
 
   /** Returns whether an attempt, or an earlier one, has refused a result with this failure. */
-  boolean hadRefusal(WorkerFailure refusal, long attempt) {
+  boolean hadRefusal(StoredFailure refusal, long attempt) {
     return refusalsSince.getOrDefault(refusal, Long.MAX_VALUE) <= attempt;
   }
 

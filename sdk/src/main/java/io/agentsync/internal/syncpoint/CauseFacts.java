@@ -88,7 +88,8 @@ public record CauseFacts(
     RETRY,
     STOPPED,
     RESTART,
-    FINISHED
+    FINISHED,
+    LIMIT
   }
 
   /** The agents that wait at a sync point, and those that they wait for. */

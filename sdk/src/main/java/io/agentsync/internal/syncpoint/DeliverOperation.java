@@ -8,7 +8,6 @@ import io.agentsync.model.Delivery.Status;
 import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Moment;
-import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.StoredPayload;
 import java.time.Instant;
@@ -43,17 +42,17 @@ public record DeliverOperation(
   public record Content(
       Optional<StoredPayload> result,
       long bytes,
-      Optional<WorkerFailure> failure,
+      Optional<StoredFailure> failure,
       ErrorDetail detail,
       boolean optional) {
-    public Content(Optional<StoredPayload> result, long bytes, Optional<WorkerFailure> failure) {
+    public Content(Optional<StoredPayload> result, long bytes, Optional<StoredFailure> failure) {
       this(result, bytes, failure, ErrorDetail.NONE);
     }
 
     public Content(
         Optional<StoredPayload> result,
         long bytes,
-        Optional<WorkerFailure> failure,
+        Optional<StoredFailure> failure,
         ErrorDetail detail) {
       this(result, bytes, failure, detail, false);
     }
@@ -68,7 +67,7 @@ public record DeliverOperation(
     }
 
     /** Returns the content of a failure. */
-    public static Content of(WorkerFailure failure) {
+    public static Content of(StoredFailure failure) {
       return new Content(Optional.empty(), 0, Optional.of(failure));
     }
   }

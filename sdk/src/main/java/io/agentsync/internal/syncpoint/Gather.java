@@ -93,7 +93,7 @@ public final class Gather extends Generation {
   private final Set<String> failedWhenFull = new HashSet<>();
 
   /** The failures that a program has accepted, from this and earlier attempts (JOB-12). */
-  private Map<String, WorkerFailure> accepted = new HashMap<>();
+  private Map<String, StoredFailure> accepted = new HashMap<>();
 
   /** The workers that {@code redo} has named since a lead last came (JOB-13). */
   private final Set<String> redone = new HashSet<>();
@@ -420,8 +420,8 @@ public final class Gather extends Generation {
   }
 
   /** Returns the failures that a program has accepted, of the workers that have no result. */
-  public Map<String, WorkerFailure> acceptedFailures() {
-    Map<String, WorkerFailure> failures = new HashMap<>(accepted);
+  public Map<String, StoredFailure> acceptedFailures() {
+    Map<String, StoredFailure> failures = new HashMap<>(accepted);
     failures.keySet().removeIf(this::hasResultOf);
     return failures;
   }
@@ -440,7 +440,7 @@ public final class Gather extends Generation {
   void dismiss(Dismissal how) {
     super.dismiss(how);
     if (how != Dismissal.UNUSED) {
-      Map<String, WorkerFailure> failures = failures();
+      Map<String, StoredFailure> failures = storedFailures();
       // The gather may have been reopened while the program was finishing.
       for (Gather later : attempts.from(this)) {
         failures.keySet().removeAll(later.number() == number() ? Set.of() : later.redone);
@@ -555,6 +555,20 @@ public final class Gather extends Generation {
 
   Map<String, WorkerFailure> failures() {
     Map<String, WorkerFailure> failures = new TreeMap<>();
+    storedFailures().forEach((worker, stored) -> failures.put(worker, stored.failure()));
+    return failures;
+  }
+
+  /** Returns the limits on results because of which workers have failed, sorted by worker. */
+  Map<String, Limit> limits() {
+    Map<String, Limit> limits = new TreeMap<>();
+    storedFailures()
+        .forEach((worker, stored) -> stored.limit().ifPresent(it -> limits.put(worker, it)));
+    return limits;
+  }
+
+  Map<String, StoredFailure> storedFailures() {
+    Map<String, StoredFailure> failures = new TreeMap<>();
     workers
         .placed(it -> it.failure().isPresent())
         .forEach((worker, fate) -> failures.put(worker, fate.failure().orElseThrow()));
@@ -564,7 +578,7 @@ public final class Gather extends Generation {
           isUnstarted(worker)
               ? "had not started on this gather"
               : what + " not delivered by the end";
-      failures.put(worker, WorkerFailure.of(WorkerFailure.Kind.MISSING, message));
+      failures.put(worker, StoredFailure.of(WorkerFailure.of(WorkerFailure.Kind.MISSING, message)));
     }
     return failures;
   }
@@ -719,7 +733,7 @@ public final class Gather extends Generation {
   }
 
   /** Returns whether this or an earlier attempt has refused a result with the given failure. */
-  public boolean hasRefused(WorkerFailure refusal) {
+  public boolean hasRefused(StoredFailure refusal) {
     boolean trimMadeRoom =
         isTrimmed()
             && refusal.equals(ResultLimits.JOURNAL_FULL)
@@ -795,7 +809,7 @@ public final class Gather extends Generation {
     String worker = record.agent();
     see(worker, record.at());
     Status receipt = receiptFor(worker);
-    Optional<WorkerFailure> failure = fits ? record.failure() : Optional.of(record.refusal());
+    Optional<StoredFailure> failure = fits ? record.failure() : Optional.of(record.refusal());
     boolean tooLarge =
         receipt == Status.RECORDED && failure.filter(ResultLimits::isRefusal).isPresent();
     if (tooLarge) {
@@ -1070,7 +1084,7 @@ public final class Gather extends Generation {
   }
 
   private void fail(String worker, WorkerFailure failure) {
-    workers.set(worker, new Fate(Optional.empty(), Optional.of(failure)));
+    workers.set(worker, new Fate(Optional.empty(), Optional.of(StoredFailure.of(failure))));
   }
 
   private void changed(String op, Moment at) {

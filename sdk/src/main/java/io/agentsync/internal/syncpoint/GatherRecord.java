@@ -4,7 +4,6 @@ import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.model.ArrivalStatus;
 import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.Moment;
-import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.text.StoredPayload;
 import java.util.Optional;
 import java.util.Set;
@@ -54,7 +53,7 @@ public sealed interface GatherRecord extends SyncRecord {
       String agent,
       Optional<StoredPayload> payload,
       long bytes,
-      Optional<WorkerFailure> failure,
+      Optional<StoredFailure> failure,
       Moment at,
       ErrorDetail detail,
       boolean optional)
@@ -64,7 +63,7 @@ public sealed interface GatherRecord extends SyncRecord {
         String agent,
         Optional<StoredPayload> payload,
         long bytes,
-        Optional<WorkerFailure> failure,
+        Optional<StoredFailure> failure,
         Moment at,
         ErrorDetail detail) {
       this(op, agent, payload, bytes, failure, at, detail, false);
@@ -75,7 +74,7 @@ public sealed interface GatherRecord extends SyncRecord {
         String agent,
         Optional<StoredPayload> payload,
         long bytes,
-        Optional<WorkerFailure> failure,
+        Optional<StoredFailure> failure,
         Moment at) {
       this(op, agent, payload, bytes, failure, at, ErrorDetail.NONE);
     }
@@ -86,7 +85,7 @@ public sealed interface GatherRecord extends SyncRecord {
     }
 
     /** Returns what the record counts as if there is no room for its result. */
-    public WorkerFailure refusal() {
+    public StoredFailure refusal() {
       return failure
           .filter(ResultLimits::isRefusal)
           .orElse(isByReference() ? ResultLimits.ATTEMPT_FULL : ResultLimits.JOURNAL_FULL);

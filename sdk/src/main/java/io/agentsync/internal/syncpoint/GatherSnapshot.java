@@ -1,12 +1,12 @@
 package io.agentsync.internal.syncpoint;
 
+import io.agentsync.internal.syncpoint.ResultLimits.Limit;
 import io.agentsync.model.Delivery;
 import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Moment;
 import io.agentsync.model.Names;
 import io.agentsync.model.SyncResult;
-import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.report.FanOutStage;
 import io.agentsync.model.report.ShownNames;
 import java.time.Instant;
@@ -38,6 +38,7 @@ import java.util.stream.Collectors;
  * @param reopened whether there is a later attempt
  * @param collectors the number of leads that have received the outcome
  * @param plan what the first lead asked for; empty before it has come
+ * @param limits the limits on results because of which workers have failed
  * @param inputOrder the workers in the order of their inputs; empty if none is recorded
  * @param renewed whether its lead renews the deadline (G-16)
  * @param accepted the failures that the job's program has accepted (JOB-12)
@@ -63,9 +64,10 @@ public record GatherSnapshot(
     int collectors,
     Optional<GatherPlan> plan,
     Map<String, ErrorDetail> errorDetails,
+    Map<String, Limit> limits,
     List<String> inputOrder,
     boolean renewed,
-    Map<String, WorkerFailure> accepted,
+    Map<String, StoredFailure> accepted,
     Optional<FanOutStage> stage,
     boolean inProgram,
     Set<String> stopping) {
@@ -100,6 +102,7 @@ public record GatherSnapshot(
         collectors,
         plan,
         errorDetails,
+        limits,
         inputOrder,
         renewed,
         accepted,
@@ -155,6 +158,7 @@ public record GatherSnapshot(
         gather.leads.collectors().size(),
         gather.plan(),
         gather.errorDetails(),
+        gather.limits(),
         gather.inputOrder(),
         gather.eachWithin().isPresent(),
         gather.acceptedFailures(),

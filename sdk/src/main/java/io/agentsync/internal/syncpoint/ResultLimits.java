@@ -23,18 +23,26 @@ public final class ResultLimits {
   // Every version recognizes these by their messages, which are therefore part of the store format.
 
   /** Stands for a result beyond {@link #IN_JOURNAL}. */
-  public static final WorkerFailure JOURNAL_FULL =
-      WorkerFailure.reported("its result did not fit: all results together are limited to 16 MiB");
+  public static final StoredFailure JOURNAL_FULL =
+      StoredFailure.at(
+          Limit.JOURNAL,
+          WorkerFailure.reported(
+              "its result did not fit: all results together are limited to 16 MiB"));
 
   /** Stands for a result beyond {@link #ONE_ATTEMPT}. */
-  public static final WorkerFailure ATTEMPT_FULL =
-      WorkerFailure.reported("its result did not fit: all results together are limited to 2 GiB");
+  public static final StoredFailure ATTEMPT_FULL =
+      StoredFailure.at(
+          Limit.ATTEMPT,
+          WorkerFailure.reported(
+              "its result did not fit: all results together are limited to 2 GiB"));
 
-  /** The limits, as a failure that is due to one of them states it. */
+  /** The limits. Their names and their words are part of the store format. */
   public enum Limit {
     JOURNAL("the results have reached this store's limit of 16 MiB in all"),
     ATTEMPT("the results have reached their limit of 2 GiB in all"),
     RESULT(Phrases.resultLimit(ONE_RESULT));
+
+    private static final String NONE = "NONE";
 
     private final String words;
 
@@ -47,8 +55,20 @@ public final class ResultLimits {
       return large ? ATTEMPT : JOURNAL;
     }
 
-    /** Returns the limit because of which a result was refused, or a worker was not started. */
-    public static Optional<Limit> statedIn(String failure) {
+    /** Returns the field {@code limit} for a failure. Most failures need none. */
+    public static Optional<String> write(Optional<Limit> limit, String message) {
+      return limit.isPresent() ? limit.map(Limit::name) : statedIn(message).map(any -> NONE);
+    }
+
+    /** Reads the field {@code limit}. Earlier versions have stored only the message. */
+    public static Optional<Limit> read(Optional<String> field, String message) {
+      if (field.isEmpty()) {
+        return statedIn(message);
+      }
+      return Stream.of(values()).filter(it -> it.name().equals(field.get())).findFirst();
+    }
+
+    private static Optional<Limit> statedIn(String failure) {
       if (failure.equals(JOURNAL_FULL.message())) {
         return Optional.of(JOURNAL);
       }
@@ -71,12 +91,12 @@ public final class ResultLimits {
   }
 
   /** Returns the failure of a result without room, where large results are or are not offered. */
-  public static WorkerFailure refusalIn(boolean large) {
+  public static StoredFailure refusalIn(boolean large) {
     return large ? ATTEMPT_FULL : JOURNAL_FULL;
   }
 
   /** Returns whether a failure stands for a result without room. */
-  public static boolean isRefusal(WorkerFailure failure) {
+  public static boolean isRefusal(StoredFailure failure) {
     return failure.equals(JOURNAL_FULL) || failure.equals(ATTEMPT_FULL);
   }
 }

@@ -8,7 +8,6 @@ import io.agentsync.internal.syncpoint.GatherRecord.Reopen;
 import io.agentsync.internal.syncpoint.SyncRecord.Head;
 import io.agentsync.internal.syncpoint.SyncRecord.Removed;
 import io.agentsync.model.Moment;
-import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.text.StoredPayload;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -70,7 +69,8 @@ public final class TrimmedGather {
         attempt.lastOp(),
         attempt.dismissal(),
         attempt.leads.collectors(),
-        attempt.failures(),
+        attempt.storedFailures(),
+        attempt.statedFanOut(),
         attempt.hasBegun() ? List.copyOf(attempt.payloads().entrySet()) : List.of());
   }
 
@@ -154,14 +154,14 @@ public final class TrimmedGather {
   }
 
   /** A program accepts failures when it returns, which may be after the next attempt has begun. */
-  private Map<String, WorkerFailure> acceptedBefore(Gather oldest) {
-    Map<String, WorkerFailure> accepted = new TreeMap<>(oldest.acceptedFailures());
+  private Map<String, StoredFailure> acceptedBefore(Gather oldest) {
+    Map<String, StoredFailure> accepted = new TreeMap<>(oldest.acceptedFailures());
     for (Gather earlier : oldest.attempts()) {
       Gather inTheEnd = whole.attempt(earlier.number()).orElseThrow();
       if (earlier.number() < oldest.number()
           && earlier.dismissal().isEmpty()
           && inTheEnd.dismissal().isPresent()) {
-        accepted.putAll(inTheEnd.failures());
+        accepted.putAll(inTheEnd.storedFailures());
       }
     }
     accepted.keySet().removeAll(oldest.redone());
@@ -186,7 +186,7 @@ public final class TrimmedGather {
     add(new Inputs(op(), attempt.number(), End.BY_CLEANUP, changes, attempt.openedAt()));
   }
 
-  private static Deliver failure(String op, String worker, WorkerFailure failure, Moment at) {
+  private static Deliver failure(String op, String worker, StoredFailure failure, Moment at) {
     return new Deliver(op, worker, Optional.empty(), 0, Optional.of(failure), at);
   }
 

@@ -36,14 +36,14 @@ final class Workers {
   record Fate(
       Optional<StoredPayload> result,
       long bytes,
-      Optional<WorkerFailure> failure,
+      Optional<StoredFailure> failure,
       ErrorDetail detail) {
-    Fate(Optional<StoredPayload> result, Optional<WorkerFailure> failure) {
+    Fate(Optional<StoredPayload> result, Optional<StoredFailure> failure) {
       this(result, 0, failure, ErrorDetail.NONE);
     }
 
     boolean is(WorkerFailure.Kind kind) {
-      return failure.isPresent() && failure.get().kind() == kind;
+      return failure.isPresent() && failure.get().failure().kind() == kind;
     }
 
     Fate withoutResult() {

@@ -19,7 +19,10 @@ import io.agentsync.internal.syncpoint.GatherRecord.Lose;
 import io.agentsync.internal.syncpoint.GatherRecord.Reopen;
 import io.agentsync.internal.syncpoint.GatherRecord.Start;
 import io.agentsync.internal.syncpoint.InputChanges;
+import io.agentsync.internal.syncpoint.ResultLimits;
+import io.agentsync.internal.syncpoint.ResultLimits.Limit;
 import io.agentsync.internal.syncpoint.ResultReference;
+import io.agentsync.internal.syncpoint.StoredFailure;
 import io.agentsync.internal.syncpoint.SyncRecord;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Domain;
@@ -36,6 +39,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -128,10 +132,42 @@ class GatherRecordCodecTest {
             ErrorDetail.NONE,
             true),
         new Deliver("o", "w", Optional.of(REFERENCE), REFERENCE.size(), Optional.empty(), AT),
-        new Discard("o", "last", AT));
+        new Discard("o", "last", AT),
+        failed(WorkerFailure.reported(Limit.RESULT.words())),
+        failed(ResultLimits.JOURNAL_FULL.failure()),
+        failed(ResultLimits.JOURNAL_FULL),
+        new GatherRecord.Carry(
+            failed(StoredFailure.at(Limit.RESULT, WorkerFailure.reported("in other words"))),
+            Optional.empty(),
+            false));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "its result did not fit: all results together are limited to 16 MiB, JOURNAL",
+    "its result did not fit: all results together are limited to 2 GiB, ATTEMPT",
+    "because the results have reached this store's limit of 16 MiB in all. Split, JOURNAL",
+    "because the results have reached their limit of 2 GiB in all. Split, ATTEMPT",
+    "but one result is limited to 16 MiB. Store, RESULT"
+  })
+  void g10_theFailureOfAnEarlierVersionIsJudgedByItsMessage(String message, Limit limit)
+      throws Exception {
+    WorkerFailure failure = WorkerFailure.reported(message);
+    String earlier = encode(failed(failure)).replace(",\"limit\":\"NONE\"", "");
+
+    assertThat(decode(earlier)).isEqualTo(failed(StoredFailure.at(limit, failure)));
+  }
+
+  @Test
+  void anOrdinaryFailureSpendsNoBytesOnTheLimit() {
+    assertThat(encode(failed(WorkerFailure.reported("no data")))).doesNotContain("limit");
   }
 
   private static Deliver failed(WorkerFailure failure) {
+    return failed(StoredFailure.of(failure));
+  }
+
+  private static Deliver failed(StoredFailure failure) {
     return new Deliver("o", "w", Optional.empty(), 0, Optional.of(failure), AT);
   }
 

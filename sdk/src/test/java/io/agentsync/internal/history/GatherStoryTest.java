@@ -13,6 +13,7 @@ import io.agentsync.internal.syncpoint.GatherRecord.Evidence;
 import io.agentsync.internal.syncpoint.GatherRecord.Lead;
 import io.agentsync.internal.syncpoint.GatherRecord.Lose;
 import io.agentsync.internal.syncpoint.GatherRecord.Start;
+import io.agentsync.internal.syncpoint.StoredFailure;
 import io.agentsync.internal.syncpoint.SyncRecord;
 import io.agentsync.internal.syncpoint.SyncRecord.Head;
 import io.agentsync.internal.syncpoint.SyncRecord.Withdraw;
@@ -41,7 +42,8 @@ class GatherStoryTest {
                 result("d1", "w1"),
                 lead("l", "w1", "w2", "w3"),
                 result("d2", "w9"),
-                new Deliver("d3", "w2", Optional.empty(), 0, Optional.of(failure), AT),
+                new Deliver(
+                    "d3", "w2", Optional.empty(), 0, Optional.of(StoredFailure.of(failure)), AT),
                 new Evidence(
                     "e", "w3", Optional.of(CauseFacts.of(CauseKind.DIED, Set.of("w3"))), AT),
                 new Lose("x", 1, "w3", Optional.of("s"), "its process has died", AT),

@@ -26,6 +26,7 @@ import io.agentsync.model.SyncState;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.WorkerFailure.Kind;
 import io.agentsync.model.text.Payloads;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -321,12 +322,13 @@ class GatherRulesTest {
   }
 
   @Test
-  void g10_theFailureThatOtherVersionsStoreForALargeResultIsRecognized() {
-    WorkerFailure stored =
-        WorkerFailure.reported(
-            "its result did not fit: all results together are limited to 16 MiB");
+  void g10_theFailureThatOtherVersionsStoreForALargeResultIsRecognized() throws Exception {
+    String stored =
+        """
+        {"kind":"deliver","op":"large","agent":"a","at":"2025-01-01T08:00:00.000Z",\
+        "failure":{"message":"its result did not fit: all results together are limited to 16 MiB"}}""";
 
-    point.accept(new Deliver("large", "a", Optional.empty(), 0, Optional.of(stored), at(1)));
+    point.accept(SyncRecordCodec.decode(stored.getBytes(StandardCharsets.UTF_8)));
 
     assertThat(gather().receipt("large")).contains(Status.TOO_LARGE);
   }
@@ -408,7 +410,8 @@ class GatherRulesTest {
   }
 
   private Deliver failure(String worker) {
-    Optional<WorkerFailure> failure = Optional.of(WorkerFailure.reported("no sources"));
+    Optional<StoredFailure> failure =
+        Optional.of(StoredFailure.of(WorkerFailure.reported("no sources")));
     return new Deliver(op(), worker, Optional.empty(), 0, failure, at(1));
   }
 

@@ -39,7 +39,8 @@ class ResultLimitsTest {
   @Test
   void g17_oneByteBeyondTwoGibibytesIsAFailureOfItsWorker() {
     assertThat(deliver(FULL, 1)).isEqualTo(Status.TOO_LARGE);
-    assertThat(newest().failures()).containsExactly(entry("w" + FULL, ResultLimits.ATTEMPT_FULL));
+    assertThat(newest().failures())
+        .containsExactly(entry("w" + FULL, ResultLimits.ATTEMPT_FULL.failure()));
   }
 
   @Test

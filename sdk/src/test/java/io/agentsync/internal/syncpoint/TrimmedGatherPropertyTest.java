@@ -9,6 +9,7 @@ import io.agentsync.internal.syncpoint.GatherRecord.Lead;
 import io.agentsync.internal.syncpoint.GatherRecord.Reopen;
 import io.agentsync.internal.syncpoint.GatherRecord.Reopen.Why;
 import io.agentsync.internal.syncpoint.GatherRecord.Start;
+import io.agentsync.internal.syncpoint.ResultLimits.Limit;
 import io.agentsync.internal.syncpoint.SyncRecord.Abort;
 import io.agentsync.internal.syncpoint.SyncRecord.Dismiss;
 import io.agentsync.internal.syncpoint.SyncRecord.Head;
@@ -214,7 +215,7 @@ class TrimmedGatherPropertyTest {
               false,
               true,
               true,
-              Optional.empty(),
+              Optional.of(seconds % 2 == 0),
               inputs,
               now()));
       sorted.stream().filter(it -> random.nextInt(12) > 0).forEach(this::work);
@@ -233,7 +234,9 @@ class TrimmedGatherPropertyTest {
         add(new Start(op(), worker, Optional.empty(), true, GatherRecord.Task.UNKNOWN, now()));
       }
       if (random.nextInt(5) == 0) {
-        Optional<WorkerFailure> failure = Optional.of(WorkerFailure.reported("error " + seconds));
+        Optional<Limit> limit = seconds % 2 == 0 ? Optional.of(Limit.RESULT) : Optional.empty();
+        Optional<StoredFailure> failure =
+            Optional.of(new StoredFailure(WorkerFailure.reported("error " + seconds), limit));
         add(new Deliver(op(), worker, Optional.empty(), 0, failure, now()));
         return;
       }

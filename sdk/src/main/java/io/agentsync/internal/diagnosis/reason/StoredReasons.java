@@ -146,16 +146,10 @@ public final class StoredReasons {
         : Optional.empty();
   }
 
-  /** Reads the reason from the failure that a worker has delivered. */
-  public static Reason ofDelivery(String failure) {
-    return ofDelivery(failure, ErrorClue.NONE);
-  }
-
-  /** Like the other form, with what else is known about the error. */
-  public static Reason ofDelivery(String failure, ErrorClue clue) {
-    Limit limit = Limit.statedIn(failure).orElse(null);
-    return limit != null
-        ? new ResultTooLarge(limit, failure)
+  /** Returns the reason for the failure that a worker has delivered. */
+  public static Reason ofDelivery(String failure, Optional<Limit> limit, ErrorClue clue) {
+    return limit.isPresent()
+        ? new ResultTooLarge(limit.get(), failure)
         : new Failed(Optional.of(failure), LastSign.NONE, clue);
   }
 
@@ -230,7 +224,7 @@ public final class StoredReasons {
 
     @Override
     public CauseFacts visit(Failed it) {
-      return clue(it).withError(it.error());
+      return withLimit(clue(it).withError(it.error()), Optional.empty());
     }
 
     @Override
@@ -245,7 +239,11 @@ public final class StoredReasons {
 
     @Override
     public CauseFacts visit(ResultTooLarge it) {
-      return bare.withError(it.error());
+      return withLimit(bare.withError(it.error()), Optional.of(it.limit()));
+    }
+
+    private static CauseFacts withLimit(CauseFacts failure, Optional<Limit> limit) {
+      return failure.with(Fact.LIMIT, Limit.write(limit, failure.get(Fact.TEXT).orElse("")));
     }
 
     @Override
@@ -624,7 +622,7 @@ public final class StoredReasons {
         return new PassedOn(error, sign());
       }
       return error.isPresent() && sign().equals(LastSign.NONE)
-          ? ofDelivery(error.get(), clue())
+          ? ofDelivery(error.get(), Limit.read(facts.get(Fact.LIMIT), error.get()), clue())
           : new Failed(error, sign(), clue());
     }
 

@@ -17,6 +17,7 @@ import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.syncpoint.ResultLimits.Limit;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.model.ArrivalStatus;
 import io.agentsync.model.ErrorDetail;
@@ -201,7 +202,8 @@ public final class JournalCauses {
       ErrorClue clue =
           ErrorClue.of(
               failure, gather.errorDetails().getOrDefault(worker, ErrorDetail.NONE), rateLimited);
-      return RootCause.of(StoredReasons.ofDelivery(failure.message(), clue), Set.of(worker));
+      Optional<Limit> limit = Optional.ofNullable(gather.limits().get(worker));
+      return RootCause.of(StoredReasons.ofDelivery(failure.message(), limit, clue), Set.of(worker));
     }
     GatherStatus status = gather.status();
     return status.leads().isEmpty()

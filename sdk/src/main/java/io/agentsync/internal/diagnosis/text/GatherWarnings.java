@@ -250,8 +250,8 @@ public final class GatherWarnings {
 
   private Optional<String> noRoom(Limit limit) {
     List<String> workers =
-        gather.status().failures().entrySet().stream()
-            .filter(it -> Limit.statedIn(it.getValue().message()).equals(Optional.of(limit)))
+        gather.limits().entrySet().stream()
+            .filter(it -> it.getValue() == limit)
             .map(Map.Entry::getKey)
             .toList();
     return workers.isEmpty()

@@ -112,6 +112,8 @@ class StoredReasonsTest {
         new ArrivedFailed(2, TEXT, AT_P),
         new ResultTooLarge(Limit.JOURNAL, ResultLimits.JOURNAL_FULL.message()),
         new ResultTooLarge(Limit.ATTEMPT, ResultLimits.ATTEMPT_FULL.message()),
+        new ResultTooLarge(Limit.RESULT, "in other words"),
+        new Failed(Optional.of("the API says: " + Limit.RESULT.words()), LastSign.NONE),
         new Left(SIGN),
         new Left(SIGN, Left.How.STOPPED),
         new Left(SIGN, Left.How.FINISHED),

@@ -24,6 +24,7 @@ import io.agentsync.internal.syncpoint.GatherRecord.Lead;
 import io.agentsync.internal.syncpoint.GatherRecord.Lose;
 import io.agentsync.internal.syncpoint.GatherRecord.Reopen;
 import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.syncpoint.StoredFailure;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
@@ -204,7 +205,7 @@ class JobFailuresTest {
             "b",
             Optional.empty(),
             0,
-            Optional.of(WorkerFailure.reported("boom")),
+            Optional.of(StoredFailure.of(WorkerFailure.reported("boom"))),
             time.now()));
     write(GATHER, new Reopen(ids.next(), 2, Optional.empty(), "operator", time.now()));
   }

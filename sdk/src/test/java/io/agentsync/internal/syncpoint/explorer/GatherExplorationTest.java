@@ -15,6 +15,7 @@ import io.agentsync.internal.syncpoint.DeliverOperation.Content;
 import io.agentsync.internal.syncpoint.GatherPlan;
 import io.agentsync.internal.syncpoint.LeadOperation;
 import io.agentsync.internal.syncpoint.Operation;
+import io.agentsync.internal.syncpoint.StoredFailure;
 import io.agentsync.internal.syncpoint.explorer.GatherWorld.Caller;
 import io.agentsync.internal.syncpoint.explorer.GatherWorld.Hazard;
 import io.agentsync.model.WorkerFailure;
@@ -165,7 +166,7 @@ class GatherExplorationTest {
 
   private Operation<?> failure(String worker) {
     return DeliverOperation.of(
-        worker, scope(), Optional.of(Content.of(WorkerFailure.reported("x"))));
+        worker, scope(), Optional.of(Content.of(StoredFailure.of(WorkerFailure.reported("x")))));
   }
 
   private Operation<?> gather(String lead, Set<String> workers, int size, int atLeast) {

@@ -19,6 +19,7 @@ import io.agentsync.internal.syncpoint.LeadOperation;
 import io.agentsync.internal.syncpoint.Operation;
 import io.agentsync.internal.syncpoint.ReopenOperation;
 import io.agentsync.internal.syncpoint.ResultLimits;
+import io.agentsync.internal.syncpoint.StoredFailure;
 import io.agentsync.internal.syncpoint.explorer.JobWorld.Hazard;
 import io.agentsync.internal.syncpoint.explorer.JobWorld.Script;
 import io.agentsync.internal.syncpoint.explorer.TrimWorld.Mistake;
@@ -351,7 +352,8 @@ class JobExplorationTest {
   }
 
   private static Operation<?> failure(String worker) {
-    return DeliverOperation.of(worker, JOB, Optional.of(Content.of(WorkerFailure.reported("x"))));
+    return DeliverOperation.of(
+        worker, JOB, Optional.of(Content.of(StoredFailure.of(WorkerFailure.reported("x")))));
   }
 
   /** Without names, the lead expects as many workers as it needs. */

@@ -143,7 +143,10 @@ final class JobInvariants {
   }
 
   private void checkFailure(String worker, WorkerFailure failure) {
-    require(!ResultLimits.isRefusal(failure), "a worker failed for lack of room");
+    require(
+        !failure.equals(ResultLimits.JOURNAL_FULL.failure())
+            && !failure.equals(ResultLimits.ATTEMPT_FULL.failure()),
+        "a worker failed for lack of room");
     if (failure.kind() == Kind.LOST) {
       require(failure.message().equals(newest.nonce()), "a loss counted in another attempt");
     } else if (failure.kind() == Kind.FAILED) {
