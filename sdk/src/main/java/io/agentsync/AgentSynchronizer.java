@@ -1,7 +1,6 @@
 package io.agentsync;
 
 import io.agentsync.admin.StoreAdmin;
-import io.agentsync.internal.agent.Leases;
 import io.agentsync.internal.agent.StartedCommands;
 import io.agentsync.internal.barrier.Barriers;
 import io.agentsync.internal.naming.ShortIds;
@@ -357,7 +356,7 @@ public final class AgentSynchronizer implements AutoCloseable {
    * already ended.
    */
   public void beginAnew(String agent) {
-    new Leases(context).beginAnew(Names.require("agent ID", agent));
+    context.beginAnew(Names.require("agent ID", agent));
   }
 
   /**

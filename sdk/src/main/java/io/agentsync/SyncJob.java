@@ -195,8 +195,6 @@ public final class SyncJob implements AutoCloseable {
       FanOut.Worker<? super I, ? extends T> work)
       throws InterruptedException {
     fanOuts.requireOpen();
-    Names.require("gather ID", stepId);
-    Arguments.require("type", type);
     Arguments.require("worker", work);
     begun = true;
     return FanOutRunner.step(

@@ -500,8 +500,7 @@ public final class StoreAdmin {
   /** Returns a courier for one worker of a gather, which passes its warnings to {@code notes}. */
   @SuppressWarnings("exports")
   public Courier courier(String gatherId, String worker, Consumer<String> notes) {
-    JournalName gather = SyncSpaces.gather(space.journal(Names.require("gather ID", gatherId)));
-    return new Courier(new Courier.Route(store, clock, handle, arrivals, gather), worker, notes);
+    return context.gathers().courier(gatherId, worker, notes);
   }
 
   private List<Check> withStore(List<Check> checks) {

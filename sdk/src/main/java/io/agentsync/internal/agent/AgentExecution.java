@@ -223,7 +223,7 @@ public final class AgentExecution {
     lease = held;
     held.pinThread();
     held.activate();
-    new Leases(context).beginAnew(agent.name());
+    context.beginAnew(agent.name());
     return held;
   }
 

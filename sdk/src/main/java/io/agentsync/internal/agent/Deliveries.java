@@ -28,14 +28,9 @@ public record Deliveries(ScopeContext context) {
   /** Returns a courier whose notes go to the log, where the worker is called {@code label}. */
   public Courier courier(String gatherId, String worker, String label) {
     Scope scope = context.scope();
-    Courier.Route route =
-        new Courier.Route(
-            context.store(),
-            context.time(),
-            context.handle(),
-            context.arrivals(),
-            context.gathers().journal(gatherId));
-    return new Courier(route, worker, note -> LOG.warn("{}", scope.withJob(note)))
+    return context
+        .gathers()
+        .courier(gatherId, worker, note -> LOG.warn("{}", scope.withJob(note)))
         .inNotes(label, note -> LOG.info("{}", scope.withJob(note)))
         .expectingReplay(ResumedJobs.expectsReplays(context));
   }

@@ -52,7 +52,7 @@ public final class JoinedAgent {
     AgentLease lease = new Leases(context).lease(name, role, capabilities, gatherId);
     try {
       lease.activate();
-      new Leases(context).beginAnew(name);
+      context.beginAnew(name);
       return new JoinedAgent(context, name, lease, new WatchedNeed(context, gatherId));
     } catch (RuntimeException e) {
       lease.close();

@@ -5,7 +5,6 @@ import io.agentsync.internal.registry.Profile;
 import io.agentsync.internal.session.AgentLease;
 import io.agentsync.internal.session.StoreSession;
 import io.agentsync.internal.synchronizer.ScopeContext;
-import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.model.Arguments;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -50,10 +49,5 @@ public record Leases(ScopeContext context) {
         Arguments.require("role", role),
         Set.copyOf(Arguments.requireAll("capabilities", capabilities)),
         metadata);
-  }
-
-  /** Marks the start of a new execution, to which the agent's next arrivals belong. */
-  public void beginAnew(String agent) {
-    context.session().beginAnew(SyncSpaces.syncPoints(context.scope()), agent);
   }
 }

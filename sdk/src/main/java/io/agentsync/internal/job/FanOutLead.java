@@ -36,7 +36,7 @@ final class FanOutLead<T> implements GatherOwner {
 
   private static final int MOST_STACK_TRACES = 3;
 
-  final GatherLead<T> gathering;
+  final GatherLead<T> gatherLead;
 
   private final JobFanOuts job;
   private final FanOutWork work;
@@ -60,9 +60,9 @@ final class FanOutLead<T> implements GatherOwner {
     this.inputs = InputUpdate.of(List.copyOf(work.tasks().keySet()), work.displayNames());
     LogContext logging = LogContext.ofThisThread();
     this.steps = step -> addStep(logging.around(step));
-    this.gathering =
+    this.gatherLead =
         new GatherLead<>(job.context, gatherId, WorkerNames.ofLead(gatherId), type, this);
-    gathering.from(work.tasks().keySet());
+    gatherLead.from(work.tasks().keySet());
   }
 
   /** Runs the steps in order, whether or not the previous one has failed. */
@@ -76,13 +76,13 @@ final class FanOutLead<T> implements GatherOwner {
   }
 
   void onResult(BiConsumer<String, T> callback) {
-    gathering.onResult((name, result) -> toCaller(() -> callback.accept(name, result)));
+    gatherLead.onResult((name, result) -> toCaller(() -> callback.accept(name, result)));
   }
 
   /** Like {@link #onResult} for the type {@code Object}, but does not load the results. */
   @SuppressWarnings("unchecked")
   void onStoredResult(BiConsumer<String, T> callback) {
-    gathering.onStoredResult(
+    gatherLead.onStoredResult(
         (name, result) -> result.ifPresent(it -> toCaller(() -> callback.accept(name, (T) it))));
   }
 
@@ -125,7 +125,7 @@ final class FanOutLead<T> implements GatherOwner {
   }
 
   GatherFailedException failure(Gathered<T> gathered) {
-    GatherFailedException failure = gathering.failure(gathered);
+    GatherFailedException failure = gatherLead.failure(gathered);
     Set<Object> origins = new HashSet<>();
     team.stream()
         .flatMap(FanOutTeam::exceptions)
@@ -137,9 +137,9 @@ final class FanOutLead<T> implements GatherOwner {
 
   private CompletableFuture<Gathered<T>> begin() {
     if (outcome == null) {
-      outcome = gathering.awaitAsync();
+      outcome = gatherLead.awaitAsync();
       if (team.filter(it -> !it.isComplete()).isPresent() && !job.isCanceled()) {
-        outcome.completeExceptionally(gathering.stopped());
+        outcome.completeExceptionally(gatherLead.stopped());
       }
       // As a step of its own, this comes after the observers have been told.
       outcome
@@ -188,7 +188,7 @@ final class FanOutLead<T> implements GatherOwner {
     if (!own.isComplete()) {
       // The lead still joins, so that the job counts as abandoned. It must lose no worker through
       // a registration that it has not replaced.
-      gathering.waitForLost();
+      gatherLead.waitForLost();
     }
     // The team was chosen for this attempt, and may lack the workers that a later one needs.
     return request.forAttempt(known.map(it -> it.status().point().generation()).orElse(0L));
@@ -202,7 +202,7 @@ final class FanOutLead<T> implements GatherOwner {
     job.context
         .handle()
         .workers()
-        .afterDrain(wait, () -> wait.completeExceptionally(gathering.stopped()));
+        .afterDrain(wait, () -> wait.completeExceptionally(gatherLead.stopped()));
     try {
       own.launch(this::ranInline);
     } catch (RuntimeException | Error e) {
@@ -218,7 +218,7 @@ final class FanOutLead<T> implements GatherOwner {
 
   private void ranInline(String worker, StoredPayload result) {
     if (blocking) {
-      gathering.passOn(worker, result);
+      gatherLead.passOn(worker, result);
       runCallbacks();
     }
   }

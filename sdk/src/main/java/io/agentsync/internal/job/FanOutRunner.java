@@ -219,15 +219,15 @@ public final class FanOutRunner<T> {
             stored.lastTried());
     FanOutLead<T> lead = new FanOutLead<>(job, gatherId, type, work, replaces);
     if (queueIsFree) {
-      lead.gathering.withoutCountingQueue(each.orElseThrow());
+      lead.gatherLead.withoutCountingQueue(each.orElseThrow());
     } else {
-      timeout.or(() -> each.map(usual::plus)).ifPresent(lead.gathering::within);
+      timeout.or(() -> each.map(usual::plus)).ifPresent(lead.gatherLead::within);
     }
-    options.forEach(option -> option.accept(lead.gathering));
+    options.forEach(option -> option.accept(lead.gatherLead));
 
     // A nested fan-out with its parent's ID would wait for itself, so it gets the usual conflict.
     if (replaces && !tasks.isEmpty() && !job.isRunning(gatherId)) {
-      preparation.makeWayFor(gatherId, lead.gathering.plan());
+      preparation.makeWayFor(gatherId, lead.gatherLead.plan());
     } else if (found.isEmpty()) {
       lead.foundNoGather();
     }

@@ -3,7 +3,6 @@ package io.agentsync.internal.job;
 import io.agentsync.internal.agent.Failures;
 import io.agentsync.internal.agent.FutureResults;
 import io.agentsync.internal.agent.JoinedAgent;
-import io.agentsync.internal.agent.Leases;
 import io.agentsync.internal.agent.Need;
 import io.agentsync.internal.agent.WorkerBlock;
 import io.agentsync.internal.command.CommandFailure;
@@ -214,7 +213,7 @@ final class FanOutWorker {
   }
 
   private @Nullable Object callBlock(Runnable onInterrupt) throws Exception {
-    new Leases(context).beginAnew(name);
+    context.beginAnew(name);
     if (!enter()) {
       return null;
     }

@@ -113,6 +113,11 @@ public final class ScopeContext {
     return handle.session();
   }
 
+  /** Marks the start of a new execution, to which the agent's next arrivals belong. */
+  public void beginAnew(String agent) {
+    session().beginAnew(SyncSpaces.syncPoints(scope()), agent);
+  }
+
   public ArrivalLog arrivals() {
     return arrivals;
   }

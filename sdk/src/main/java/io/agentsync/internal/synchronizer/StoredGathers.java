@@ -1,5 +1,6 @@
 package io.agentsync.internal.synchronizer;
 
+import io.agentsync.internal.delivery.Courier;
 import io.agentsync.internal.diagnosis.GatherOutcomes;
 import io.agentsync.internal.evidence.WorkerEvidence;
 import io.agentsync.internal.inspect.GatherReader;
@@ -8,8 +9,9 @@ import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.model.Names;
 import java.util.Optional;
+import java.util.function.Consumer;
 
-/** Reads the gathers of one scope. */
+/** Reads the gathers of one scope, and makes the couriers that deliver to them. */
 public record StoredGathers(ScopeContext context) {
 
   public JournalName journal(String gatherId) {
@@ -33,6 +35,18 @@ public record StoredGathers(ScopeContext context) {
             .completed(gather),
         context.scope(),
         context.audience());
+  }
+
+  /** Returns a courier for a worker, which passes its warnings to {@code notes}. */
+  public Courier courier(String gatherId, String worker, Consumer<String> notes) {
+    Courier.Route route =
+        new Courier.Route(
+            context.store(),
+            context.time(),
+            context.handle(),
+            context.arrivals(),
+            journal(gatherId));
+    return new Courier(route, worker, notes);
   }
 
   public GatherReader reader() {
