@@ -103,7 +103,7 @@ public sealed interface GatherRecord extends SyncRecord {
    * @param streams whether the lead wants to be notified of each result (G-13)
    * @param stays whether the lead waits until the end, so that a withdrawal is not a pause between
    *     two polls (G-14)
-   * @param inProgram whether the lead runs under {@code resume} or {@code fanout}
+   * @param inProgram whether the lead runs under {@code resume} or {@code sync-diag fanout}
    * @param fanOut whether it leads a step or a fan-out; empty if that is left to the names
    * @param inputs what has changed about the inputs of its fan-out (JOB-14)
    */
