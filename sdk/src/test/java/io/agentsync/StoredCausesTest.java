@@ -106,7 +106,7 @@ class StoredCausesTest {
     sync.admin()
         .tellingCauses(
             "p",
-            told::add,
+            found -> told.add(found.cause()),
             () -> {
               while (!result.isDone()) {
                 time.advance(TIMEOUT.dividedBy(4));
@@ -137,7 +137,7 @@ class StoredCausesTest {
     sync.admin()
         .tellingCauses(
             "p",
-            cause -> told.add(cause.kind()),
+            found -> told.add(found.cause().kind()),
             () -> {
               tickUntil(() -> told.contains(CauseKind.DEADLOCK));
               return told;
@@ -200,7 +200,7 @@ class StoredCausesTest {
     return sync.admin()
         .tellingCauses(
             "p",
-            told::add,
+            found -> told.add(found.cause()),
             () -> {
               tickUntil(() -> told.size() >= count);
               return told;

@@ -6,7 +6,6 @@ import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.GlobalOptions;
 import io.agentsync.cli.invocation.OutputException;
 import io.agentsync.cli.stats.NagiosLine;
-import io.agentsync.cli.text.StoreOption;
 import io.agentsync.cli.text.TextEscaper;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.InvalidRequestException;
@@ -14,7 +13,9 @@ import io.agentsync.model.NotRequiredException;
 import io.agentsync.model.StoreBusyException;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.UnknownSyncPointException;
+import io.agentsync.model.report.PlainAdvice;
 import io.agentsync.model.text.Passwords;
+import io.agentsync.model.text.Text;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -100,17 +101,17 @@ record ErrorMessages(Console console, GlobalOptions options, boolean nagios, Mis
     // A location that was not quoted, or lacks --store, is reported as a wrong argument.
     String safe = urls.keepOutOf(message);
     String line = code == ExitCode.USAGE ? Passwords.mask(safe) : safe;
-    StoreOption store = options.storeOption(console, urls.arguments());
+    Text error = Text.of("sync-diag: ", PlainAdvice.of(line));
     if (nagios) {
       NagiosLine unknown = NagiosLine.unknown(line);
       try {
         console.write(TextEscaper.text(unknown.text()) + "\n", StandardCharsets.UTF_8);
       } catch (OutputException e) {
-        console.printToStderr("sync-diag: " + line, store);
+        console.printToStderr(error);
       }
       return unknown.code();
     }
-    console.printToStderr("sync-diag: " + line, store);
+    console.printToStderr(error);
     return code.code();
   }
 }

@@ -6,7 +6,6 @@ import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
-import io.agentsync.model.Finding;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Severity;
 import io.agentsync.model.report.AgentEntry;
@@ -19,6 +18,7 @@ import io.agentsync.model.report.HealthProblem.Kind;
 import io.agentsync.model.report.Incident;
 import io.agentsync.model.report.LeftBehind;
 import io.agentsync.model.report.QuietProgram;
+import io.agentsync.model.report.Remark;
 import io.agentsync.model.report.SameReason;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.Survey;
@@ -54,7 +54,7 @@ public record HealthCheck(Optional<Duration> warnAfter, Optional<Duration> failA
   public List<Incident> incidents(Diagnoses found) {
     List<HealthProblem> findings = new ArrayList<>();
     for (WaitDiagnosis point : found.points()) {
-      for (Finding finding : point.unexplained()) {
+      for (Remark finding : point.unexplained()) {
         if (finding.severity() != Severity.INFO) {
           findings.add(ofFinding(point.point(), finding));
         }
@@ -210,15 +210,15 @@ public record HealthCheck(Optional<Duration> warnAfter, Optional<Duration> failA
         cause.syncId(),
         found.scope(),
         severity,
-        cause.message(),
+        found.words().message(),
         topic,
         cause.agents(),
-        Optional.of(cause),
+        Optional.of(found),
         SameReason.of(found),
         Optional.empty());
   }
 
-  private static HealthProblem ofFinding(WaitStatus point, Finding finding) {
+  private static HealthProblem ofFinding(WaitStatus point, Remark finding) {
     return new HealthProblem(
         Kind.SYNC_POINT,
         point.status().syncId(),

@@ -12,6 +12,7 @@ import io.agentsync.model.StoreException;
 import io.agentsync.model.StoreSurvey;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.report.Diagnoses;
+import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.HealthProblem.Kind;
 import io.agentsync.model.report.Incident;
@@ -20,6 +21,7 @@ import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.Survey;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Scope;
+import io.agentsync.model.text.Text;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -91,20 +93,21 @@ public final class HealthReports {
     ShownNames names = ShownNames.of(survey.points());
     for (Incident each : reports.health().incidents(survey.forPeople(), forgetAfter)) {
       HealthProblem problem = each.problem();
-      Cause cause = problem.cause().orElse(null);
-      if (cause != null && cause.over()) {
-        failures.add(String.join(" ", cause.summary()));
-      } else if (cause != null) {
-        causes.add(cause.message());
+      Explanation found = problem.explanation().orElse(null);
+      if (found != null && found.cause().over()) {
+        failures.add(names.show(Text.join(" ", found.summary())).toString());
+      } else if (found != null) {
+        causes.add(names.show(problem.message()).toString());
       } else if (problem.fails().isPresent()) {
         String errors =
             each.errors().values().stream().map("; "::concat).collect(Collectors.joining());
-        failures.add(problem.subject() + ": " + problem.message() + errors);
+        failures.add(
+            names.show(Text.of(problem.subject(), ": ", problem.message(), errors)).toString());
       }
     }
     return new Details(
-        causes.stream().map(names::inText).toList(),
-        failures.stream().limit(MOST_FAILURES).map(names::inText).toList(),
+        List.copyOf(causes),
+        failures.stream().limit(MOST_FAILURES).toList(),
         survey.toStoreSurvey());
   }
 

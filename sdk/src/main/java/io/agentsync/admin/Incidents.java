@@ -11,6 +11,7 @@ import io.agentsync.model.report.QuietProgram;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Scope;
+import io.agentsync.model.text.Text;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -95,7 +96,7 @@ final class Incidents {
             program.name().id(),
             job,
             severity,
-            program.message(now),
+            Text.of(program.message(now)),
             HealthProblem.QUIET,
             Set.of(),
             Optional.empty(),
@@ -121,7 +122,7 @@ final class Incidents {
             agent.id(),
             agent.name().scope(),
             agent.severity(),
-            agent.message() + run,
+            Text.of(Text.quote(agent.message()), run),
             "",
             Set.of(),
             Optional.empty(),

@@ -6,8 +6,6 @@ import io.agentsync.internal.diagnosis.text.GatherWarnings;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.JobJournals;
 import io.agentsync.internal.follow.ResultValues;
-import io.agentsync.internal.follow.SyncPointJournals;
-import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.inspect.jobs.JobCanceling;
 import io.agentsync.internal.inspect.jobs.JobRedoing;
 import io.agentsync.internal.inspect.jobs.JobReopening;
@@ -23,7 +21,6 @@ import io.agentsync.internal.naming.WorkerNames;
 import io.agentsync.internal.synchronizer.JobRecords;
 import io.agentsync.internal.synchronizer.ScopeContext;
 import io.agentsync.internal.syncpoint.GatherPlan;
-import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.internal.syncpoint.ReopenOperation.Retry;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.model.Arguments;
@@ -296,16 +293,10 @@ public final class JobAdmin {
 
   /** Returns the outcome of one attempt of a gather; empty if that attempt is open or unknown. */
   public Optional<Gathered<Object>> outcome(String gatherId, long attempt) {
-    return new SyncPointReader(SyncPointJournals.KIND, store)
-        .read(context.gathers().journal(gatherId))
-        .flatMap(reading -> reading.state().attempt(attempt))
-        .map(
-            it ->
-                context
-                    .gathers()
-                    .explain(
-                        GatherSnapshot.of(
-                            gatherId, Optional.of(id), it, context.timeForReaders().now())))
+    return context
+        .gathers()
+        .read(gatherId, attempt)
+        .map(context.gathers()::explain)
         .flatMap(
             it ->
                 it.result()

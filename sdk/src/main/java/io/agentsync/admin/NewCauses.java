@@ -29,10 +29,7 @@ public final class NewCauses {
   public List<Cause> among(List<Cause> causes, Instant now) {
     return Explanation.causes(
         amongExplanations(
-            causes.stream()
-                .map(it -> new Explanation(it, Scope.ofRun(it.run()), List.of(), "", false))
-                .toList(),
-            now));
+            causes.stream().map(it -> Explanation.of(it, Scope.ofRun(it.run()))).toList(), now));
   }
 
   /** Does the same, and keeps a job apart from a run of the same name. */

@@ -6,6 +6,7 @@ import io.agentsync.model.Severity;
 import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.HealthProblem.Kind;
 import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.report.ShownNames;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -28,7 +29,7 @@ public final class ProblemPlaces {
 
   private ProblemPlaces() {}
 
-  public static Current current(HealthProblem problem) {
+  public static Current current(HealthProblem problem, ShownNames names) {
     String topic = problem.topic().isEmpty() ? "" : TOPIC + problem.topic();
     Function<String, String> key =
         id -> place(problem.kind(), new ScopedName(id, problem.scope()).label()) + topic;
@@ -39,7 +40,7 @@ public final class ProblemPlaces {
         problem.agents(),
         reasons(problem),
         problem.failedAt(),
-        problem.message());
+        names.show(problem.message()).toString());
   }
 
   /** Pairs the reason with each agent, so that one agent's death does not hide another's. */

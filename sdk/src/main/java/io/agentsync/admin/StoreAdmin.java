@@ -19,6 +19,7 @@ import io.agentsync.internal.inspect.health.StoreSurveyor;
 import io.agentsync.internal.session.ArrivalLog;
 import io.agentsync.internal.session.StoreHandle;
 import io.agentsync.internal.synchronizer.ScopeContext;
+import io.agentsync.internal.synchronizer.StoredGathers;
 import io.agentsync.internal.syncpoint.FanOutStages;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.Generation;
@@ -33,7 +34,6 @@ import io.agentsync.journal.Space;
 import io.agentsync.journal.StoreCheckup;
 import io.agentsync.model.AgentActivity;
 import io.agentsync.model.Arguments;
-import io.agentsync.model.Cause;
 import io.agentsync.model.Check;
 import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.CleanupReport;
@@ -56,7 +56,10 @@ import io.agentsync.model.TimeSource;
 import io.agentsync.model.UnknownSyncPointException;
 import io.agentsync.model.UnreadableSyncPointException;
 import io.agentsync.model.report.Audience;
+import io.agentsync.model.report.ExplainedGather;
+import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.FanOutStage;
+import io.agentsync.model.report.PlainAdvice;
 import io.agentsync.model.report.Progress;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.ShownNames;
@@ -411,7 +414,19 @@ public final class StoreAdmin {
   /** Returns what people call the lead and the workers of a wait in this job. */
   @SuppressWarnings("exports")
   public ShownNames names(String syncId) {
-    return ShownNames.ofStages(stage(syncId).stream().toList());
+    return ShownNames.of(scope(), stage(syncId));
+  }
+
+  /** Explains one attempt of a gather to people; empty if there is no such attempt. */
+  @SuppressWarnings("exports")
+  public Optional<ExplainedGather> explain(String gatherId, long attempt) {
+    StoredGathers gathers = context.gathers();
+    return gathers
+        .read(gatherId)
+        .filter(it -> it.status().point().generation() == attempt)
+        .or(() -> gathers.read(gatherId, attempt))
+        .map(gathers::explain)
+        .map(it -> new ExplainedGather(it.status(), it.words(), it.explanation()));
   }
 
   /** Reads the gather that a status stands for; empty for an ordinary sync point. */
@@ -475,7 +490,7 @@ public final class StoreAdmin {
    *
    * @param listener called on a library thread, which it must not block
    */
-  public <T> T tellingCauses(String syncId, Consumer<Cause> listener, Supplier<T> waiting) {
+  public <T> T tellingCauses(String syncId, Consumer<Explanation> listener, Supplier<T> waiting) {
     return handle.tellingCauses(point(syncId), listener, waiting);
   }
 
@@ -507,7 +522,12 @@ public final class StoreAdmin {
     return checks.stream()
         .map(
             it ->
-                new Check(it.name(), it.grade(), it.found(), it.remedy().map(audience::inCommands)))
+                new Check(
+                    it.name(),
+                    it.grade(),
+                    it.found(),
+                    it.remedy()
+                        .map(advice -> audience.withStore(PlainAdvice.of(advice)).toString())))
         .toList();
   }
 

@@ -484,7 +484,9 @@ class GatherCausesTest {
         () ->
             sync.admin()
                 .tellingCauses(
-                    "g", told::add, () -> outcomeOf(lead().from("w1", "w2", "w3").waitForLost())));
+                    "g",
+                    found -> told.add(found.cause()),
+                    () -> outcomeOf(lead().from("w1", "w2", "w3").waitForLost())));
     assertThat(told.take().agents()).containsExactly("w1", "w2");
 
     sync.gathers().deliver("g", "w1", "recovered");

@@ -47,7 +47,7 @@ import io.agentsync.model.text.FreeText;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Programs;
 import io.agentsync.model.text.Scope;
-import io.agentsync.model.text.ShellWord;
+import io.agentsync.model.text.Text;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -90,9 +90,6 @@ final class ChangesCheck {
   /** The key under which a store is remembered that no agent has created yet. */
   private static final String NO_STORE_YET = "store: missing";
 
-  /** How the place of a problem begins if that is a job's program. */
-  private static final String PROGRAM = place(Kind.AGENT, Programs.AGENT);
-
   private static final Set<String> WHOLE_STORE = Set.of(STORE, NO_STORE_YET);
 
   private final Invocation call;
@@ -105,6 +102,9 @@ final class ChangesCheck {
 
   /** All sync points and agents that can be read, with what became of them. */
   private final Map<String, String> fates = new HashMap<>();
+
+  /** What people call the agents among them. */
+  private final Map<String, Text> agentNames = new HashMap<>();
 
   /** The places whose problems were only counted, so that their ends are no news either. */
   private final Set<String> unnamed = new HashSet<>();
@@ -217,7 +217,7 @@ final class ChangesCheck {
       List<Incident> present, List<Incident> vanished, ReportedReasons reasons) {
     List<Incident> fresh = new ArrayList<>();
     for (Incident each : present) {
-      Current problem = current(each.problem());
+      Current problem = current(each.problem(), names);
       boolean newHere = known.add(problem, health.now());
       boolean newFailure = reasons.isNewFailure(each);
       boolean over = each.endedAt().isPresent();
@@ -244,7 +244,7 @@ final class ChangesCheck {
         fresh.add(each);
       }
     }
-    for (News news : reasons.add(fresh, ChangesCheck::example)) {
+    for (News news : reasons.add(fresh, this::example)) {
       report(news, gone.contains(news.incident()));
     }
     for (Reported each : reasons.takeRepeats()) {
@@ -270,7 +270,7 @@ final class ChangesCheck {
       pastCommands.add(example(news.incident()).command());
       return;
     }
-    named.addAll(current(problem).places());
+    named.addAll(current(problem, names).places());
     if (problem.kind() == Kind.AGENT) {
       newAgents.add(problem);
     } else {
@@ -292,13 +292,18 @@ final class ChangesCheck {
         .collect(Collectors.joining());
   }
 
-  private static Example example(Incident incident) {
+  private Example example(Incident incident) {
     HealthProblem problem = incident.problem();
     return new Example(
-        place(problem.kind(), problem.name()) + TOPIC + problem.message(),
+        names.show(Text.format("%s%s%s", subjectOf(problem), TOPIC, problem.message())).toString(),
         problem.kind() == Kind.AGENT
             ? AgentAlarms.command(problem, problem.scope())
             : "explain " + problem.id() + ScopeOption.of(problem.scope()));
+  }
+
+  private static Text subjectOf(HealthProblem problem) {
+    boolean isProgram = problem.kind() == Kind.AGENT && Programs.standsForProgram(problem.id());
+    return Text.of(isProgram ? "" : place(problem.kind(), ""), problem.name());
   }
 
   private Map<String, Known> places() {
@@ -321,7 +326,9 @@ final class ChangesCheck {
 
   private void reportEnds(Diagnoses diagnosis, Roster agents, boolean complete) {
     for (AgentEntry agent : agents.agents()) {
-      fates.put(place(Kind.AGENT, agent.name().label()), agent.canceled() ? " (canceled)" : "");
+      String place = place(Kind.AGENT, agent.name().label());
+      fates.put(place, agent.canceled() ? " (canceled)" : "");
+      agentNames.put(place, agent.name().asAgent());
     }
     Set<String> undecided = new HashSet<>();
     Set<String> failed = new HashSet<>();
@@ -380,7 +387,7 @@ final class ChangesCheck {
     if (!problem.message().isEmpty() && (wasRunning || !isGone(place))) {
       lines.add(
           "Resolved: "
-              + subject(place)
+              + shownSubject(place)
               + TOPIC
               + problem.message()
               + fates.getOrDefault(place, ""));
@@ -391,22 +398,20 @@ final class ChangesCheck {
     if (lines.isEmpty()) {
       return;
     }
-    List<String> mail = new ArrayList<>();
+    List<CharSequence> mail = new ArrayList<>();
     mail.add("Store: " + call.location());
     List<String> steps = nextSteps();
     // The store and the number of further lines take one line each.
     int room = MOST_LINES - 2 - Math.max(1, steps.size());
-    lines.stream()
-        .limit(room)
-        .map(it -> names.inText(it.replace(PROGRAM, Programs.AGENT)))
-        .forEach(mail::add);
+    lines.stream().limit(room).forEach(mail::add);
     if (lines.size() > room) {
       mail.add("and %d more".formatted(lines.size() - room));
     }
     for (String step : steps) {
       // Name the store, because the reader of the email will paste this into another shell.
       mail.add(
-          "What to do: sync-diag --store %s %s".formatted(ShellWord.of(call.location()), step));
+          Text.format(
+              "What to do: %s %s", Text.syncDiag(Scope.NONE).withStore(call.location()), step));
     }
     call.answers().requireReader();
     try {
@@ -448,6 +453,17 @@ final class ChangesCheck {
     SyncStatus point = wait.status();
     String when = point.endedAt().map(end -> " " + TimeText.ago(end, health.now())).orElse("");
     return point.outcome().map(outcome -> " (%s%s)".formatted(wait.word(), when)).orElse("");
+  }
+
+  /** The program of a job may be gone by now, so only its place says whose it was. */
+  private String shownSubject(String place) {
+    String subject = subject(place);
+    String program = place(Kind.AGENT, Programs.AGENT + " ");
+    if (subject.startsWith(program)) {
+      return ShownNames.PROGRAM + " " + subject.substring(program.length());
+    }
+    Text agent = agentNames.get(subject);
+    return agent == null ? subject : place(Kind.AGENT, names.show(agent).toString());
   }
 
   private static String subject(String place) {

@@ -229,9 +229,8 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
     return found.point().gather().isEmpty() || point.open() || found.point().missing().isEmpty()
         ? found
         : synchronizer
-            .gathers()
-            .status(point.syncId())
-            .filter(newest -> newest.point().generation() == point.generation())
+            .admin()
+            .explain(point.syncId(), point.generation())
             .map(found::withGather)
             .orElse(found);
   }

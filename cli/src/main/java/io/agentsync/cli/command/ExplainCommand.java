@@ -17,7 +17,6 @@ import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.cli.render.StoryReport;
 import io.agentsync.cli.render.StoryWords;
 import io.agentsync.model.StoryLine;
-import io.agentsync.model.SyncStory;
 import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.FanOutStage;
@@ -25,7 +24,6 @@ import io.agentsync.model.report.JobOutcome;
 import io.agentsync.model.report.JobStory;
 import io.agentsync.model.report.JobStory.Member;
 import io.agentsync.model.report.ScopedName;
-import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.Story;
 import io.agentsync.model.report.Survey;
 import io.agentsync.model.report.WaitHistory;
@@ -110,12 +108,9 @@ final class ExplainCommand extends Subcommand<ExitCode> {
           new StoryReport(
               synchronizer.location(),
               call.scope(),
-              select(synchronizer, all.story(), wanted),
-              all.succeeded(),
-              all.standing(),
+              select(synchronizer, all, wanted),
               synchronizer.gathers().status(syncId),
-              stage,
-              ShownNames.ofStages(call.forPeople() ? stage.stream().toList() : List.of()));
+              stage);
       call.answers().print(report);
       call.messages().printProblems(report.problems());
       return code(report);
@@ -137,7 +132,7 @@ final class ExplainCommand extends Subcommand<ExitCode> {
       Optional<Member> only = Optional.empty();
       if (agent.isPresent()) {
         String name = new TypedAgent(story, agent.get()).find(call.forPeople()).name();
-        if (new StoryWords(story).names().isFormerWorker(name)) {
+        if (new StoryWords(story).names().isFormerWorker(story.scope(), name)) {
           story = synchronizer.admin().jobs().read(call.scope(), name);
         }
         only = Optional.of(new TypedAgent(story, name).find(false));
@@ -223,14 +218,13 @@ final class ExplainCommand extends Subcommand<ExitCode> {
     }
   }
 
-  private static SyncStory select(
-      AgentSynchronizer synchronizer, SyncStory all, GenerationId wanted) {
+  private static Story select(AgentSynchronizer synchronizer, Story all, GenerationId wanted) {
     if (!wanted.named()) {
       return all;
     }
-    SyncStory one = all.only(wanted.generation());
+    Story one = all.only(wanted.generation());
     if (one.lines().isEmpty()) {
-      long latest = all.lines().stream().mapToLong(StoryLine::generation).max().orElse(0);
+      long latest = all.story().lines().stream().mapToLong(StoryLine::generation).max().orElse(0);
       throw wanted.notIn(synchronizer.location(), latest);
     }
     return one;

@@ -12,6 +12,8 @@ import io.agentsync.cli.text.TimeText;
 import io.agentsync.model.report.JobList;
 import io.agentsync.model.report.JobOutcome;
 import io.agentsync.model.report.JobSummary;
+import io.agentsync.model.text.Scope;
+import io.agentsync.model.text.Text;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -80,9 +82,9 @@ final class JobsCommand extends Subcommand<ExitCode> {
       if (list.known().isEmpty()) {
         call.messages()
             .printNote(
-                call.inCommands(
-                    "No jobs or runs in %s. For other sync points, run `sync-diag list`."
-                        .formatted(synchronizer.location())));
+                Text.format(
+                    "No jobs or runs in %s. For other sync points, run `%s`.",
+                    synchronizer.location(), call.command(Scope.NONE, "list")));
       } else if (list.jobs().isEmpty() && !summarize) {
         call.messages()
             .printNote(
@@ -109,7 +111,7 @@ final class JobsCommand extends Subcommand<ExitCode> {
     Optional<JobSummary> stuck =
         list.jobs().stream().filter(JobSummary::needsAttention).findFirst();
     if (stuck.isEmpty() && !list.outside().isEmpty()) {
-      call.messages().printNext("diagnose " + list.outside().get(0).cause().syncId());
+      call.messages().printNext(Scope.NONE, "diagnose", list.outside().get(0).cause().syncId());
       return;
     }
     stuck
@@ -119,12 +121,9 @@ final class JobsCommand extends Subcommand<ExitCode> {
             job ->
                 call.messages()
                     .printNext(
-                        "%s --%s %s"
-                            .formatted(
-                                job.needsAttention() && job.at().isPresent()
-                                    ? "diagnose"
-                                    : "explain",
-                                job.scope().noun(),
-                                new ShortScopes(list.known()).name(job.scope()))));
+                        new Scope(
+                            Optional.of(new ShortScopes(list.known()).name(job.scope())),
+                            job.scope().isJob()),
+                        job.needsAttention() && job.at().isPresent() ? "diagnose" : "explain"));
   }
 }

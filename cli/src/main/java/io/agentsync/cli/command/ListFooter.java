@@ -5,7 +5,6 @@ import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.render.BusyStore;
 import io.agentsync.cli.render.ListReport;
 import io.agentsync.cli.render.RoutineWaits;
-import io.agentsync.cli.text.ScopeOption;
 import io.agentsync.model.Problem;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.report.AgentTrouble;
@@ -14,6 +13,7 @@ import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
+import io.agentsync.model.text.Text;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
 record ListFooter(Invocation call, ListReport list, List<AgentTrouble> dead) {
 
   /** Prints the footer, including each unreadable item from the list or {@code further} once. */
-  ExitCode print(String ifEmpty, List<Problem> further) {
+  ExitCode print(CharSequence ifEmpty, List<Problem> further) {
     if (list.points().isEmpty()) {
       call.messages().printNote(ifEmpty);
     } else {
@@ -54,12 +54,11 @@ record ListFooter(Invocation call, ListReport list, List<AgentTrouble> dead) {
     if (number > 0) {
       call.messages()
           .printNote(
-              call.inCommands(
-                  "%s %s dead. To see what to do: sync-diag diagnose%s"
-                      .formatted(
-                          Phrases.count(number, "agent"),
-                          number == 1 ? "is" : "are",
-                          ScopeOption.of(call.scope()))));
+              Text.format(
+                  "%s %s dead. To see what to do: %s",
+                  Phrases.count(number, "agent"),
+                  number == 1 ? "is" : "are",
+                  call.command(call.scope(), "diagnose")));
     }
   }
 
@@ -78,6 +77,6 @@ record ListFooter(Invocation call, ListReport list, List<AgentTrouble> dead) {
   }
 
   private void hint(WaitStatus point) {
-    call.messages().printNext("diagnose " + point.name().inCommand());
+    call.messages().printNext(point.scope(), "diagnose", point.name().id());
   }
 }

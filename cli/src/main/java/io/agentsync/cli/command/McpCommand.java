@@ -41,7 +41,7 @@ final class McpCommand extends Subcommand<ExitCode> {
           new McpServer(
               synchronizer,
               call.time(),
-              call::inCommands,
+              call::withStore,
               ToolVersion.number(),
               message -> call.answers().write(message + "\n")));
     }

@@ -24,6 +24,8 @@ import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Scope;
+import io.agentsync.model.text.Text;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -151,13 +153,15 @@ final class RegistryCommand extends Subcommand<ExitCode> {
                       .formatted(agent.label())
                   : "Check and restart the %d agents that have died, failed or gone silent. If an agent is no longer needed, stop it and deregister it, for example:"
                       .formatted(unhealthy.size()));
-      call.messages().printNote(call.inCommands("  sync-diag deregister " + agent.inCommand()));
+      call.messages()
+          .printNote(Text.of("  ", call.command(agent.scope(), "deregister", agent.id())));
       if (agents.stream()
           .anyMatch(it -> it.info().waitingAt().isPresent() && !HealthCheck.isUnhealthy(it))) {
         call.messages()
             .printNote(
-                call.inCommands(
-                    "Others are waiting. To see whether the whole team has to be restarted: sync-diag diagnose"));
+                Text.of(
+                    "Others are waiting. To see whether the whole team has to be restarted: ",
+                    call.command(Scope.NONE, "diagnose")));
       }
     }
   }

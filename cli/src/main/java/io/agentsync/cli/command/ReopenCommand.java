@@ -60,7 +60,7 @@ final class ReopenCommand extends Subcommand<ExitCode> {
       call.answers()
           .print(
               new ReopenSummary(
-                  synchronizer.location(), reopen(synchronizer.admin().job()), call::inCommands),
+                  synchronizer.location(), reopen(synchronizer.admin().job()), call::withStore),
               dryRun);
       return ExitCode.DONE;
     }

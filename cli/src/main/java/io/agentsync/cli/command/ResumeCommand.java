@@ -15,6 +15,7 @@ import io.agentsync.cli.runner.ProgramRunner;
 import io.agentsync.internal.command.CommandFailure;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.report.ReopenReport;
+import io.agentsync.model.text.Text;
 import java.util.List;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
@@ -138,10 +139,10 @@ final class ResumeCommand extends Subcommand<Integer> {
   }
 
   private ReopenSummary summary(AgentSynchronizer synchronizer, ReopenReport report) {
-    return new ReopenSummary(synchronizer.location(), report, call::inCommands);
+    return new ReopenSummary(synchronizer.location(), report, call::withStore);
   }
 
-  private void tell(List<String> lines) {
+  private void tell(List<Text> lines) {
     lines.forEach(line -> call.messages().printTrouble(List.of(line)));
   }
 

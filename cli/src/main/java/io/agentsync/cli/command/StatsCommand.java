@@ -31,7 +31,8 @@ import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.Survey;
 import io.agentsync.model.report.WaitHistory;
 import io.agentsync.model.report.WaitStatus;
-import io.agentsync.model.text.ShellWord;
+import io.agentsync.model.text.Scope;
+import io.agentsync.model.text.Text;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -183,7 +184,8 @@ final class StatsCommand extends Subcommand<Object> {
     for (String step : steps) {
       // Name the store, because the reader of the email will paste this into another shell.
       call.messages()
-          .printError("what to do: sync-diag --store %s %s".formatted(ShellWord.of(store), step));
+          .printError(
+              Text.format("what to do: %s %s", Text.syncDiag(Scope.NONE).withStore(store), step));
     }
   }
 

@@ -50,7 +50,7 @@ record TypedAgent(JobStory story, String typed) {
                 .map(Member::name)
                 .map(
                     it ->
-                        byLabel && words.names().isWorker(it)
+                        byLabel && words.isWorker(it)
                             ? WorkerLabels.asChoice(words.name(it), it)
                             : it)
                 .sorted()
@@ -72,11 +72,11 @@ record TypedAgent(JobStory story, String typed) {
             typed::equals,
             it -> it.equals(Programs.AGENT) && typed.equals(ShownNames.PROGRAM),
             it -> words.name(it).equals(typed),
-            it -> words.names().input(it).filter(whole::equals).isPresent(),
+            it -> words.names().input(story.scope(), it).filter(whole::equals).isPresent(),
             it -> it.startsWith(typed + "-"),
             it ->
                 it.startsWith(typed)
-                    || (words.names().isWorker(it) && FreeText.begins(typed, words.name(it))),
+                    || (words.isWorker(it) && FreeText.begins(typed, words.name(it))),
             it -> typed.contains(TextWidth.GAP) && TextWidth.shortens(typed, words.name(it)));
     return closestFirst.stream()
         .map(rule -> story.agents().stream().filter(it -> rule.test(it.name())).toList())
@@ -87,8 +87,9 @@ record TypedAgent(JobStory story, String typed) {
   }
 
   /** After a change to its command, a batch has a former and a current worker for each input. */
-  private static List<Member> preferCurrent(List<Member> found, ShownNames names) {
-    List<Member> current = found.stream().filter(it -> !names.isFormerWorker(it.name())).toList();
+  private List<Member> preferCurrent(List<Member> found, ShownNames names) {
+    List<Member> current =
+        found.stream().filter(it -> !names.isFormerWorker(story.scope(), it.name())).toList();
     return current.isEmpty() ? found : current;
   }
 

@@ -7,12 +7,14 @@ import io.agentsync.model.AgentActivity;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.ThreadEvidence;
 import io.agentsync.model.report.AgentEntry;
+import io.agentsync.model.report.ShownNames;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 
 /** The registered agents on the page, with their progress. Stalled agents come first. */
-record TimelineAgents(List<AgentEntry> agents, ProgressMark progress, Instant now) {
+record TimelineAgents(
+    List<AgentEntry> agents, ProgressMark progress, ShownNames names, Instant now) {
 
   private static final int SHOWN = 8;
 
@@ -28,7 +30,7 @@ record TimelineAgents(List<AgentEntry> agents, ProgressMark progress, Instant no
   private Html row(AgentEntry agent) {
     return Html.of(
         "<div class='agent'><b>%s</b><span%s>%s</span><div>%s%s%s</div></div>",
-        agent.name().label(),
+        names.show(agent.name().asAgent()),
         progress.stalled(agent) ? new Html(" class='stalled'") : Html.NONE,
         state(agent),
         agent.info().lastAction().orElse(""),

@@ -9,10 +9,13 @@ import io.agentsync.model.CauseKind;
 import io.agentsync.model.Remedy;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.SameReason;
+import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.WaitHistory;
 import io.agentsync.model.report.WaitHistory.Failed;
+import io.agentsync.model.text.CauseWords;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
+import io.agentsync.model.text.Text;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -20,6 +23,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -28,13 +32,21 @@ import java.util.stream.Stream;
  * @param open the causes of open waits, the worst first
  */
 record TimelineCauses(
-    List<Explanation> open, WaitHistory history, AgentRoles roles, List<TimelineEntry> entries) {
+    List<Explanation> open,
+    WaitHistory history,
+    AgentRoles roles,
+    List<TimelineEntry> entries,
+    ShownNames names) {
 
   private static final int SHOWN = 4;
   private static final int MOST_PLACES = 3;
 
   /** A cause, and the generations that it concerns. */
-  private record Card(Style style, Cause cause, Duration cost, List<Html> places) {}
+  private record Card(Style style, Explanation found, Duration cost, List<Html> places) {
+    Cause cause() {
+      return found.cause();
+    }
+  }
 
   Html html() {
     return Html.of(
@@ -65,7 +77,7 @@ record TimelineCauses(
     List<TimelineEntry> waits = entriesOf(cause, found.scope()).toList();
     return new Card(
         cause.urgent() ? Style.STUCK : Style.OPEN,
-        cause,
+        found,
         waits.stream()
             .map(wait -> wait.times().cost(wait.now()))
             .reduce(Duration.ZERO, Duration::plus),
@@ -100,7 +112,7 @@ record TimelineCauses(
   private Card ofAlike(List<Failed> failures) {
     return new Card(
         Style.FAILED,
-        failures.get(0).generation().cause(),
+        failures.get(0).explanation(),
         failures.stream().map(it -> it.generation().cost()).reduce(Duration.ZERO, Duration::plus),
         failures.stream().map(this::place).toList());
   }
@@ -121,14 +133,17 @@ record TimelineCauses(
 
   private Stream<TimelineEntry> entriesOf(Cause cause, Scope scope) {
     return entries.stream()
-        .filter(entry -> entry.scope().equals(scope) && entry.causes().contains(cause));
+        .filter(
+            entry ->
+                entry.scope().equals(scope) && Explanation.causes(entry.causes()).contains(cause));
   }
 
-  private static Html cards(List<Card> cards) {
-    return Html.folded(cards, SHOWN, "cause", TimelineCauses::card);
+  private Html cards(List<Card> cards) {
+    return Html.folded(cards, SHOWN, "cause", this::card);
   }
 
-  private static Html card(Card card) {
+  private Html card(Card card) {
+    CauseWords words = card.found().words();
     Cause cause = card.cause();
     String times =
         card.places().size() > 1 ? times(card.places().size()) + ", most recently on " : "";
@@ -138,13 +153,14 @@ record TimelineCauses(
         <dl><dt>Evidence</dt><dd>%s%s</dd>%s
         <dt>When</dt><dd>%s</dd><dt>Where</dt><dd class='places'>%s</dd></dl></article>""",
         card.style(),
-        cause.message(),
+        names.show(words.message()),
         cost(card),
-        cause.evidence(),
+        names.show(words.evidence()),
         cause.waits().size() < 2
             ? Html.NONE
-            : Html.folded(cause.waits(), MOST_PLACES, "wait", wait -> Html.of("<p>%s</p>", wait)),
-        whatToDo(cause.remedies()),
+            : Html.folded(
+                words.waits(), MOST_PLACES, "wait", wait -> Html.of("<p>%s</p>", names.show(wait))),
+        whatToDo(cause.remedies(), words.advice()),
         cause
             .since()
             .map(time -> (cause.over() ? times : "since ") + TimeText.date(time))
@@ -164,18 +180,20 @@ record TimelineCauses(
         TimeText.exact(card.cost()), cause.over() ? "lost" : "spent waiting so far");
   }
 
-  private static Html whatToDo(List<Remedy> remedies) {
+  private Html whatToDo(List<Remedy> remedies, List<Text> advice) {
     return remedies.isEmpty()
         ? Html.NONE
         : Html.of(
             "<dt>What to do</dt><dd class='next'>%s</dd>",
-            Html.each(remedies, TimelineCauses::remedy));
+            Html.each(
+                IntStream.range(0, remedies.size()).boxed().toList(),
+                i -> remedy(remedies.get(i), advice.get(i))));
   }
 
-  private static Html remedy(Remedy remedy) {
+  private Html remedy(Remedy remedy, Text advice) {
     return Html.of(
         "<p>%s</p>%s",
-        remedy.advice(),
+        names.show(advice),
         remedy.command().isEmpty() ? Html.NONE : Html.of("<code>%s</code>", remedy.line()));
   }
 

@@ -5,6 +5,7 @@ import io.agentsync.model.report.CommonNames;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.WaitHistory;
 import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Text;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -68,10 +69,7 @@ final class TimelineChart {
       marksOfAgents(entry)
           .forEach(
               (agent, mark) ->
-                  agents
-                      .computeIfAbsent(names.of(new ScopedName(agent, entry.scope())), Row::new)
-                      .marks()
-                      .add(mark));
+                  agents.computeIfAbsent(label(agent, entry), Row::new).marks().add(mark));
     }
     return Html.of(
         "%s%s",
@@ -85,6 +83,12 @@ final class TimelineChart {
             rows(agents.values(), "agent", this::agent)));
   }
 
+  private String label(String agent, TimelineEntry entry) {
+    return entry.names().isOfLibrary(entry.scope(), agent)
+        ? entry.names().name(entry.scope(), agent)
+        : names.of(new ScopedName(agent, entry.scope()));
+  }
+
   private static Map<String, Mark> marksOfAgents(TimelineEntry entry) {
     Map<String, Mark> marks = new HashMap<>();
     entry
@@ -95,13 +99,22 @@ final class TimelineChart {
                 marks.put(
                     agent,
                     new Mark(
-                        entry, at, entry.style(), agent + " waited for " + entry.waitedSince(at))));
+                        entry,
+                        at,
+                        entry.style(),
+                        entry.shown(Text.agent(agent)) + " waited for " + entry.waitedSince(at))));
     entry
         .times()
         .last()
         .ifPresent(
             agent ->
-                marks.put(agent, new Mark(entry, entry.to(), Style.LAST, agent + " arrived last")));
+                marks.put(
+                    agent,
+                    new Mark(
+                        entry,
+                        entry.to(),
+                        Style.LAST,
+                        entry.shown(Text.agent(agent)) + " arrived last")));
     Style absence =
         switch (entry.style()) {
           case STUCK -> Style.MISSING;
@@ -110,7 +123,8 @@ final class TimelineChart {
         };
     String missing = entry.times().outcome().isPresent() ? " was missing" : " is missing";
     for (String agent : entry.missing()) {
-      marks.put(agent, new Mark(entry, entry.from(), absence, agent + missing));
+      marks.put(
+          agent, new Mark(entry, entry.from(), absence, entry.shown(Text.agent(agent)) + missing));
     }
     return marks;
   }

@@ -1,13 +1,15 @@
 package io.agentsync.cli.html;
 
 import io.agentsync.cli.text.TimeText;
-import io.agentsync.model.Cause;
 import io.agentsync.model.GenerationTimes;
+import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.Outcomes;
 import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.WaitStatus.Standing;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
+import io.agentsync.model.text.Text;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -27,7 +29,8 @@ record TimelineEntry(
     Scope scope,
     Standing standing,
     boolean partial,
-    List<Cause> causes,
+    List<Explanation> causes,
+    ShownNames names,
     Instant now) {
 
   /** Keeps the page of a large team small enough to email. */
@@ -60,7 +63,7 @@ record TimelineEntry(
     return times
         .outcome()
         .map(outcome -> outcome.success() ? Style.GOOD : Style.FAILED)
-        .orElse(causes.stream().anyMatch(Cause::urgent) ? Style.STUCK : Style.OPEN);
+        .orElse(causes.stream().anyMatch(it -> it.cause().urgent()) ? Style.STUCK : Style.OPEN);
   }
 
   Instant from() {
@@ -85,7 +88,7 @@ record TimelineEntry(
   }
 
   private boolean isDeserted() {
-    return !causes.isEmpty() && causes.stream().allMatch(cause -> cause.waiting() == 0);
+    return !causes.isEmpty() && causes.stream().allMatch(it -> it.cause().waiting() == 0);
   }
 
   /** Returns how the generation ended, and why. */
@@ -101,8 +104,8 @@ record TimelineEntry(
         + waitedSince(from())
         + causes.stream()
             .findFirst()
-            .map(Cause::message)
-            .or(() -> times.last().map(agent -> scope.shortName(agent) + " arrived last"))
+            .map(it -> shown(it.words().message()))
+            .or(() -> times.last().map(agent -> names.inTable(scope, agent) + " arrived last"))
             .map(why -> "; " + why)
             .orElse("");
   }
@@ -124,13 +127,18 @@ record TimelineEntry(
         waits(),
         missing().isEmpty()
             ? Html.NONE
-            : Html.of("<p><b>Missing:</b> %s</p>", Phrases.list(missing())));
+            : Html.of("<p><b>Missing:</b> %s</p>", shown(Text.agents(missing(), Phrases::list))));
   }
 
   /** The heading names only the first cause, so the evidence for any other has to name its own. */
-  private Html note(Cause cause) {
-    String subject = cause.equals(causes.get(0)) ? "" : cause.message() + ": ";
-    return Html.of("<p class='note'>%s%s</p>", subject, cause.evidence());
+  private Html note(Explanation found) {
+    String subject = found.equals(causes.get(0)) ? "" : shown(found.words().message()) + ": ";
+    return Html.of("<p class='note'>%s%s</p>", subject, shown(found.words().evidence()));
+  }
+
+  /** Returns a text about this wait, with the names that people know. */
+  String shown(Text text) {
+    return names.show(text.in(scope)).toString();
   }
 
   private Html waits() {
@@ -150,6 +158,8 @@ record TimelineEntry(
     long whole = Math.max(1, Duration.between(from(), to()).toMillis());
     return Html.of(
         "<span>%s</span><i style='width:%d%%'></i><span>%s</span>",
-        scope.shortName(arrival.getKey()), 100 * waited / whole, waitedSince(arrival.getValue()));
+        names.inTable(scope, arrival.getKey()),
+        100 * waited / whole,
+        waitedSince(arrival.getValue()));
   }
 }

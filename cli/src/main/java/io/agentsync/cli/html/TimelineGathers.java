@@ -5,10 +5,10 @@ import io.agentsync.cli.render.SyncPointMark;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.WorkerFailure;
+import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.report.WaitStatus.Standing;
-import io.agentsync.model.text.Phrases;
-import io.agentsync.model.text.Scope;
+import io.agentsync.model.text.Text;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -16,7 +16,7 @@ import java.util.Locale;
 import java.util.Set;
 
 /** The gathers on the page that are open or have something to report, the latest first. */
-record TimelineGathers(List<WaitStatus> gathers, Instant now) {
+record TimelineGathers(List<WaitStatus> gathers, ShownNames names, Instant now) {
 
   private static final int SHOWN = 4;
 
@@ -60,18 +60,20 @@ record TimelineGathers(List<WaitStatus> gathers, Instant now) {
                 .outcome()
                 .map(it -> it.success() ? TimelineEntry.Style.GOOD : TimelineEntry.Style.FAILED)
                 .orElse(TimelineEntry.Style.OPEN),
-        wait.name().label() + ": " + GatherPhrases.summary(wait),
+        shown(Text.of(wait.name().label(), ": ", GatherPhrases.summary(wait)), wait),
         item(
             "State",
             SyncPointMark.of(wait, now).word(point)
                 + (wait.uncollected() ? "; no lead has collected the deliveries" : "")),
-        awaits ? item("Awaited", GatherPhrases.missing(gather, point, SHOWN)) : Html.NONE,
-        failures(gather, wait.scope()),
-        names("Unexpected", gather.unexpected()),
-        names("Late", gather.late()));
+        awaits
+            ? item("Awaited", shown(GatherPhrases.missing(gather, point, SHOWN), wait))
+            : Html.NONE,
+        failures(gather, wait),
+        workers("Unexpected", gather.unexpected(), wait),
+        workers("Late", gather.late(), wait));
   }
 
-  private static Html failures(GatherStatus gather, Scope scope) {
+  private Html failures(GatherStatus gather, WaitStatus wait) {
     int others = gather.failures().size() - MOST;
     List<Html> each =
         WorkerFailure.worstFirst(gather.failures()).entrySet().stream()
@@ -80,9 +82,10 @@ record TimelineGathers(List<WaitStatus> gathers, Instant now) {
                 it ->
                     Html.of(
                         "<p><b>%s</b> (%s): %s</p>",
-                        scope.shortName(it.getKey()),
+                        names.inTable(wait.scope(), it.getKey()),
                         it.getValue().kind().name().toLowerCase(Locale.ROOT),
-                        GatherPhrases.brief(it.getValue())))
+                        GatherPhrases.brief(
+                            shown(wait.words().failure(it.getKey(), it.getValue()), wait))))
             .toList();
     return each.isEmpty()
         ? Html.NONE
@@ -94,8 +97,14 @@ record TimelineGathers(List<WaitStatus> gathers, Instant now) {
                 others > 0 ? Html.of("<p class='note'>and %d not listed</p>", others) : Html.NONE));
   }
 
-  private static Html names(String term, Set<String> workers) {
-    return workers.isEmpty() ? Html.NONE : item(term, Phrases.first(workers, SHOWN));
+  private Html workers(String term, Set<String> workers, WaitStatus wait) {
+    return workers.isEmpty()
+        ? Html.NONE
+        : item(term, shown(Text.firstAgents(workers, SHOWN), wait));
+  }
+
+  private Text shown(Text text, WaitStatus wait) {
+    return names.show(text.in(wait.scope()));
   }
 
   private static Html item(String term, Object content) {

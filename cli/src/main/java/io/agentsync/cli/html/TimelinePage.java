@@ -5,7 +5,6 @@ import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.cli.render.ShownAgents;
 import io.agentsync.cli.text.JsonFields;
 import io.agentsync.cli.text.TimeText;
-import io.agentsync.model.Cause;
 import io.agentsync.model.FailedGeneration;
 import io.agentsync.model.GenerationTimes;
 import io.agentsync.model.SyncState;
@@ -13,7 +12,6 @@ import io.agentsync.model.SyncStatistics;
 import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.ShownNames;
-import io.agentsync.model.report.StageRun;
 import io.agentsync.model.report.WaitHistory;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Phrases;
@@ -24,7 +22,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -53,6 +50,7 @@ public record TimelinePage(
 
   /** Returns the page. */
   public String text() {
+    ShownNames names = names();
     List<TimelineEntry> entries = new ArrayList<>();
     for (WaitHistory.Timed each : timeline.timeline()) {
       entries.add(
@@ -63,6 +61,7 @@ public record TimelinePage(
               each.standing(),
               each.partial(),
               causes(each.times(), each.scope()),
+              names,
               now));
     }
     Map<String, Html> parts =
@@ -80,45 +79,38 @@ public record TimelinePage(
             "{problems}",
             problems(),
             "{causes}",
-            new TimelineCauses(open, timeline, roles, entries).html(),
+            new TimelineCauses(open, timeline, roles, entries, names).html(),
             "{gathers}",
-            new TimelineGathers(gathers, now).html(),
+            new TimelineGathers(gathers, names, now).html(),
             "{agents}",
-            new TimelineAgents(new ShownAgents(agents, progress).rows(), progress, now).html(),
+            new TimelineAgents(new ShownAgents(agents, progress).rows(), progress, names, now)
+                .html(),
             "{chart}",
             entries.isEmpty() ? Html.NONE : new TimelineChart(entries, timeline).html());
-    ShownNames names = names();
     StringBuilder page = new StringBuilder();
     // A name in braces may also be part of what is filled in, such as a path.
     for (String piece : template.split("(?=\\{[a-z]+})", -1)) {
       String name = piece.substring(0, piece.indexOf('}') + 1);
       String markup = parts.getOrDefault(name, new Html(name)).markup();
-      page.append(names.inText(markup, it -> Html.of("%s", it).markup()))
-          .append(piece, name.length(), piece.length());
+      page.append(markup).append(piece, name.length(), piece.length());
     }
     return page.toString();
   }
 
   private ShownNames names() {
-    return ShownNames.ofStages(
-        Stream.concat(
-                timeline.agents().runs().stream().map(StageRun::stage),
-                gathers.stream().map(WaitStatus::stage))
-            .flatMap(Optional::stream)
-            .toList());
+    return timeline.agents().names().and(gathers);
   }
 
-  private List<Cause> causes(GenerationTimes times, Scope scope) {
-    Stream<Cause> candidates =
+  private List<Explanation> causes(GenerationTimes times, Scope scope) {
+    Stream<Explanation> candidates =
         times.outcome().isEmpty()
-            ? open.stream().filter(it -> it.scope().equals(scope)).map(Explanation::cause)
+            ? open.stream().filter(it -> it.scope().equals(scope))
             : timeline.failures().stream()
                 .filter(it -> it.scope().equals(scope))
-                .map(WaitHistory.Failed::generation)
-                .filter(failure -> failure.number() == times.number())
-                .map(FailedGeneration::cause)
-                .filter(cause -> cause.since().equals(times.endedAt()));
-    return candidates.filter(cause -> cause.syncIds().contains(times.syncId())).toList();
+                .filter(it -> it.generation().number() == times.number())
+                .map(WaitHistory.Failed::explanation)
+                .filter(it -> it.cause().since().equals(times.endedAt()));
+    return candidates.filter(it -> it.cause().syncIds().contains(times.syncId())).toList();
   }
 
   private String verdict() {

@@ -87,7 +87,7 @@ public final class WaterfallPage {
                         .add(Map.entry(agent, it))));
     alike.values().forEach(it -> notes.add(error(it)));
     for (Wait wait : story.waits()) {
-      words.cause(wait).ifPresent(it -> note.accept(words.name(wait) + ": " + it));
+      words.cause(wait).ifPresent(it -> note.accept(words.name(wait) + ": " + it.toString()));
       words.evidence(wait).ifPresent(note);
       wait.repairs().forEach(it -> note.accept(words.name(wait) + ": " + words.repair(it)));
     }

@@ -3,6 +3,7 @@ package io.agentsync.cli.invocation;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.text.TextWidth;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.text.Scope;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -27,9 +28,11 @@ public final class AbbreviatedId {
     if (fitting.size() > 1) {
       throw new CommandException(
           ExitCode.UNKNOWN,
-          call.inCommands(
-              "%s matches %d sync points; run `sync-diag list -o plain` to see their full IDs"
-                  .formatted(typed, fitting.size())));
+          "%s matches %d sync points; run `%s` to see their full IDs"
+              .formatted(
+                  typed,
+                  fitting.size(),
+                  call.command(Scope.NONE, "list", "-o", "plain").toString()));
     }
     return fitting.get(0);
   }

@@ -52,13 +52,13 @@ public final class AnswerWriter {
   }
 
   /** Prints a line for people to stdout. */
-  public void printLine(String line) {
+  public void printLine(CharSequence line) {
     String shown = style().shown(line);
     toReader(() -> console.write(shown + "\n", console.charset()));
   }
 
   /** Prints output that exists only in a form for people. */
-  public void printLines(List<String> lines) {
+  public void printLines(List<? extends CharSequence> lines) {
     write(lines.stream().map(style()::shown).toList());
   }
 
@@ -144,8 +144,7 @@ public final class AnswerWriter {
             console.outIsTerminal() && UserShell.ofPlatform().showsColors(console.environment()),
             console.environment()),
         console.unicode(),
-        console.outIsTerminal() ? columns() : OptionalInt.empty(),
-        options.storeOption(console, List.of()));
+        console.outIsTerminal() ? columns() : OptionalInt.empty());
   }
 
   OptionalInt columns() {

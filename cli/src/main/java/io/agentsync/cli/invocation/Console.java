@@ -1,7 +1,6 @@
 package io.agentsync.cli.invocation;
 
-import io.agentsync.cli.text.StoreOption;
-import io.agentsync.cli.text.TextEscaper;
+import io.agentsync.cli.text.TextStyle;
 import io.agentsync.internal.machine.Terminals;
 import io.agentsync.model.TimeSource;
 import java.io.FileDescriptor;
@@ -15,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.Stream;
 
 /**
@@ -102,13 +102,8 @@ public record Console(
   }
 
   /** Prints one line for people to stderr. */
-  public void printToStderr(String line) {
-    printToStderr(line, StoreOption.NONE);
-  }
-
-  /** Prints a line that may suggest a command. */
-  public void printToStderr(String line, StoreOption store) {
-    String shown = unicode() ? TextEscaper.text(line) : store.inAscii(line);
+  public void printToStderr(CharSequence line) {
+    String shown = new TextStyle(false, unicode(), OptionalInt.empty()).shown(line);
     passToStderr((shown + System.lineSeparator()).getBytes(charset));
   }
 

@@ -1,8 +1,8 @@
 package io.agentsync.cli.invocation;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.cli.text.ScopeOption;
 import io.agentsync.model.text.Scope;
+import io.agentsync.model.text.Text;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -28,12 +28,12 @@ public record EmptyReport(Invocation call, AgentSynchronizer synchronizer) {
         : Optional.empty();
   }
 
-  public String noSyncPoints() {
+  public CharSequence noSyncPoints() {
     Scope scope = call.scope();
     if (scope.run().isPresent() && synchronizer.admin().jobs().hasArchivedWaits(scope)) {
-      return call.inCommands(
-          "This %s has been cleaned up. To see its history, run `sync-diag explain%s`"
-              .formatted(scope.noun(), ScopeOption.of(scope)));
+      return Text.format(
+          "This %s has been cleaned up. To see its history, run `%s`",
+          scope.noun(), call.command(scope, "explain"));
     }
     return unknownRun().orElse("No sync points in " + place() + storeInThisDirectory());
   }

@@ -3,14 +3,11 @@ package io.agentsync.cli.invocation;
 import io.agentsync.RunName;
 import io.agentsync.StoreLocation;
 import io.agentsync.cli.text.ColorPolicy;
-import io.agentsync.cli.text.StoreOption;
 import io.agentsync.journal.DatabaseUrl;
 import io.agentsync.model.text.Passwords;
 import io.agentsync.model.text.Scope;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
@@ -92,14 +89,6 @@ public final class GlobalOptions {
 
   public boolean verbose() {
     return verbose;
-  }
-
-  /**
-   * Returns the option that suggested commands use to name the store, or to repeat a typed word.
-   */
-  public StoreOption storeOption(Console console, List<String> typed) {
-    return new StoreOption(
-        () -> Stream.concat(Stream.of(location(console)), typed.stream()).toList());
   }
 
   /** Returns the absolute location of the store, without secrets. */

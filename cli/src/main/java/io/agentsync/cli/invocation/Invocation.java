@@ -14,6 +14,7 @@ import io.agentsync.model.report.Diagnoses;
 import io.agentsync.model.report.Survey;
 import io.agentsync.model.text.Programs;
 import io.agentsync.model.text.Scope;
+import io.agentsync.model.text.Text;
 import java.io.InputStream;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
@@ -270,8 +271,14 @@ public final class Invocation {
   }
 
   /** Adds the store to the commands in a text, so that they work wherever they are pasted. */
-  public String inCommands(String text) {
-    return storeLocation().inCommands(text, find(Optional.empty(), shell));
+  public Text withStore(Text text) {
+    String store = storeLocation().absolute();
+    return store.equals(find(Optional.empty(), shell).absolute()) ? text : text.withStore(store);
+  }
+
+  /** Returns a command of this tool for the same store. */
+  public Text command(Scope scope, String... arguments) {
+    return withStore(Text.syncDiag(scope, arguments));
   }
 
   /** Returns the location of the store, whether it can be opened or not. */

@@ -2,9 +2,11 @@ package io.agentsync.cli.invocation;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.StoreLocation;
-import io.agentsync.model.Cause;
 import io.agentsync.model.Problem;
+import io.agentsync.model.report.Explanation;
 import io.agentsync.model.text.Passwords;
+import io.agentsync.model.text.Scope;
+import io.agentsync.model.text.Text;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Consumer;
@@ -24,8 +26,8 @@ public final class MessageWriter {
   }
 
   /** Prints an error. */
-  public void printError(String line) {
-    toStderr("sync-diag: " + line);
+  public void printError(CharSequence line) {
+    toStderr(Text.of("sync-diag: ", line));
   }
 
   /** Prints what could not be read. The JSON formats include that in the output instead. */
@@ -37,13 +39,13 @@ public final class MessageWriter {
   }
 
   /** Prints a note for people, such as why the output is empty. */
-  public void printNote(String line) {
+  public void printNote(CharSequence line) {
     if (options.forPeople() && !options.quiet) {
       printWrapped(line);
     }
   }
 
-  public void printTrouble(List<String> lines) {
+  public void printTrouble(List<? extends CharSequence> lines) {
     lines.stream().limit(1).forEach(line -> printWrapped("sync-diag: " + line));
     lines.stream().skip(1).forEach(line -> printWrapped("  " + line));
   }
@@ -52,12 +54,13 @@ public final class MessageWriter {
    * Waits at a sync point, and meanwhile prints each new urgent cause, unless {@code -q} is given.
    */
   public <T> T tellingCauses(AgentSynchronizer synchronizer, String syncId, Supplier<T> waiting) {
-    Consumer<Cause> print =
-        cause ->
-            printTrouble(
-                List.of(
-                    "still waiting at %s: %s".formatted(syncId, cause.summary().get(0)),
-                    cause.summary().get(1)));
+    Consumer<Explanation> print =
+        found -> {
+          List<Text> summary = found.summary();
+          printTrouble(
+              List.of(
+                  Text.format("still waiting at %s: %s", syncId, summary.get(0)), summary.get(1)));
+        };
     return options.quiet
         ? waiting.get()
         : synchronizer.admin().tellingCauses(syncId, print, waiting);
@@ -76,9 +79,9 @@ public final class MessageWriter {
   }
 
   /** Suggests the next command, on a terminal. */
-  public void printNext(String command) {
+  public void printNext(Scope scope, String... arguments) {
     if (options.forPeople() && showsProgress() && console.outIsTerminal()) {
-      toStderr(call.inCommands("Next: sync-diag " + command));
+      toStderr(Text.of("Next: ", call.command(scope, arguments)));
     }
   }
 
@@ -93,12 +96,12 @@ public final class MessageWriter {
   }
 
   /** Prints a message to stderr, wrapped if it goes to a terminal that is too narrow for it. */
-  public void printWrapped(String line) {
+  public void printWrapped(CharSequence line) {
     (console.errIsTerminal() ? call.answers().style().message(line) : List.of(line))
         .forEach(this::toStderr);
   }
 
-  void toStderr(String line) {
-    console.printToStderr(line, call.answers().style().store());
+  void toStderr(CharSequence line) {
+    console.printToStderr(line);
   }
 }

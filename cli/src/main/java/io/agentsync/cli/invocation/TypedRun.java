@@ -58,8 +58,8 @@ record TypedRun(Invocation call, AgentSynchronizer synchronizer, Scope typed) {
     // While the variable is set, the list would show only this job or run.
     String first = call.hasScopeOption() ? "" : "unset %s and ".formatted(call.runNamedBy());
     return start
-        + call.inCommands(
-            ". Check the name and the store, or %srun `sync-diag jobs`.".formatted(first));
+        + ". Check the name and the store, or %srun `%s`."
+            .formatted(first, call.command(Scope.NONE, "jobs").toString());
   }
 
   private String candidates(List<Scope> found) {

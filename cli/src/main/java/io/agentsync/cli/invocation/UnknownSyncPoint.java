@@ -34,9 +34,10 @@ record UnknownSyncPoint(Invocation call, AgentSynchronizer synchronizer, String 
             syncId, survey.syncPoints().stream().map(SyncStatus::syncId).distinct().toList());
     String hint =
         near.isEmpty()
-            ? call.inCommands(
-                "; run `sync-diag list%s` to see all sync points"
-                    .formatted(call.scope().isJob() ? ScopeOption.of(call.scope()) : ""))
+            ? "; run `%s` to see all sync points"
+                .formatted(
+                    call.command(call.scope().isJob() ? call.scope() : Scope.NONE, "list")
+                        .toString())
             : NearNames.question(near);
     return "no sync point named \"%s\" %s%s".formatted(syncId, here(), hint);
   }

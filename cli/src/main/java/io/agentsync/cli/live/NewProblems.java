@@ -52,12 +52,7 @@ final class NewProblems {
       Optional<CauseKind> kind,
       Set<String> agents,
       Set<String> syncIds,
-      String remedy) {
-
-    Notice shownAs(ShownNames names) {
-      return new Notice(scope, names.inText(message), kind, agents, syncIds, remedy);
-    }
-  }
+      String remedy) {}
 
   /** A problem that comes back within this time is not reported again. */
   private static final Duration PAUSE = Duration.ofMinutes(1);
@@ -73,6 +68,7 @@ final class NewProblems {
   /** Checks the store, and returns what no earlier call has returned. */
   List<Notice> check(Reports reports, Instant now) {
     Diagnoses found = reports.diagnoseAll().forPeople();
+    ShownNames names = ShownNames.of(found.waits());
     Set<Problem> unreadable = new LinkedHashSet<>(found.problems());
     unreadable.addAll(found.roster().problems());
     State before = last == null ? State.startingAt(now) : last;
@@ -89,17 +85,18 @@ final class NewProblems {
     List<Notice> others = new ArrayList<>();
     for (Incident each :
         new HealthCheck(Optional.empty(), Optional.empty(), now).incidents(found)) {
-      boolean newHere = known.add(ProblemPlaces.current(each.problem()), now);
+      boolean newHere = known.add(ProblemPlaces.current(each.problem(), names), now);
       boolean newFailure = failures.isNewFailure(each);
       if (each.endedAt().isPresent() ? newFailure : newHere) {
         each.problem()
             .cause()
-            .ifPresentOrElse(newCauses::add, () -> others.add(withoutCause(each, found, now)));
+            .ifPresentOrElse(
+                newCauses::add, () -> others.add(withoutCause(each, found, names, now)));
       }
     }
     for (Incident each : vanished) {
       if (failures.isNewFailure(each) && last != null) {
-        others.add(of(each.problem().cause().orElseThrow(), each.run(), ""));
+        others.add(of(each.problem().explanation().orElseThrow(), names, ""));
       }
     }
     unreadable.forEach(it -> others.addAll(ifNew(it, now)));
@@ -112,12 +109,11 @@ final class NewProblems {
     for (Explanation each : found.explanations()) {
       if (newCauses.contains(each.cause())) {
         String remedy = each.fix().map(each::remedy).map(Remedy::line).orElse("");
-        notices.add(of(each.cause(), each.scope(), remedy));
+        notices.add(of(each, names, remedy));
       }
     }
     notices.addAll(others);
-    ShownNames names = ShownNames.of(found.waits());
-    return notices.stream().map(it -> it.shownAs(names)).toList();
+    return notices;
   }
 
   /** Notes that the store could not be read at all, and returns that problem if it is new. */
@@ -140,15 +136,22 @@ final class NewProblems {
     return new Notice(Scope.NONE, message, Optional.empty(), Set.of(), Set.of(), "");
   }
 
-  private static Notice of(Cause cause, Scope scope, String remedy) {
+  private static Notice of(Explanation found, ShownNames names, String remedy) {
+    Cause cause = found.cause();
     return new Notice(
-        scope, cause.message(), Optional.of(cause.kind()), cause.agents(), cause.syncIds(), remedy);
+        found.scope(),
+        names.show(found.words().message()).toString(),
+        Optional.of(cause.kind()),
+        cause.agents(),
+        cause.syncIds(),
+        remedy);
   }
 
-  private static Notice withoutCause(Incident incident, Diagnoses found, Instant now) {
+  private static Notice withoutCause(
+      Incident incident, Diagnoses found, ShownNames names, Instant now) {
     HealthProblem problem = incident.problem();
     String message =
-        HealthRow.of(problem, now).sentence(ShownNames.STORED)
+        HealthRow.of(problem, now).sentence(names)
             + incident.errors().values().stream().map("; "::concat).collect(Collectors.joining());
     if (problem.kind() == HealthProblem.Kind.SYNC_POINT) {
       return new Notice(

@@ -33,6 +33,7 @@ import io.agentsync.model.report.WaitRepair;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.ShellWord;
+import io.agentsync.model.text.Text;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -55,7 +56,7 @@ final class AgentTools {
   private final AgentSynchronizer synchronizer;
   private final TimeSource time;
   private final ClientAgents agents;
-  private final UnaryOperator<String> commands;
+  private final UnaryOperator<Text> commands;
   private final MeetTool meet;
   private final GatherTool gather;
   private final ProposeTool propose;
@@ -70,7 +71,7 @@ final class AgentTools {
       AgentSynchronizer synchronizer,
       ClientAgents agents,
       TimeSource time,
-      UnaryOperator<String> commands,
+      UnaryOperator<Text> commands,
       Duration progressInterval) {
     this.synchronizer = synchronizer;
     this.time = time;

@@ -8,13 +8,14 @@ import io.agentsync.model.Delivery;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.WorkerFailure;
+import io.agentsync.model.text.Text;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** The {@code deliver} tool, which hands in a worker's result or failure and waits for no one. */
 record DeliverTool(
-    AgentSynchronizer synchronizer, ClientAgents agents, UnaryOperator<String> commands) {
+    AgentSynchronizer synchronizer, ClientAgents agents, UnaryOperator<Text> commands) {
 
   /** With the first and the last attempt, this stays below the minute that clients allow a call. */
   private static final Duration RETRY_TIME = Duration.ofSeconds(30);
@@ -56,7 +57,7 @@ record DeliverTool(
     Optional<JobReceipt> late =
         new ReceiptReader(synchronizer).receipt(receipt).filter(JobReceipt::isOver);
     if (late.isPresent()) {
-      return "Tell your user: " + commands.apply(late.get().message(!success));
+      return "Tell your user: " + commands.apply(late.get().message(!success)).toString();
     }
     return switch (receipt.status()) {
       case RECORDED ->

@@ -18,6 +18,7 @@ import io.agentsync.model.report.CheckIns;
 import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.text.Payloads;
 import io.agentsync.model.text.Scope;
+import io.agentsync.model.text.Text;
 import java.lang.ref.SoftReference;
 import java.time.Duration;
 import java.time.Instant;
@@ -50,7 +51,7 @@ final class GatherTool {
   private final ClientAgents agents;
   private final TimeSource time;
   private final NewsWait waits;
-  private final UnaryOperator<String> commands;
+  private final UnaryOperator<Text> commands;
 
   /** The leads that have waited without getting the outcome, and what each has been told. */
   private final Map<Lead, MeetNews> unanswered = new ConcurrentHashMap<>();
@@ -79,7 +80,7 @@ final class GatherTool {
       ClientAgents agents,
       TimeSource time,
       NewsWait waits,
-      UnaryOperator<String> commands) {
+      UnaryOperator<Text> commands) {
     this.synchronizer = synchronizer;
     this.job = synchronizer.admin().scope().job();
     this.agents = agents;
@@ -233,7 +234,7 @@ final class GatherTool {
     Optional<String> cursor =
         Optional.of(lead.cursor(job).text())
             .filter(any -> !resumed && unanswered.containsKey(lead));
-    return commands.apply(GatherAnswer.spent(spent.point(), cursor, now()));
+    return commands.apply(GatherAnswer.spent(spent.point(), cursor, now())).toString();
   }
 
   private Pages ended(GatherCursor cursor) {
@@ -282,14 +283,16 @@ final class GatherTool {
     String notes = earlierNotes;
     if (pages.get(cursor.page() - 1).isAbridged()) {
       notes +=
-          commands.apply(
-              "Some results are too large to show. To get them whole, run `%s`, and read the files. "
-                  .formatted(
-                      JobAdvice.saveResults(Scope.ofJob(job.orElseThrow()), cursor.gatherId())));
+          "Some results are too large to show. To get them whole, run `%s`, and read the files. "
+              .formatted(
+                  commands
+                      .apply(
+                          JobAdvice.saveResults(Scope.ofJob(job.orElseThrow()), cursor.gatherId()))
+                      .toString());
     }
     long attempt = gathered.result().generation();
     Optional<String> reopen =
-        job.map(id -> commands.apply(JobAdvice.nextAttempt(id, gathered.status())));
+        job.map(id -> commands.apply(JobAdvice.nextAttempt(id, gathered.status())).toString());
     GatherAnswer answer =
         GatherAnswer.ended(
             gathered, pages, cursor.page(), cursor.next(attempt).text(), reopen, now());

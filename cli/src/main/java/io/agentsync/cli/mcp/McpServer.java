@@ -5,6 +5,7 @@ import io.agentsync.admin.SurvivedErrors;
 import io.agentsync.cli.text.JsonFields;
 import io.agentsync.cli.text.JsonText;
 import io.agentsync.model.TimeSource;
+import io.agentsync.model.text.Text;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -68,7 +69,7 @@ public final class McpServer {
   public McpServer(
       AgentSynchronizer synchronizer,
       TimeSource time,
-      UnaryOperator<String> commands,
+      UnaryOperator<Text> commands,
       String version,
       Consumer<String> output) {
     this(new ToolRouter(synchronizer, time, commands, PROGRESS_INTERVAL), version, output);

@@ -17,6 +17,7 @@ import io.agentsync.model.WhichGenerationException;
 import io.agentsync.model.report.CheckIns;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.WaitDiagnosis;
+import io.agentsync.model.text.Text;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -51,7 +52,7 @@ final class MeetTool {
   private final ClientAgents agents;
   private final TimeSource time;
   private final NewsWait waits;
-  private final UnaryOperator<String> commands;
+  private final UnaryOperator<Text> commands;
 
   /** What each waiting agent has already been told. */
   private final Map<Arrival, MeetNews> news = new ConcurrentHashMap<>();
@@ -69,7 +70,7 @@ final class MeetTool {
       ClientAgents agents,
       TimeSource time,
       NewsWait waits,
-      UnaryOperator<String> commands) {
+      UnaryOperator<Text> commands) {
     this.commands = commands;
     this.synchronizer = synchronizer;
     this.agents = agents;

@@ -1,7 +1,6 @@
 package io.agentsync.cli.mcp;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.model.Cause;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.report.Explanation;
 import java.time.Duration;
@@ -41,10 +40,10 @@ record NewsWait(AgentSynchronizer synchronizer, TimeSource time, Duration progre
   <T> Optional<T> await(
       Awaited<T> awaited, MeetNews news, Duration maxWait, ToolCall.Progress progress) {
     Queue<Thread> waiting = new ArrayDeque<>(List.of(Thread.currentThread()));
-    Consumer<Cause> wake =
-        cause -> {
+    Consumer<Explanation> wake =
+        found -> {
           synchronized (waiting) {
-            if (!waiting.isEmpty() && news.claim(cause)) {
+            if (!waiting.isEmpty() && news.claim(found.cause())) {
               waiting.remove().interrupt();
             }
           }

@@ -2,11 +2,10 @@ package io.agentsync.cli.mcp;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.text.JsonFields;
-import io.agentsync.cli.text.ScopeOption;
 import io.agentsync.model.Proposal;
 import io.agentsync.model.SyncRepair;
 import io.agentsync.model.SyncStatus;
-import io.agentsync.model.text.ShellWord;
+import io.agentsync.model.text.Text;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,7 +19,7 @@ import java.util.function.UnaryOperator;
  * @param commands adds the store to the commands in a text
  */
 record ProposeTool(
-    AgentSynchronizer synchronizer, ClientAgents agents, UnaryOperator<String> commands) {
+    AgentSynchronizer synchronizer, ClientAgents agents, UnaryOperator<Text> commands) {
 
   private static final String FIELD = "choice";
   private static final String WAIT = "Keep waiting";
@@ -80,16 +79,14 @@ record ProposeTool(
               .formatted(without, generation(proposal))
           + " Call %s again to find out whether to go on.".formatted(waitingTool(proposal));
     }
-    return commands.apply(
-        ("Your proposal was recorded. Tell your user about it, then call %4$s again. %1$s keeps"
-                + " waiting for %2$s unless your user accepts the proposal. Do not run the command"
-                + " yourself; give it to your user: sync-diag excuse %5$s %2$s%3$s")
-            .formatted(
-                generation(proposal),
-                without,
-                ScopeOption.of(synchronizer.admin().scope()),
-                waitingTool(proposal),
-                ShellWord.of(generation(proposal))));
+    Text accept =
+        Text.syncDiag(synchronizer.admin().scope(), "excuse", generation(proposal), without);
+    return "Your proposal was recorded. Tell your user about it, then call %s again. %s keeps waiting for %s unless your user accepts the proposal. Do not run the command yourself; give it to your user: %s"
+        .formatted(
+            waitingTool(proposal),
+            generation(proposal),
+            without,
+            commands.apply(accept).toString());
   }
 
   private String waitingTool(Proposal proposal) {

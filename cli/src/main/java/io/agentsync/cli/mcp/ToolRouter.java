@@ -6,6 +6,7 @@ import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Names;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.text.Scope;
+import io.agentsync.model.text.Text;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -27,7 +28,7 @@ final class ToolRouter implements AutoCloseable {
 
   private final AgentSynchronizer synchronizer;
   private final TimeSource time;
-  private final UnaryOperator<String> commands;
+  private final UnaryOperator<Text> commands;
   private final Duration progressInterval;
   private final ClientProcess client;
   private final Route own;
@@ -47,7 +48,7 @@ final class ToolRouter implements AutoCloseable {
   ToolRouter(
       AgentSynchronizer synchronizer,
       TimeSource time,
-      UnaryOperator<String> commands,
+      UnaryOperator<Text> commands,
       Duration progressInterval) {
     this.synchronizer = synchronizer;
     this.time = time;

@@ -15,6 +15,7 @@ import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.PastAgents;
 import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.text.Text;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -145,10 +146,18 @@ record AgentsView(
   }
 
   private String text(AgentEntry agent, int nameWidth, int width) {
-    String name = label(agent) + " ".repeat(Math.max(0, nameWidth - label(agent).length()));
-    String text = "%s %s  %s".formatted(symbol(agent), name, does(agent));
+    String label = label(agent);
+    String name = label + " ".repeat(Math.max(0, nameWidth - label.length()));
+    if (!agent.scope().isJob()) {
+      return "%s %s  %s".formatted(symbol(agent), name, does(agent));
+    }
+    // In a job, the label begins with the name in tables, which gives way to what the agent does.
     String own = style.names().inTable(agent.worksIn(), agent.info().agentId());
-    return agent.scope().isJob() ? ShortNames.inText(text, List.of(own), width) : text;
+    Text text =
+        Text.format(
+            "%s %s%s  %s",
+            symbol(agent), Text.agent(own), name.substring(own.length()), does(agent));
+    return ShortNames.fitting(text, List.of(own), width);
   }
 
   private String does(AgentEntry agent) {

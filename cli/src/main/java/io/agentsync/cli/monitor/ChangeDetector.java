@@ -16,6 +16,7 @@ import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.Survey;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Text;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -154,7 +155,7 @@ final class ChangeDetector {
     }
     Set<String> excused = difference(current.excused(), old.excused());
     if (!excused.isEmpty()) {
-      add(Kind.EXCUSED, wait, excused, "excused " + names(excused));
+      add(Kind.EXCUSED, wait, excused, Text.of("excused ", names(excused)));
     }
     if (old.open() && !current.open()) {
       ended(wait, 0);
@@ -180,26 +181,24 @@ final class ChangeDetector {
     }
     Set<String> withdrawn = difference(old.arrived(), current.arrived());
     if (!withdrawn.isEmpty()) {
-      String words = "%s withdrew (%s)".formatted(names(withdrawn), ModelFields.arrivals(current));
+      Text words = Text.format("%s withdrew (%s)", names(withdrawn), ModelFields.arrivals(current));
       add(Kind.WITHDREW, wait, withdrawn, words);
     }
   }
 
   private void found(WaitStatus wait) {
     SyncStatus point = wait.status();
-    String missing = point.open() ? missing(", waiting for ", wait) : "";
+    Text missing = point.open() ? missing(", waiting for ", wait) : Text.EMPTY;
     String state = SyncPointMark.of(wait, at).word(point);
     add(
         Kind.FOUND,
         wait,
         Set.of(),
-        "%s (%s)%s"
-            .formatted(
-                state,
-                wait.gather().isPresent()
-                    ? GatherPhrases.summary(wait)
-                    : ModelFields.arrivals(point),
-                missing));
+        Text.format(
+            "%s (%s)%s",
+            state,
+            wait.gather().isPresent() ? GatherPhrases.summary(wait) : ModelFields.arrivals(point),
+            missing));
   }
 
   /** Reports a new generation, and how many others ended between the snapshots. */
@@ -220,11 +219,11 @@ final class ChangeDetector {
               : wait.stage().isPresent() ? "started" : "opened as a gather");
       changes.addAll(new GatherChanges(Optional.empty(), gather.get(), wait, at).beforeTheEnd());
     } else {
-      String words =
+      Text words =
           point.arrived().isEmpty()
-              ? "declared; waiting for " + names(point.missing())
-              : "opened; " + arrival(point, point.arrived());
-      add(Kind.OPENED, wait, point.arrived(), words + unseen(unseen));
+              ? Text.of("declared; waiting for ", names(point.missing()))
+              : Text.of("opened; ", arrival(point, point.arrived()));
+      add(Kind.OPENED, wait, point.arrived(), Text.of(words, unseen(unseen)));
     }
     if (SyncPointMark.overdue(wait, at)) {
       overdue(wait);
@@ -236,7 +235,7 @@ final class ChangeDetector {
       waits = new WaitingFor(after.survey().points(), after.survey().explanations());
     }
     String still = waits.hasWaitingAgents(wait) ? "; still waiting for " : "; still missing ";
-    add(Kind.OVERDUE, wait, wait.status().missing(), "overdue" + missing(still, wait));
+    add(Kind.OVERDUE, wait, wait.status().missing(), Text.of("overdue", missing(still, wait)));
   }
 
   private void ended(WaitStatus wait, long unseen) {
@@ -245,42 +244,45 @@ final class ChangeDetector {
     // At a barrier that everyone has left, even those who had arrived count as missing.
     boolean deserted =
         wait.gather().isEmpty() && point.startedAt().isPresent() && point.arrived().isEmpty();
-    String words =
-        SyncPointMark.of(wait, at).word(point)
-            + (point.startedAt().isPresent() ? " after " + TimeText.length(point.waited()) : "")
-            + (deserted ? "" : missing(" without ", wait))
-            + point.actor().map(actor -> ", by " + actor).orElse("")
-            // The reason of a sync point's timeout would only repeat the missing agents.
-            + point
-                .reason()
-                .filter(reason -> !timedOut || wait.gather().isPresent())
-                .map(reason -> ": " + reason)
-                .orElse("");
-    add(Kind.ENDED, wait, Set.of(), words + unseen(unseen));
+    // The reason of a sync point's timeout would only repeat the missing agents.
+    Optional<Text> reason =
+        point
+            .reason()
+            .filter(any -> !timedOut || wait.gather().isPresent())
+            .map(wait.words()::reason);
+    Text words =
+        Text.of(
+            SyncPointMark.of(wait, at).word(point),
+            point.startedAt().isPresent() ? " after " + TimeText.length(point.waited()) : "",
+            deserted ? "" : missing(" without ", wait),
+            point.actor().map(actor -> Text.of(", by ", Text.agent(actor))).orElse(Text.EMPTY),
+            reason.map(it -> Text.of(": ", it)).orElse(Text.EMPTY));
+    add(Kind.ENDED, wait, Set.of(), Text.of(words, unseen(unseen)));
   }
 
-  private void add(Kind kind, WaitStatus wait, Set<String> agents, String words) {
+  private void add(Kind kind, WaitStatus wait, Set<String> agents, CharSequence words) {
     changes.add(StoreChange.of(at, kind, wait, agents, words));
   }
 
   /** Returns a prefix and the missing agents, or nothing if none is missing. */
-  private static String missing(String prefix, WaitStatus wait) {
+  private static Text missing(String prefix, WaitStatus wait) {
     SyncStatus point = wait.status();
     Optional<GatherStatus> gather = wait.gather();
     return wait.missing().isEmpty() && wait.unnamed() == 0
-        ? ""
-        : prefix
-            + gather
+        ? Text.EMPTY
+        : Text.of(
+            prefix,
+            gather
                 .map(it -> GatherPhrases.missing(it, point, MAX_NAMES))
-                .orElse(names(point.missing()));
+                .orElse(names(point.missing())));
   }
 
-  private static String arrival(SyncStatus point, Set<String> agents) {
-    return "%s arrived (%s)".formatted(names(agents), ModelFields.arrivals(point));
+  private static Text arrival(SyncStatus point, Set<String> agents) {
+    return Text.format("%s arrived (%s)", names(agents), ModelFields.arrivals(point));
   }
 
-  private static String names(Set<String> agents) {
-    return Phrases.first(agents, MAX_NAMES);
+  private static Text names(Set<String> agents) {
+    return Text.firstAgents(agents, MAX_NAMES);
   }
 
   private static String unseen(long generations) {

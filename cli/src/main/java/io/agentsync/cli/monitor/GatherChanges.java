@@ -6,7 +6,7 @@ import io.agentsync.model.GatherStatus;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.report.WaitStatus.Standing;
-import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Text;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,7 +57,7 @@ record GatherChanges(
 
   private void failed(List<StoreChange> changes, WorkerFailure.Kind kind, String words) {
     Map<String, WorkerFailure> known = old.map(GatherStatus::failures).orElse(Map.of());
-    Map<String, String> reasons = new TreeMap<>();
+    Map<String, Text> reasons = new TreeMap<>();
     current
         .failures()
         .forEach(
@@ -65,12 +65,12 @@ record GatherChanges(
               // The evidence in a message may be worded differently in each snapshot.
               WorkerFailure earlier = known.get(worker);
               if (failure.kind() == kind && (earlier == null || earlier.kind() != kind)) {
-                reasons.put(worker, GatherPhrases.brief(failure));
+                reasons.put(worker, GatherPhrases.brief(point.words().failure(worker, failure)));
               }
             });
     boolean shared = Set.copyOf(reasons.values()).size() == 1;
-    String reason = shared ? ": " + reasons.values().iterator().next() : "";
-    add(changes, Kind.FAILED, reasons.keySet(), words + reason);
+    Text reason = shared ? Text.of(": ", reasons.values().iterator().next()) : Text.EMPTY;
+    add(changes, Kind.FAILED, reasons.keySet(), Text.of(words, reason));
   }
 
   private Set<String> added(Function<GatherStatus, Set<String>> names) {
@@ -79,9 +79,9 @@ record GatherChanges(
     return added;
   }
 
-  private void add(List<StoreChange> changes, Kind kind, Set<String> agents, String words) {
+  private void add(List<StoreChange> changes, Kind kind, Set<String> agents, CharSequence words) {
     if (!agents.isEmpty()) {
-      String text = Phrases.first(agents, MAX_NAMES) + words;
+      Text text = Text.format("%s%s", Text.firstAgents(agents, MAX_NAMES), words);
       changes.add(StoreChange.of(at, kind, point, agents, text));
     }
   }

@@ -7,6 +7,7 @@ import io.agentsync.cli.text.TextStyle;
 import io.agentsync.cli.text.TextWidth;
 import io.agentsync.cli.text.Tone;
 import io.agentsync.model.report.WaitStatus;
+import io.agentsync.model.text.Text;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -53,14 +54,15 @@ record LogView(
         row.cell(Tone.MUTED, number(change), number).gap(ScreenRow.GAP);
       }
     }
-    String words =
+    Text whole =
         change
             .about()
-            .map(wait -> ScopeLabels.inText(change.words(), wait, style.names()))
+            .map(wait -> ScopeLabels.withShortNames(change.words(), wait, style.names()))
             .orElse(change.words());
+    String words = style.named(whole);
     if (TextWidth.of(words) > row.room()
         && change.about().flatMap(WaitStatus::gather).isPresent()) {
-      words = ShortNames.inText(BriefErrors.withoutPackages(words), change.agents(), row.room());
+      words = ShortNames.fitting(BriefErrors.withoutPackages(whole), change.agents(), row.room());
     }
     return row.cell(change.tone(), words, row.room()).text();
   }

@@ -36,7 +36,7 @@ final class ShownChanges {
         leftOut =
             change.kind() == Kind.DIED
                 && dead.contains(change.scope())
-                && change.agents().stream().allMatch(names::isWorker);
+                && change.agents().stream().allMatch(it -> names.isWorker(change.scope(), it));
       }
       if (!leftOut) {
         shown.add(change.shownAs(names));
@@ -46,6 +46,7 @@ final class ShownChanges {
   }
 
   private static boolean isOfProgram(StoreChange change, ShownNames names) {
-    return !change.agents().isEmpty() && change.agents().stream().allMatch(names::isProgram);
+    return !change.agents().isEmpty()
+        && change.agents().stream().allMatch(it -> names.isProgram(change.scope(), it));
   }
 }

@@ -16,6 +16,7 @@ import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Scope;
+import io.agentsync.model.text.Text;
 import java.time.Instant;
 import java.util.BitSet;
 import java.util.LinkedHashSet;
@@ -40,7 +41,7 @@ public record StoreChange(
     Scope scope,
     Set<String> agents,
     Optional<Problem> problem,
-    String words)
+    Text words)
     implements Report {
 
   /** Kinds of changes, under the names that programs see. */
@@ -78,9 +79,16 @@ public record StoreChange(
     }
   }
 
-  static StoreChange of(Instant at, Kind kind, WaitStatus point, Set<String> agents, String words) {
+  static StoreChange of(
+      Instant at, Kind kind, WaitStatus point, Set<String> agents, CharSequence words) {
     return new StoreChange(
-        at, kind, Optional.of(point), point.scope(), agents, Optional.empty(), words);
+        at,
+        kind,
+        Optional.of(point),
+        point.scope(),
+        agents,
+        Optional.empty(),
+        Text.of(words).in(point.scope()));
   }
 
   static StoreChange of(Instant at, Kind kind, Problem problem) {
@@ -89,7 +97,7 @@ public record StoreChange(
             ? "readable again: " + problem.path()
             : problem.path() + ": " + problem.reason();
     return new StoreChange(
-        at, kind, Optional.empty(), Scope.NONE, Set.of(), Optional.of(problem), words);
+        at, kind, Optional.empty(), Scope.NONE, Set.of(), Optional.of(problem), Text.of(words));
   }
 
   static StoreChange ofDeath(Instant at, AgentEntry agent) {
@@ -101,16 +109,17 @@ public record StoreChange(
         Set.of(agent.info().agentId()),
         Optional.empty(),
         agent.info().status() == AgentStatus.ERROR
-            ? "%s failed%s"
-                .formatted(
-                    agent.name().label(), agent.info().lastAction().map(": "::concat).orElse(""))
-            : "%s died: %s".formatted(agent.name().label(), agent.info().evidence()));
+            ? Text.format(
+                "%s failed%s",
+                agent.name().asAgent(),
+                Text.quote(agent.info().lastAction().map(": "::concat).orElse("")))
+            : Text.format("%s died: %s", agent.name().asAgent(), agent.info().evidence()));
   }
 
   StoreChange shownAs(ShownNames names) {
     Set<String> shown = new LinkedHashSet<>();
-    agents.forEach(it -> shown.add(names.name(it)));
-    return new StoreChange(at, kind, about, scope, shown, problem, names.inText(words));
+    agents.forEach(it -> shown.add(names.name(scope, it)));
+    return new StoreChange(at, kind, about, scope, shown, problem, names.show(words));
   }
 
   Optional<SyncStatus> point() {
@@ -212,7 +221,7 @@ public record StoreChange(
   private String wordsForPrograms() {
     return (kind == Kind.FOUND || kind == Kind.ENDED)
             && about.filter(WaitStatus::partial).isPresent()
-        ? SyncOutcome.FORCED + words.substring(SyncPointMark.PARTIAL.name().length())
-        : words;
+        ? SyncOutcome.FORCED + words.toString().substring(SyncPointMark.PARTIAL.name().length())
+        : words.toString();
   }
 }

@@ -47,7 +47,14 @@ public record AgentLabels(
   }
 
   private boolean isFanOutWorker(ScopedName agent) {
-    return agent.scope().isJob() && shown.isWorker(agent.id());
+    return shown.isWorker(agent.scope(), agent.id());
+  }
+
+  /** Returns what people call one agent, in whichever job or run it has worked. */
+  public String of(ScopedName agent) {
+    return shown.isOfLibrary(agent.scope(), agent.id())
+        ? shown.name(agent.scope(), agent.id())
+        : names.of(agent);
   }
 
   /**
@@ -57,7 +64,7 @@ public record AgentLabels(
   public Function<ScopedName, String> byName(Collection<ScopedName> table) {
     List<ScopedName> oneOffs = table.stream().filter(this::isOneOff).distinct().toList();
     if (oneOffs.size() <= MOST_ONE_OFFS) {
-      return names::of;
+      return this::of;
     }
     boolean manyWaits =
         oneOffs.stream()
@@ -72,7 +79,7 @@ public record AgentLabels(
             .map(
                 it ->
                     group(agent, manyWaits && waits.isOneOff(it) ? "various waits" : waits.of(it)))
-            .orElseGet(() -> names.of(agent));
+            .orElseGet(() -> of(agent));
   }
 
   private Optional<ScopedName> waitOf(ScopedName agent) {

@@ -22,7 +22,9 @@ record AgentStoryText(JobStory story, Member agent, TextStyle style) {
     StoryWords words = new StoryWords(story);
     List<String> lines =
         new ArrayList<>(
-            style.wrap(style.paint(Tone.STRONG, "Agent " + words.names().name(agent.name()))));
+            style.wrap(
+                style.paint(
+                    Tone.STRONG, "Agent " + words.names().name(story.scope(), agent.name()))));
     for (Wait wait : story.waits()) {
       for (Work work : wait.work()) {
         if (work.agent().equals(agent.name())) {
@@ -82,7 +84,10 @@ record AgentStoryText(JobStory story, Member agent, TextStyle style) {
     List<String> lines = new ArrayList<>(style.wrap(style.paint(Tone.BAD, fault.message())));
     lines.addAll(
         ErrorDetails.lines(
-            Map.of(new StoryWords(story).name(agent.name()), fault.detail()), true, style));
+            Map.of(new StoryWords(story).name(agent.name()), fault.detail()),
+            story.scope(),
+            true,
+            style));
     return lines;
   }
 }

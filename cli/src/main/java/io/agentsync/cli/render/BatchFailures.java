@@ -10,8 +10,9 @@ import io.agentsync.model.text.ExitCodes;
 import io.agentsync.model.text.FreeText;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.RateLimits;
+import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.Secrets;
-import io.agentsync.model.text.ShellWord;
+import io.agentsync.model.text.Text;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -78,11 +79,11 @@ public final class BatchFailures {
   }
 
   /** Returns no lines if all is well. */
-  public List<String> lines(TextStyle style) {
+  public List<Text> lines(TextStyle style) {
     if (gather.outcome().canceled() || failed.isEmpty()) {
       return gather.trouble();
     }
-    List<String> lines = new ArrayList<>();
+    List<CharSequence> lines = new ArrayList<>();
     lines.add(
         "%s%s has no result for %d of %s."
             .formatted(
@@ -98,7 +99,7 @@ public final class BatchFailures {
               .formatted(Phrases.count(reasons.size() - MOST_REASONS, "more reason")));
     }
     lines.addAll(advice(reasons.size() == 1));
-    return lines;
+    return lines.stream().map(Text::of).toList();
   }
 
   private String id() {
@@ -150,24 +151,26 @@ public final class BatchFailures {
     return all.stream().map(text).distinct().count() == 1;
   }
 
-  private List<String> advice(boolean oneReason) {
+  private List<CharSequence> advice(boolean oneReason) {
     String job = gather.outcome().scope().id();
     if (Outcomes.endedOnPurpose(gather.status())) {
       return List.of(
-          "An operator has ended it. To continue, run `%s`, and then the same command again."
-              .formatted(JobAdvice.reopen(job, id())));
+          Text.format(
+              "An operator has ended it. To continue, run `%s`, and then the same command again.",
+              JobAdvice.reopen(job, id())));
     }
     if (run.unusable().containsValue(UnusableOutput.INPUT_EDITED)) {
       return List.of(
           "The edits were made, and running the same command again would edit those files a second time.",
           "If the command edits its own file, pass the names as lines on standard input, without --files, --stdin or --no-stdin, and leave out the files that are done. If something else has changed them, run the same command again.");
     }
-    List<String> advice = new ArrayList<>();
+    List<CharSequence> advice = new ArrayList<>();
     int stored = inputs - failed.size();
     if (!run.unusable().isEmpty()) {
       advice.add(
-          "Let the command write its output to a file, and print the path. If that file is lost, `sync-diag redo %s INPUT --job %s` makes the next run repeat its input."
-              .formatted(ShellWord.of(id()), ShellWord.of(job)));
+          Text.format(
+              "Let the command write its output to a file, and print the path. If that file is lost, `%s` makes the next run repeat its input.",
+              Text.syncDiag(Scope.ofJob(job), "redo", id(), "INPUT")));
     }
     if (run.unusable().isEmpty() || hasOtherErrors()) {
       advice.add(

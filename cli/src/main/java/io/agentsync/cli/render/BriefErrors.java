@@ -4,6 +4,7 @@ import io.agentsync.cli.text.TextWidth;
 import io.agentsync.model.report.JobSummary;
 import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.text.Scope;
+import io.agentsync.model.text.Text;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -22,18 +23,26 @@ public final class BriefErrors {
 
   /** Returns the fullest form of a reason that fits. The error's own message is the last to go. */
   static String fitting(JobSummary.Why why, Scope scope, int columns) {
-    String text =
-        withoutPackages(ShortScopes.inText(why.message(), scope, why.agents(), ShownNames.STORED));
+    Text message = withoutPackages(ShownNames.STORED.show(why.message(), why.agents()::contains));
+    String text = message.toString();
     if (TextWidth.of(text) > columns && why.agents().equals(Set.of(ShownNames.PROGRAM))) {
       text = why.error().isEmpty() ? text : withoutPackages(why.error());
     } else if (TextWidth.of(text) > columns && !why.agents().isEmpty()) {
-      List<String> agents = why.agents().stream().map(scope::shortName).toList();
+      List<String> agents =
+          why.agents().stream().map(it -> isLabel(it, why) ? it : scope.shortName(it)).toList();
       text =
           why.error().isEmpty()
-              ? ShortNames.inText(text, agents, columns)
+              ? ShortNames.fitting(message, agents, columns)
               : withError(agents, why.error(), columns);
     }
     return TextWidth.withoutEnd(text, Math.max(1, columns));
+  }
+
+  /** An agent that has been renamed after its input has no job in its name that could go. */
+  private static boolean isLabel(String agent, JobSummary.Why why) {
+    return why.message()
+        .agents()
+        .anyMatch(it -> it.scope().run().isEmpty() && it.names().contains(agent));
   }
 
   /** Returns an error that fits, without the class of its exception if necessary. */
@@ -57,6 +66,11 @@ public final class BriefErrors {
   /** Returns a text in one line, with the simple names of its exceptions. */
   public static String withoutPackages(String text) {
     return PACKAGE.matcher(inOneLine(text)).replaceAll("");
+  }
+
+  /** Does the same to the errors in a text. */
+  public static Text withoutPackages(Text text) {
+    return text.mapQuotes(BriefErrors::withoutPackages);
   }
 
   /** Replaces each line break and its indentation with a space. */

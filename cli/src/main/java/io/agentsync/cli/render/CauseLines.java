@@ -17,6 +17,7 @@ import io.agentsync.model.report.JobSummary;
 import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
+import io.agentsync.model.text.Text;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -50,7 +51,8 @@ public final class CauseLines {
   static List<String> evidence(Explanation found, TextStyle style) {
     return style.wrap(
         style.paint(
-            Tone.MUTED, INDENT + withShortNames(found.cause().evidence(), found, style.names())));
+            Tone.MUTED,
+            Text.of(INDENT, withShortNames(found.words().evidence(), found, style.names()))));
   }
 
   /** Returns the cause, with the number of agents that it holds up and for how long. */
@@ -62,18 +64,20 @@ public final class CauseLines {
   public static String headline(
       Explanation found, ShortScopes scopes, Instant now, TextStyle style) {
     Cause cause = found.cause();
-    String message = withShortNames(cause.message(), found, style.names());
-    boolean named =
-        found.scope().isJob() || scopes.hasSeveral() || !message.equals(cause.message());
+    Scope scope = found.scope();
+    Text shown = withShortNames(found.words().message(), found, style.names());
+    String message = shown.toString();
+    boolean named = scope.isJob() || scopes.hasSeveral() || !message.equals(cause.message());
     if (style.width().isPresent()
         && cause.agents().size() > 1
-        && cause.agents().stream().allMatch(style.names()::isWorker)) {
-      List<String> workers = cause.agents().stream().map(style.names()::name).toList();
-      message = ShortNames.inText(message, workers, style.width().getAsInt());
+        && cause.agents().stream().allMatch(it -> style.names().isWorker(scope, it))) {
+      List<String> workers =
+          cause.agents().stream().map(it -> style.names().name(scope, it)).toList();
+      message = ShortNames.fitting(shown, workers, style.width().getAsInt());
     }
     return style.paint(
             tone(cause), mark(cause, style) + " " + (named ? place(found, scopes) : "") + message)
-        + style.plain(effect(cause, now, style.names()));
+        + style.plain(effect(found, now, style.names()));
   }
 
   /** Returns the headline in so many columns. Its reason is the last part to be cut. */
@@ -87,8 +91,9 @@ public final class CauseLines {
     String start = mark(cause, style) + " " + place;
     int room = columns - start.length();
     String text =
-        BriefErrors.fitting(JobSummary.Why.of(found).shownAs(style.names()), found.scope(), room);
-    String effect = effect(cause, now, style.names());
+        BriefErrors.fitting(
+            JobSummary.Why.of(found).shownAs(style.names(), found.scope()), found.scope(), room);
+    String effect = effect(found, now, style.names());
     return style.paint(tone(cause), start + text)
         + style.plain(TextWidth.of(text + effect) <= room ? effect : "");
   }
@@ -101,15 +106,12 @@ public final class CauseLines {
         : scope.noun() + " " + scopes.name(scope) + ": ";
   }
 
-  static String withShortNames(String text, Explanation found, ShownNames names) {
+  static Text withShortNames(Text text, Explanation found, ShownNames names) {
+    Cause cause = found.cause();
     // A typo is visible only in the whole name.
-    return found.scope().run().isEmpty() || found.cause().kind() == CauseKind.MISSPELT_AGENT
-        ? text
-        : ShortScopes.inText(
-            ShortScopes.inText(text, found.scope(), found.cause().agents(), names),
-            found.scope(),
-            found.cause().blocked(),
-            names);
+    return cause.kind() == CauseKind.MISSPELT_AGENT
+        ? names.show(text)
+        : names.show(text, it -> cause.agents().contains(it) || cause.blocked().contains(it));
   }
 
   static Tone tone(Cause cause) {
@@ -133,7 +135,8 @@ public final class CauseLines {
   }
 
   /** Returns when a cause ended, or how many agents have been waiting for how long. */
-  public static String effect(Cause cause, Instant now, ShownNames names) {
+  public static String effect(Explanation found, Instant now, ShownNames names) {
+    Cause cause = found.cause();
     if (cause.over() || isDeath(cause)) {
       return cause.since().map(end -> ", " + TimeText.ago(end, now)).orElse("");
     }
@@ -141,7 +144,9 @@ public final class CauseLines {
     if (waiting == 0 || cause.since().isEmpty()) {
       return "";
     }
-    boolean onlyProgram = !cause.circular() && cause.blocked().stream().allMatch(names::isProgram);
+    boolean onlyProgram =
+        !cause.circular()
+            && cause.blocked().stream().allMatch(it -> names.isProgram(found.scope(), it));
     return ": %s for %s"
         .formatted(
             onlyProgram ? "program waiting" : Phrases.count(waiting, "agent") + " waiting",
@@ -159,20 +164,21 @@ public final class CauseLines {
     }
     if (!cause.waits().isEmpty()) {
       lines.add("");
-      for (String wait : cause.waits()) {
+      for (Text wait : found.words().waits()) {
         lines.addAll(
             style.wrap(
-                style.plain(INDENT + withShortNames(wait, found, style.names())),
+                style.plain(Text.of(INDENT, withShortNames(wait, found, style.names()))),
                 2 * INDENT.length()));
       }
     }
     if (!isDeath(cause)) {
       lines.add("");
     }
-    for (Remedy remedy : cause.remedies()) {
-      lines.addAll(AdviceLines.of(INDENT, remedy.advice(), style));
+    for (int i = 0; i < cause.remedies().size(); i++) {
+      Remedy remedy = cause.remedies().get(i);
+      lines.addAll(AdviceLines.of(INDENT, found.words().advice().get(i), style));
       if (!remedy.command().isEmpty()) {
-        lines.addAll(AdviceLines.command(INDENT + INDENT, remedy.line(), style));
+        lines.addAll(AdviceLines.command(INDENT + INDENT, remedy.command(), style));
       }
     }
     return lines;

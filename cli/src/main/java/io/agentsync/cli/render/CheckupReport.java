@@ -8,7 +8,9 @@ import io.agentsync.cli.text.TextStyle;
 import io.agentsync.cli.text.Tone;
 import io.agentsync.model.Check;
 import io.agentsync.model.Check.Grade;
+import io.agentsync.model.report.PlainAdvice;
 import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Text;
 import java.util.List;
 import java.util.Locale;
 
@@ -34,7 +36,9 @@ public record CheckupReport(String store, List<Check> checks) implements Report 
               remedy ->
                   lines.addAll(
                       AdviceLines.of(
-                          "", "Advice (%s): %s".formatted(check.name(), remedy), style)));
+                          "",
+                          Text.format("Advice (%s): %s", check.name(), PlainAdvice.of(remedy)),
+                          style)));
     }
     lines.add(style.paint(fit() ? Tone.GOOD : Tone.BAD, verdict()));
     return lines;

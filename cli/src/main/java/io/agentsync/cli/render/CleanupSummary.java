@@ -8,7 +8,6 @@ import io.agentsync.cli.text.Tone;
 import io.agentsync.model.CleanupReport;
 import io.agentsync.model.CleanupReport.Item;
 import io.agentsync.model.CleanupReport.Kind;
-import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.TrimmedJobs;
 import io.agentsync.model.text.Phrases;
 import java.util.ArrayList;
@@ -48,7 +47,7 @@ public record CleanupSummary(String store, CleanupReport cleanup, boolean verbos
         rows(table, any -> "skipped", cleanup.skipped());
       }
       lines.add("");
-      lines.addAll(table.wrapped(style.naming(ShownNames.ofStages(List.of()))));
+      lines.addAll(table.wrapped(style));
       if (manyRemoved || isSummarized(cleanup.skipped())) {
         lines.addAll(
             style.wrap(style.paint(Tone.MUTED, "With -o plain, cleanup lists every item.")));

@@ -4,6 +4,7 @@ import io.agentsync.cli.text.JsonFields;
 import io.agentsync.cli.text.PlainLine;
 import io.agentsync.cli.text.TextStyle;
 import io.agentsync.model.Delivery;
+import io.agentsync.model.text.Text;
 import java.util.List;
 import java.util.Optional;
 
@@ -13,7 +14,7 @@ import java.util.Optional;
  * @param message the receipt in full sentences
  */
 public record DeliveryReport(
-    String store, Optional<String> run, Delivery delivery, String message, Optional<JobReceipt> job)
+    String store, Optional<String> run, Delivery delivery, Text message, Optional<JobReceipt> job)
     implements Report {
 
   @Override
@@ -36,17 +37,18 @@ public record DeliveryReport(
         .put("agent", delivery.worker())
         .put("counts", delivery.counts())
         .put("status", delivery.status().name())
-        .put("message", message)
+        .put("message", message.toString())
         .all(job.map(JobReceipt::json).orElseGet(JsonFields::new));
   }
 
   /** Describes the receipt for a result or a failure. */
-  public static String describe(Delivery delivery, boolean failure, Optional<JobReceipt> job) {
+  public static Text describe(Delivery delivery, boolean failure, Optional<JobReceipt> job) {
     if (job.isPresent() && job.get().isOver()) {
       return job.get().message(failure);
     }
     return failure && delivery.status() == Delivery.Status.RECORDED
-        ? "%s delivered a failure to \"%s\".".formatted(delivery.worker(), delivery.gatherId())
-        : delivery.message();
+        ? Text.of(
+            "%s delivered a failure to \"%s\".".formatted(delivery.worker(), delivery.gatherId()))
+        : Text.of(delivery.message());
   }
 }

@@ -2,7 +2,6 @@ package io.agentsync.cli.render;
 
 import io.agentsync.cli.text.AdviceLines;
 import io.agentsync.cli.text.JsonFields;
-import io.agentsync.cli.text.ScopeOption;
 import io.agentsync.cli.text.TextStyle;
 import io.agentsync.cli.text.Tone;
 import io.agentsync.model.ErrorDetail;
@@ -14,7 +13,7 @@ import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Programs;
-import io.agentsync.model.text.ShellWord;
+import io.agentsync.model.text.Text;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -80,18 +79,14 @@ public record DiagnosesReport(
     int full = Math.min(most, sorted.size());
     for (Explanation cause : sorted.subList(0, full)) {
       lines.addAll(CauseLines.full(cause, scopes, new StackLines(progress, verbose), now, style));
-      lines.addAll(ErrorDetails.lines(detailsOf(cause), verbose, style));
+      lines.addAll(ErrorDetails.lines(detailsOf(cause), cause.scope(), verbose, style));
       lines.add("");
     }
     if (full < sorted.size()) {
       lines.addAll(sections.after(full));
       lines.add("");
-      String all = "To see every cause in full: sync-diag --store %s diagnose --all%s";
-      lines.addAll(
-          AdviceLines.of(
-              "",
-              all.formatted(ShellWord.of(store), ScopeOption.of(GatherNotes.commonJob(points))),
-              style));
+      Text all = Text.syncDiag(GatherNotes.commonJob(points), "diagnose", "--all").withStore(store);
+      lines.addAll(AdviceLines.of("", Text.of("To see every cause in full: ", all), style));
       lines.add("");
     }
     lines.addAll(agents().table(Math.max(most, BusyStore.EXAMPLES), now, style));

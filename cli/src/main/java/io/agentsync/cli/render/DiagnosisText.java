@@ -7,16 +7,17 @@ import io.agentsync.cli.text.TimeText;
 import io.agentsync.cli.text.Tone;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.ErrorDetail;
-import io.agentsync.model.Finding;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Participant;
 import io.agentsync.model.Severity;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.Remark;
 import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.report.WaitStatus;
+import io.agentsync.model.text.Text;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -82,11 +83,12 @@ public final class DiagnosisText {
             + "  "
             + SyncPointMark.of(wait, new WaitingFor(List.of(wait), diagnosis.explanations()), now)
                 .painted(point, style));
-    lines.add(style.plain(facts()));
+    lines.add(style.plain(facts().in(wait.scope())));
     point
         .reason()
         .filter(reason -> diagnosis.causes().isEmpty())
-        .ifPresent(reason -> lines.add(style.plain("Reason: " + reason)));
+        .ifPresent(
+            reason -> lines.add(style.plain(Text.of("Reason: ", wait.words().reason(reason)))));
     return style.wrap(lines);
   }
 
@@ -113,7 +115,7 @@ public final class DiagnosisText {
     }
     lines.add("");
     lines.addAll(gather.isPresent() ? workers() : participants());
-    lines.addAll(ErrorDetails.lines(diagnosis.errorDetails(), verbose, style));
+    lines.addAll(ErrorDetails.lines(diagnosis.errorDetails(), wait.scope(), verbose, style));
     // A cause has this in its advice.
     if (causes.isEmpty()
         && diagnosis.errorDetails().values().stream().anyMatch(ErrorDetail::stderrNotKept)) {
@@ -138,8 +140,8 @@ public final class DiagnosisText {
     return lines;
   }
 
-  private String facts() {
-    List<String> facts = new ArrayList<>();
+  private Text facts() {
+    List<CharSequence> facts = new ArrayList<>();
     facts.add(
         gather.isPresent()
             ? GatherPhrases.summary(wait)
@@ -148,8 +150,8 @@ public final class DiagnosisText {
         .flatMap(GatherStatus::atLeast)
         .ifPresent(least -> facts.add("at least " + least + " needed"));
     point.startedAt().ifPresent(start -> facts.add("started " + TimeText.ago(start, now)));
-    String by = point.actor().map(actor -> " by " + actor).orElse("");
-    point.endedAt().ifPresent(end -> facts.add("ended " + TimeText.ago(end, now) + by));
+    Text by = point.actor().map(actor -> Text.of(" by ", Text.agent(actor))).orElse(Text.EMPTY);
+    point.endedAt().ifPresent(end -> facts.add(Text.of("ended ", TimeText.ago(end, now), by)));
     if (point.open() && point.deadline().isPresent()) {
       Instant deadline = point.deadline().get();
       facts.add(
@@ -160,7 +162,7 @@ public final class DiagnosisText {
     if (gather.map(it -> it.expected().isPresent()).orElse(true)) {
       facts.add("timeout " + TimeText.length(point.timeout()));
     }
-    return String.join(", ", facts);
+    return Text.join(", ", facts);
   }
 
   private List<String> workers() {
@@ -189,10 +191,11 @@ public final class DiagnosisText {
     Table table =
         registry ? new Table("AGENT", "ARRIVAL", "REGISTRY") : new Table("AGENT", "ARRIVAL");
     for (Participant each : diagnosis.participants()) {
+      Table.Cell name = Table.cell(Text.agent(each.agent()).in(wait.scope()));
       if (registry) {
-        table.row(Table.cell(each.agent()), arrival(each), registration(each));
+        table.row(name, arrival(each), registration(each));
       } else {
-        table.row(Table.cell(each.agent()), arrival(each));
+        table.row(name, arrival(each));
       }
     }
     return table.wrapped(style);
@@ -255,15 +258,15 @@ public final class DiagnosisText {
         .toList();
   }
 
-  private static List<String> note(Finding finding, TextStyle style) {
+  private static List<String> note(Remark finding, TextStyle style) {
     List<String> lines =
         new ArrayList<>(
             style.wrap(
                 List.of(
                     style.paint(Tone.of(finding.severity()), finding.severity().name())
                         + " "
-                        + style.plain("%s [%s]".formatted(finding.message(), finding.code())),
-                    style.plain(INDENT + finding.evidence()))));
+                        + style.plain(Text.format("%s [%s]", finding.message(), finding.code())),
+                    style.plain(Text.of(INDENT, finding.evidence())))));
     lines.addAll(AdviceLines.of(INDENT, finding.remedy(), style));
     return lines;
   }

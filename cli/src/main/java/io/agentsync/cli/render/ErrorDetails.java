@@ -7,6 +7,7 @@ import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.report.SameReason;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
+import io.agentsync.model.text.Text;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,7 +44,8 @@ public final class ErrorDetails {
    * Returns a paragraph for each error. Unless the report is verbose, one agent stands for all with
    * the same error.
    */
-  static List<String> lines(Map<String, ErrorDetail> details, boolean verbose, TextStyle style) {
+  static List<String> lines(
+      Map<String, ErrorDetail> details, Scope scope, boolean verbose, TextStyle style) {
     Map<Object, List<String>> groups = new LinkedHashMap<>();
     details.forEach(
         (agent, it) -> {
@@ -59,11 +61,12 @@ public final class ErrorDetails {
     int shown = verbose ? groups.size() : Math.min(groups.size(), MOST_ERRORS);
     for (List<String> agents : List.copyOf(groups.values()).subList(0, shown)) {
       ErrorDetail first = Objects.requireNonNull(details.get(agents.get(0)));
-      String who =
-          agents.get(0)
-              + (agents.size() == 1
-                  ? ""
-                  : " (same error: %s)".formatted(Phrases.some(agents.subList(1, agents.size()))));
+      Text others = Text.agents(agents.subList(1, agents.size()));
+      Text who =
+          Text.of(
+                  Text.agent(agents.get(0)),
+                  others.isEmpty() ? others : Text.format(" (same error: %s)", others))
+              .in(scope);
       lines.add("");
       lines.addAll(
           first
@@ -83,9 +86,10 @@ public final class ErrorDetails {
         SameReason.ofError(detail.errorLine().orElseThrow(), Scope.NONE), detail.brief().frames());
   }
 
-  private static List<String> stderr(String who, String tail, boolean verbose, TextStyle style) {
+  private static List<String> stderr(Text who, String tail, boolean verbose, TextStyle style) {
     List<String> lines =
-        new ArrayList<>(style.wrap(style.plain("End of the standard error of " + who + ":")));
+        new ArrayList<>(
+            style.wrap(style.plain(Text.format("End of the standard error of %s:", who))));
     long omitted = verbose ? 0 : Math.max(0, tail.lines().count() - MOST_LINES);
     tail.lines().skip(omitted).forEach(line -> lines.addAll(quoted(line, style)));
     if (omitted > 0) {
@@ -94,8 +98,9 @@ public final class ErrorDetails {
     return lines;
   }
 
-  private static List<String> exception(String who, ErrorDetail detail, TextStyle style) {
-    List<String> lines = new ArrayList<>(style.wrap(style.plain("Root exception of " + who + ":")));
+  private static List<String> exception(Text who, ErrorDetail detail, TextStyle style) {
+    List<String> lines =
+        new ArrayList<>(style.wrap(style.plain(Text.format("Root exception of %s:", who))));
     detail.errorLine().orElse("").lines().forEach(line -> lines.addAll(quoted(line, style)));
     detail.frames().forEach(frame -> lines.addAll(quoted("  at " + frame, style)));
     return lines;
@@ -106,7 +111,7 @@ public final class ErrorDetails {
         style.width().isPresent()
             ? style.within(Math.max(1, style.width().getAsInt() - QUOTE.length()))
             : style;
-    return inner.wrap(style.verbatim().plain(line.replace("\t", "    "))).stream()
+    return inner.wrap(style.plain(line.replace("\t", "    "))).stream()
         .map(it -> (QUOTE + it).stripTrailing())
         .toList();
   }

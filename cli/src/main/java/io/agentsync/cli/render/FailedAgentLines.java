@@ -2,14 +2,13 @@ package io.agentsync.cli.render;
 
 import io.agentsync.cli.text.AdviceLines;
 import io.agentsync.cli.text.JsonFields;
-import io.agentsync.cli.text.ScopeOption;
 import io.agentsync.cli.text.TextStyle;
 import io.agentsync.cli.text.TimeText;
 import io.agentsync.cli.text.Tone;
 import io.agentsync.model.report.AgentTrouble;
 import io.agentsync.model.text.Programs;
 import io.agentsync.model.text.Scope;
-import io.agentsync.model.text.ShellWord;
+import io.agentsync.model.text.Text;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -45,8 +44,7 @@ record FailedAgentLines(String store, List<AgentTrouble> agents) {
     lines.addAll(
         AdviceLines.of(
             "",
-            "To see what happened: sync-diag --store %s explain%s"
-                .formatted(ShellWord.of(store), ScopeOption.of(latest)),
+            Text.of("To see what happened: ", Text.syncDiag(latest, "explain").withStore(store)),
             style));
     lines.add("");
     return lines;
@@ -57,7 +55,8 @@ record FailedAgentLines(String store, List<AgentTrouble> agents) {
     String event =
         program
             ? "its program " + BriefErrors.withoutPackages(agent.message())
-            : agent.id() + (agent.died() ? " died" : " has failed");
+            : style.names().name(agent.worksIn(), agent.id())
+                + (agent.died() ? " died" : " has failed");
     List<String> lines =
         new ArrayList<>(
             style.wrap(

@@ -1,7 +1,6 @@
 package io.agentsync.cli.render;
 
 import io.agentsync.cli.text.AdviceLines;
-import io.agentsync.cli.text.ScopeOption;
 import io.agentsync.cli.text.TextStyle;
 import io.agentsync.cli.text.TimeText;
 import io.agentsync.cli.text.Tone;
@@ -10,7 +9,7 @@ import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.report.WaitStatus.Standing;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
-import io.agentsync.model.text.ShellWord;
+import io.agentsync.model.text.Text;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -64,17 +63,19 @@ record GatherNotes(
         paragraph(
             "Unexpected workers, whose deliveries do not count (check for a typo):",
             latest(it -> !it.unexpected().isEmpty()),
-            it -> Phrases.first(gather(it).unexpected(), MOST_NAMES)));
+            it -> Text.firstAgents(gather(it).unexpected(), MOST_NAMES)));
     lines.addAll(
         paragraph(
             "Late workers, which delivered after the end:",
             late(),
-            it -> Phrases.first(gather(it).late(), MOST_NAMES)));
+            it -> Text.firstAgents(gather(it).late(), MOST_NAMES)));
     lines.addAll(
         paragraph(
             "Reopened gathers (start the lead and the workers again):",
             latestWaits(WaitStatus::reopened),
-            it -> "attempt " + it.status().generation() + ", " + GatherPhrases.summary(it)));
+            it ->
+                Text.format(
+                    "attempt %s, %s", it.status().generation(), GatherPhrases.summary(it))));
     lines.addAll(uncollected());
     return lines;
   }
@@ -100,24 +101,28 @@ record GatherNotes(
 
   /** Returns how to get or remove the deliveries of the given gathers, which are uncollected. */
   List<String> advice(List<WaitStatus> found) {
-    List<String> advice = new ArrayList<>();
-    String tool = "sync-diag --store " + ShellWord.of(store);
+    List<Text> advice = new ArrayList<>();
     found.stream()
         .filter(point -> !point.status().open())
         .findFirst()
         .ifPresent(
             point ->
                 advice.add(
-                    "To get the results: %s wait %s".formatted(tool, point.name().inCommand())));
+                    Text.of(
+                        "To get the results: ",
+                        Text.syncDiag(point.scope(), "wait", point.name().id()))));
     if (found.stream().anyMatch(it -> it.status().open())) {
-      advice.add("An open gather keeps its results until you start its lead.");
+      advice.add(Text.of("An open gather keeps its results until you start its lead."));
     }
     if (!found.isEmpty()) {
       advice.add(
-          "To remove old ones: %s cleanup --uncollected-older-than 7d%s"
-              .formatted(tool, ScopeOption.of(commonJob(found))));
+          Text.of(
+              "To remove old ones: ",
+              Text.syncDiag(commonJob(found), "cleanup", "--uncollected-older-than", "7d")));
     }
-    return advice.stream().flatMap(line -> AdviceLines.of(INDENT, line, style).stream()).toList();
+    return advice.stream()
+        .flatMap(line -> AdviceLines.of(INDENT, line.withStore(store), style).stream())
+        .toList();
   }
 
   /** Returns the job that all of some waits are in, or else {@link Scope#NONE}. */
@@ -152,7 +157,7 @@ record GatherNotes(
   }
 
   private List<String> paragraph(
-      String heading, List<WaitStatus> found, Function<WaitStatus, String> text) {
+      String heading, List<WaitStatus> found, Function<WaitStatus, CharSequence> text) {
     List<String> lines = new ArrayList<>();
     if (found.isEmpty()) {
       return lines;
@@ -165,9 +170,13 @@ record GatherNotes(
           INDENT
               + style.paint(Tone.STRONG, name)
               + style.plain(
-                  ": "
-                      + ShortScopes.inText(
-                          text.apply(wait), wait.scope(), wait.waiting(), style.names())));
+                  Text.of(
+                      ": ",
+                      style
+                          .names()
+                          .show(
+                              Text.of(text.apply(wait)).in(wait.scope()),
+                              wait.waiting()::contains))));
     }
     if (found.size() > BusyStore.EXAMPLES) {
       String rest = Phrases.count(found.size() - BusyStore.EXAMPLES, "older gather");

@@ -5,13 +5,13 @@ import io.agentsync.cli.text.TextWidth;
 import io.agentsync.cli.text.Tone;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.SyncStatus;
-import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.WorkerFailure.Kind;
 import io.agentsync.model.report.FanOutStage;
 import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
+import io.agentsync.model.text.Text;
 import java.util.Optional;
 import java.util.Set;
 
@@ -60,14 +60,14 @@ public record GatherPhrases(GatherStatus gather) {
    * Returns text such as {@code led by boss}, or empty for a fan-out, and for an ended gather
    * without a waiting lead.
    */
-  private Optional<String> lead(Optional<FanOutStage> stage) {
+  private Optional<Text> lead(Optional<FanOutStage> stage) {
     if (!gather.leads().isEmpty()) {
       if (stage.isPresent() && gather.leads().equals(Set.of(stage.get().lead()))) {
         return Optional.empty();
       }
-      return Optional.of("led by " + Phrases.first(gather.leads(), MOST_LEADS));
+      return Optional.of(Text.of("led by ", Text.firstAgents(gather.leads(), MOST_LEADS)));
     }
-    return Optional.of(gather.expected().isEmpty() ? "no lead yet" : "no lead is waiting")
+    return Optional.of(Text.of(gather.expected().isEmpty() ? "no lead yet" : "no lead is waiting"))
         .filter(any -> gather.point().open());
   }
 
@@ -79,21 +79,21 @@ public record GatherPhrases(GatherStatus gather) {
   }
 
   /** Returns the tally and the lead. */
-  String summary(Optional<FanOutStage> stage) {
-    return tally() + lead(stage).map(lead -> ", " + lead).orElse("");
+  Text summary(Optional<FanOutStage> stage) {
+    return Text.of(tally(), lead(stage).map(lead -> Text.of(", ", lead)).orElse(Text.EMPTY));
   }
 
   /** Like the other form, for a wait that is a gather. */
-  public static String summary(WaitStatus wait) {
+  public static Text summary(WaitStatus wait) {
     return new GatherPhrases(wait.gather().orElseThrow()).summary(wait.stage());
   }
 
   /** Returns the missing workers of a gather in a given state, as in {@code a, b, 2 unnamed}. */
-  public static String missing(GatherStatus gather, SyncStatus point, int most) {
-    String named = Phrases.first(point.missing(), most);
+  public static Text missing(GatherStatus gather, SyncStatus point, int most) {
+    Text named = Text.firstAgents(point.missing(), most);
     return new GatherPhrases(gather)
         .unnamed()
-        .map(rest -> point.missing().isEmpty() ? rest : named + ", " + rest)
+        .map(rest -> point.missing().isEmpty() ? Text.of(rest) : Text.of(named, ", ", rest))
         .orElse(named);
   }
 
@@ -105,8 +105,8 @@ public record GatherPhrases(GatherStatus gather) {
   }
 
   /** Returns the start of a failure's message. */
-  public static String brief(WorkerFailure failure) {
-    return TextWidth.withoutEnd(BriefErrors.inOneLine(failure.message()), MOST_COLUMNS);
+  public static Text brief(Text failure) {
+    return failure.shortened(it -> TextWidth.withoutEnd(it, MOST_COLUMNS));
   }
 
   private long count(Kind kind) {

@@ -6,6 +6,7 @@ import io.agentsync.model.SyncStatus;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
+import io.agentsync.model.text.Text;
 import java.util.Optional;
 
 /**
@@ -19,39 +20,38 @@ record GatherRepairText(GatherStatus before, SyncStatus after, Scope scope) {
   private static final int MOST_NAMES = 6;
 
   /** Returns what the end of the gather means to its leads, and for its results. */
-  String consequence() {
+  Text consequence() {
     int results = before.succeeded().size();
     String kept =
         results == 0
             ? "no worker has delivered a result"
             : Phrases.count(results, "result") + (results == 1 ? " is kept" : " are kept");
-    String leads =
+    Text leads =
         before.leads().isEmpty()
-            ? "no lead is waiting"
-            : "the wait of %s %s"
-                .formatted(
-                    Phrases.first(before.leads(), MOST_NAMES),
-                    after.outcome().orElseThrow().success() ? "succeeds" : "fails");
-    return ": %s, and %s%s. %s."
-        .formatted(
-            leads,
-            kept,
-            after.missing().isEmpty()
-                ? ""
-                : "; missing: " + Phrases.first(after.missing(), MOST_NAMES),
-            scope.isJob()
-                ? "To give the other workers a new attempt, use `reopen %s`"
-                    .formatted(after.syncId())
-                : "The ID cannot be used again" + (after.run().isPresent() ? " in this run" : ""));
+            ? Text.of("no lead is waiting")
+            : Text.format(
+                "the wait of %s %s",
+                Text.firstAgents(before.leads(), MOST_NAMES),
+                after.outcome().orElseThrow().success() ? "succeeds" : "fails");
+    return Text.format(
+        ": %s, and %s%s. %s.",
+        leads,
+        kept,
+        after.missing().isEmpty()
+            ? ""
+            : Text.of("; missing: ", Text.firstAgents(after.missing(), MOST_NAMES)),
+        scope.isJob()
+            ? "To give the other workers a new attempt, use `reopen %s`".formatted(after.syncId())
+            : "The ID cannot be used again" + (after.run().isPresent() ? " in this run" : ""));
   }
 
   /** Returns which workers the open gather is still waiting for. */
-  String rest() {
-    return "; still missing: " + GatherPhrases.missing(before, after, MOST_NAMES);
+  Text rest() {
+    return Text.of("; still missing: ", GatherPhrases.missing(before, after, MOST_NAMES));
   }
 
   /** Returns why a repair had no effect on the open gather, if the reason is specific to it. */
-  Optional<String> refusal(SyncRepair repair, String name) {
+  Optional<Text> refusal(SyncRepair repair, String name) {
     if (repair instanceof SyncRepair.Excuse excuse && !after.excused().contains(excuse.agent())) {
       WorkerFailure failure = before.failures().get(excuse.agent());
       String what =
@@ -61,11 +61,12 @@ record GatherRepairText(GatherStatus before, SyncStatus after, Scope scope) {
                   ? "is already counted as lost in"
                   : "has already failed in";
       return Optional.of(
-          "%s %s %s, so no lead is waiting for it".formatted(excuse.agent(), what, name));
+          Text.format(
+              "%s %s %s, so no lead is waiting for it", Text.agent(excuse.agent()), what, name));
     }
     return repair instanceof SyncRepair.Extend && before.expected().isEmpty()
         ? Optional.of(
-            name + " has no deadline yet. The timeout starts when its lead starts to wait.")
+            Text.of(name, " has no deadline yet. The timeout starts when its lead starts to wait."))
         : Optional.empty();
   }
 }

@@ -14,11 +14,15 @@ import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Gathered;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.WorkerFailure;
+import io.agentsync.model.report.ExplainedGather;
+import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.Outcomes;
 import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.text.FreeText;
+import io.agentsync.model.text.GatherWords;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
+import io.agentsync.model.text.Text;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -37,6 +41,7 @@ import java.util.TreeSet;
  *
  * @param outcome the part that a gather has in common with a sync point; its payloads are the
  *     results
+ * @param explained the parts of its sentences, if people are to read them
  * @param order the workers, in the order of the inputs for a fan-out
  * @param success false too if the gather has succeeded, but too many stored results are lost
  */
@@ -48,6 +53,7 @@ public record GatherReport(
     Map<String, ErrorDetail> details,
     ResultView view,
     ShownNames names,
+    Optional<ExplainedGather> explained,
     List<String> order,
     boolean success)
     implements Report {
@@ -56,8 +62,6 @@ public record GatherReport(
   private static final int MOST_NAMES = 10;
   private static final int MOST_REASONS = 10;
   private static final int LONGEST_REASON = 1_000;
-
-  /** Longer results are not fetched from the store only to see whether they are blank. */
 
   /** Creates a report without error details, which shows the results whole. */
   public GatherReport(SyncReport outcome, GatherStatus status, List<String> warnings, Instant now) {
@@ -69,18 +73,21 @@ public record GatherReport(
         Map.of(),
         new ResultView.Whole(),
         ShownNames.STORED,
+        Optional.empty(),
         List.of(),
         outcome.success());
   }
 
   /** Returns the same report with another view of the results. */
   public GatherReport showing(ResultView other) {
-    return new GatherReport(outcome, status, warnings, now, details, other, names, order, success);
+    return new GatherReport(
+        outcome, status, warnings, now, details, other, names, explained, order, success);
   }
 
   /** Returns the same report with the names that people know the workers by. */
-  public GatherReport naming(ShownNames other) {
-    return new GatherReport(outcome, status, warnings, now, details, view, other, order, success);
+  public GatherReport naming(ShownNames other, Optional<ExplainedGather> parts) {
+    return new GatherReport(
+        outcome, status, warnings, now, details, view, other, parts, order, success);
   }
 
   /** Reports the outcome that a lead has received or, without one, that a user waited for. */
@@ -94,6 +101,7 @@ public record GatherReport(
         gathered.errorDetails(),
         new ResultView.Whole(),
         ShownNames.STORED,
+        Optional.empty(),
         gathered.workers(),
         gathered.success());
   }
@@ -156,7 +164,7 @@ public record GatherReport(
     }
     List<String> page = new ArrayList<>(List.of(style.plain("Store: " + outcome.store())));
     lines.forEach(line -> page.addAll(style.wrap(line, 2)));
-    return Pieces.ofLines(page).then(view.lines(outcome.payloads(), style));
+    return Pieces.ofLines(page).then(view.lines(outcome.payloads(), this::worker, style));
   }
 
   private String mark(TextStyle style) {
@@ -177,8 +185,9 @@ public record GatherReport(
     String of = status.expected().map(count -> " of " + count).orElse("");
     lines.add(
         style.plain(
-            "Succeeded (%d%s): %s"
-                .formatted(status.succeeded().size(), of, names(inOrder(status.succeeded())))));
+            Text.format(
+                "Succeeded (%d%s): %s",
+                status.succeeded().size(), of, names(inOrder(status.succeeded())))));
     if (outcome.canceled()) {
       addNames(lines, style, "No result", status.failures().keySet());
       return;
@@ -193,20 +202,21 @@ public record GatherReport(
     addNames(lines, style, "Not asked for", status.unexpected());
     addNames(lines, style, "Too late", status.late());
     if (outcome.success() && outcome.actor().isPresent()) {
-      lines.add(style.plain("By: " + outcome.actor().get()));
-      outcome.reason().ifPresent(text -> lines.add(style.plain("Reason: " + text)));
+      lines.add(style.plain(Text.of("By: ", worker(outcome.actor().get()))));
+      outcome
+          .reason()
+          .ifPresent(text -> lines.add(style.plain(Text.of("Reason: ", words().reason(text)))));
     }
   }
 
-  private static void addNames(
-      List<String> lines, TextStyle style, String label, Set<String> names) {
+  private void addNames(List<String> lines, TextStyle style, String label, Set<String> names) {
     if (!names.isEmpty()) {
-      lines.add(style.plain(label + ": " + names(names)));
+      lines.add(style.plain(Text.of(label, ": ", names(names))));
     }
   }
 
   /** Returns one line for each distinct reason, with the workers that share it. */
-  private List<String> failureLines() {
+  private List<Text> failureLines() {
     Map<WorkerFailure, List<String>> byReason = new LinkedHashMap<>();
     WorkerFailure.worstFirst(status.failures())
         .forEach(
@@ -219,25 +229,26 @@ public record GatherReport(
                             : WorkerFailure.of(failure.kind(), failure.message()),
                         any -> new ArrayList<>())
                     .add(worker));
-    List<String> lines = new ArrayList<>();
+    List<Text> lines = new ArrayList<>();
     List<String> others = new ArrayList<>();
     byReason.forEach(
         (failure, workers) -> {
           if (lines.size() < MOST_REASONS) {
             lines.add(
-                "%s %s: %s"
-                    .formatted(
-                        failure.kind(),
-                        names(workers),
-                        FreeText.truncate(
-                            BriefErrors.inOneLine(failure.message()), LONGEST_REASON)));
+                Text.format(
+                    "%s %s: %s",
+                    failure.kind(),
+                    names(workers),
+                    words()
+                        .failure(workers.get(0), failure)
+                        .shortened(it -> FreeText.truncate(it, LONGEST_REASON))));
           } else {
             others.addAll(workers);
           }
         });
     if (!others.isEmpty()) {
       lines.add(
-          "Also without a result: %s (for the reasons, use -o plain)".formatted(names(others)));
+          Text.format("Also without a result: %s (for the reasons, use -o plain)", names(others)));
     }
     return lines;
   }
@@ -251,8 +262,18 @@ public record GatherReport(
     return arranged;
   }
 
-  private static String names(Collection<String> names) {
-    return names.isEmpty() ? "none" : Phrases.first(names, MOST_NAMES);
+  private GatherWords words() {
+    return explained.map(ExplainedGather::words).orElse(GatherWords.NONE);
+  }
+
+  private Text worker(String name) {
+    return Text.agent(name).in(outcome.scope());
+  }
+
+  private Text names(Collection<String> workers) {
+    return workers.isEmpty()
+        ? Text.of("none")
+        : Text.firstAgents(workers, MOST_NAMES).in(outcome.scope());
   }
 
   /** Returns a line for each worker: the ID, the name, its state, exit code, result and reason. */
@@ -323,7 +344,7 @@ public record GatherReport(
     List<JsonFields> inputs = new ArrayList<>();
     for (String worker : inOrder(workers)) {
       names
-          .input(worker)
+          .input(outcome.scope(), worker)
           .ifPresent(it -> inputs.add(new JsonFields().put("input", it).put("worker", worker)));
     }
     return inputs.isEmpty() ? new JsonFields() : new JsonFields().put("inputs", inputs);
@@ -361,32 +382,41 @@ public record GatherReport(
   }
 
   /** Returns what has gone wrong, why, and what to do. Returns no lines if all is well. */
-  public List<String> trouble() {
+  public List<Text> trouble() {
     if (outcome.canceled()) {
       return outcome.trouble();
     }
     // The warnings cover a replay.
-    List<String> why =
+    List<Text> why =
         outcome
             .cause()
             .filter(it -> it.urgent() && it.kind() != CauseKind.RUN_USED_AGAIN)
-            .map(Cause::summary)
+            .map(this::summary)
             .orElse(List.of());
-    List<String> lines = new ArrayList<>();
+    List<Text> lines = new ArrayList<>();
     if (!outcome.success()) {
       lines.add(failure());
       lines.addAll(why);
     } else if (!why.isEmpty()) {
-      lines.addAll(List.of("warning: " + why.get(0), why.get(1)));
+      lines.addAll(List.of(Text.of("warning: ", why.get(0)), why.get(1)));
     }
-    lines.addAll(lostResults());
+    lostResults().forEach(it -> lines.add(Text.of(it)));
     // If every worker has succeeded, another delivery is no sign of a typo.
     if (!status.unexpected().isEmpty() && !status.failures().isEmpty()) {
       lines.add(
-          "%s%s delivered, but the lead did not ask for that. Check the names for a typo."
-              .formatted(lines.isEmpty() ? "warning: " : "", names(status.unexpected())));
+          Text.format(
+              "%s%s delivered, but the lead did not ask for that. Check the names for a typo.",
+              lines.isEmpty() ? "warning: " : "", names(status.unexpected())));
     }
-    return lines;
+    return lines.stream().map(names::show).toList();
+  }
+
+  private List<Text> summary(Cause cause) {
+    return explained
+        .flatMap(ExplainedGather::cause)
+        .filter(it -> it.cause().message().equals(cause.message()))
+        .orElseGet(() -> Explanation.of(cause, outcome.scope()))
+        .summary();
   }
 
   private List<String> lostResults() {
@@ -403,27 +433,28 @@ public record GatherReport(
     return lines;
   }
 
-  private String failure() {
+  private Text failure() {
     String id = outcome.syncId();
     SyncOutcome end = outcome.outcome().orElse(null);
     if (end == null) {
-      return "%s is still open after %s%s"
-          .formatted(
-              id,
-              TimeText.length(outcome.waited()),
-              status.expected().isEmpty() ? ", because no lead has started `gather` yet" : "");
+      return Text.of(
+          "%s is still open after %s%s"
+              .formatted(
+                  id,
+                  TimeText.length(outcome.waited()),
+                  status.expected().isEmpty() ? ", because no lead has started `gather` yet" : ""));
     }
-    return (end == SyncOutcome.MISMATCH
+    return Text.format(
+        end == SyncOutcome.MISMATCH
             ? "the gather at %s was refused with %s%s%s"
-            : "%s ended with %s%s%s")
-        .formatted(
-            id,
-            end,
-            outcome
-                .actor()
-                .filter(any -> end != SyncOutcome.MISMATCH)
-                .map(name -> " by " + name)
-                .orElse(""),
-            outcome.reason().map(text -> ": " + text).orElse(""));
+            : "%s ended with %s%s%s",
+        id,
+        end,
+        outcome
+            .actor()
+            .filter(any -> end != SyncOutcome.MISMATCH)
+            .map(name -> Text.of(" by ", worker(name)))
+            .orElse(Text.EMPTY),
+        outcome.reason().map(text -> Text.of(": ", words().reason(text))).orElse(Text.EMPTY));
   }
 }

@@ -5,6 +5,7 @@ import io.agentsync.model.Delivery;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.report.Cancellation;
+import io.agentsync.model.text.Text;
 import java.util.Optional;
 
 /**
@@ -37,7 +38,7 @@ public record JobReceipt(
   }
 
   /** Says why a late worker's command was not run. */
-  public String notStarted() {
+  public Text notStarted() {
     String reason =
         canCount() && gather.filter(this::failedWithoutWorker).isPresent()
             ? "The gather \"%s\" has failed without a result from %s."
@@ -45,8 +46,8 @@ public record JobReceipt(
             : reason();
     String text = "%s The command of %s was not run.".formatted(reason, delivery.worker());
     return gather.filter(JobReceipt::hasFailed).isPresent() && canCount()
-        ? text + " For a new attempt, first run: " + nextAttempt()
-        : text;
+        ? Text.of(text, " For a new attempt, first run: ", nextAttempt())
+        : Text.of(text);
   }
 
   /**
@@ -71,19 +72,19 @@ public record JobReceipt(
   /**
    * Describes the receipt for a result or a failure, once the wait {@linkplain #isOver is over}.
    */
-  public String message(boolean failure) {
+  public Text message(boolean failure) {
 
     if (cancellation.isPresent()) {
-      return "%s No lead is waiting for %s.".formatted(reason(), delivery.worker());
+      return Text.of("%s No lead is waiting for %s.".formatted(reason(), delivery.worker()));
     }
     String text =
         "%s The %s of %s".formatted(reason(), failure ? "failure" : "result", delivery.worker());
     return !failure && canCount()
-        ? text + " is stored, and will count after: " + nextAttempt()
-        : text + " does not count.";
+        ? Text.of(text, " is stored, and will count after: ", nextAttempt())
+        : Text.of(text + " does not count.");
   }
 
-  private String nextAttempt() {
+  private Text nextAttempt() {
     return gather
         .map(it -> JobAdvice.nextAttempt(job, it))
         .orElseGet(() -> JobAdvice.reopen(job, delivery.gatherId()));

@@ -110,7 +110,9 @@ public record JobStoryReport(String store, JobStory story, Optional<Member> only
         .put(
             "repairs",
             wait.repairs().stream()
-                .map(it -> act(it.at(), it.actor(), it.reason()).put("action", it.action()))
+                .map(
+                    it ->
+                        act(it.at(), it.actor(), it.reason()).put("action", it.action().toString()))
                 .toList());
   }
 

@@ -14,6 +14,7 @@ import io.agentsync.model.report.JobStory.Wait;
 import io.agentsync.model.report.JobStory.Work;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Programs;
+import io.agentsync.model.text.Text;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -53,7 +54,7 @@ final class JobStoryText {
   JobStoryText(JobStory story, TextStyle style, boolean verbose) {
     this.story = story;
     this.words = new StoryWords(story);
-    this.style = style.naming(words.names());
+    this.style = style;
     this.verbose = verbose;
     this.width = Math.max(2 * INDENT.length(), style.width().orElse(WIDTH_OF_PIPES));
     story.agents().forEach(it -> spans.put(it.name(), it.spans()));
@@ -129,7 +130,7 @@ final class JobStoryText {
       lines.addAll(more(INDENT, wait.repairs().size() - most, "repair"));
       words
           .cause(wait)
-          .map(it -> verbose ? it : withRoomForReason(it, wait))
+          .map(it -> verbose ? it.toString() : withRoomForReason(it, wait))
           .ifPresent(
               it ->
                   lines.addAll(fit(INDENT, Tone.of(wait.cause().orElseThrow().severity()), it, 2)));
@@ -149,9 +150,9 @@ final class JobStoryText {
     return lines;
   }
 
-  private String withRoomForReason(String cause, Wait wait) {
+  private String withRoomForReason(Text cause, Wait wait) {
     List<String> named = wait.cause().orElseThrow().agents().stream().map(words::name).toList();
-    return ShortNames.inText(cause, named, capacity(width - INDENT.length(), 2));
+    return ShortNames.fitting(cause, named, capacity(width - INDENT.length(), 2));
   }
 
   private List<String> faults(int most) {
@@ -165,7 +166,7 @@ final class JobStoryText {
             it ->
                 !hasProgram
                     || Programs.standsForProgram(it.name())
-                    || !words.names().isOfLibrary(it.name()))
+                    || !words.names().isOfLibrary(story.scope(), it.name()))
         .forEach(agent -> agent.faults().forEach(it -> faults.add(Map.entry(agent.name(), it))));
     faults.sort(Comparator.comparing(it -> it.getValue().at()));
     List<String> lines = new ArrayList<>();
@@ -349,8 +350,7 @@ final class JobStoryText {
   /** Shortens a text to about so many lines, unless the report is verbose. */
   private List<String> fit(String indent, Tone tone, String text, int lines) {
     int room = width - indent.length();
-    String kept =
-        verbose ? text : TextWidth.withoutEnd(words.names().inText(text), capacity(room, lines));
+    String kept = verbose ? text : TextWidth.withoutEnd(text, capacity(room, lines));
     return style.wrap(indent + style.paint(tone, kept), indent.length() + 2);
   }
 
@@ -360,7 +360,7 @@ final class JobStoryText {
   }
 
   private String cut(String text, int columns) {
-    return TextWidth.withoutEnd(style.verbatim().shown(TextWidth.head(text, columns + 1)), columns);
+    return TextWidth.withoutEnd(style.shown(TextWidth.head(text, columns + 1)), columns);
   }
 
   private int widest(Stream<String> names) {

@@ -50,7 +50,7 @@ public record JobsReport(
                     job.ended().map(JsonFields::iso),
                     JsonFields.decimal(job.duration(now)),
                     job.at().map(SyncStatus::syncId),
-                    job.why().map(Why::message)))
+                    job.why().map(it -> it.message().toString())))
         .toList();
   }
 
@@ -77,7 +77,7 @@ public record JobsReport(
     return new JsonFields()
         .put("outcome", latest.outcome().name())
         .put("count", same.size())
-        .put("message", latest.why().map(Why::message))
+        .put("message", latest.why().map(it -> it.message().toString()))
         .put("run", latest.id())
         .all(ModelFields.job(latest.scope()));
   }
@@ -95,7 +95,7 @@ public record JobsReport(
         .put("syncPoint", job.at().map(SyncStatus::syncId))
         .time("deadline", job.at().filter(SyncStatus::open).flatMap(SyncStatus::deadline))
         .names("agents", job.why().map(Why::agents).orElse(Set.of()))
-        .put("message", job.why().map(Why::message));
+        .put("message", job.why().map(it -> it.message().toString()));
   }
 
   /** Returns text such as {@code 12 jobs, 8 completed, 4 failed}. */

@@ -341,13 +341,15 @@ public record RegistryReport(
           String name = names.inTable(agent.worksIn(), id);
           return Table.shortened(Tone.STRONG, name)
               .atLeast(
-                  names.isWorker(id) ? START_OF_TEXT : Math.min(WHOLE_NAME, TextWidth.of(name)));
+                  names.isWorker(agent.scope(), id)
+                      ? START_OF_TEXT
+                      : Math.min(WHOLE_NAME, TextWidth.of(name)));
         });
   }
 
   /** The user has not chosen the roles of the library's agents. */
   private String role(AgentEntry agent) {
-    return names.isOfLibrary(agent.info().agentId()) ? "" : agent.info().role();
+    return names.isOfLibrary(agent.scope(), agent.info().agentId()) ? "" : agent.info().role();
   }
 
   private boolean any(Function<AgentInfo, Optional<String>> value) {

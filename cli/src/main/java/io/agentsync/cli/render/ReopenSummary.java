@@ -6,6 +6,7 @@ import io.agentsync.cli.text.PlainLine;
 import io.agentsync.cli.text.TextStyle;
 import io.agentsync.model.report.ReopenReport;
 import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +17,7 @@ import java.util.function.UnaryOperator;
  *
  * @param commands adds the store to the commands in a text
  */
-public record ReopenSummary(String store, ReopenReport report, UnaryOperator<String> commands)
+public record ReopenSummary(String store, ReopenReport report, UnaryOperator<Text> commands)
     implements Report {
 
   private static final int MOST_NAMES = 10;
@@ -49,8 +50,8 @@ public record ReopenSummary(String store, ReopenReport report, UnaryOperator<Str
   }
 
   /** Returns what needs the user and, unless {@code quiet}, what has changed. */
-  public List<String> news(boolean quiet) {
-    List<String> lines = new ArrayList<>();
+  public List<Text> news(boolean quiet) {
+    List<Text> lines = new ArrayList<>();
     for (ReopenReport.Item gather : report.gathers()) {
       boolean isNews =
           switch (gather.effect()) {
@@ -59,9 +60,9 @@ public record ReopenSummary(String store, ReopenReport report, UnaryOperator<Str
             case ALREADY_OPEN, PARTIAL, COMPLETE -> false;
           };
       if (isNews) {
-        lines.add(sentence(gather));
+        lines.add(Text.of(sentence(gather)));
       }
-      gather.toStop().ifPresent(lines::add);
+      gather.toStop().map(Text::of).ifPresent(lines::add);
     }
     return lines;
   }
@@ -81,7 +82,7 @@ public record ReopenSummary(String store, ReopenReport report, UnaryOperator<Str
                 Phrases.some(stages.stream().map(ReopenReport.Item::id).toList())));
   }
 
-  private String sentence(ReopenReport.Item gather) {
+  private CharSequence sentence(ReopenReport.Item gather) {
     String results = Phrases.count(gather.kept(), "result");
     String remaining =
         gather.remaining().isEmpty()
@@ -107,19 +108,17 @@ public record ReopenSummary(String store, ReopenReport report, UnaryOperator<Str
               .formatted(gather.attempt(), gather.id(), results);
       case PARTIAL ->
           commands.apply(
-              "%s succeeded with %s.%s To reopen it anyway, run: %s"
-                  .formatted(
-                      gather.id(),
-                      results,
-                      remaining,
-                      JobAdvice.reopen(report.job(), gather.id())));
+              Text.format(
+                  "%s succeeded with %s.%s To reopen it anyway, run: %s",
+                  gather.id(), results, remaining, JobAdvice.reopen(report.job(), gather.id())));
       case EXTENDED ->
           "%s is still open with %s, and has a whole timeout again."
               .formatted(gather.id(), results);
       case ABORTED ->
           commands.apply(
-              "An operator has ended %s as a failure. To reopen it anyway, run: %s"
-                  .formatted(gather.id(), JobAdvice.reopen(report.job(), gather.id())));
+              Text.format(
+                  "An operator has ended %s as a failure. To reopen it anyway, run: %s",
+                  gather.id(), JobAdvice.reopen(report.job(), gather.id())));
       case COMPLETE ->
           "%1$s has all of its results. To replace them, use `redo %1$s`.".formatted(gather.id());
     };

@@ -7,6 +7,7 @@ import io.agentsync.model.SyncRepair;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.WaitRepair;
+import io.agentsync.model.text.Text;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +30,9 @@ public record RepairSummary(
 
   @Override
   public List<String> table(TextStyle style) {
-    return style.naming(ShownNames.of(List.of(repair.found()))).briefly(store, sentence());
+    return style
+        .naming(ShownNames.of(List.of(repair.found())))
+        .briefly(store, words().in(repair.found().scope()));
   }
 
   @Override
@@ -77,6 +80,10 @@ public record RepairSummary(
 
   /** Returns the effect, or the reason why there is none, in one sentence. */
   public String sentence() {
+    return words().toString();
+  }
+
+  private Text words() {
     return new RepairText(how, dryRun, repair, now).sentence();
   }
 

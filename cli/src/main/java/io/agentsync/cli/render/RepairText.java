@@ -8,6 +8,7 @@ import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.Outcomes;
 import io.agentsync.model.report.WaitRepair;
 import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Text;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Locale;
@@ -18,7 +19,7 @@ import java.util.TreeSet;
 /** Says in one sentence what a repair did, or why it had no effect. A dry run says "would". */
 record RepairText(SyncRepair repair, boolean dryRun, WaitRepair result, Instant now) {
 
-  String sentence() {
+  Text sentence() {
     return result.report().effective() ? effect() : refusal();
   }
 
@@ -27,123 +28,134 @@ record RepairText(SyncRepair repair, boolean dryRun, WaitRepair result, Instant 
     return repair.getClass().getSimpleName().toLowerCase(Locale.ROOT);
   }
 
-  private String effect() {
+  private Text effect() {
     if (repair instanceof SyncRepair.Extend extension) {
       String extended =
           "%s %s by %s"
               .formatted(
                   done("Extended", "Would extend"), generation(), TimeText.length(extension.by()));
       return after().open()
-          ? "%s; new deadline: %s; previous deadline: %s"
-              .formatted(extended, deadline(after()), deadline(result.report().before()))
-          : extended + endedSince();
+          ? Text.of(
+              "%s; new deadline: %s; previous deadline: %s"
+                  .formatted(extended, deadline(after()), deadline(result.report().before())))
+          : Text.of(extended, endedSince());
     }
     if (repair instanceof SyncRepair.Excuse excuse) {
-      return excused(done("Excused ", "Would excuse ") + excuse.agent());
+      return excused(Text.of(done("Excused ", "Would excuse "), Text.agent(excuse.agent())));
     }
-    return "%s %s as %s%s"
-        .formatted(done("Ended", "Would end"), generation(), outcome(), consequence());
+    return Text.format(
+        "%s %s as %s%s", done("Ended", "Would end"), generation(), outcome(), consequence());
   }
 
-  private String excused(String excused) {
+  private Text excused(Text excused) {
     if (!result.report().ended()) {
-      return "%s from %s%s"
-          .formatted(excused, generation(), after().open() ? rest() : endedSince());
+      return Text.format(
+          "%s from %s%s", excused, generation(), after().open() ? rest() : endedSince());
     }
     if (gather().isPresent()) {
-      return "%s, which ends %s as %s%s".formatted(excused, generation(), outcome(), consequence());
+      return Text.format(
+          "%s, which ends %s as %s%s", excused, generation(), outcome(), consequence());
     }
     if (success()) {
-      return "%s, which completes %s%s".formatted(excused, generation(), consequence());
+      return Text.format("%s, which completes %s%s", excused, generation(), consequence());
     }
-    return "%s, which ends %s as %s: a quorum of %s can no longer be reached"
-        .formatted(
-            excused,
-            generation(),
-            outcome(),
-            result.report().quorum().map(String::valueOf).orElse("all"));
+    return Text.format(
+        "%s, which ends %s as %s: a quorum of %s can no longer be reached",
+        excused,
+        generation(),
+        outcome(),
+        result.report().quorum().map(String::valueOf).orElse("all"));
   }
 
   /** Returns what an open generation is still waiting for. */
-  private String rest() {
+  private Text rest() {
     if (gather().isPresent()) {
       return gather().get().rest();
     }
     if (after().missing().isEmpty()) {
-      return "; every agent is now excused, so use force to end the generation";
+      return Text.of("; every agent is now excused, so use force to end the generation");
     }
-    return "; still missing: "
-        + Phrases.listOr("none", after().missing())
-        + result.report().quorum().map(quorum -> "; quorum: " + quorum).orElse("");
+    return Text.of(
+        "; still missing: ",
+        Text.agents(after().missing(), Phrases::list),
+        result.report().quorum().map(quorum -> "; quorum: " + quorum).orElse(""));
   }
 
   /** Returns what the end of the generation means to the waiting agents. */
-  private String consequence() {
+  private Text consequence() {
     if (gather().isPresent()) {
       return gather().get().consequence();
     }
     Set<String> absent = new TreeSet<>(after().missing());
     absent.addAll(after().excused());
     if (after().arrived().isEmpty()) {
-      return "; no agent was waiting";
+      return Text.of("; no agent was waiting");
     }
-    String arrived = Phrases.listOr("none", after().arrived());
+    Text arrived = Text.agents(after().arrived(), Phrases::list);
     if (!success()) {
-      return " for "
-          + arrived
-          + (absent.isEmpty() ? "" : "; missing: " + String.join(", ", absent));
+      return Text.of(
+          " for ",
+          arrived,
+          absent.isEmpty() ? "" : Text.of("; missing: ", Text.agents(absent, Phrases::list)));
     }
-    return ": %s %s%s"
-        .formatted(
-            arrived,
-            after().arrived().size() == 1 ? "continues" : "continue",
-            absent.isEmpty() ? "" : " without " + String.join(", ", absent));
+    return Text.format(
+        ": %s %s%s",
+        arrived,
+        after().arrived().size() == 1 ? "continues" : "continue",
+        absent.isEmpty() ? "" : Text.of(" without ", Text.agents(absent, Phrases::list)));
   }
 
   /** Another operator or agent may end the generation before the report is made. */
-  private String endedSince() {
-    return "; the %s has since ended as %s"
-        .formatted(result.before().kind().generation(), ending());
+  private Text endedSince() {
+    return Text.format(
+        "; the %s has since ended as %s", result.before().kind().generation(), ending());
   }
 
-  private String refusal() {
+  private Text refusal() {
     if (after().open()) {
       return gather()
           .flatMap(it -> it.refusal(repair, generation()))
           .orElseGet(this::refusalWhileOpen);
     }
     if (!result.report().before().open()) {
-      return "%s has already ended as %s".formatted(generation(), ending());
+      return Text.format("%s has already ended as %s", generation(), ending());
     }
     boolean timedOut = after().outcome().equals(Optional.of(SyncOutcome.TIMED_OUT));
     if (!timedOut || !SyncPointMark.overdue(result.report().before(), now)) {
-      return "%s %s as %s before the repair could take effect"
-          .formatted(generation(), done("ended", "would end"), ending());
+      return Text.format(
+          "%s %s as %s before the repair could take effect",
+          generation(), done("ended", "would end"), ending());
     }
     return dryRun
-        ? "%s is %s and would time out instead. Extend its deadline first."
-            .formatted(
-                generation(),
-                TimeText.until(result.report().before().deadline().orElseThrow(), now))
-        : "%s was past its deadline and has timed out. There is nothing to %s."
-            .formatted(generation(), subcommand(repair));
+        ? Text.of(
+            "%s is %s and would time out instead. Extend its deadline first."
+                .formatted(
+                    generation(),
+                    TimeText.until(result.report().before().deadline().orElseThrow(), now)))
+        : Text.of(
+            "%s was past its deadline and has timed out. There is nothing to %s."
+                .formatted(generation(), subcommand(repair)));
   }
 
-  private String refusalWhileOpen() {
+  private Text refusalWhileOpen() {
     if (repair instanceof SyncRepair.Excuse excuse && after().arrived().contains(excuse.agent())) {
-      return "%s has already arrived in %s".formatted(excuse.agent(), generation());
+      return Text.format("%s has already arrived in %s", Text.agent(excuse.agent()), generation());
     }
     if (repair instanceof SyncRepair.Excuse excuse && after().excused().contains(excuse.agent())) {
-      return "%s is already excused from %s".formatted(excuse.agent(), generation());
+      return Text.format("%s is already excused from %s", Text.agent(excuse.agent()), generation());
     }
     if (repair instanceof SyncRepair.Extend && after().state() == SyncState.READY) {
-      return "%s has no deadline yet. The timeout starts when the first agent arrives."
-          .formatted(generation());
+      return Text.of(
+          "%s has no deadline yet. The timeout starts when the first agent arrives."
+              .formatted(generation()));
     }
     return repair instanceof SyncRepair.Extend
-        ? "another operator has just changed the deadline of %s. Check the new deadline before you retry."
-            .formatted(generation())
-        : "%s has not started. There is nothing to %s.".formatted(generation(), subcommand(repair));
+        ? Text.of(
+            "another operator has just changed the deadline of %s. Check the new deadline before you retry."
+                .formatted(generation()))
+        : Text.of(
+            "%s has not started. There is nothing to %s."
+                .formatted(generation(), subcommand(repair)));
   }
 
   private String deadline(SyncStatus point) {
@@ -172,10 +184,14 @@ record RepairText(SyncRepair repair, boolean dryRun, WaitRepair result, Instant 
   }
 
   /** Returns how the generation ended, with the operator and the reason. */
-  private String ending() {
-    return outcome()
-        + after().actor().map(name -> " by " + name).orElse("")
-        + after().reason().map(reason -> " (" + reason + ")").orElse("");
+  private Text ending() {
+    return Text.of(
+        outcome(),
+        after().actor().map(name -> Text.of(" by ", Text.agent(name))).orElse(Text.EMPTY),
+        after()
+            .reason()
+            .map(reason -> Text.format(" (%s)", result.found().words().reason(reason)))
+            .orElse(Text.EMPTY));
   }
 
   private String generation() {

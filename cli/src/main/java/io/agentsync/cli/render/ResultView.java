@@ -8,29 +8,32 @@ import io.agentsync.cli.text.TextStyle;
 import io.agentsync.cli.text.TextWidth;
 import io.agentsync.model.text.Payloads;
 import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /** How the table of a gather shows the results. */
 public sealed interface ResultView {
 
   /** Returns the lines for the results, which are keyed by worker. */
-  Pieces lines(Map<String, Object> results, TextStyle style);
+  Pieces lines(Map<String, Object> results, Function<String, Text> names, TextStyle style);
 
-  private static String line(String worker, String shown, TextStyle style) {
-    return style.plain("Result from " + worker + ": ") + style.verbatim().plain(shown);
+  private static String line(Text worker, String shown, TextStyle style) {
+    return style.plain(Text.format("Result from %s: ", worker)) + style.plain(shown);
   }
 
   /** Results are not wrapped, so that they stay valid JSON when they are copied. */
   record Whole() implements ResultView {
     @Override
-    public Pieces lines(Map<String, Object> results, TextStyle style) {
+    public Pieces lines(
+        Map<String, Object> results, Function<String, Text> names, TextStyle style) {
       return out ->
           results.forEach(
               (worker, result) ->
-                  Pieces.of(line(worker, "", style))
-                      .then(ResultText.json(result).map(style.verbatim()::plain))
+                  Pieces.of(line(names.apply(worker), "", style))
+                      .then(ResultText.json(result).map(style::plain))
                       .then("\n")
                       .writeTo(out));
     }
@@ -41,12 +44,13 @@ public sealed interface ResultView {
    *
    * @param hint says how to get them whole
    */
-  record Shortened(String hint) implements ResultView {
+  record Shortened(Text hint) implements ResultView {
     private static final int LONGEST = 300;
     private static final int SHOWN = 200;
 
     @Override
-    public Pieces lines(Map<String, Object> results, TextStyle style) {
+    public Pieces lines(
+        Map<String, Object> results, Function<String, Text> names, TextStyle style) {
       List<String> lines = new ArrayList<>();
       boolean shortened = false;
       for (Map.Entry<String, Object> result : results.entrySet()) {
@@ -65,7 +69,7 @@ public sealed interface ResultView {
             shortened = true;
           }
         }
-        lines.add(line(result.getKey(), shown, style));
+        lines.add(line(names.apply(result.getKey()), shown, style));
       }
       if (shortened) {
         lines.addAll(AdviceLines.of("", hint, style));
@@ -81,10 +85,11 @@ public sealed interface ResultView {
   /** Names each worker's file instead of repeating its content. */
   record InFiles(Map<String, String> files) implements ResultView {
     @Override
-    public Pieces lines(Map<String, Object> results, TextStyle style) {
+    public Pieces lines(
+        Map<String, Object> results, Function<String, Text> names, TextStyle style) {
       return Pieces.ofLines(
           files.entrySet().stream()
-              .map(it -> line(it.getKey(), "saved in " + it.getValue(), style))
+              .map(it -> line(Text.of(it.getKey()), "saved in " + it.getValue(), style))
               .toList());
     }
   }

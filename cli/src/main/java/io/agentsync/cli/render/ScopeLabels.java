@@ -6,6 +6,7 @@ import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.WaitStatus;
+import io.agentsync.model.text.Text;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -34,8 +35,8 @@ public record ScopeLabels(ShortScopes scopes) {
   /** Does the same with the name under which people know the agent. */
   public String label(AgentEntry agent, ShownNames names) {
     String id = agent.info().agentId();
-    return names.isOfLibrary(id)
-        ? scopes.label(new ScopedName(names.name(id), agent.scope()))
+    return names.isOfLibrary(agent.scope(), id)
+        ? scopes.label(new ScopedName(names.name(agent.scope(), id), agent.scope()))
         : label(agent);
   }
 
@@ -53,15 +54,12 @@ public record ScopeLabels(ShortScopes scopes) {
   }
 
   /** Shortens the names of a wait's agents in a text about it. */
-  public static String inText(String text, WaitStatus wait, ShownNames names) {
-    return ShortScopes.inText(
-        ShortScopes.inText(text, wait.scope(), wait.status().required(), names),
-        wait.scope(),
-        wait.waiting(),
-        names);
+  public static Text withShortNames(Text text, WaitStatus wait, ShownNames names) {
+    return names.show(
+        text, it -> wait.status().required().contains(it) || wait.waiting().contains(it));
   }
 
-  public static String evidence(Explanation found, ShownNames names) {
-    return CauseLines.withShortNames(found.cause().evidence(), found, names);
+  public static Text evidence(Explanation found, ShownNames names) {
+    return CauseLines.withShortNames(found.words().evidence(), found, names);
   }
 }

@@ -2,11 +2,10 @@ package io.agentsync.cli.render;
 
 import io.agentsync.cli.text.TextWidth;
 import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Text;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Shortens the names of agents to make room for a reason. */
@@ -32,32 +31,24 @@ public final class ShortNames {
   }
 
   /** Shortens the first list of some agents in a text, as far as the rest of the text needs it. */
-  public static String inText(String text, Collection<String> agents, int columns) {
-    int excess = TextWidth.of(text) - columns;
-    List<String> named = excess <= 0 ? List.of() : agents.stream().filter(text::contains).toList();
-    if (named.isEmpty()) {
-      return text;
-    }
-    String any = named.stream().map(Pattern::quote).collect(Collectors.joining("|"));
-    Matcher list =
-        Pattern.compile(
-                "(?<![\\w-])(%1$s)(?![\\w-])(?:(?:, | and )(?:%1$s)(?![\\w-]))*( and \\d+ more|, \\+\\d+)?"
-                    .formatted(any))
-            .matcher(text);
-    if (!list.find()) {
-      return text;
-    }
-    String first = list.group(1);
-    List<String> names =
-        list.group().equals(first)
-            ? List.of(first)
-            : Stream.concat(Stream.of(first), agents.stream()).distinct().toList();
-    int width = TextWidth.of(list.group());
+  public static String fitting(Text text, Collection<String> agents, int columns) {
+    int excess = TextWidth.of(text.toString()) - columns;
+    Text.Agents list =
+        text.agents()
+            .filter(it -> it.names().stream().anyMatch(agents::contains))
+            .findFirst()
+            .orElse(null);
+    int width = list == null ? 0 : TextWidth.of(list.toString());
     int room = Math.max(width - excess, least(columns));
-    return room >= width
-        ? text
-        : text.substring(0, list.start())
-            + first(names, room, "agent")
-            + text.substring(list.end());
+    if (list == null || room >= width) {
+      return text.toString();
+    }
+    List<String> names =
+        list.names().size() + list.more() == 1
+            ? list.names()
+            : Stream.concat(list.names().stream(), agents.stream()).distinct().toList();
+    List<Text.Part> parts = new ArrayList<>(text.parts());
+    parts.set(parts.indexOf(list), new Text.Words(first(names, room, "agent")));
+    return new Text(parts).toString();
   }
 }

@@ -3,7 +3,6 @@ package io.agentsync.cli.render;
 import io.agentsync.cli.text.TextStyle;
 import io.agentsync.cli.text.TextWidth;
 import io.agentsync.model.report.ScopedName;
-import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Scope;
 import java.util.Collection;
@@ -84,17 +83,6 @@ public final class ShortScopes {
     return scope.run().isEmpty()
         ? wait.id()
         : wait.id() + " (" + scope.noun() + " " + name(scope) + ")";
-  }
-
-  /** Replaces some names in a text with their {@linkplain Scope#shortName short forms}. */
-  static String inText(String text, Scope scope, Collection<String> agents, ShownNames names) {
-    String shown = names.inText(text);
-    for (String agent : agents) {
-      if (!names.isOfLibrary(agent)) {
-        shown = shown.replace(agent, scope.shortName(agent));
-      }
-    }
-    return shown;
   }
 
   private static int shared(String name, @Nullable String other) {

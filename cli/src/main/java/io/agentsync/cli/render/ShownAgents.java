@@ -76,12 +76,12 @@ public final class ShownAgents {
   }
 
   public boolean isProgram(AgentEntry agent) {
-    return agent.scope().isJob() && names.isProgram(agent.info().agentId());
+    return names.isProgram(agent.scope(), agent.info().agentId());
   }
 
   /** Returns whether the library has started an agent, so that no one can restart it by itself. */
   public boolean isOfLibrary(AgentEntry agent) {
-    return agent.scope().isJob() && names.isOfLibrary(agent.info().agentId());
+    return names.isOfLibrary(agent.scope(), agent.info().agentId());
   }
 
   /** What a killed process has left of a stage no longer matters once that stage has ended. */

@@ -8,6 +8,7 @@ import io.agentsync.model.Cause;
 import io.agentsync.model.ThreadEvidence;
 import io.agentsync.model.ThreadEvidence.State;
 import io.agentsync.model.report.Explanation;
+import io.agentsync.model.text.Text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
@@ -38,7 +39,11 @@ public record StackLines(ProgressMark progress, boolean verbose) {
         .limit(verbose ? Long.MAX_VALUE : MOST_AGENTS)
         .forEach(
             activity ->
-                lines.addAll(stack(activity.agentId(), activity.thread().orElseThrow(), style)));
+                lines.addAll(
+                    stack(
+                        Text.agent(activity.agentId()).in(found.scope()),
+                        activity.thread().orElseThrow(),
+                        style)));
     return lines;
   }
 
@@ -63,7 +68,7 @@ public record StackLines(ProgressMark progress, boolean verbose) {
         && (!cause.over() || cause.since().filter(activity.lastProgress()::isBefore).isPresent());
   }
 
-  private List<String> stack(String agent, ThreadEvidence thread, TextStyle style) {
+  private List<String> stack(Text agent, ThreadEvidence thread, TextStyle style) {
     List<String> frames = thread.frames();
     OptionalInt caller =
         IntStream.range(0, frames.size())
@@ -91,7 +96,7 @@ public record StackLines(ProgressMark progress, boolean verbose) {
             ? ""
             : " (%d of %d frames; add -v for all)".formatted(shown.size(), frames.size());
     List<String> lines =
-        new ArrayList<>(List.of("", style.plain("  Stack of " + agent + part + ":")));
+        new ArrayList<>(List.of("", style.plain(Text.format("  Stack of %s%s:", agent, part))));
     shown.forEach(frame -> lines.add(line(frame, style)));
     if (caller.isEmpty() && thread.caller().isPresent()) {
       // A deep library stack can fill the whole sample.

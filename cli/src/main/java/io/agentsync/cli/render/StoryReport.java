@@ -16,15 +16,17 @@ import io.agentsync.model.SyncStory;
 import io.agentsync.model.report.FanOutStage;
 import io.agentsync.model.report.Outcomes;
 import io.agentsync.model.report.ShownNames;
+import io.agentsync.model.report.Story;
+import io.agentsync.model.report.WaitHistory;
 import io.agentsync.model.report.WaitStatus.Standing;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
+import io.agentsync.model.text.Text;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * The history of a sync point, one line per record.
@@ -37,43 +39,47 @@ import java.util.Set;
 public record StoryReport(
     String store,
     Scope scope,
-    SyncStory story,
-    Set<Long> succeeded,
-    Standing standing,
+    Story history,
     Optional<GatherStatus> gather,
-    Optional<FanOutStage> stage,
-    ShownNames names)
+    Optional<FanOutStage> stage)
     implements Report {
 
   /** On a narrower terminal, full timestamps would leave too little room for MEANING. */
   private static final int WIDE = 120;
 
+  private SyncStory story() {
+    return history.story();
+  }
+
   @Override
   public List<String> table(TextStyle ofTerminal) {
-    TextStyle style = ofTerminal.naming(names);
+    TextStyle style = ofTerminal.naming(ShownNames.of(scope, stage));
     List<String> lines = style.pageOf(store);
     boolean narrow = style.width().orElse(WIDE) < WIDE;
     Table table =
         new Table("GEN", narrow ? "TIME (UTC)" : "TIME", "OFFSET", "EVENT", "BY", "MEANING");
-    for (StoryLine line : story.lines()) {
+    for (Story.Line each : history.lines()) {
+      StoryLine line = each.line();
       table.row(
           Table.cell(line.generation() == 0 ? "-" : Long.toString(line.generation())),
           Table.cell(line.at().map(narrow ? TimeText::date : JsonFields::iso).orElse("-")),
           Table.cell(line.offset().map(StoryReport::offset).orElse("-")),
           Table.cell(tone(line), line.what()),
-          Table.cell(Tone.STRONG, line.who().orElse("-")),
-          Table.cell(line.counts() ? Tone.PLAIN : Tone.MUTED, meaning(line)));
+          Table.cell(Tone.STRONG, Text.agent(line.who().orElse("-")).in(scope)),
+          Table.cell(line.counts() ? Tone.PLAIN : Tone.MUTED, meaning(each).in(scope)));
     }
     lines.addAll(table.wrapped(style));
     lines.add("");
-    for (FailedGeneration failure : story.failures()) {
-      List<String> summary = failure.cause().summary();
-      String name = style.paint(Tone.BAD, story.syncId() + "#" + failure.number() + " failed: ");
+    for (WaitHistory.Failed failure : history.failures()) {
+      List<Text> summary = failure.explanation().summary();
+      String name =
+          style.paint(
+              Tone.BAD, story().syncId() + "#" + failure.generation().number() + " failed: ");
       lines.addAll(style.wrap(name + style.plain(summary.get(0))));
       lines.addAll(AdviceLines.of("  ", summary.get(1), style));
       lines.add("");
     }
-    lines.addAll(style.wrap(style.plain(sentence())));
+    lines.addAll(style.wrap(style.plain(sentence().in(scope))));
     return lines;
   }
 
@@ -85,11 +91,11 @@ public record StoryReport(
 
   @Override
   public List<String> plain() {
-    return story.lines().stream()
+    return story().lines().stream()
         .map(
             line ->
                 PlainLine.of(
-                    story.syncId(),
+                    story().syncId(),
                     line.generation(),
                     line.at().map(JsonFields::iso),
                     line.offset().map(JsonFields::decimal),
@@ -103,73 +109,73 @@ public record StoryReport(
   @Override
   public JsonFields json() {
     return JsonFields.ofStore(store)
-        .put("syncId", story.syncId())
-        .put("outcome", story.outcome().map(Enum::name))
-        .put("story", story.lines().stream().map(line -> fields(new JsonFields(), line)).toList())
+        .put("syncId", story().syncId())
+        .put("outcome", story().outcome().map(Enum::name))
+        .put("story", story().lines().stream().map(line -> fields(new JsonFields(), line)).toList())
         .put("problems", ModelFields.json(problems()))
         .put("run", scope.run())
         .all(
             scope.isJob()
-                ? ModelFields.job(scope).put("canceled", standing == Standing.CANCELED)
+                ? ModelFields.job(scope).put("canceled", history.standing() == Standing.CANCELED)
                 : new JsonFields())
-        .put("failures", story.failures().stream().map(StoryReport::fields).toList());
+        .put("failures", story().failures().stream().map(StoryReport::fields).toList());
   }
 
   @Override
   public List<JsonFields> jsonLines() {
-    return story.lines().stream()
-        .map(line -> fields(JsonFields.ofLine("event").put("syncId", story.syncId()), line))
+    return story().lines().stream()
+        .map(line -> fields(JsonFields.ofLine("event").put("syncId", story().syncId()), line))
         .toList();
   }
 
   /** Returns what could not be read. */
   public List<Problem> problems() {
-    List<Problem> problems = new ArrayList<>(story.damaged());
-    problems.addAll(story.unreadable());
+    List<Problem> problems = new ArrayList<>(story().damaged());
+    problems.addAll(story().unreadable());
     return problems;
   }
 
   /** Returns whether all journals are readable, and have more than damaged records. */
   public boolean readable() {
-    return story.unreadable().isEmpty()
-        && story.lines().stream().anyMatch(line -> !line.what().equals("damaged"));
+    return story().unreadable().isEmpty()
+        && story().lines().stream().anyMatch(line -> !line.what().equals("damaged"));
   }
 
   /** Returns whether the newest generation has not failed, and no record is damaged. */
   public boolean good() {
-    return story.damaged().isEmpty()
-        && (standing.calledOff() || story.outcome().map(SyncOutcome::success).orElse(true));
+    return story().damaged().isEmpty()
+        && (history.standing().calledOff()
+            || story().outcome().map(SyncOutcome::success).orElse(true));
   }
 
-  private String sentence() {
+  private Text sentence() {
     long ignored =
-        story.lines().stream().filter(line -> !line.counts() && line.at().isPresent()).count();
-    return "%s: the %s %s%s%s%s"
-        .formatted(
-            story.syncId(),
-            gather
-                .map(it -> it.point().generation() > 1 ? "latest attempt" : "gather")
-                .orElse("latest generation"),
-            standing.calledOff()
-                ? "was " + standing.name().toLowerCase(Locale.ROOT)
-                : story
-                    .outcome()
-                    .map(
-                        outcome ->
-                            "ended with "
-                                + gather
-                                    .map(it -> Outcomes.word(outcome, it))
-                                    .orElse(outcome.name()))
-                    .orElse("is still open"),
-            gather.map(it -> "; " + new GatherPhrases(it).summary(stage)).orElse(""),
-            ignored == 0 ? "" : "; %s ignored".formatted(Phrases.count(ignored, "record")),
-            story.damaged().isEmpty()
-                ? ""
-                : "; %s damaged".formatted(Phrases.count(story.damaged().size(), "record")));
+        story().lines().stream().filter(line -> !line.counts() && line.at().isPresent()).count();
+    return Text.format(
+        "%s: the %s %s%s%s%s",
+        story().syncId(),
+        gather
+            .map(it -> it.point().generation() > 1 ? "latest attempt" : "gather")
+            .orElse("latest generation"),
+        history.standing().calledOff()
+            ? "was " + history.standing().name().toLowerCase(Locale.ROOT)
+            : story()
+                .outcome()
+                .map(
+                    outcome ->
+                        "ended with "
+                            + gather.map(it -> Outcomes.word(outcome, it)).orElse(outcome.name()))
+                .orElse("is still open"),
+        gather.map(it -> Text.of("; ", new GatherPhrases(it).summary(stage))).orElse(Text.EMPTY),
+        ignored == 0 ? "" : "; %s ignored".formatted(Phrases.count(ignored, "record")),
+        story().damaged().isEmpty()
+            ? ""
+            : "; %s damaged".formatted(Phrases.count(story().damaged().size(), "record")));
   }
 
   /** The line of an outcome begins with the name that programs get. */
-  private String meaning(StoryLine line) {
+  private Text meaning(Story.Line each) {
+    StoryLine line = each.line();
     boolean partial =
         line.what().equals("outcome")
             && gather
@@ -179,18 +185,22 @@ public record StoryReport(
                             ? Outcomes.isPartial(it)
                             : line.who().isEmpty())
                 .isPresent();
-    return partial
-        ? line.meaning().replaceFirst("^" + SyncOutcome.FORCED, Outcomes.PARTIAL)
-        : line.meaning();
+    return partial ? each.meaning().map(StoryReport::asPartial) : each.meaning();
+  }
+
+  private static Text.Part asPartial(Text.Part part) {
+    return part instanceof Text.Words it
+        ? new Text.Words(it.text().replaceFirst("^" + SyncOutcome.FORCED, Outcomes.PARTIAL))
+        : part;
   }
 
   private Tone tone(StoryLine line) {
     return switch (line.what()) {
       case "damaged", "unreadable" -> Tone.BAD;
       case "outcome" ->
-          succeeded.contains(line.generation())
+          history.succeeded().contains(line.generation())
               ? Tone.GOOD
-              : standing.calledOff() ? Tone.MUTED : Tone.BAD;
+              : history.standing().calledOff() ? Tone.MUTED : Tone.BAD;
       case "open" -> Tone.WAITING;
       default -> line.counts() ? Tone.PLAIN : Tone.MUTED;
     };

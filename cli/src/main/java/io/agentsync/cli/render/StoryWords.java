@@ -16,6 +16,7 @@ import io.agentsync.model.report.JobStory.Work;
 import io.agentsync.model.report.SameReason;
 import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Text;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -78,9 +79,9 @@ public record StoryWords(JobStory story, ShownNames names) {
     List<String> agents =
         story.agents().stream()
             .map(JobStory.Member::name)
-            .filter(it -> !names.isProgram(it))
+            .filter(it -> !names.isProgram(story.scope(), it))
             .toList();
-    String noun = agents.stream().allMatch(names::isWorker) ? "worker" : "agent";
+    String noun = agents.stream().allMatch(this::isWorker) ? "worker" : "agent";
     return "Began %s UTC%s"
         .formatted(
             TimeText.date(story.from()),
@@ -136,6 +137,10 @@ public record StoryWords(JobStory story, ShownNames names) {
             || wait.cause().filter(it -> it.severity() == Severity.ERROR).isPresent()
         ? SyncPointMark.BLOCKED
         : mark;
+  }
+
+  public boolean isWorker(String agent) {
+    return names.isWorker(story.scope(), agent);
   }
 
   public String name(String agent) {
@@ -204,7 +209,7 @@ public record StoryWords(JobStory story, ShownNames names) {
     return "%s %s at %s%s"
         .formatted(
             repair.actor(),
-            repair.action(),
+            names.show(repair.action().in(story.scope())).toString(),
             offset(repair.at()),
             repair.reason().map(": "::concat).orElse(""));
   }
@@ -222,15 +227,15 @@ public record StoryWords(JobStory story, ShownNames names) {
   }
 
   /** Returns the cause of a wait, unless the errors of its workers say the same. */
-  public Optional<String> cause(Wait wait) {
+  public Optional<Text> cause(Wait wait) {
     Set<String> failed =
         wait.work().stream()
             .filter(it -> it.state() == Work.State.FAILED && !it.retried())
             .map(Work::agent)
             .collect(Collectors.toSet());
-    return wait.cause()
-        .filter(it -> it.agents().isEmpty() || !failed.containsAll(it.agents()))
-        .map(it -> withShortNames(it.message(), it));
+    return wait.explanation()
+        .filter(it -> it.cause().agents().isEmpty() || !failed.containsAll(it.cause().agents()))
+        .map(it -> withShortNames(it.words().message(), it.cause()));
   }
 
   /**
@@ -249,11 +254,12 @@ public record StoryWords(JobStory story, ShownNames names) {
             .toList();
     return spans.isEmpty() || spans.stream().anyMatch(it -> story.stallOf(it).isPresent())
         ? Optional.empty()
-        : Optional.of(withShortNames(cause.evidence(), cause));
+        : Optional.of(
+            withShortNames(wait.explanation().orElseThrow().words().evidence(), cause).toString());
   }
 
-  private String withShortNames(String whole, Cause cause) {
-    return ShortScopes.inText(whole, story.scope(), cause.agents(), names);
+  private Text withShortNames(Text whole, Cause cause) {
+    return names.show(whole, cause.agents()::contains);
   }
 
   /**

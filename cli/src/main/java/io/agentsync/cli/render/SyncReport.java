@@ -12,9 +12,11 @@ import io.agentsync.model.SyncDiagnosis;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.text.CauseWords;
 import io.agentsync.model.text.Payloads;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
+import io.agentsync.model.text.Text;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -269,16 +271,20 @@ public record SyncReport(
   }
 
   /** Returns at most three lines: what has gone wrong, why, and what to do. None if all is well. */
-  public List<String> trouble() {
+  public List<Text> trouble() {
     if (canceled()) {
-      return List.of(cause.orElseThrow().summary().get(0));
+      return List.of(summary(cause.orElseThrow()).get(0));
     }
-    List<String> why = cause.filter(Cause::urgent).map(Cause::summary).orElse(List.of());
+    List<Text> why = cause.filter(Cause::urgent).map(SyncReport::summary).orElse(List.of());
     if (success()) {
-      return why.isEmpty() ? why : List.of("warning: " + why.get(0), why.get(1));
+      return why.isEmpty() ? why : List.of(Text.of("warning: ", why.get(0)), why.get(1));
     }
     // The reason of an open generation names its cause.
-    return Stream.concat(Stream.of(failure()), why.stream().skip(open() ? 1 : 0)).toList();
+    return Stream.concat(Stream.of(Text.of(failure())), why.stream().skip(open() ? 1 : 0)).toList();
+  }
+
+  private static List<Text> summary(Cause cause) {
+    return CauseWords.of(cause).summary(cause);
   }
 
   private String failure() {

@@ -1,13 +1,12 @@
 package io.agentsync.cli.render;
 
 import io.agentsync.cli.text.AdviceLines;
-import io.agentsync.cli.text.ScopeOption;
 import io.agentsync.cli.text.TextStyle;
 import io.agentsync.cli.text.TimeText;
 import io.agentsync.cli.text.Tone;
 import io.agentsync.model.report.AgentTrouble;
 import io.agentsync.model.text.Phrases;
-import io.agentsync.model.text.ShellWord;
+import io.agentsync.model.text.Text;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +30,8 @@ record UnhealthyAgentLines(String store, List<AgentTrouble> agents) {
               .orElse("");
       lines.addAll(
           style.wrap(
-              style.paint(Tone.BAD, "! " + agent.name().label() + what) + style.plain(when)));
+              style.paint(Tone.BAD, Text.of("! ", agent.name().asAgent(), what))
+                  + style.plain(when)));
     }
     if (agents.size() > most) {
       lines.add("and %d more, which --all shows".formatted(agents.size() - most));
@@ -40,8 +40,9 @@ record UnhealthyAgentLines(String store, List<AgentTrouble> agents) {
     lines.addAll(
         AdviceLines.of(
             "",
-            "To see the agents: sync-diag --store %s registry%s"
-                .formatted(ShellWord.of(store), ScopeOption.of(agents.get(0).name().scope())),
+            Text.of(
+                "To see the agents: ",
+                Text.syncDiag(agents.get(0).name().scope(), "registry").withStore(store)),
             style));
     lines.add("");
     return lines;

@@ -8,6 +8,7 @@ import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.WorkerFailure.Kind;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.report.WaitStatus.Standing;
+import io.agentsync.model.text.Text;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -26,6 +27,7 @@ final class WorkerRows {
   /** Up to this many workers of one kind are all listed. */
   private static final int MOST_LISTED = 10;
 
+  private final WaitStatus wait;
   private final GatherStatus gather;
   private final boolean verbose;
   private final Table table = new Table("WORKER", "DELIVERY", "DETAILS");
@@ -39,6 +41,7 @@ final class WorkerRows {
    * @param verbose whether to show every worker, and whole messages
    */
   WorkerRows(WaitStatus wait, Function<String, Table.Cell> awaited, boolean verbose) {
+    this.wait = wait;
     this.gather = wait.gather().orElseThrow();
     this.verbose = verbose;
     boolean open = gather.point().open();
@@ -105,10 +108,9 @@ final class WorkerRows {
   }
 
   private Table.Cell reason(String worker) {
-    WorkerFailure failure = failure(worker);
-    String whole = BriefErrors.inOneLine(failure.message());
-    String text = verbose ? whole : GatherPhrases.brief(failure);
-    shortened |= !text.equals(whole);
+    Text whole = wait.words().failure(worker, failure(worker));
+    Text text = verbose ? whole : GatherPhrases.brief(whole);
+    shortened |= !text.toString().equals(whole.toString());
     return Table.cell(text);
   }
 
@@ -117,14 +119,19 @@ final class WorkerRows {
     int shown = verbose || workers.size() <= MOST_LISTED ? workers.size() : BusyStore.EXAMPLES;
     workers.stream()
         .limit(shown)
-        .forEach(worker -> row(worker, Table.cell(tone, word), details.apply(worker)));
+        .forEach(
+            worker ->
+                row(
+                    Text.agent(worker).in(wait.scope()),
+                    Table.cell(tone, word),
+                    details.apply(worker)));
     if (shown < workers.size()) {
       shortened = true;
       row("(" + (workers.size() - shown) + " more)", Table.cell(tone, word), Table.cell("-"));
     }
   }
 
-  private void row(String worker, Table.Cell delivery, Table.Cell details) {
+  private void row(CharSequence worker, Table.Cell delivery, Table.Cell details) {
     rows++;
     table.row(Table.cell(worker), delivery, details);
   }

@@ -15,6 +15,7 @@ import io.agentsync.model.Delivery;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.text.ExitCodes;
+import io.agentsync.model.text.Text;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -147,7 +148,7 @@ final class ExecWorker {
     Optional<JobReceipt> late = new ReceiptReader(synchronizer).lateReceipt(start);
     if (late.isPresent()) {
       throw new CommandException(
-          ExecJob.codeOfSkipped(late.get()), call.inCommands(late.get().notStarted()));
+          ExecJob.codeOfSkipped(late.get()), call.withStore(late.get().notStarted()).toString());
     }
     startedLate = start.status() == Delivery.Status.LATE;
     if (!start.counts()) {
@@ -259,13 +260,13 @@ final class ExecWorker {
     }
   }
 
-  private ExitCode judge(Delivery delivery, Function<JobReceipt, String> lateInJob) {
+  private ExitCode judge(Delivery delivery, Function<JobReceipt, CharSequence> lateInJob) {
     if (delivery.counts()) {
       return ExitCode.DONE;
     }
     Optional<JobReceipt> late = new ReceiptReader(synchronizer).lateReceipt(delivery);
     if (late.isPresent()) {
-      call.messages().printTrouble(List.of(call.inCommands(lateInJob.apply(late.get()))));
+      call.messages().printTrouble(List.of(call.withStore(Text.of(lateInJob.apply(late.get())))));
       return ExecJob.codeOf(late.get());
     }
     call.messages().printError(delivery.message());

@@ -2,7 +2,6 @@ package io.agentsync.cli.runner;
 
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.text.JsonText;
-import io.agentsync.cli.text.ScopeOption;
 import io.agentsync.model.text.ShellWord;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,9 +41,8 @@ public record Redelivery(Invocation call, String id, String worker) {
   }
 
   private String command(String content) {
-    return call.inCommands("To deliver it later, run: sync-diag deliver ")
-        + "%s --agent %s%s%s"
-            .formatted(
-                ShellWord.of(id), ShellWord.of(worker), ScopeOption.of(call.scope()), content);
+    return "To deliver it later, run: "
+        + call.command(call.scope(), "deliver", id, "--agent", worker).toString()
+        + content;
   }
 }

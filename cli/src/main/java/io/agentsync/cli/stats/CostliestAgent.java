@@ -34,7 +34,7 @@ final class CostliestAgent {
     Map<String, List<Cost>> rows = new TreeMap<>();
     for (Cost cost : costs) {
       ScopedName agent = cost.agent();
-      String label = labels.isOneOff(agent) ? oneOffs.apply(agent) : labels.names().of(agent);
+      String label = labels.isOneOff(agent) ? oneOffs.apply(agent) : labels.of(agent);
       rows.computeIfAbsent(label, any -> new ArrayList<>()).add(cost);
     }
     Map<String, Duration> totals = new TreeMap<>();

@@ -9,43 +9,48 @@ import io.agentsync.model.report.HealthProblem.Kind;
 import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.text.Programs;
 import io.agentsync.model.text.Scope;
+import io.agentsync.model.text.Text;
 import java.time.Instant;
 
 /** The words for a health problem, or for several that share a row. */
-public record HealthRow(Kind kind, String id, Scope scope, String reason, boolean program) {
+public record HealthRow(Kind kind, Text id, Scope scope, Text reason, boolean program) {
 
   /** Describes one problem, with the time that agents have waited because of it. */
   public static HealthRow of(HealthProblem problem, Instant now) {
     String effect =
-        problem.cause().map(cause -> CauseLines.effect(cause, now, ShownNames.STORED)).orElse("");
+        problem.explanation().map(it -> CauseLines.effect(it, now, ShownNames.STORED)).orElse("");
     return new HealthRow(
         problem.kind(),
         problem.name(),
         problem.scope(),
-        problem.message() + effect,
+        Text.of(problem.message(), effect),
         problem.kind() == Kind.AGENT && Programs.standsForProgram(problem.id()));
   }
 
   /** Returns what is wrong with which sync point or agent. */
   public String sentence() {
-    return noun() + " " + id + ": " + reason;
+    return sentence(ShownNames.STORED, noun(), id, reason);
   }
 
   /** Does the same for people, who know a job's program, but not the agent that stands for it. */
   public String sentence(ShownNames names) {
-    return program ? "job %s: %s".formatted(shownId(), shownReason()) : names.inText(sentence());
+    return sentence(names, shownNoun(), shownId(), shownReason());
+  }
+
+  private static String sentence(ShownNames names, String noun, Text id, Text reason) {
+    return names.show(Text.format("%s %s: %s", noun, id, reason)).toString();
   }
 
   String shownNoun() {
     return program ? "job" : noun();
   }
 
-  String shownId() {
-    return program ? scope.id() : id;
+  Text shownId() {
+    return program ? Text.of(scope.id()) : id;
   }
 
-  String shownReason() {
-    return program ? "its program " + reason : reason;
+  Text shownReason() {
+    return program ? Text.of("its program ", reason) : reason;
   }
 
   private String noun() {
@@ -53,14 +58,14 @@ public record HealthRow(Kind kind, String id, Scope scope, String reason, boolea
   }
 
   String plain() {
-    return PlainLine.of("unhealthy", label(), id, reason);
+    return PlainLine.of("unhealthy", label(), id.toString(), reason.toString());
   }
 
   JsonFields json() {
     return new JsonFields()
         .put("kind", label())
-        .put("id", id)
-        .put("reason", reason)
+        .put("id", id.toString())
+        .put("reason", reason.toString())
         .all(ModelFields.job(scope));
   }
 

@@ -5,6 +5,7 @@ import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.HealthProblem.Kind;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.text.Scope;
+import io.agentsync.model.text.Text;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -82,10 +83,10 @@ public record HealthSummary(List<HealthRow> rows, int hidden) {
     List<Scope> scopes = group.stream().map(HealthProblem::scope).distinct().toList();
     return new HealthRow(
         latest.kind(),
-        scopes.size() == 1 ? latest.id() : ScopedName.label(group.get(0).id(), scopes),
+        scopes.size() == 1 ? latest.id() : Text.of(ScopedName.label(group.get(0).id(), scopes)),
         latest.scope(),
-        "%d problems, most recently at %s: %s"
-            .formatted(group.size(), latest.id(), latest.reason()),
+        Text.format(
+            "%d problems, most recently at %s: %s", group.size(), latest.id(), latest.reason()),
         false);
   }
 }

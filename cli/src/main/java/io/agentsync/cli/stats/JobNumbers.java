@@ -161,7 +161,7 @@ record JobNumbers(WaitHistory history, List<JobSummary> jobs, TextStyle style) {
         errors.add(
             error(
                 stageOf(wait),
-                cause.message(),
+                failed.words().message(),
                 failed.scope().run().orElse("outside jobs"),
                 failed.scope(),
                 cause.since().orElse(Instant.MIN)));
@@ -177,9 +177,8 @@ record JobNumbers(WaitHistory history, List<JobSummary> jobs, TextStyle style) {
     return errors;
   }
 
-  private Occurrence error(String stage, String text, String where, Scope scope, Instant at) {
-    return new Occurrence(
-        stage, style.names().inText(BriefErrors.withoutPackages(text)), where, scope, at);
+  private Occurrence error(String stage, CharSequence text, String where, Scope scope, Instant at) {
+    return new Occurrence(stage, BriefErrors.withoutPackages(style.named(text)), where, scope, at);
   }
 
   private static String in(String worker, Scope scope) {

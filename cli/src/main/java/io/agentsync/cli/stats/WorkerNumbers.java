@@ -13,6 +13,8 @@ import io.agentsync.model.report.FailingWorker;
 import io.agentsync.model.report.ScopedName;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** The workers that fail most. */
 record WorkerNumbers(List<AgentFigures.Task> tasks) {
@@ -32,14 +34,19 @@ record WorkerNumbers(List<AgentFigures.Task> tasks) {
       return List.of();
     }
     List<FailingWorker> workers = FailingWorker.among(tasks, labels.byName(failed));
+    Set<String> inputs =
+        failed.stream()
+            .filter(it -> style.names().isWorker(it.scope(), it.id()))
+            .map(labels::of)
+            .collect(Collectors.toSet());
     Table table = new Table("WORKER", "FAILED", "MOST COMMON ERROR");
     for (FailingWorker worker : workers.stream().limit(SHOWN).toList()) {
       table.row(
           Table.shortened(
               Tone.STRONG,
-              style.width().isPresent() && style.names().isWorker(worker.name())
-                  ? TextWidth.withoutMiddle(style.names().name(worker.name()), LONGEST_WORKER)
-                  : style.names().name(worker.name())),
+              style.width().isPresent() && inputs.contains(worker.name())
+                  ? TextWidth.withoutMiddle(worker.name(), LONGEST_WORKER)
+                  : worker.name()),
           Table.cell(worker.failures() + " of " + worker.gathers()),
           Table.cell(
               worker.withError()

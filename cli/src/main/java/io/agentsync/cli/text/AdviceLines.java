@@ -1,10 +1,10 @@
 package io.agentsync.cli.text;
 
 import io.agentsync.model.text.ShellWord;
+import io.agentsync.model.text.Text;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.Set;
 
 /**
  * Fits advice to the terminal without spoiling the commands in it. A command that is too long is
@@ -15,62 +15,69 @@ public final class AdviceLines {
   private static final String INDENT = "  ";
   private static final String CONTINUED = " \\";
 
-  /** One shell word. A comma or a semicolon belongs to the surrounding sentence if it is last. */
-  private static final String WORD = "(?:'[^']*+'|\"[^\"]*+\"|\\\\.|[^ '\"\\\\;,]++|,(?=\\S))++";
-
-  private static final Pattern COMMAND =
-      Pattern.compile("(?:^|(?<=: ))((?:sync-diag|chmod)(?: " + WORD + ")++)(?:[;,] ?)?");
-
-  /** What stays on one line: a word, or an option with its value. */
-  private static final Pattern ARGUMENT = Pattern.compile("(?:--store |--run |--job )?" + WORD);
+  /** The options that stay on one line with their values. */
+  private static final Set<String> WITH_VALUE = Set.of("--store", "--run", "--job");
 
   private AdviceLines() {}
 
-  /** Returns advice on one line if it fits, and otherwise each command on lines of its own. */
-  public static List<String> of(String indent, String advice, TextStyle style) {
-    String shown = style.shown(advice);
-    if (fits(indent + shown, style)) {
-      return List.of(indent + shown);
+  /**
+   * Returns advice on one line if it fits. Otherwise, a command gets lines of its own, unless it is
+   * in the middle of a sentence.
+   */
+  public static List<String> of(String indent, CharSequence advice, TextStyle style) {
+    String whole = indent + style.shown(advice).stripLeading();
+    if (fits(whole, style)) {
+      return List.of(whole);
     }
+    List<Text.Part> parts = style.names().show(Text.of(advice)).parts();
     List<String> lines = new ArrayList<>();
-    Matcher command = COMMAND.matcher(shown);
-    int from = 0;
-    for (; command.find(); from = command.end()) {
-      lines.addAll(prose(indent, shown.substring(from, command.start()), style));
-      lines.addAll(
-          command(command.start() == 0 ? indent : indent + INDENT, command.group(1), style));
+    String prose = "";
+    for (int i = 0; i < parts.size(); i++) {
+      String next = i + 1 < parts.size() ? parts.get(i + 1).toString() : ";";
+      if (parts.get(i) instanceof Text.Command it
+          && (prose.isBlank() || prose.endsWith(": "))
+          && (next.startsWith(";") || next.startsWith(","))) {
+        lines.addAll(prose(indent, prose, !lines.isEmpty(), style));
+        lines.addAll(command(lines.isEmpty() ? indent : indent + INDENT, it.words(), style));
+        prose = "";
+      } else {
+        prose += style.shown(new Text(List.of(parts.get(i))));
+      }
     }
-    lines.addAll(prose(indent, shown.substring(from), style));
+    lines.addAll(prose(indent, prose, !lines.isEmpty(), style));
     return lines;
   }
 
   /** Returns a command, broken only between its arguments. */
-  public static List<String> command(String indent, String command, TextStyle ofProse) {
-    TextStyle style = ofProse.verbatim();
-    String shown = style.shown(command);
+  public static List<String> command(String indent, List<String> words, TextStyle style) {
+    String whole = indent + style.shown(Text.command(words));
     // cmd.exe and PowerShell continue a line in different ways.
-    if (fits(indent + shown, style) || ShellWord.usesDoubleQuotes()) {
-      return List.of(style.paint(Tone.STRONG, indent + shown));
+    if (fits(whole, style) || ShellWord.usesDoubleQuotes()) {
+      return List.of(style.paint(Tone.STRONG, whole));
     }
     List<String> lines = new ArrayList<>();
-    Matcher argument = ARGUMENT.matcher(shown);
-    String margin = indent;
-    int from = 0;
-    while (argument.find()) {
-      String longer = margin + shown.substring(from, argument.end()) + CONTINUED;
-      int start = argument.start();
-      if (start > from && shown.charAt(start - 1) == ' ' && !fits(longer, style)) {
-        lines.add(margin + shown.substring(from, start - 1) + CONTINUED);
-        margin = indent + INDENT;
-        from = start;
+    String line = "";
+    for (int from = 0, to; from < words.size(); from = to) {
+      to = Math.min(words.size(), from + (WITH_VALUE.contains(words.get(from)) ? 2 : 1));
+      String argument = style.shown(Text.command(words.subList(from, to)));
+      if (from == 0) {
+        line = indent + argument;
+      } else if (fits(line + " " + argument + CONTINUED, style)) {
+        line += " " + argument;
+      } else {
+        lines.add(line + CONTINUED);
+        line = indent + INDENT + argument;
       }
     }
-    lines.add(margin + shown.substring(from));
-    return lines.stream().map(line -> style.paint(Tone.STRONG, line)).toList();
+    lines.add(line);
+    return lines.stream().map(it -> style.paint(Tone.STRONG, it)).toList();
   }
 
-  private static List<String> prose(String indent, String text, TextStyle style) {
-    return text.isBlank() ? List.of() : style.wrap(indent + text.strip());
+  /** The punctuation after a command is left out, so that it is not copied with the command. */
+  private static List<String> prose(
+      String indent, String text, boolean followsCommand, TextStyle style) {
+    String rest = (followsCommand && !text.isEmpty() ? text.substring(1) : text).strip();
+    return rest.isEmpty() ? List.of() : style.wrap(indent + rest);
   }
 
   private static boolean fits(String line, TextStyle style) {

@@ -35,9 +35,10 @@ public final class Table {
    * @param shorter returns the text for a given width; null if the cell cannot be shortened
    * @param least the width below which it is shortened only if no column can be dropped
    */
-  public record Cell(Tone tone, String text, @Nullable IntFunction<String> shorter, int least) {
+  public record Cell(
+      Tone tone, CharSequence text, @Nullable IntFunction<String> shorter, int least) {
 
-    public Cell(Tone tone, String text, @Nullable IntFunction<String> shorter) {
+    public Cell(Tone tone, CharSequence text, @Nullable IntFunction<String> shorter) {
       this(tone, text, shorter, LEAST);
     }
 
@@ -66,11 +67,11 @@ public final class Table {
     return table;
   }
 
-  public static Cell cell(String text) {
+  public static Cell cell(CharSequence text) {
     return cell(Tone.PLAIN, text);
   }
 
-  public static Cell cell(Tone tone, String text) {
+  public static Cell cell(Tone tone, CharSequence text) {
     return new Cell(tone, text, null);
   }
 
@@ -165,7 +166,7 @@ public final class Table {
   }
 
   private String header(int column) {
-    return rows.get(0).get(column).text();
+    return rows.get(0).get(column).text().toString();
   }
 
   private boolean flexible(int column) {
@@ -215,7 +216,7 @@ public final class Table {
     int pending = 0;
     for (int column : columns) {
       Cell cell = row.get(column);
-      String text = cell.text();
+      CharSequence text = cell.text();
       int width = width(text, style);
       if (width > widths[column] && cell.shorter() != null) {
         text = cell.shorter().apply(widths[column]);
@@ -230,7 +231,7 @@ public final class Table {
     return line.toString().stripTrailing();
   }
 
-  private static int width(String text, TextStyle style) {
+  private static int width(CharSequence text, TextStyle style) {
     return TextWidth.of(style.shown(text));
   }
 }

@@ -1,53 +1,59 @@
 package io.agentsync.cli.text;
 
 import io.agentsync.model.report.ShownNames;
+import io.agentsync.model.text.ShellWord;
+import io.agentsync.model.text.Text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.stream.Collectors;
 
 /**
  * What the terminal, pipe or file that receives the output can display.
  *
  * @param unicode whether it can show characters beyond ASCII
  * @param width columns of the terminal, if known
- * @param store keeps suggested commands working without Unicode
  * @param names what the text calls the agents that the library has named
  */
-public record TextStyle(
-    boolean colour, boolean unicode, OptionalInt width, StoreOption store, ShownNames names) {
+public record TextStyle(boolean colour, boolean unicode, OptionalInt width, ShownNames names) {
 
-  public TextStyle(boolean colour, boolean unicode, OptionalInt width, StoreOption store) {
-    this(colour, unicode, width, store, ShownNames.STORED);
+  public TextStyle(boolean colour, boolean unicode, OptionalInt width) {
+    this(colour, unicode, width, ShownNames.STORED);
   }
 
   public TextStyle naming(ShownNames other) {
-    return new TextStyle(colour, unicode, width, store, other);
-  }
-
-  /** Returns the style for commands and for the users' own text, in which no name is replaced. */
-  public TextStyle verbatim() {
-    return naming(ShownNames.STORED);
+    return new TextStyle(colour, unicode, width, other);
   }
 
   /** Returns the same style without a width. */
   public TextStyle unlimited(boolean withColour) {
-    return new TextStyle(withColour, unicode, OptionalInt.empty(), store, names);
-  }
-
-  /** Creates a style for text in which no command has to be adapted. */
-  public TextStyle(boolean colour, boolean unicode, OptionalInt width) {
-    this(colour, unicode, width, StoreOption.NONE);
+    return new TextStyle(withColour, unicode, OptionalInt.empty(), names);
   }
 
   /** Returns escaped text in the color of its meaning. */
-  public String paint(Tone tone, String text) {
+  public String paint(Tone tone, CharSequence text) {
     return colour ? tone.paint(shown(text)) : shown(text);
   }
 
-  /** Returns escaped text. */
-  public String shown(String text) {
-    String named = names.inText(text);
-    return unicode ? TextEscaper.text(named) : store.inAscii(named);
+  /** Returns escaped text. Only a {@link Text} has agents that can get other names. */
+  public String shown(CharSequence text) {
+    if (unicode) {
+      return TextEscaper.text(named(text));
+    }
+    return TextEscaper.ascii(named(text instanceof Text it ? it.map(TextStyle::inAscii) : text));
+  }
+
+  /** Our own escapes would change what a command means, so it gets those of the shell. */
+  private static Text.Part inAscii(Text.Part part) {
+    return part instanceof Text.Command it
+        ? new Text.Words(
+            it.words().stream().map(ShellWord::inAscii).collect(Collectors.joining(" ")))
+        : part;
+  }
+
+  /** Returns a text with the names that people know, for shortening it before it is shown. */
+  public String named(CharSequence text) {
+    return text instanceof Text parts ? names.show(parts).toString() : text.toString();
   }
 
   /** Returns what stands between a count and the thing that is counted. */
@@ -57,26 +63,26 @@ public record TextStyle(
 
   /** Returns the same style for another width. */
   public TextStyle within(int columns) {
-    return new TextStyle(colour, unicode, OptionalInt.of(columns), store, names);
+    return new TextStyle(colour, unicode, OptionalInt.of(columns), names);
   }
 
   /** Starts a report on one store with its location and an empty line. */
   public List<String> pageOf(String store) {
-    return new ArrayList<>(List.of(verbatim().plain("Store: " + store), ""));
+    return new ArrayList<>(List.of(plain("Store: " + store), ""));
   }
 
   /** Returns a report that consists of the store's location and one sentence. */
-  public List<String> briefly(String store, String sentence) {
+  public List<String> briefly(String store, CharSequence sentence) {
     List<String> lines = new ArrayList<>(List.of(plain("Store: " + store)));
     lines.addAll(AdviceLines.of("", sentence, this));
     return lines;
   }
 
   /** Fits a message to the terminal, without color. Commands in it can still be pasted. */
-  public List<String> message(String line) {
-    String text = line.stripLeading();
-    String indent = line.substring(0, line.length() - text.length());
-    return AdviceLines.of(indent, text, new TextStyle(false, unicode, width, store, names));
+  public List<String> message(CharSequence line) {
+    String text = line.toString();
+    String indent = text.substring(0, text.length() - text.stripLeading().length());
+    return AdviceLines.of(indent, line, new TextStyle(false, unicode, width, names));
   }
 
   /** Wraps the lines that are too long for the terminal, and indents their continuations. */
@@ -95,7 +101,7 @@ public record TextStyle(
     return width.isEmpty() ? List.of(line) : TextWrapper.hanging(line, width.getAsInt(), indent);
   }
 
-  public String plain(String text) {
+  public String plain(CharSequence text) {
     return paint(Tone.PLAIN, text);
   }
 }

@@ -210,7 +210,7 @@ class NoFalseAlarmsTest {
                 sync.admin()
                     .tellingCauses(
                         job + "p",
-                        cause -> alarm("waiting agent", cause),
+                        found -> alarm("waiting agent", found.cause()),
                         () -> writer.at(job + "p").meetAsync().join())),
         (critic, own) -> {
           Thread.sleep(2_000 + own.nextInt(2_000));

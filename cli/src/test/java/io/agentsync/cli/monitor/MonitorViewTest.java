@@ -19,13 +19,13 @@ import io.agentsync.cli.text.TextWidth;
 import io.agentsync.cli.text.TextWrapper;
 import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
-import io.agentsync.model.Finding;
 import io.agentsync.model.Participant;
 import io.agentsync.model.Problem;
 import io.agentsync.model.Severity;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.Remark;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.Survey;
 import io.agentsync.model.report.WaitDiagnosis;
@@ -169,8 +169,8 @@ class MonitorViewTest {
 
   @Test
   void detailsShowTheFindings() throws IOException {
-    Finding finding =
-        new Finding(
+    Remark finding =
+        new Remark(
             "missing-agents",
             Severity.INFO,
             "reviewer is missing: 2 of 3 agents have arrived",
@@ -371,7 +371,7 @@ class MonitorViewTest {
         new Survey(
             Optional.empty(),
             Snapshots.barriers(BUSY[0], REVIEW),
-            Collections.nCopies(causes, Explanation.of(died, Scope.NONE, List.of(), "died")),
+            Collections.nCopies(causes, Explanation.of(died, Scope.NONE)),
             List.of());
     return MonitorState.of("/srv/agents")
         .take(new PollResult.Snapshot(NOW, survey, List.of(), Optional.empty()));

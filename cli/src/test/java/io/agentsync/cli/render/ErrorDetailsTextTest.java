@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.cli.text.TextStyle;
 import io.agentsync.model.ErrorDetail;
+import io.agentsync.model.text.Scope;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,7 +14,8 @@ import org.junit.jupiter.api.Test;
 
 class ErrorDetailsTextTest {
   private static List<String> lines(Map<String, ErrorDetail> details) {
-    return ErrorDetails.lines(details, false, new TextStyle(false, true, OptionalInt.of(80)));
+    return ErrorDetails.lines(
+        details, Scope.NONE, false, new TextStyle(false, true, OptionalInt.of(80)));
   }
 
   private static ErrorDetail tail(String text) {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.agentsync.cli.text.ColorPolicy;
 import io.agentsync.cli.text.JsonText;
 import io.agentsync.cli.text.PlainLine;
-import io.agentsync.cli.text.StoreOption;
 import io.agentsync.cli.text.Table;
 import io.agentsync.cli.text.TextEscaper;
 import io.agentsync.cli.text.TextStyle;
@@ -14,7 +13,7 @@ import io.agentsync.cli.text.TimeText;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.WaitStatus;
-import io.agentsync.model.text.ShellWord;
+import io.agentsync.model.text.Text;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -213,7 +212,8 @@ class RenderTest {
   void theStoreOfACommandSurvivesAnAsciiTerminal() throws Exception {
     String store = "/j\u00fc's 5%/\u20ac\ud83d\ude00";
     String shown =
-        new StoreOption(() -> List.of(store)).inAscii("printf %s --store " + ShellWord.of(store));
+        new TextStyle(false, false, OptionalInt.empty())
+            .shown(Text.command(List.of("printf", "%s", "--store", store)));
 
     Process shell = new ProcessBuilder("sh", "-c", shown).start();
     assertThat(shell.getInputStream().readAllBytes())

@@ -66,7 +66,7 @@ class LoopingTeamScreensTest {
   }
 
   private static List<String> words(List<StoreChange> changes) {
-    return changes.stream().map(StoreChange::words).toList();
+    return changes.stream().map(it -> it.words().toString()).toList();
   }
 
   /** Runs a command a while after the first arrival at p. */

@@ -2,7 +2,8 @@ package io.agentsync.cli.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.agentsync.model.text.ShellWord;
+import io.agentsync.model.text.Scope;
+import io.agentsync.model.text.Text;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.OptionalInt;
@@ -12,20 +13,19 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class AdviceLinesTest {
   private static final TextStyle PIPE = new TextStyle(false, true, OptionalInt.empty());
-  private static final String TWO_WAYS =
-      "Let a continue without b: sync-diag excuse 'p#1' b; or let b continue: sync-diag force q";
+  private static final Text TWO_WAYS =
+      Text.format(
+          "Let a continue without b: %s; or let b continue: %s",
+          Text.syncDiag(Scope.NONE, "excuse", "p#1", "b"), Text.syncDiag(Scope.NONE, "force", "q"));
 
   @ParameterizedTest
   @CsvSource({"1, true", "30, true", "60, true", "30, false"})
   void aWrappedCommandCanBePastedIntoAShell(int columns, boolean unicode) throws Exception {
     String store = "/srv/J\u00fcrgen's  agents; \"old\", too";
-    String command = "printf %s: --store " + ShellWord.of(store) + " excuse 'review#1' reviewer";
+    List<String> command =
+        List.of("printf", "%s:", "--store", store, "excuse", "review#1", "reviewer");
     List<String> lines =
-        AdviceLines.command(
-            "  ",
-            command,
-            new TextStyle(
-                false, unicode, OptionalInt.of(columns), new StoreOption(() -> List.of(store))));
+        AdviceLines.command("  ", command, new TextStyle(false, unicode, OptionalInt.of(columns)));
     Process shell = new ProcessBuilder("sh").start();
     try (var input = shell.getOutputStream()) {
       input.write((String.join("\n", lines) + "\n").getBytes(StandardCharsets.UTF_8));
@@ -48,7 +48,15 @@ class AdviceLinesTest {
   }
 
   @Test
+  void aCommandInAnErrorIsWrappedLikeAnyOtherWords() {
+    Text error = Text.of("failed: ", Text.quote("usage: sync-diag force ID --job JOB"));
+
+    assertThat(String.join(" ", AdviceLines.of("", error, PIPE.within(20))).replaceAll(" +", " "))
+        .isEqualTo(error.toString());
+  }
+
+  @Test
   void aPipeGetsOneLine() {
-    assertThat(AdviceLines.of("", TWO_WAYS, PIPE)).containsExactly(TWO_WAYS);
+    assertThat(AdviceLines.of("", TWO_WAYS, PIPE)).containsExactly(TWO_WAYS.toString());
   }
 }

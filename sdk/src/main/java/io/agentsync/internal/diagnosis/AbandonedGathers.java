@@ -2,11 +2,11 @@ package io.agentsync.internal.diagnosis;
 
 import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
-import io.agentsync.model.Finding;
 import io.agentsync.model.Severity;
 import io.agentsync.model.report.Action;
 import io.agentsync.model.report.Advice;
 import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.Remark;
 import io.agentsync.model.report.WaitDiagnosis;
 import java.util.List;
 import java.util.Set;
@@ -48,21 +48,21 @@ public final class AbandonedGathers {
         found.point(),
         found.participants(),
         withoutAlarms(found.explanations(), Set.of(found.status().syncId()), inProgram),
-        found.findings().stream().map(AbandonedGathers::withoutAlarm).toList(),
+        found.remarks().stream().map(AbandonedGathers::withoutAlarm).toList(),
         found.unexplained().stream().map(AbandonedGathers::withoutAlarm).toList(),
         found.problems(),
         found.missed(),
         found.errorDetails());
   }
 
-  static boolean isAboutTheStore(Finding it) {
+  static boolean isAboutTheStore(Remark it) {
     return ABOUT_THE_STORE.contains(it.code());
   }
 
-  static Finding withoutAlarm(Finding it) {
+  static Remark withoutAlarm(Remark it) {
     return isAboutTheStore(it)
         ? it
-        : new Finding(
+        : new Remark(
             it.code(), Severity.INFO, it.message(), it.evidence(), it.remedy(), it.agents());
   }
 
@@ -88,9 +88,15 @@ public final class AbandonedGathers {
       Advice again =
           Advice.runAgain(Action.nextRun(found.scope(), inProgram.containsAll(it.syncIds())))
               .after(NO_REPAIR);
-      return Explanation.of(calm, found.scope(), List.of(again), found.key());
+      return Explanation.of(calm, found.words(), found.scope(), List.of(again), found.key());
     }
     return new Explanation(
-        calm, found.scope(), found.advice(), found.key(), found.secondary(), found.gist());
+        calm,
+        found.words(),
+        found.scope(),
+        found.advice(),
+        found.key(),
+        found.secondary(),
+        found.gist());
   }
 }

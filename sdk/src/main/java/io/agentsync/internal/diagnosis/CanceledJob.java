@@ -7,17 +7,17 @@ import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.model.Cause;
-import io.agentsync.model.Finding;
 import io.agentsync.model.Participant;
 import io.agentsync.model.Problem;
 import io.agentsync.model.Severity;
-import io.agentsync.model.report.Advice;
 import io.agentsync.model.report.Audience;
 import io.agentsync.model.report.Cancellation;
 import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.Remark;
 import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.report.WaitStatus.Standing;
+import io.agentsync.model.text.CauseWords;
 import io.agentsync.model.text.Scope;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,10 +63,12 @@ public record CanceledJob(Cancellation by) {
 
   /** Returns the one cause of the job's waits that have not succeeded. */
   public Explanation explain(List<String> syncIds) {
-    Cause one =
-        FailedWaits.ofCancellation(syncIds.get(0), by.job(), by.actor(), by.reason(), by.at());
+    Explanation own =
+        FailedWaits.explainCancellation(syncIds.get(0), by.job(), by.actor(), by.reason(), by.at());
+    Cause one = own.cause();
+    CauseWords words = own.words();
     Cause all =
-        new Cause(
+        words.toCause(
             one.kind(),
             one.severity(),
             one.run(),
@@ -75,16 +77,8 @@ public record CanceledJob(Cancellation by) {
             Set.copyOf(syncIds),
             one.syncId(),
             one.since(),
-            true,
-            one.message(),
-            one.evidence(),
-            List.of(),
-            List.of());
-    return Explanation.of(
-        all,
-        Scope.ofJob(by.job()),
-        List.of(Advice.manual(one.remedies().get(0).advice())),
-        "canceled " + by.job());
+            true);
+    return Explanation.of(all, words, Scope.ofJob(by.job()), own.advice(), "canceled " + by.job());
   }
 
   /** Diagnoses one of the job's sync points, given the causes that concern it. */
@@ -92,15 +86,15 @@ public record CanceledJob(Cancellation by) {
       Facts facts, WaitStatus point, List<Explanation> causes, Audience audience) {
     Explanation own = explain(List.of(point.status().syncId()));
     List<Participant> participants = facts.participants();
-    List<Finding> damage =
+    List<Remark> damage =
         Remarks.on(facts, audience).filter(AbandonedGathers::isAboutTheStore).toList();
-    List<Finding> findings = new ArrayList<>(damage);
+    List<Remark> findings = new ArrayList<>(damage);
     findings.add(
-        new Finding(
+        new Remark(
             "canceled",
             Severity.INFO,
-            own.cause().message(),
-            own.cause().evidence(),
+            own.words().message(),
+            own.words().evidence(),
             audience.text(own.advice()),
             Set.of()));
     List<Explanation> shown =

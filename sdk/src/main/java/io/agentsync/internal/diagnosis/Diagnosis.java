@@ -2,7 +2,6 @@ package io.agentsync.internal.diagnosis;
 
 import static io.agentsync.model.text.Phrases.list;
 import static io.agentsync.model.text.Phrases.others;
-import static io.agentsync.model.text.Phrases.some;
 import static io.agentsync.model.text.Phrases.time;
 
 import io.agentsync.internal.diagnosis.facts.Facts;
@@ -10,7 +9,6 @@ import io.agentsync.internal.diagnosis.rules.MissedGenerations;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
-import io.agentsync.model.Finding;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Names;
 import io.agentsync.model.Participant;
@@ -20,11 +18,14 @@ import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.Audience;
 import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.Remark;
 import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.CauseTraits;
 import io.agentsync.model.text.CauseTraits.Trait;
+import io.agentsync.model.text.CauseWords;
 import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Text;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -61,7 +62,7 @@ public final class Diagnosis {
       Facts facts,
       WaitStatus point,
       List<Explanation> found,
-      List<Finding> hints,
+      List<Remark> hints,
       Audience audience) {
     return of(facts, point, found, List.of(), hints, audience);
   }
@@ -74,7 +75,7 @@ public final class Diagnosis {
       WaitStatus point,
       List<Explanation> found,
       List<Explanation> lostLead,
-      List<Finding> hints,
+      List<Remark> hints,
       Audience audience) {
     boolean abandoned = facts.gather().filter(Gather::abandoned).isPresent();
     boolean inProgram = facts.gather().filter(Gather::isInProgram).isPresent();
@@ -90,9 +91,9 @@ public final class Diagnosis {
             : causes.stream().filter(it -> !hasARemark(it.cause(), point.gather())).toList();
     // Before the first arrival, nothing suggests that an agent is using another store.
     Audience reader = unused ? audience.withoutDescription() : audience;
-    List<Finding> ofCauses = shown.stream().map(it -> finding(it, facts, reader)).toList();
-    List<Finding> ofState = state(facts, shown, reader);
-    List<Finding> findings =
+    List<Remark> ofCauses = shown.stream().map(it -> finding(it, facts, reader)).toList();
+    List<Remark> ofState = state(facts, shown, reader);
+    List<Remark> findings =
         merged(
             ofCauses,
             Stream.of(hints.stream(), Remarks.on(facts, audience), ofState.stream())
@@ -109,12 +110,12 @@ public final class Diagnosis {
     }
     for (Explanation each : lostLead) {
       Cause cause = each.cause();
-      Finding failure =
-          new Finding(
+      Remark failure =
+          new Remark(
               GatherRemarks.UNCOLLECTED,
               cause.severity(),
-              cause.message(),
-              cause.evidence(),
+              each.words().message(),
+              each.words().evidence(),
               audience.text(each.advice()),
               cause.agents());
       findings =
@@ -140,56 +141,56 @@ public final class Diagnosis {
   }
 
   /** Returns one finding for each code, the worst first. */
-  private static List<Finding> merged(List<Finding> ofCauses, List<Finding> others) {
-    Map<String, Finding> byCode = new LinkedHashMap<>();
-    for (Finding next : ofCauses) {
+  private static List<Remark> merged(List<Remark> ofCauses, List<Remark> others) {
+    Map<String, Remark> byCode = new LinkedHashMap<>();
+    for (Remark next : ofCauses) {
       byCode.merge(
           next.code(),
           next,
           (first, any) -> joined(first, next, bothRemedies(first, next), agentsOf(first, next)));
     }
-    for (Finding next : others) {
+    for (Remark next : others) {
       byCode.merge(
           next.code(), next, (first, any) -> joined(first, next, first.remedy(), next.agents()));
     }
     return byCode.values().stream()
-        .sorted(Comparator.comparing(Finding::severity).reversed())
+        .sorted(Comparator.comparing(Remark::severity).reversed())
         .toList();
   }
 
   /** The wait cannot complete unless every agent with an error is dealt with. */
-  private static String bothRemedies(Finding first, Finding next) {
+  private static Text bothRemedies(Remark first, Remark next) {
     return next.severity() == Severity.ERROR
-        ? Phrases.each(List.of(first, next), Finding::remedy)
+        ? Text.each(List.of(first, next), Remark::remedy)
         : first.remedy();
   }
 
-  private static Set<String> agentsOf(Finding one, Finding other) {
+  private static Set<String> agentsOf(Remark one, Remark other) {
     return Names.sorted(Stream.concat(one.agents().stream(), other.agents().stream()).toList());
   }
 
   /** Merges two findings, because programs expect each code to occur only once. */
-  private static Finding joined(Finding first, Finding next, String remedy, Set<String> agents) {
-    List<Finding> both = List.of(first, next);
-    return new Finding(
+  private static Remark joined(Remark first, Remark next, Text remedy, Set<String> agents) {
+    List<Remark> both = List.of(first, next);
+    return new Remark(
         first.code(),
         Collections.max(List.of(first.severity(), next.severity())),
-        Phrases.each(both, Finding::message),
-        Phrases.each(both, Finding::evidence),
+        Text.each(both, Remark::message),
+        Text.each(both, Remark::evidence),
         remedy,
         agents);
   }
 
-  private static Finding finding(Explanation found, Facts facts, Audience audience) {
+  private static Remark finding(Explanation found, Facts facts, Audience audience) {
     Cause cause = found.cause();
-    String chain = cause.waits().size() > 1 ? "; " + String.join("; ", cause.waits()) : "";
-    return new Finding(
+    CauseWords words = found.words();
+    return new Remark(
         code(cause, facts),
         cause.severity(),
         cause.kind() == CauseKind.ABORTED
-            ? cause.message() + ": " + cause.evidence()
-            : cause.message(),
-        cause.evidence() + chain,
+            ? Text.of(words.message(), ": ", words.evidence())
+            : words.message(),
+        words.evidenceWithChain(),
         audience.text(found.advice()),
         cause.over() && facts.gather().filter(Gather::endedEarly).isEmpty()
             ? facts.status().missing()
@@ -217,28 +218,28 @@ public final class Diagnosis {
   }
 
   /** Describes the progress of an open generation, with the remedy for its first cause. */
-  private static List<Finding> state(Facts facts, List<Explanation> causes, Audience audience) {
+  private static List<Remark> state(Facts facts, List<Explanation> causes, Audience audience) {
     SyncStatus status = facts.status();
     if (!status.open() || causes.isEmpty()) {
       return List.of();
     }
     Cause first = causes.get(0).cause();
-    String remedy = audience.text(causes.get(0).advice());
-    String waited =
+    Text remedy = audience.text(causes.get(0).advice());
+    Text waited =
         facts.gather().isPresent()
             ? GatherRemarks.waited(status)
             : status.arrived().isEmpty()
-                ? "no agent has arrived in generation %d".formatted(status.generation())
+                ? Text.of("no agent has arrived in generation %d".formatted(status.generation()))
                 : waited(facts);
     String left = time(facts.untilDeadline().orElse(Duration.ZERO));
     boolean unlikely =
         first.urgent()
             && (first.kind() == CauseKind.DIED || first.kind() == CauseKind.NEVER_STARTED);
     Severity severity = unlikely || facts.nearDeadline() ? Severity.WARNING : Severity.INFO;
-    List<Finding> state = new ArrayList<>();
+    List<Remark> state = new ArrayList<>();
     if (facts.overdue()) {
       state.add(
-          new Finding(
+          new Remark(
               "overdue",
               Severity.ERROR,
               "the deadline passed %s ago".formatted(left),
@@ -247,7 +248,7 @@ public final class Diagnosis {
               Set.of()));
     } else if (facts.nearDeadline()) {
       state.add(
-          new Finding(
+          new Remark(
               "deadline-near",
               Severity.WARNING,
               "the deadline is in " + left,
@@ -261,14 +262,17 @@ public final class Diagnosis {
         && !first.blocked().isEmpty()
         && first.kind() != CauseKind.DIED_WAITING
         && !code(first, facts).equals("can-never-complete")) {
-      String blocks =
-          list(first.agents(), "is blocking", "are blocking") + " " + others(first.blocked());
+      Text blocks =
+          Text.of(
+              Text.agents(first.agents(), it -> list(it, "is blocking", "are blocking")),
+              " ",
+              Text.agents(first.blocked(), Phrases::others));
       state.add(
-          new Finding(
+          new Remark(
               "root-blocker",
               severity,
               blocks,
-              String.join("; ", first.waits()),
+              Text.join("; ", causes.get(0).words().waits()),
               remedy,
               first.agents()));
     }
@@ -280,10 +284,10 @@ public final class Diagnosis {
                     status.arrived().size(),
                     Phrases.count(status.required().size(), "agent"),
                     status.arrived().size() == 1 || status.required().size() == 1 ? "has" : "have");
-    String who =
+    Text who =
         facts.gather().isPresent()
             ? GatherRemarks.missing(facts)
-            : list(status.missing(), "is", "are") + " missing";
+            : Text.of(Text.agents(status.missing(), it -> list(it, "is", "are")), " missing");
     // The causes with the same code come first in the message, and may have named them all.
     List<Cause> same =
         Explanation.causes(causes).stream().filter(it -> code(it, facts).equals(MISSING)).toList();
@@ -294,10 +298,10 @@ public final class Diagnosis {
             && named.containsAll(status.missing())
             && (facts.unnamed() == 0 || same.stream().anyMatch(it -> it.agents().isEmpty()));
     state.add(
-        new Finding(
+        new Remark(
             MISSING,
             severity,
-            said ? count : who + ": " + count,
+            said ? count : Text.of(who, ": ", count),
             waited,
             remedy,
             status.missing()));
@@ -305,20 +309,21 @@ public final class Diagnosis {
   }
 
   /** Says who is waiting at a barrier where agents have arrived. */
-  private static String waited(Facts facts) {
+  private static Text waited(Facts facts) {
     SyncStatus status = facts.status();
     if (facts.deserted()) {
-      return "%s died after arriving in generation %d"
-          .formatted(some(status.arrived()), status.generation());
+      return Text.format(
+          "%s died after arriving in generation %d",
+          Text.agents(status.arrived()), status.generation());
     }
     Set<String> alive = new TreeSet<>(status.arrived());
     alive.removeAll(facts.diedWaiting());
-    return "%s %s been waiting for %s in generation %d"
-        .formatted(
-            some(alive),
-            alive.size() == 1 ? "has" : "have",
-            time(status.waited()),
-            status.generation());
+    return Text.format(
+        "%s %s been waiting for %s in generation %d",
+        Text.agents(alive),
+        alive.size() == 1 ? "has" : "have",
+        time(status.waited()),
+        status.generation());
   }
 
   /** Damage, and the failed workers of an open gather, have findings of their own. */

@@ -31,7 +31,9 @@ import io.agentsync.model.report.Action;
 import io.agentsync.model.report.Advice;
 import io.agentsync.model.report.Audience;
 import io.agentsync.model.report.Explanation;
+import io.agentsync.model.text.CauseWords;
 import io.agentsync.model.text.Scope;
+import io.agentsync.model.text.Text;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -201,8 +203,15 @@ public final class FailedWaits {
               ? Remedies.collect(point, own.scope())
               : Remedies.cleanup(own.scope()));
     }
+    Text message = own.words().message();
+    CauseWords words =
+        own.words()
+            .withMessage(
+                first.kind() == CauseKind.ABORTED
+                    ? Text.of(were, message)
+                    : Text.format("%s: %s", message, end));
     Cause cause =
-        new Cause(
+        words.toCause(
             first.kind(),
             first.severity(),
             first.run(),
@@ -213,14 +222,9 @@ public final class FailedWaits {
             same.stream()
                 .flatMap(failure -> failure.point().endedAt().stream())
                 .max(Comparator.naturalOrder()),
-            true,
-            first.kind() == CauseKind.ABORTED
-                ? were + first.message()
-                : first.message() + ": " + end,
-            first.evidence(),
-            first.waits(),
-            List.of());
-    return Explanation.of(cause, own.scope(), remedies, own.key() + syncIds).withGist(own.gist());
+            true);
+    return Explanation.of(cause, words, own.scope(), remedies, own.key() + syncIds)
+        .withGist(own.gist());
   }
 
   /** Explains a timeout from its journal alone, when there was no time to read anything else. */
@@ -259,10 +263,15 @@ public final class FailedWaits {
   /** Returns the cause for a call that began after its job was canceled (JOB-5). */
   public static Cause ofCancellation(
       String syncId, String job, String actor, Optional<String> note, Instant at) {
+    return explainCancellation(syncId, job, actor, note, at).cause();
+  }
+
+  static Explanation explainCancellation(
+      String syncId, String job, String actor, Optional<String> note, Instant at) {
     RootCause root = RootCause.of(new Canceled(actor, note), Set.of());
     CauseText text =
         new CauseText(root, Severity.INFO, Scope.ofJob(job), at, CauseText.Occasion.ENDED_BARRIER);
-    return cause(text, Set.of(), Set.of(), syncId, Optional.of(at)).cause();
+    return cause(text, Set.of(), Set.of(), syncId, Optional.of(at));
   }
 
   /** Returns a cause that concerns one call, such as a warning about its outcome. */
@@ -283,8 +292,9 @@ public final class FailedWaits {
       Set<String> blocked,
       String syncId,
       Optional<Instant> end) {
+    CauseWords words = text.words();
     Cause cause =
-        new Cause(
+        words.toCause(
             text.cause().kind(),
             text.severity(),
             text.scope().run(),
@@ -293,13 +303,13 @@ public final class FailedWaits {
             Set.of(syncId),
             syncId,
             end,
-            true,
-            text.message(),
-            text.evidence(),
-            text.waits(),
-            List.of());
+            true);
     return Explanation.of(
-            cause, text.scope(), List.of(text.advice()), text.cause().identity(text.severity()))
+            cause,
+            words,
+            text.scope(),
+            List.of(text.advice()),
+            text.cause().identity(text.severity()))
         .withGist(text.cause().reason().gist());
   }
 }

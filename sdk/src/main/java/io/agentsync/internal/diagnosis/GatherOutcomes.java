@@ -30,8 +30,10 @@ import io.agentsync.model.report.Action;
 import io.agentsync.model.report.Advice;
 import io.agentsync.model.report.Audience;
 import io.agentsync.model.report.Cancellation;
-import io.agentsync.model.text.Phrases;
+import io.agentsync.model.report.Explanation;
+import io.agentsync.model.text.GatherWords;
 import io.agentsync.model.text.Scope;
+import io.agentsync.model.text.Text;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -116,14 +118,39 @@ public record GatherOutcomes(GatherSnapshot gather, Scope scope, Audience audien
                   : "the gather could no longer succeed";
       return WorkerFailure.of(failure.kind(), "not needed: " + why);
     }
-    RootCause root = JournalCauses.evidence(gather, worker).orElse(null);
+    RootCause root = evidence(worker, failure).orElse(null);
+    return root == null
+        ? failure
+        : new WorkerFailure(
+            failure.kind(),
+            message(worker, failure, root).toString(),
+            failure.exception(),
+            failure.exitCode(),
+            Optional.of(explanation(root).cause()));
+  }
+
+  /** Returns the parts of the sentences in the {@link #status}. */
+  public GatherWords words() {
+    Map<String, Text> messages = new TreeMap<>();
+    gather
+        .status()
+        .failures()
+        .forEach(
+            (worker, failure) ->
+                evidence(worker, failure)
+                    .ifPresent(
+                        root -> messages.put(worker, message(worker, failure, root).in(scope))));
+    return new GatherWords(gather.excuses().map(it -> it.in(scope)), messages);
+  }
+
+  private Optional<RootCause> evidence(String worker, WorkerFailure failure) {
     boolean absent =
         failure.kind() == WorkerFailure.Kind.LOST || failure.kind() == WorkerFailure.Kind.MISSING;
-    if (root == null || !absent) {
-      return failure;
-    }
-    Cause cause = cause(root);
-    List<String> clauses = new ArrayList<>();
+    return absent ? JournalCauses.evidence(gather, worker) : Optional.empty();
+  }
+
+  private Text message(String worker, WorkerFailure failure, RootCause root) {
+    List<CharSequence> clauses = new ArrayList<>();
     boolean own = root.agents().equals(Set.of(worker));
     if (!own) {
       // The cause lies with other agents, so the message has to lead from this worker to them.
@@ -133,8 +160,8 @@ public record GatherOutcomes(GatherSnapshot gather, Scope scope, Audience audien
           .forEach(
               wait ->
                   clauses.add(
-                      "waited at %s for %s"
-                          .formatted(wait.syncId(), Phrases.some(wait.missing()))));
+                      Text.format(
+                          "waited at %s for %s", wait.syncId(), Text.agents(wait.missing()))));
     }
     CauseText text =
         failure(root)
@@ -147,25 +174,29 @@ public record GatherOutcomes(GatherSnapshot gather, Scope scope, Audience audien
       // The process that the cause describes may be doing other work.
       clauses.add(failure.message());
     }
-    clauses.add(text.message() + ": " + text.evidence());
+    clauses.add(Text.of(text.message(), ": ", text.evidence()));
     if (gather.status().late().contains(worker)) {
-      clauses.add((own ? "it" : worker) + " delivered after the end");
+      clauses.add(Text.of(own ? "it" : Text.agent(worker), " delivered after the end"));
     }
-    return new WorkerFailure(
-        failure.kind(),
-        String.join("; ", clauses),
-        failure.exception(),
-        failure.exitCode(),
-        Optional.of(cause));
+    return Text.join("; ", clauses);
   }
 
   /** Returns the outcome as an observer gets it; empty while the gather is open. */
   public Optional<SyncResult> result() {
-    return gather.result().map(it -> storedCause(it).map(it::withCause).orElse(it));
+    return gather.result().map(this::withCause);
+  }
+
+  /** Explains the cause of the {@link #result}, if it has one. */
+  public Optional<Explanation> explanation() {
+    return gather.status().point().outcome().flatMap(this::storedCause);
+  }
+
+  private SyncResult withCause(SyncResult result) {
+    return storedCause(result.outcome()).map(it -> result.withCause(it.cause())).orElse(result);
   }
 
   /** Returns the advice for running the job of this gather again. */
-  public String howToRepeat() {
+  public Text howToRepeat() {
     return audience.text(List.of(Advice.runAgain(nextAttempt())));
   }
 
@@ -186,7 +217,7 @@ public record GatherOutcomes(GatherSnapshot gather, Scope scope, Audience audien
     SyncResult end = gather.result().orElseThrow();
     SyncResult result = copy(point(), end.outcome(), end.payloads(), end.reason(), answer.late());
     if (!answer.replayed() || !result.success()) {
-      return storedCause(result).map(result::withCause).orElse(result);
+      return withCause(result);
     }
     RootCause replay =
         RootCause.of(new RunReused(result.syncId(), Optional.of(gather.due())), Set.of(lead))
@@ -215,14 +246,10 @@ public record GatherOutcomes(GatherSnapshot gather, Scope scope, Audience audien
         Duration.ZERO);
   }
 
-  private Optional<Cause> storedCause(SyncResult result) {
+  private Optional<Explanation> storedCause(SyncOutcome outcome) {
     return JournalCauses.of(gather)
-        .or(
-            () ->
-                result.outcome() == SyncOutcome.TIMED_OUT
-                    ? Optional.of(ofTimeout())
-                    : Optional.empty())
-        .map(this::cause);
+        .or(() -> outcome == SyncOutcome.TIMED_OUT ? Optional.of(ofTimeout()) : Optional.empty())
+        .map(this::explanation);
   }
 
   private RootCause ofTimeout() {
@@ -245,8 +272,8 @@ public record GatherOutcomes(GatherSnapshot gather, Scope scope, Audience audien
                 .thenComparing(it -> it.kind() == CauseKind.DEADLINE_PASSED));
   }
 
-  private Cause cause(RootCause root) {
-    return failure(root).explanation().to(audience).cause();
+  private Explanation explanation(RootCause root) {
+    return failure(root).explanation().to(audience);
   }
 
   private Failure failure(RootCause root) {

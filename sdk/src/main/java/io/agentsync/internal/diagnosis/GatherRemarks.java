@@ -8,7 +8,6 @@ import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherPlan;
 import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.internal.syncpoint.ResultLimits.Limit;
-import io.agentsync.model.Finding;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Severity;
 import io.agentsync.model.SyncOutcome;
@@ -16,8 +15,10 @@ import io.agentsync.model.SyncStatus;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.report.Action;
 import io.agentsync.model.report.Audience;
+import io.agentsync.model.report.Remark;
 import io.agentsync.model.text.FreeText;
 import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Text;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
@@ -35,39 +36,40 @@ record GatherRemarks(Facts facts, GatherSnapshot snapshot, GatherStatus gather, 
 
   static final String UNCOLLECTED = "uncollected-results";
 
-  static Stream<Finding> on(Facts facts, Audience audience) {
+  static Stream<Remark> on(Facts facts, Audience audience) {
     SyncStatus point = facts.status();
     return facts.gather().stream()
         .map(it -> GatherSnapshot.of(point.syncId(), point.run(), it, it.changedAt()))
         .flatMap(it -> new GatherRemarks(facts, it, it.status(), audience).all());
   }
 
-  private Stream<Finding> all() {
+  private Stream<Remark> all() {
     return Stream.of(
             failed(), unexpected(), late(), reopened().or(this::uncollected), forced(), cleanedUp())
         .flatMap(Optional::stream);
   }
 
   /** Returns how long the leads have been waiting. */
-  static String waited(SyncStatus gather) {
+  static Text waited(SyncStatus gather) {
     return gather.arrived().isEmpty()
-        ? "the first lead came %s ago, but no lead is waiting now"
-            .formatted(Phrases.time(gather.waited()))
-        : "%s been waiting for %s"
-            .formatted(
-                Phrases.some(gather.arrived()) + (gather.arrived().size() == 1 ? " has" : " have"),
-                Phrases.time(gather.waited()));
+        ? Text.of(
+            "the first lead came %s ago, but no lead is waiting now"
+                .formatted(Phrases.time(gather.waited())))
+        : Text.format(
+            "%s been waiting for %s",
+            Text.of(Text.agents(gather.arrived()), gather.arrived().size() == 1 ? " has" : " have"),
+            Phrases.time(gather.waited()));
   }
 
   /** Returns which workers are missing, and how many. */
-  static String missing(Facts facts) {
+  static Text missing(Facts facts) {
     Set<String> named = facts.status().missing();
-    return "%s %s missing"
-        .formatted(
-            named.isEmpty()
-                ? Phrases.count(facts.unnamed(), "worker")
-                : Phrases.some(named, facts.unnamed()),
-            named.size() + facts.unnamed() == 1 ? "is" : "are");
+    return Text.format(
+        "%s %s missing",
+        named.isEmpty()
+            ? Phrases.count(facts.unnamed(), "worker")
+            : Text.agents(named, facts.unnamed()),
+        named.size() + facts.unnamed() == 1 ? "is" : "are");
   }
 
   static String delivered(Facts facts) {
@@ -78,7 +80,7 @@ record GatherRemarks(Facts facts, GatherSnapshot snapshot, GatherStatus gather, 
             delivered, Phrases.count(size, "worker"), delivered == 1 || size == 1 ? "has" : "have");
   }
 
-  private Optional<Finding> failed() {
+  private Optional<Remark> failed() {
     Map<String, WorkerFailure> failed = new TreeMap<>(gather.failures());
     failed
         .values()
@@ -89,67 +91,74 @@ record GatherRemarks(Facts facts, GatherSnapshot snapshot, GatherStatus gather, 
     }
     boolean doomed = gather.point().open() && JournalCauses.isDoomed(snapshot);
     return Optional.of(
-        new Finding(
+        new Remark(
             "failed-workers",
             doomed ? Severity.WARNING : Severity.INFO,
-            Phrases.some(failed.keySet())
-                + " ended without a result"
-                + (doomed ? ", so the gather cannot succeed as it is" : "")
-                + about(snapshot.awaitedRetries())
-                    .map("; the gather is waiting for a retry of "::concat)
-                    .orElse(""),
-            Phrases.each(
+            Text.of(
+                Text.agents(failed.keySet()),
+                " ended without a result",
+                doomed ? ", so the gather cannot succeed as it is" : "",
+                about(snapshot.awaitedRetries())
+                    .map(it -> Text.of("; the gather is waiting for a retry of ", it))
+                    .orElse(Text.EMPTY)),
+            Text.each(
                 failed.entrySet().stream().limit(MOST_FAILURES).toList(),
                 it ->
-                    it.getKey()
-                        + ": "
-                        + FreeText.truncate(it.getValue().message(), LONGEST_MESSAGE)
-                            .replaceAll("\\s+", " ")),
+                    Text.of(
+                        Text.agent(it.getKey()),
+                        ": ",
+                        Text.quote(
+                            FreeText.truncate(it.getValue().message(), LONGEST_MESSAGE)
+                                .replaceAll("\\s+", " ")))),
             afterFailures(failed.values()),
             failed.keySet()));
   }
 
-  private String afterFailures(Collection<WorkerFailure> failures) {
-    String again =
+  private Text afterFailures(Collection<WorkerFailure> failures) {
+    Text again =
         gather.point().open()
-            ? "restart the worker; its result replaces the failure as long as the gather is open"
+            ? Text.of(
+                "restart the worker; its result replaces the failure as long as the gather is open")
             : howToRepeat();
     Limit limit = snapshot.limits().values().stream().findFirst().orElse(null);
     if (limit != null) {
-      return EndedAgentText.wayOut(limit) + ", and " + again;
+      return Text.of(EndedAgentText.wayOut(limit), ", and ", again);
     }
     int limited = JournalCauses.rateLimited(gather).size();
     if (limited > 0) {
-      return EndedAgentText.FEWER_AT_A_TIME
-          + (limited < failures.size() ? ", fix the other errors, and " : ", and ")
-          + (gather.point().open() ? "run the job again when the others have finished" : again);
+      return Text.of(
+          EndedAgentText.FEWER_AT_A_TIME,
+          limited < failures.size() ? ", fix the other errors, and " : ", and ",
+          gather.point().open() ? "run the job again when the others have finished" : again);
     }
     if (!gather.point().open()) {
-      return "the gather has ended, so " + again;
+      return Text.of("the gather has ended, so ", again);
     }
     boolean stopped = failures.stream().allMatch(it -> ErrorClue.stopSignal(it).isPresent());
-    return stopped ? again : "fix the error and " + again;
+    return stopped ? again : Text.of("fix the error and ", again);
   }
 
-  private String howToRepeat() {
+  private Text howToRepeat() {
     if (!facts.scope().isJob()) {
-      return "repeat that work with a new ID; in a job (AGENT_SYNC_JOB), a gather can be reopened instead";
+      return Text.of(
+          "repeat that work with a new ID; in a job (AGENT_SYNC_JOB), a gather can be reopened instead");
     }
     if (snapshot.reopened()) {
-      return "see its next attempt";
+      return Text.of("see its next attempt");
     }
     Action next = Action.nextAttempt(facts.scope(), gather, snapshot.inProgram());
-    return "run the job again if you need that work"
-        + (next.command().isEmpty() ? "" : ", starting with: " + audience.line(next));
+    return Text.of(
+        "run the job again if you need that work",
+        next.command().isEmpty() ? "" : Text.of(", starting with: ", audience.line(next)));
   }
 
-  private Optional<Finding> reopened() {
+  private Optional<Remark> reopened() {
     SyncStatus point = gather.point();
     if (!point.open() || point.generation() == Gather.NUMBER || gather.expected().isPresent()) {
       return Optional.empty();
     }
     return Optional.of(
-        new Finding(
+        new Remark(
             "reopened",
             Severity.INFO,
             "the gather has been reopened, and attempt %d has no lead yet"
@@ -160,16 +169,16 @@ record GatherRemarks(Facts facts, GatherSnapshot snapshot, GatherStatus gather, 
             Set.of()));
   }
 
-  private Optional<Finding> unexpected() {
+  private Optional<Remark> unexpected() {
     boolean named =
         facts.gather().flatMap(Gather::plan).filter(it -> !it.workers().isEmpty()).isPresent();
     return about(gather.unexpected())
         .map(
             workers ->
-                new Finding(
+                new Remark(
                     "unexpected-workers",
                     named && gather.point().open() ? Severity.WARNING : Severity.INFO,
-                    "the lead did not ask for " + workers,
+                    Text.of("the lead did not ask for ", workers),
                     "such a delivery is kept, but does not count",
                     named
                         ? "check the names in the lead and the workers for a typo"
@@ -177,14 +186,14 @@ record GatherRemarks(Facts facts, GatherSnapshot snapshot, GatherStatus gather, 
                     gather.unexpected()));
   }
 
-  private Optional<Finding> late() {
+  private Optional<Remark> late() {
     return about(gather.late())
         .map(
             workers ->
-                new Finding(
+                new Remark(
                     "late-deliveries",
                     Severity.INFO,
-                    workers + " delivered after the end",
+                    Text.of(workers, " delivered after the end"),
                     "a late delivery is kept, but does not count",
                     afterLateDelivery(),
                     gather.late()));
@@ -199,11 +208,11 @@ record GatherRemarks(Facts facts, GatherSnapshot snapshot, GatherStatus gather, 
         : "give slow workers a longer timeout, and give each job its own run or ID";
   }
 
-  private static Optional<String> about(Set<String> workers) {
-    return workers.isEmpty() ? Optional.empty() : Optional.of(Phrases.some(workers));
+  private static Optional<Text> about(Set<String> workers) {
+    return workers.isEmpty() ? Optional.empty() : Optional.of(Text.agents(workers));
   }
 
-  private Optional<Finding> uncollected() {
+  private Optional<Remark> uncollected() {
     boolean open = gather.point().open();
     if (facts.cleanedUp()
         || snapshot.reopened()
@@ -218,7 +227,7 @@ record GatherRemarks(Facts facts, GatherSnapshot snapshot, GatherStatus gather, 
                 ? "no lead has come yet"
                 : "the lead is no longer waiting";
     return Optional.of(
-        new Finding(
+        new Remark(
             UNCOLLECTED,
             Severity.INFO,
             message,
@@ -226,34 +235,41 @@ record GatherRemarks(Facts facts, GatherSnapshot snapshot, GatherStatus gather, 
                 .formatted(Phrases.count(gather.succeeded().size(), "result")),
             open
                 ? "start the lead to collect the results"
-                : "read the results with: "
-                    + audience.line(new Action.Collect(gather.point().syncId(), facts.scope())),
+                : Text.of(
+                    "read the results with: ",
+                    audience.line(new Action.Collect(gather.point().syncId(), facts.scope()))),
             Set.of()));
   }
 
-  private Optional<Finding> forced() {
+  private Optional<Remark> forced() {
     SyncStatus point = gather.point();
     return point
         .outcome()
         .filter(SyncOutcome.FORCED::equals)
         .map(
             any ->
-                new Finding(
+                new Remark(
                     "forced-through",
                     Severity.INFO,
-                    "the gather ended with %s%s"
-                        .formatted(
-                            Phrases.count(gather.succeeded().size(), "result"),
-                            about(gather.failures().keySet()).map(", without "::concat).orElse("")),
-                    point.actor().map(actor -> "ended by " + actor + ": ").orElse("")
-                        + Phrases.reason(point.reason()),
+                    Text.format(
+                        "the gather ended with %s%s",
+                        Phrases.count(gather.succeeded().size(), "result"),
+                        about(gather.failures().keySet())
+                            .map(it -> Text.of(", without ", it))
+                            .orElse(Text.EMPTY)),
+                    Text.of(
+                        point
+                            .actor()
+                            .map(actor -> Text.format("ended by %s: ", Text.agent(actor)))
+                            .orElse(Text.EMPTY),
+                        Text.quote(Phrases.reason(point.reason()))),
                     "nothing to do; later deliveries do not count",
                     gather.failures().keySet()));
   }
 
-  private Optional<Finding> cleanedUp() {
+  private Optional<Remark> cleanedUp() {
     return Optional.of(
-            new Finding(
+            new Remark(
                 "cleaned-up",
                 Severity.INFO,
                 "the gather has been cleaned up",

@@ -19,8 +19,10 @@ import io.agentsync.model.Severity;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.report.Advice;
 import io.agentsync.model.report.Explanation;
+import io.agentsync.model.text.CauseWords;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
+import io.agentsync.model.text.Text;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -132,8 +134,13 @@ public record LostLead(
   private Explanation explanation(RootCause root, String id, Scope scope, Instant now) {
     CauseText text = new CauseText(root, Severity.ERROR, scope, now, CauseText.Occasion.OPEN_WAIT);
     Instant since = Collections.max(List.of(time(root), gather.changedAt().wall()));
+    CauseWords words =
+        new CauseWords(
+            Text.format("%s: %s was not collected", text.message(), id),
+            text.evidence(),
+            List.of());
     Cause cause =
-        new Cause(
+        words.toCause(
             root.kind(),
             Severity.ERROR,
             scope.run(),
@@ -142,16 +149,13 @@ public record LostLead(
             Set.of(id),
             id,
             Optional.of(since),
-            true,
-            "%s: %s was not collected".formatted(text.message(), id),
-            text.evidence(),
-            List.of(),
-            List.of());
-    String advice =
-        "%s The gather holds %s, which a lead can still collect."
-            .formatted(text.advice().text(), Phrases.count(gather.succeeded().size(), "result"));
+            true);
+    Text advice =
+        Text.format(
+            "%s The gather holds %s, which a lead can still collect.",
+            text.advice().text(), Phrases.count(gather.succeeded().size(), "result"));
     return Explanation.of(
-            cause, scope, List.of(Advice.manual(advice)), root.identity(Severity.ERROR) + id)
+            cause, words, scope, List.of(Advice.manual(advice)), root.identity(Severity.ERROR) + id)
         .withGist(root.reason().gist());
   }
 }

@@ -1,6 +1,5 @@
 package io.agentsync.internal.diagnosis;
 
-import static io.agentsync.model.text.Phrases.each;
 import static io.agentsync.model.text.Phrases.list;
 import static io.agentsync.model.text.Phrases.reason;
 import static io.agentsync.model.text.Phrases.time;
@@ -11,7 +10,6 @@ import io.agentsync.internal.syncpoint.SyncRecord.Excuse;
 import io.agentsync.internal.syncpoint.SyncRecord.Extend;
 import io.agentsync.internal.syncpoint.SyncRecord.Mismatch;
 import io.agentsync.model.AgentInfo;
-import io.agentsync.model.Finding;
 import io.agentsync.model.Names;
 import io.agentsync.model.Problem;
 import io.agentsync.model.Proposal;
@@ -21,7 +19,9 @@ import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.Action;
 import io.agentsync.model.report.Audience;
+import io.agentsync.model.report.Remark;
 import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Text;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -35,9 +35,9 @@ final class Remarks {
 
   private Remarks() {}
 
-  static Stream<Finding> on(Facts facts, Audience audience) {
+  static Stream<Remark> on(Facts facts, Audience audience) {
     boolean gather = facts.gather().isPresent();
-    Stream<Finding> common =
+    Stream<Remark> common =
         Stream.of(
                 proposal(facts, audience),
                 mismatchedSets(facts),
@@ -53,7 +53,7 @@ final class Remarks {
     return Stream.concat(common, GatherRemarks.on(facts, audience));
   }
 
-  private static @Nullable Finding proposal(Facts facts, Audience audience) {
+  private static @Nullable Remark proposal(Facts facts, Audience audience) {
     SyncStatus status = facts.status();
     List<AgentInfo> proposing =
         facts.registry().proposing().stream()
@@ -62,16 +62,19 @@ final class Remarks {
     if (!status.open() || proposing.isEmpty()) {
       return null;
     }
-    return new Finding(
+    return new Remark(
         "proposal",
         Severity.WARNING,
-        each(
+        Text.each(
             proposing,
             agent ->
-                "%s proposes to continue without %s"
-                    .formatted(agent.agentId(), agent.proposal().orElseThrow().without())),
-        each(proposing, agent -> agent.proposal().orElseThrow().reason()),
-        "to accept, run: " + each(proposing, agent -> audience.line(accept(facts, agent))),
+                Text.format(
+                    "%s proposes to continue without %s",
+                    Text.agent(agent.agentId()),
+                    Text.agent(agent.proposal().orElseThrow().without()))),
+        Text.each(proposing, agent -> Text.quote(agent.proposal().orElseThrow().reason())),
+        Text.of(
+            "to accept, run: ", Text.each(proposing, agent -> audience.line(accept(facts, agent)))),
         ids(proposing));
   }
 
@@ -90,54 +93,62 @@ final class Remarks {
     return Names.sorted(agents.stream().map(AgentInfo::agentId).toList());
   }
 
-  private static @Nullable Finding mismatchedSets(Facts facts) {
+  private static @Nullable Remark mismatchedSets(Facts facts) {
     if (facts.mismatches().isEmpty()) {
       return null;
     }
     SyncStatus status = facts.status();
     Set<String> agents = Names.sorted(facts.mismatches().stream().map(Mismatch::agent).toList());
-    return new Finding(
+    return new Remark(
         "mismatched-sets",
         Severity.WARNING,
-        "%s expected a different team or quorum and %s refused"
-            .formatted(Phrases.and(agents), agents.size() == 1 ? "was" : "were"),
-        "generation %d requires {%s}; %s"
-            .formatted(
-                status.generation(),
-                list(status.required()),
-                each(facts.mismatches(), mismatch -> expected(mismatch, status.required()))),
+        Text.format(
+            "%s expected a different team or quorum and %s refused",
+            Text.agents(agents, Phrases::and), agents.size() == 1 ? "was" : "were"),
+        Text.format(
+            "generation %d requires {%s}; %s",
+            status.generation(),
+            Text.agents(status.required(), Phrases::list),
+            Text.each(facts.mismatches(), mismatch -> expected(mismatch, status.required()))),
         "give every agent the same team and quorum, or use a different sync point ID",
         agents);
   }
 
-  private static String expected(Mismatch mismatch, Set<String> required) {
+  private static Text expected(Mismatch mismatch, Set<String> required) {
     Set<String> extra = new TreeSet<>(mismatch.expected());
     extra.removeAll(required);
-    return "%s expected {%s}".formatted(mismatch.agent(), list(mismatch.expected()))
-        + (extra.isEmpty() ? "" : ", but %s not in the team".formatted(list(extra, "is", "are")));
+    return Text.of(
+        Text.format(
+            "%s expected {%s}",
+            Text.agent(mismatch.agent()), Text.agents(mismatch.expected(), Phrases::list)),
+        extra.isEmpty()
+            ? ""
+            : Text.format(
+                ", but %s not in the team", Text.agents(extra, it -> list(it, "is", "are"))));
   }
 
-  private static @Nullable Finding duplicateAgents(Facts facts) {
+  private static @Nullable Remark duplicateAgents(Facts facts) {
     if (facts.duplicates().isEmpty()) {
       return null;
     }
     Set<String> agents = Names.sorted(facts.duplicates().keySet());
-    return new Finding(
+    return new Remark(
         "duplicate-agents",
         Severity.WARNING,
-        "several running processes arrived as " + list(agents),
-        each(
-            facts.duplicates().entrySet(), agent -> agent.getKey() + ": " + list(agent.getValue())),
+        Text.of("several running processes arrived as ", Text.agents(agents, Phrases::list)),
+        Text.each(
+            facts.duplicates().entrySet(),
+            agent -> Text.of(Text.agent(agent.getKey()), ": ", list(agent.getValue()))),
         "give each process its own agent name, or stop the extra processes",
         agents);
   }
 
-  private static @Nullable Finding damagedRecords(Facts facts) {
+  private static @Nullable Remark damagedRecords(Facts facts) {
     List<Problem> problems = facts.problems();
     if (problems.isEmpty()) {
       return tornRecords(facts);
     }
-    return new Finding(
+    return new Remark(
         "damaged-records",
         Severity.WARNING,
         problems.size() == 1
@@ -148,12 +159,12 @@ final class Remarks {
         Set.of());
   }
 
-  private static @Nullable Finding tornRecords(Facts facts) {
+  private static @Nullable Remark tornRecords(Facts facts) {
     if (facts.torn().isEmpty()) {
       return null;
     }
     Problem first = facts.torn().get(0);
-    return new Finding(
+    return new Remark(
         "damaged-records",
         Severity.INFO,
         "a write failed partway, and had no effect",
@@ -162,12 +173,12 @@ final class Remarks {
         Set.of());
   }
 
-  private static @Nullable Finding unreadableRegistry(Facts facts) {
+  private static @Nullable Remark unreadableRegistry(Facts facts) {
     List<Problem> problems = facts.registry().problems();
     if (problems.isEmpty()) {
       return null;
     }
-    return new Finding(
+    return new Remark(
         "unreadable-registry",
         Severity.WARNING,
         "part of the registry cannot be read, so registered agents may appear to be unregistered",
@@ -176,63 +187,71 @@ final class Remarks {
         Set.of());
   }
 
-  private static @Nullable Finding withdrawn(SyncStatus status) {
+  private static @Nullable Remark withdrawn(SyncStatus status) {
     if (status.state() != SyncState.ERROR
         || !status.arrived().isEmpty()
         || status.actor().isPresent()) {
       return null;
     }
-    return new Finding(
+    return new Remark(
         "ended-badly",
         Severity.INFO,
-        "the generation was aborted: " + reason(status.reason()),
+        Text.of("the generation was aborted: ", Text.quote(reason(status.reason()))),
         "no agents remained in generation %d".formatted(status.generation()),
         "nothing to do; the next arrival opens a new generation",
         status.missing());
   }
 
-  private static @Nullable Finding forcedThrough(Facts facts) {
+  private static @Nullable Remark forcedThrough(Facts facts) {
     SyncStatus status = facts.status();
     if (status.outcome().filter(SyncOutcome.FORCED::equals).isEmpty()) {
       return null;
     }
-    return new Finding(
+    return new Remark(
         "forced-through",
         Severity.INFO,
-        "the generation was forced by %s%s"
-            .formatted(
-                status.actor().orElse("an operator"),
-                status.missing().isEmpty() ? "" : " without " + Phrases.and(status.missing())),
-        reason(status.reason()),
+        Text.format(
+            "the generation was forced by %s%s",
+            status.actor().orElse("an operator"),
+            status.missing().isEmpty()
+                ? ""
+                : Text.of(" without ", Text.agents(status.missing(), Phrases::and))),
+        Text.quote(reason(status.reason())),
         "nothing to do; in a run, missing agents receive this outcome when they arrive",
         status.missing());
   }
 
-  private static @Nullable Finding excusedAgents(Facts facts) {
+  private static @Nullable Remark excusedAgents(Facts facts) {
     List<Excuse> excuses = facts.excuses();
     if (excuses.isEmpty()) {
       return null;
     }
     Set<String> agents = Names.sorted(excuses.stream().map(Excuse::agent).toList());
     Set<String> actors = Names.sorted(excuses.stream().map(Excuse::actor).toList());
-    return new Finding(
+    return new Remark(
         "excused-agents",
         Severity.INFO,
-        list(agents, "was", "were") + " excused by " + Phrases.and(actors),
-        each(excuses, excuse -> excuse.agent() + ": " + reason(excuse.reason())),
+        Text.of(
+            Text.agents(agents, it -> list(it, "was", "were")),
+            " excused by ",
+            Phrases.and(actors)),
+        Text.each(
+            excuses,
+            excuse ->
+                Text.of(Text.agent(excuse.agent()), ": ", Text.quote(reason(excuse.reason())))),
         facts.status().open()
             ? "nothing to do; an excused agent that %ss in time still counts"
                 .formatted(facts.kind().arrive())
-            : "nothing to do; the generation ended without " + Phrases.some(agents),
+            : Text.of("nothing to do; the generation ended without ", Text.agents(agents)),
         agents);
   }
 
-  private static @Nullable Finding cleanedUp(Facts facts) {
+  private static @Nullable Remark cleanedUp(Facts facts) {
     if (!facts.cleanedUp()) {
       return null;
     }
     long last = facts.status().generation();
-    return new Finding(
+    return new Remark(
         "cleaned-up",
         Severity.INFO,
         "the sync point has been cleaned up",
@@ -241,7 +260,7 @@ final class Remarks {
         Set.of());
   }
 
-  private static @Nullable Finding extendedDeadline(Facts facts) {
+  private static @Nullable Remark extendedDeadline(Facts facts) {
     List<Extend> extensions = facts.extensions();
     if (extensions.isEmpty()) {
       return null;
@@ -250,11 +269,11 @@ final class Remarks {
         extensions.stream()
             .map(extension -> "%s added %s".formatted(extension.actor(), time(extension.by())))
             .toList();
-    return new Finding(
+    return new Remark(
         "extended-deadline",
         Severity.INFO,
         "the deadline was extended: " + list(times),
-        each(extensions, extension -> reason(extension.reason())),
+        Text.each(extensions, extension -> Text.quote(reason(extension.reason()))),
         "nothing to do",
         Set.of());
   }

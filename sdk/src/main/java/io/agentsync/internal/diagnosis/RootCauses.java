@@ -38,7 +38,9 @@ import io.agentsync.model.Moment;
 import io.agentsync.model.Severity;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.Explanation;
+import io.agentsync.model.text.CauseWords;
 import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Text;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -523,13 +525,16 @@ public final class RootCauses {
             Optional.empty(),
             first.nextRun(),
             first.renewed() || first.deserted());
-    List<String> waits = new ArrayList<>(text.waits(this::isOver));
+    List<Text> waits = new ArrayList<>(text.waits(this::isOver));
     if (waits.size() == MOST_WAITS && where.syncIds().size() > MOST_WAITS) {
       waits.add(
-          "and so on, at " + Phrases.count(where.syncIds().size() - MOST_WAITS, "more sync point"));
+          Text.of(
+              "and so on, at "
+                  + Phrases.count(where.syncIds().size() - MOST_WAITS, "more sync point")));
     }
+    CauseWords words = new CauseWords(text.message(), text.evidence(), waits);
     Cause cause =
-        new Cause(
+        words.toCause(
             root.cause().kind(),
             root.severity(),
             text.scope().run(),
@@ -540,14 +545,11 @@ public final class RootCauses {
             where.syncIds().stream()
                 .flatMap(id -> since(root, point(id)).stream())
                 .min(Comparator.naturalOrder()),
-            false,
-            text.message(),
-            text.evidence(),
-            waits,
-            List.of());
+            false);
     Explanation found =
         Explanation.of(
                 cause,
+                words,
                 text.scope(),
                 new Remedies(this::point).of(text, where),
                 root.cause().identity(root.severity()))

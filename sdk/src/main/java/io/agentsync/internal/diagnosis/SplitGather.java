@@ -2,10 +2,10 @@ package io.agentsync.internal.diagnosis;
 
 import io.agentsync.internal.diagnosis.text.CauseText;
 import io.agentsync.internal.syncpoint.Gather;
-import io.agentsync.model.Finding;
 import io.agentsync.model.Severity;
-import io.agentsync.model.text.Phrases;
+import io.agentsync.model.report.Remark;
 import io.agentsync.model.text.Scope;
+import io.agentsync.model.text.Text;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -17,7 +17,7 @@ import java.util.TreeSet;
 public record SplitGather(Gather led, Scope ofLead, Gather stray, Scope ofWorkers) {
 
   /** Returns the finding, if the lead is waiting for the workers of the gather that has no lead. */
-  public Optional<Finding> finding() {
+  public Optional<Remark> finding() {
     Optional<String> job = ofLead.job().or(ofWorkers::job);
     if (job.isEmpty() || !led.open() || led.waiting().isEmpty() || !hasNeverBeenLed(stray)) {
       return Optional.empty();
@@ -31,15 +31,15 @@ public record SplitGather(Gather led, Scope ofLead, Gather stray, Scope ofWorker
       return Optional.empty();
     }
     return Optional.of(
-        new Finding(
+        new Remark(
             "different-job",
             // Without a shared name, the two may be unrelated work.
             ofLead.run().equals(ofWorkers.run()) ? Severity.WARNING : Severity.INFO,
-            "%s used this gather %s, but a lead is waiting for it %s"
-                .formatted(
-                    Phrases.some(workers),
-                    CauseText.place(ofWorkers, ofLead),
-                    CauseText.place(ofLead, ofWorkers)),
+            Text.format(
+                "%s used this gather %s, but a lead is waiting for it %s",
+                Text.agents(workers),
+                CauseText.place(ofWorkers, ofLead),
+                CauseText.place(ofLead, ofWorkers)),
             "a job shares nothing with the rest of the store, not even with a run of the same name",
             "give every agent the same job (AGENT_SYNC_JOB or --job %s) and no run"
                 .formatted(job.get()),

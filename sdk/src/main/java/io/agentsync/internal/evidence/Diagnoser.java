@@ -30,7 +30,6 @@ import io.agentsync.internal.syncpoint.SyncStatuses;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.model.CauseKind;
-import io.agentsync.model.Finding;
 import io.agentsync.model.Moment;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncState;
@@ -38,6 +37,7 @@ import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.Audience;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.QuietProgram;
+import io.agentsync.model.report.Remark;
 import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Scope;
@@ -270,13 +270,13 @@ public final class Diagnoser {
         : found;
   }
 
-  private List<Finding> hints(Subject subject) {
+  private List<Remark> hints(Subject subject) {
     Gather own = subject.newest().flatMap(Generation::asGather).orElse(null);
     if (own == null
         || !(SplitGather.hasNeverBeenLed(own) || SplitGather.lacksUnnamedWorkers(own))) {
       return List.of();
     }
-    List<Finding> hints = new ArrayList<>();
+    List<Remark> hints = new ArrayList<>();
     for (Subject there : otherRuns.acrossJobs(subject.name().id())) {
       if (there.newest().orElse(null) instanceof Gather other) {
         SplitGather split =

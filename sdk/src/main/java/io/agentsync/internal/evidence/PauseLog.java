@@ -6,6 +6,7 @@ import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.ShownNames;
+import io.agentsync.model.text.Text;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashSet;
@@ -46,7 +47,7 @@ final class PauseLog {
         LOG.info(
             "This process is still waiting at {}: {}",
             pause.scope().inLog(point.syncId()),
-            names(subject).inText(String.join(" ", pause.cause().summary())));
+            names(subject).show(Text.join(" ", pause.summary())));
       }
       if (logged.size() > MOST_REMEMBERED) {
         logged.remove(logged.iterator().next());
@@ -55,12 +56,11 @@ final class PauseLog {
   }
 
   private static ShownNames names(Subject subject) {
-    return ShownNames.ofStages(
+    return ShownNames.of(
+        subject.scope(),
         subject
             .newest()
             .flatMap(Generation::asGather)
-            .flatMap(it -> FanOutStages.of(subject.name().id(), it))
-            .stream()
-            .toList());
+            .flatMap(it -> FanOutStages.of(subject.name().id(), it)));
   }
 }

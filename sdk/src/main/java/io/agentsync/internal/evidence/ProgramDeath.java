@@ -13,7 +13,9 @@ import io.agentsync.model.report.Advice;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.FanOutStage;
 import io.agentsync.model.report.WaitStatus;
+import io.agentsync.model.text.CauseWords;
 import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Text;
 import io.agentsync.model.text.WorkerLabels;
 import java.time.Instant;
 import java.util.Comparator;
@@ -70,8 +72,16 @@ record ProgramDeath(WaitStatus point, AgentFacts agents) {
     Set<String> dead = new TreeSet<>(gather.missing());
     dead.addAll(gather.waiting());
     Deaths deaths = deaths(stage, running);
+    CauseWords words =
+        new CauseWords(
+            Text.of(
+                "its program died during ",
+                stage.id(),
+                process.flatMap(AgentInfo::process).map(" (%s)"::formatted).orElse("")),
+            Text.of(progress(stage, gather, running), repeats(stage, deaths)),
+            List.of());
     Cause cause =
-        new Cause(
+        words.toCause(
             CauseKind.DIED_WAITING,
             Severity.ERROR,
             point.scope().run(),
@@ -80,16 +90,11 @@ record ProgramDeath(WaitStatus point, AgentFacts agents) {
             Set.of(stage.id()),
             stage.id(),
             Optional.of(lastSeen),
-            false,
-            "its program died during "
-                + stage.id()
-                + process.flatMap(AgentInfo::process).map(" (%s)"::formatted).orElse(""),
-            progress(stage, gather, running) + repeats(stage, deaths),
-            List.of(),
-            List.of());
+            false);
     return Optional.of(
         Explanation.of(
             cause,
+            words,
             point.scope(),
             List.of(advice(stage, gather, deaths)),
             "program " + cause.message()));

@@ -26,6 +26,7 @@ import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.Audience;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.report.WaitStatus.Standing;
+import io.agentsync.model.text.GatherWords;
 import io.agentsync.model.text.Scope;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -161,9 +162,11 @@ public record Subject(
   public WaitStatus describe(boolean canceled, Moment now, Audience audience) {
     Optional<GatherSnapshot> gather =
         gather().map(it -> GatherSnapshot.of(name.id(), status.run(), it, now));
+    Optional<GatherOutcomes> outcomes = gather.map(it -> new GatherOutcomes(it, scope(), audience));
     return new WaitStatus(
         status,
-        gather.map(it -> new GatherOutcomes(it, scope(), audience).status()),
+        outcomes.map(GatherOutcomes::status),
+        outcomes.map(GatherOutcomes::words).orElse(GatherWords.NONE),
         scope(),
         newest.map(it -> CanceledJob.standingOf(it, scope(), canceled)).orElse(Standing.ORDINARY),
         gather.map(GatherSnapshot::awaitedRetries).orElse(Set.of()),

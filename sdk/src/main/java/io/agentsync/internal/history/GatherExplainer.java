@@ -2,9 +2,9 @@ package io.agentsync.internal.history;
 
 import static io.agentsync.internal.history.RecordExplainer.Explanation.effect;
 import static io.agentsync.internal.history.RecordExplainer.Explanation.ignored;
+import static io.agentsync.internal.history.RecordExplainer.list;
+import static io.agentsync.internal.history.RecordExplainer.listOr;
 import static io.agentsync.model.text.Phrases.count;
-import static io.agentsync.model.text.Phrases.list;
-import static io.agentsync.model.text.Phrases.listOr;
 import static io.agentsync.model.text.Phrases.time;
 
 import io.agentsync.internal.diagnosis.GatherOutcomes;
@@ -29,6 +29,7 @@ import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.model.Delivery.Status;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.WorkerFailure;
+import io.agentsync.model.text.Text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -84,7 +85,7 @@ record GatherExplainer(SyncPoint point, Map<String, String> names) {
     if (retry && gather.receipt(record.op()).equals(Optional.of(Status.RECORDED))) {
       return event(
           record,
-          effect("started a retry%s, which takes back its failure".formatted(subject(record))));
+          effect(Text.format("started a retry%s, which takes back its failure", subject(record))));
     }
     boolean open = wasOpen && attemptOf(record) >= gather.number();
     return event(record, open ? whileOpen(record, gather, hadPlan) : afterTheEnd(record));
@@ -119,22 +120,23 @@ record GatherExplainer(SyncPoint point, Map<String, String> names) {
   private static Explanation reopening(Reopen record, Gather newest) {
     if (newest.isTrimmed() && newest.attempts().size() == 1 && newest.nonce().equals(record.op())) {
       return effect(
-          "began attempt %d%s; a cleanup has deleted the earlier ones"
-              .formatted(newest.number(), occasion(record)));
+          Text.format(
+              "began attempt %d%s; a cleanup has deleted the earlier ones",
+              newest.number(), occasion(record)));
     }
     return newest.nonce().equals(record.op())
         ? effect(
-            "began attempt %d%s, with the results of %s"
-                .formatted(
-                    newest.number(), occasion(record), listOr("no worker", newest.succeeded())))
+            Text.format(
+                "began attempt %d%s, with the results of %s",
+                newest.number(), occasion(record), listOr("no worker", newest.succeeded())))
         : ignored("the gather had changed since the caller read it");
   }
 
-  private static String occasion(Reopen record) {
+  private static Text occasion(Reopen record) {
     return switch (record.why()) {
-      case REDO -> " to redo " + list(record.dropped());
-      case OTHER_INPUTS -> " for other input";
-      default -> "";
+      case REDO -> Text.of(" to redo ", list(record.dropped()));
+      case OTHER_INPUTS -> Text.of(" for other input");
+      default -> Text.EMPTY;
     };
   }
 
@@ -169,7 +171,7 @@ record GatherExplainer(SyncPoint point, Map<String, String> names) {
     } else if (record instanceof Start) {
       return receipt == Status.UNEXPECTED
           ? new Explanation(false, "unexpected: started, but the lead did not ask for this worker")
-          : effect("started its work" + subject(record));
+          : effect(Text.of("started its work", subject(record)));
     } else if (record instanceof Deliver it) {
       return delivery(it, receipt, counted);
     } else if (record instanceof Lead it) {
@@ -177,11 +179,12 @@ record GatherExplainer(SyncPoint point, Map<String, String> names) {
           ? effect(hadPlan ? "joined the wait as a lead" : waitsFor(it.plan()))
           : new Explanation(
               false,
-              "refused: asked for %s, but the first lead asked for %s"
-                  .formatted(workers(it.plan()), workers(gather.plan().orElseThrow())));
+              Text.format(
+                  "refused: asked for %s, but the first lead asked for %s",
+                  workers(it.plan()), workers(gather.plan().orElseThrow())));
     } else if (record instanceof Lose it) {
       return counted
-          ? effect("was lost: " + it.reason())
+          ? effect(Text.of("was lost: ", Text.quote(it.reason())))
           : ignored("the worker was not awaited, or had started again");
     } else if (record instanceof Evidence it) {
       return it.cause()
@@ -202,14 +205,14 @@ record GatherExplainer(SyncPoint point, Map<String, String> names) {
         : effect("a cleanup ended the gather, because no lead had collected it");
   }
 
-  private String subject(GatherRecord record) {
+  private Text subject(GatherRecord record) {
     String name = record instanceof Start it ? names.get(it.agent()) : null;
-    return name == null ? "" : " on " + name;
+    return name == null ? Text.EMPTY : Text.of(" on ", Text.quote(name));
   }
 
   private static Explanation afterTheEnd(GatherRecord record) {
     if (record instanceof Deliver it) {
-      return new Explanation(false, "late: delivered %s after the end".formatted(content(it)));
+      return new Explanation(false, Text.format("late: delivered %s after the end", content(it)));
     }
     return record instanceof Collect ? effect("collected the outcome") : ignored(ENDED);
   }
@@ -221,57 +224,58 @@ record GatherExplainer(SyncPoint point, Map<String, String> names) {
     if (!counted) {
       return ignored("the worker had already delivered a result");
     }
-    String delivered = "delivered " + content(record);
+    Text delivered = Text.of("delivered ", content(record));
     return switch (receipt) {
       case UNEXPECTED ->
-          new Explanation(false, "unexpected: the lead did not ask for it, but it " + delivered);
+          new Explanation(
+              false, Text.of("unexpected: the lead did not ask for it, but it ", delivered));
       case TOO_LARGE -> effect("failed: " + record.refusal().message());
       default -> effect(delivered);
     };
   }
 
-  private static String content(Deliver record) {
+  private static Text content(Deliver record) {
     if (record.failure().isPresent()) {
-      return "a failure (%s)".formatted(record.failure().get().message());
+      return Text.format("a failure (%s)", Text.quote(record.failure().get().message()));
     }
     return record.payload().isEmpty() && record.bytes() == 0
-        ? "a success without a result"
-        : "a result of " + count(record.bytes(), "byte");
+        ? Text.of("a success without a result")
+        : Text.of("a result of " + count(record.bytes(), "byte"));
   }
 
-  private static String waitsFor(GatherPlan plan) {
+  private static Text waitsFor(GatherPlan plan) {
     String limit =
         plan.endRules()
             .eachWithin()
             .map(each -> ", each within %s of its start".formatted(time(each)))
             .orElse(" within " + time(plan.timeout()));
-    return "began to wait: needs "
-        + workers(plan)
-        + limit
-        + (plan.endRules().failFast() ? "; fails fast" : "")
-        + plan.endRules()
-            .retryGrace()
-            .map(it -> "; allows " + time(it) + " for a retry")
-            .orElse("");
+    return Text.of(
+        "began to wait: needs ",
+        workers(plan),
+        limit,
+        plan.endRules().failFast() ? "; fails fast" : "",
+        plan.endRules().retryGrace().map(it -> "; allows " + time(it) + " for a retry").orElse(""));
   }
 
-  private static String workers(GatherPlan plan) {
-    String all =
-        plan.workers().isEmpty() ? "any " + count(plan.size(), "worker") : list(plan.workers());
+  private static Text workers(GatherPlan plan) {
+    Text all =
+        plan.workers().isEmpty()
+            ? Text.of("any " + count(plan.size(), "worker"))
+            : list(plan.workers());
     String bound = plan.endRules().quorum() ? "the first" : "at least";
-    return plan.atLeast().map(least -> "%s %d of %s".formatted(bound, least, all)).orElse(all);
+    return plan.atLeast().map(least -> Text.format("%s %d of %s", bound, least, all)).orElse(all);
   }
 
   /** Says what became of the workers. */
-  static String outcome(Gather gather, End end) {
+  static Text outcome(Gather gather, End end) {
     GatherSnapshot snapshot = GatherSnapshot.of("", Optional.empty(), gather, end.at());
     GatherStatus status = snapshot.status();
     Set<String> failed = new TreeSet<>(gather.arrived());
     failed.removeAll(status.succeeded());
-    List<String> parts = new ArrayList<>();
-    parts.add(listOr("no worker", status.succeeded()) + " succeeded");
+    List<CharSequence> parts = new ArrayList<>();
+    parts.add(Text.of(listOr("no worker", status.succeeded()), " succeeded"));
     if (!failed.isEmpty()) {
-      parts.add(list(failed) + " failed");
+      parts.add(Text.of(list(failed), " failed"));
     }
     Set<String> missing = new TreeSet<>(gather.missing());
     Set<String> spare = new TreeSet<>();
@@ -287,39 +291,40 @@ record GatherExplainer(SyncPoint point, Map<String, String> names) {
       missing.removeAll(spare);
     }
     if (!missing.isEmpty()) {
-      parts.add(list(missing) + " missing");
+      parts.add(Text.of(list(missing), " missing"));
     }
     if (!spare.isEmpty()) {
-      parts.add(list(spare) + " not needed");
+      parts.add(Text.of(list(spare), " not needed"));
     }
     if (!status.unexpected().isEmpty()) {
-      parts.add(list(status.unexpected()) + " unexpected");
+      parts.add(Text.of(list(status.unexpected()), " unexpected"));
     }
-    end.reason().ifPresent(parts::add);
-    return String.join("; ", parts);
+    snapshot.excuses().or(() -> end.reason().map(Text::quote)).ifPresent(parts::add);
+    return Text.join("; ", parts);
   }
 
   /** Says what an open gather is waiting for. */
-  static String stillOpen(Gather open) {
+  static Text stillOpen(Gather open) {
     if (open.plan().isEmpty()) {
-      return "still open, no lead has come yet";
+      return Text.of("still open, no lead has come yet");
     }
     int places = open.plan().get().size() - open.spec().required().size();
-    List<String> parts = new ArrayList<>();
+    List<CharSequence> parts = new ArrayList<>();
     if (!open.missing().isEmpty()) {
-      parts.add(list(open.missing()) + " missing");
+      parts.add(Text.of(list(open.missing()), " missing"));
     }
     if (places > 0) {
       parts.add(count(places, "unnamed worker") + " missing");
     }
     if (!open.awaitedRetries().isEmpty()) {
       parts.add(
-          "waiting for a retry of "
-              + list(open.awaitedRetries().stream().map(Deliver::agent).toList()));
+          Text.of(
+              "waiting for a retry of ",
+              list(open.awaitedRetries().stream().map(Deliver::agent).toList())));
     }
     if (open.waiting().isEmpty()) {
       parts.add("no lead is waiting");
     }
-    return "still open, " + String.join("; ", parts);
+    return Text.of("still open, ", Text.join("; ", parts));
   }
 }

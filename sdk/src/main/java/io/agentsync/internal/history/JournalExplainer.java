@@ -1,7 +1,7 @@
 package io.agentsync.internal.history;
 
-import static io.agentsync.model.text.Phrases.list;
-import static io.agentsync.model.text.Phrases.listOr;
+import static io.agentsync.internal.history.RecordExplainer.list;
+import static io.agentsync.internal.history.RecordExplainer.listOr;
 
 import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.internal.history.RecordExplainer.Explanation;
@@ -29,7 +29,9 @@ import io.agentsync.model.Moment;
 import io.agentsync.model.Problem;
 import io.agentsync.model.StoryLine;
 import io.agentsync.model.SyncOutcome;
+import io.agentsync.model.report.Story;
 import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Text;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -52,7 +54,7 @@ public final class JournalExplainer {
   private final SyncPoint point = new SyncPoint();
   private final RecordExplainer records = new RecordExplainer(point);
   private final Map<Long, Moment> firstArrivals = new HashMap<>();
-  private final List<StoryLine> lines = new ArrayList<>();
+  private final List<Story.Line> lines = new ArrayList<>();
   private final Set<Long> renewed = new HashSet<>();
   private final Map<String, String> names;
   private boolean closed;
@@ -74,7 +76,7 @@ public final class JournalExplainer {
   }
 
   /** Returns one line for each record, one for each end, and one if a generation is open. */
-  public static List<StoryLine> explain(JournalTranscript journal, Moment now) {
+  public static List<Story.Line> explain(JournalTranscript journal, Moment now) {
     if (!journal.counts() && journal.lines().equals(ONLY_A_HEAD)) {
       return List.of(remark("removed", "removed the sync point"));
     }
@@ -100,13 +102,15 @@ public final class JournalExplainer {
   }
 
   /** Returns the line of a journal that cannot be read. */
-  public static StoryLine unreadable(Problem problem) {
+  public static Story.Line unreadable(Problem problem) {
     return remark("unreadable", text(problem));
   }
 
-  private static StoryLine remark(String what, String meaning) {
-    return new StoryLine(
-        0, Optional.empty(), Optional.empty(), what, Optional.empty(), false, meaning);
+  private static Story.Line remark(String what, String meaning) {
+    return new Story.Line(
+        new StoryLine(
+            0, Optional.empty(), Optional.empty(), what, Optional.empty(), false, meaning),
+        Text.of(meaning));
   }
 
   private static String text(Problem problem) {
@@ -188,19 +192,21 @@ public final class JournalExplainer {
     Optional<Moment> time = Optional.ofNullable(at);
     Optional<Moment> first = Optional.ofNullable(firstArrivals.get(generation));
     lines.add(
-        new StoryLine(
-            generation,
-            time.map(Moment::wall),
-            first.flatMap(from -> time.map(from::elapsedUntil)),
-            what,
-            Optional.ofNullable(who),
-            shown.counts(),
+        new Story.Line(
+            new StoryLine(
+                generation,
+                time.map(Moment::wall),
+                first.flatMap(from -> time.map(from::elapsedUntil)),
+                what,
+                Optional.ofNullable(who),
+                shown.counts(),
+                shown.meaning().toString()),
             shown.meaning()));
   }
 
   private void explainEnd(Generation generation, End end) {
     boolean canceled = end.cause().filter(StoredReasons::isCancellation).isPresent();
-    String meaning =
+    Text meaning =
         generation instanceof Gather gather
             ? GatherExplainer.outcome(gather, end)
             : outcome(generation, end);
@@ -210,29 +216,33 @@ public final class JournalExplainer {
         end.actor().orElse(null),
         end.at(),
         Explanation.effect(
-            end.outcome() + (canceled ? " (the job was canceled): " : ": ") + meaning));
+            Text.format(
+                "%s%s%s", end.outcome(), canceled ? " (the job was canceled): " : ": ", meaning)));
   }
 
-  private static String outcome(Generation generation, End end) {
-    String arrived = listOr("no agent", generation.arrived()) + " arrived";
+  private static Text outcome(Generation generation, End end) {
+    Text arrived = Text.of(listOr("no agent", generation.arrived()), " arrived");
     Set<String> missing = generation.missing();
-    String reason =
+    Text reason =
         end.reason()
             .filter(given -> end.outcome() != SyncOutcome.TIMED_OUT)
-            .map(given -> "; " + given)
-            .orElse("");
-    String absent = missing.isEmpty() ? "" : ", %s missing".formatted(list(missing));
+            .map(given -> Text.of("; ", Text.quote(given)))
+            .orElse(Text.EMPTY);
+    Text absent = missing.isEmpty() ? Text.EMPTY : Text.format(", %s missing", list(missing));
     // The reason for an abort comes first, because the missing agents did not cause it.
     return end.outcome() == SyncOutcome.ABORTED
-        ? end.reason().map(given -> given + "; ").orElse("") + arrived + absent
-        : arrived + absent + reason;
+        ? Text.of(
+            end.reason().map(given -> Text.of(Text.quote(given), "; ")).orElse(Text.EMPTY),
+            arrived,
+            absent)
+        : Text.of(arrived, absent, reason);
   }
 
   private void explainOpen(Generation open, Moment now) {
-    String meaning =
+    Text meaning =
         open instanceof Gather gather
             ? GatherExplainer.stillOpen(gather)
-            : "still open, %s missing".formatted(listOr("no agent", open.missing()));
+            : Text.format("still open, %s missing", listOr("no agent", open.missing()));
     add("open", open.number(), null, now, Explanation.effect(meaning));
   }
 

@@ -2,7 +2,6 @@ package io.agentsync.internal.history;
 
 import static io.agentsync.internal.history.RecordExplainer.Explanation.effect;
 import static io.agentsync.internal.history.RecordExplainer.Explanation.ignored;
-import static io.agentsync.model.text.Phrases.list;
 import static io.agentsync.model.text.Phrases.time;
 
 import io.agentsync.internal.diagnosis.reason.StoredReasons;
@@ -29,6 +28,9 @@ import io.agentsync.internal.syncpoint.SyncRecord.Removed;
 import io.agentsync.internal.syncpoint.SyncRecord.Timeout;
 import io.agentsync.internal.syncpoint.SyncRecord.Withdraw;
 import io.agentsync.model.ArrivalStatus;
+import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Text;
+import java.util.Collection;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -44,13 +46,18 @@ record RecordExplainer(SyncPoint point) {
    * @param counts whether it had an effect
    * @param meaning the effect, or the reason why there was none
    */
-  record Explanation(boolean counts, String meaning) {
-    static Explanation effect(String meaning) {
+  record Explanation(boolean counts, Text meaning) {
+
+    Explanation(boolean counts, CharSequence meaning) {
+      this(counts, Text.of(meaning));
+    }
+
+    static Explanation effect(CharSequence meaning) {
       return new Explanation(true, meaning);
     }
 
-    static Explanation ignored(String reason) {
-      return new Explanation(false, "ignored: " + reason);
+    static Explanation ignored(CharSequence reason) {
+      return new Explanation(false, Text.of("ignored: ", reason));
     }
   }
 
@@ -61,8 +68,9 @@ record RecordExplainer(SyncPoint point) {
       return ignored("the journal had already been started");
     }
     String after = record.after() == 0 ? "" : " after generation " + record.after();
-    String agents = record.spec().map(spec -> ", for " + list(spec.required())).orElse("");
-    return effect("started journal %d%s%s".formatted(record.epoch(), after, agents));
+    Text agents =
+        record.spec().map(spec -> Text.of(", for ", list(spec.required()))).orElse(Text.EMPTY);
+    return effect(Text.format("started journal %d%s%s", record.epoch(), after, agents));
   }
 
   Explanation removed(Removed record) {
@@ -84,7 +92,7 @@ record RecordExplainer(SyncPoint point) {
     long next = point.nextNumber();
     point.accept(record);
     return point.nextNumber() > next
-        ? effect("opened the generation: needs " + needs(record.spec()))
+        ? effect(Text.of("opened the generation: needs ", needs(record.spec())))
         : notOpened(record.generation());
   }
 
@@ -124,31 +132,33 @@ record RecordExplainer(SyncPoint point) {
             .orElse("");
     if (first) {
       return effect(
-          "opened the generation and arrived%s, %s: needs %s%s"
-              .formatted(status, count, needs(spec), least));
+          Text.format(
+              "opened the generation and arrived%s, %s: needs %s%s",
+              status, count, needs(spec), least));
     }
     return effect("arrived%s%s, %s%s".formatted(again ? " again" : "", status, count, least));
   }
 
   private Explanation refused(Arrive record) {
-    String required =
+    Text required =
         point
             .generation(record.generation())
-            .map(it -> "{%s}".formatted(list(it.spec().required())))
-            .orElse("of this generation");
-    String refused =
+            .map(it -> Text.format("{%s}", list(it.spec().required())))
+            .orElse(Text.of("of this generation"));
+    Text refused =
         record
             .view()
             .spec()
-            .map(spec -> "refused: expected {%s}, not the team ".formatted(list(spec.required())))
-            .orElse("refused: not in the team ");
-    return new Explanation(false, refused + required);
+            .map(
+                spec -> Text.format("refused: expected {%s}, not the team ", list(spec.required())))
+            .orElse(Text.of("refused: not in the team "));
+    return new Explanation(false, Text.of(refused, required));
   }
 
   Explanation mismatch(Mismatch record) {
     point.accept(record);
     return generation(record.generation(), record.nonce()).isPresent()
-        ? effect("refused: expected {%s}".formatted(list(record.expected())))
+        ? effect(Text.format("refused: expected {%s}", list(record.expected())))
         : ignored("no such generation in this journal");
   }
 
@@ -200,22 +210,25 @@ record RecordExplainer(SyncPoint point) {
     return ending(
         record,
         generation,
-        "the deadline passed" + after(generation, Optional.of(record.deadline())),
+        Text.of("the deadline passed", after(generation, Optional.of(record.deadline()))),
         "the deadline no longer applied");
   }
 
   /** Names the agent that had set a deadline, since the shortest timeout counts for all. */
-  private static String after(Optional<Generation> generation, Optional<String> deadline) {
+  private static Text after(Optional<Generation> generation, Optional<String> deadline) {
     for (Generation open : generation.stream().toList()) {
       for (Deadline passed : open.deadlines()) {
         if (deadline.filter(passed.id()::equals).isPresent()) {
           return open.arrivalOf(passed)
-              .map(it -> " %s after %s arrived".formatted(time(passed.after()), it.agent()))
-              .orElse("");
+              .map(
+                  it ->
+                      Text.format(
+                          " %s after %s arrived", time(passed.after()), Text.agent(it.agent())))
+              .orElse(Text.EMPTY);
         }
       }
     }
-    return "";
+    return Text.EMPTY;
   }
 
   Explanation force(Force record) {
@@ -223,9 +236,10 @@ record RecordExplainer(SyncPoint point) {
     return ending(
         record,
         generation,
-        "let the waiting agents continue"
-            + after(generation, record.deadline())
-            + why(record.reason()),
+        Text.of(
+            "let the waiting agents continue",
+            after(generation, record.deadline()),
+            why(record.reason())),
         point.gather().isPresent()
             ? "no lead had come yet"
             : "the deadline no longer applied, or too few agents were left");
@@ -235,7 +249,7 @@ record RecordExplainer(SyncPoint point) {
     return ending(
         record,
         generation(record.generation(), record.nonce()),
-        "aborted the " + point.kind().generation() + why(record.reason()),
+        Text.of("aborted the ", point.kind().generation(), why(record.reason())),
         "one of the arrivals that it refers to had been withdrawn");
   }
 
@@ -254,13 +268,13 @@ record RecordExplainer(SyncPoint point) {
         record,
         generation(record.generation(), record.nonce()),
         record.agents().stream().allMatch(it -> StoredReasons.namesLossOf(it, record.reason()))
-            ? record.reason()
-            : "lost %s: %s".formatted(list(record.agents()), record.reason()),
+            ? Text.quote(record.reason())
+            : Text.format("lost %s: %s", list(record.agents()), Text.quote(record.reason())),
         "the agents had already arrived or were not needed");
   }
 
   private Explanation ending(
-      SyncRecord record, Optional<Generation> generation, String effect, String otherwise) {
+      SyncRecord record, Optional<Generation> generation, CharSequence effect, String otherwise) {
     return whileOpen(
         generation,
         open -> {
@@ -278,8 +292,8 @@ record RecordExplainer(SyncPoint point) {
               open.spec().required().contains(agent) && !open.excused().contains(agent);
           point.accept(record);
           return (open instanceof Gather gather ? gather.lastOp().equals(record.op()) : needed)
-              ? effect("excused %s%s".formatted(agent, why(record.reason())))
-              : ignored("the generation was not waiting for " + agent);
+              ? effect(Text.format("excused %s%s", Text.agent(agent), why(record.reason())))
+              : ignored(Text.of("the generation was not waiting for ", Text.agent(agent)));
         });
   }
 
@@ -295,7 +309,7 @@ record RecordExplainer(SyncPoint point) {
                   ? "extended the expired deadline to %s after this event".formatted(by)
                   : "extended the deadline by " + by;
           return open.extensions().size() > before
-              ? effect(change + why(record.reason()))
+              ? effect(Text.of(change, why(record.reason())))
               : ignored("the deadline no longer applied");
         });
   }
@@ -322,16 +336,24 @@ record RecordExplainer(SyncPoint point) {
     return point.generation(number).filter(it -> it.nonce().equals(nonce));
   }
 
-  private static String needs(Spec spec) {
-    String agents = list(spec.required());
-    String needed =
+  private static Text needs(Spec spec) {
+    Text agents = list(spec.required());
+    Text needed =
         spec.rule() instanceof CompletionRule.Quorum quorum
-            ? "%d of %s".formatted(quorum.least(), agents)
+            ? Text.format("%d of %s", quorum.least(), agents)
             : agents;
-    return "%s within %s".formatted(needed, time(spec.timeout()));
+    return Text.format("%s within %s", needed, time(spec.timeout()));
   }
 
-  private static String why(Optional<String> reason) {
-    return reason.map(given -> ": " + given).orElse(" (no reason given)");
+  static Text list(Collection<String> agents) {
+    return Text.agents(agents, Phrases::list);
+  }
+
+  static Text listOr(String none, Collection<String> agents) {
+    return agents.isEmpty() ? Text.of(none) : list(agents);
+  }
+
+  private static Text why(Optional<String> reason) {
+    return reason.map(it -> Text.of(": ", Text.quote(it))).orElse(Text.of(" (no reason given)"));
   }
 }

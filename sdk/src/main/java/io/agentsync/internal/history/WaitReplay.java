@@ -23,12 +23,14 @@ import io.agentsync.internal.syncpoint.SyncRecord.Force;
 import io.agentsync.internal.syncpoint.SyncRecord.Withdraw;
 import io.agentsync.model.Cause;
 import io.agentsync.model.Moment;
+import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.JobStory.Repair;
 import io.agentsync.model.report.JobStory.Stay;
 import io.agentsync.model.report.JobStory.Wait;
 import io.agentsync.model.report.JobStory.Work;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Text;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -129,7 +131,7 @@ public final class WaitReplay {
 
   private void noteRepair(SyncRecord record) {
     if (record instanceof Excuse it && generation.excuses().contains(it)) {
-      repaired(it.at(), it.actor(), "excused " + it.agent(), it.reason());
+      repaired(it.at(), it.actor(), Text.of("excused ", Text.agent(it.agent())), it.reason());
       acted(it.agent(), it.op(), it.at());
     } else if (record instanceof Extend it && generation.extensions().contains(it)) {
       repaired(
@@ -143,8 +145,8 @@ public final class WaitReplay {
     }
   }
 
-  private void repaired(Moment at, String actor, String action, Optional<String> reason) {
-    repairs.add(new Repair(at.wall(), actor, action, reason));
+  private void repaired(Moment at, String actor, CharSequence action, Optional<String> reason) {
+    repairs.add(new Repair(at.wall(), actor, Text.of(action), reason));
   }
 
   private void arrive(Arrive arrival) {
@@ -187,7 +189,7 @@ public final class WaitReplay {
   }
 
   /** Returns the wait as a part of a story that ends at the given time. */
-  public Wait until(Instant limit, WaitStatus point, Optional<Cause> cause) {
+  public Wait until(Instant limit, WaitStatus point, Optional<Explanation> cause) {
     Instant to = Instants.earlier(limit, generation.end().map(End::due).orElse(limit));
     List<Stay> stays = new ArrayList<>();
     for (Arrive it : arrivals.values()) {
@@ -199,7 +201,7 @@ public final class WaitReplay {
         point,
         from(),
         to,
-        endedBy.or(() -> awaited(cause, work)),
+        endedBy.or(() -> awaited(cause.map(Explanation::cause), work)),
         cause,
         work,
         stays,

@@ -25,6 +25,7 @@ import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.report.Audience;
+import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.WaitHistory;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -116,11 +117,13 @@ final class FailureCollector {
 
   private void add(JournalName name, Generation ended, Failure failure) {
     Duration cost = StatisticsCollector.times(name, ended).cost(failure.due());
-    Cause cause = failure.explanation().to(audience).cause();
+    Explanation found = failure.explanation().to(audience);
+    Cause cause = found.cause();
     failures.put(
         ended.nonce(),
         new WaitHistory.Failed(
             new FailedGeneration(ended.number(), cause, cost),
+            found.words(),
             failure.scope(),
             charged(name, ended, cause),
             ended

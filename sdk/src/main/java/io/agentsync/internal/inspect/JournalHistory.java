@@ -19,9 +19,9 @@ import io.agentsync.journal.JournalName;
 import io.agentsync.model.Moment;
 import io.agentsync.model.Problem;
 import io.agentsync.model.StoreException;
-import io.agentsync.model.StoryLine;
 import io.agentsync.model.SyncStory;
 import io.agentsync.model.report.Story;
+import io.agentsync.model.report.WaitHistory;
 import io.agentsync.model.report.WaitStatus.Standing;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -125,22 +125,23 @@ public final class JournalHistory {
           failures.accept(name, state);
         }
       }
-      List<StoryLine> lines = new ArrayList<>();
+      List<Story.Line> lines = new ArrayList<>();
       journals.forEach(journal -> lines.addAll(JournalExplainer.explain(journal, now)));
       unreadable.forEach(problem -> lines.add(JournalExplainer.unreadable(problem)));
       Optional<Generation> newest = newest().flatMap(reading -> reading.state().newest());
+      List<WaitHistory.Failed> failed = failures.take();
       SyncStory story =
           new SyncStory(
               name.id(),
-              lines,
+              lines.stream().map(Story.Line::line).toList(),
               newest.flatMap(Generation::end).map(End::outcome),
               damaged(),
               unreadable,
-              failures.result());
+              failed.stream().map(WaitHistory.Failed::generation).toList());
       Standing standing = newest.map(it -> jobs.standingOf(name, it)).orElse(Standing.ORDINARY);
       return lines.isEmpty()
           ? Optional.empty()
-          : Optional.of(new Story(story, succeeded, standing));
+          : Optional.of(new Story(story, lines, failed, succeeded, standing));
     }
   }
 

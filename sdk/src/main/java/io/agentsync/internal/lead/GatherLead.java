@@ -29,11 +29,15 @@ import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.report.Action;
 import io.agentsync.model.report.Audience;
 import io.agentsync.model.report.Cancellation;
+import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.ShownNames;
+import io.agentsync.model.text.GatherWords;
 import io.agentsync.model.text.LoggerNames;
 import io.agentsync.model.text.Payloads;
+import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.StoredPayload;
+import io.agentsync.model.text.Text;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -45,7 +49,7 @@ import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
-import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -80,7 +84,7 @@ public final class GatherLead<T> {
   private boolean failFast;
   private boolean noWorkers;
   private boolean resumes;
-  private volatile ShownNames shown = ShownNames.STORED;
+  private volatile @Nullable GatherOutcomes latest;
 
   public GatherLead(
       ScopeContext context, String gatherId, String lead, ResultType<T> type, GatherOwner owner) {
@@ -180,13 +184,10 @@ public final class GatherLead<T> {
     if (gathered.canceled()) {
       return new GatherFailedException(gathered, "");
     }
-    List<String> advice = new ArrayList<>();
+    List<CharSequence> advice = new ArrayList<>();
     if (name.space().inJob()) {
       // The message already says what went wrong, but not how to repeat the work.
-      gathered
-          .result()
-          .cause()
-          .ifPresent(cause -> cause.summary().stream().skip(1).forEach(advice::add));
+      summary(gathered).stream().skip(1).forEach(advice::add);
       Scope job = context.scope();
       Action next = Action.nextAttempt(job, gathered.status(), insideResume);
       if (gathered.result().outcome().ofGeneration()
@@ -198,7 +199,31 @@ public final class GatherLead<T> {
       }
     }
     advice.add(context.adviceOn(name.id()).strip());
-    return new GatherFailedException(gathered, String.join("\n", advice), shown::inText);
+    advice.removeIf(CharSequence::isEmpty);
+    GatherWords words = latest == null ? GatherWords.NONE : latest.words();
+    String message = show(Text.of(words.describe(gathered), "\n", Text.join("\n", advice)));
+    return new GatherFailedException(gathered, "", forPrograms -> message);
+  }
+
+  /** Returns the two lines about the cause of the latest outcome, if it has one. */
+  private List<Text> summary(Gathered<T> gathered) {
+    Cause cause = gathered.result().cause().orElse(null);
+    if (cause == null) {
+      return List.of();
+    }
+    return Optional.ofNullable(latest)
+        .flatMap(GatherOutcomes::explanation)
+        .filter(it -> it.cause().equals(cause))
+        .orElseGet(() -> Explanation.of(cause, context.scope()))
+        .summary();
+  }
+
+  private ShownNames names() {
+    return latest == null ? ShownNames.STORED : latest.gather().names();
+  }
+
+  private String show(Text text) {
+    return names().show(text.in(context.scope())).toString();
   }
 
   /** Passes a recorded result to the callback, while the waiting thread is busy running workers. */
@@ -321,10 +346,11 @@ public final class GatherLead<T> {
         context
             .handle()
             .readable(context.scope(), outcomes.forLead(lead, withAdvice(answer), start, now));
-    List<String> warnings =
-        new ArrayList<>(new LeadWarnings(context, owner, insideResume).of(answer, now.wall()));
-    shown = answer.gather().names();
-    warnings.replaceAll(shown::inText);
+    latest = outcomes;
+    List<String> warnings = new ArrayList<>();
+    new LeadWarnings(context, owner, insideResume)
+        .of(answer, now.wall())
+        .forEach(it -> warnings.add(show(it)));
     Gathered<T> gathered = gathered(result, outcomes, warnings);
     if (gathered.failures().values().stream()
         .anyMatch(it -> it.kind() == WorkerFailure.Kind.UNREADABLE)) {
@@ -414,19 +440,17 @@ public final class GatherLead<T> {
     if (cause != null && cause.urgent() && cause.kind() != CauseKind.RUN_USED_AGAIN) {
       LOG.warn(
           "{} gather {} ended with {}: {}",
-          shown.isProgram(lead) ? "The" : whose(lead),
+          names().isProgram(scope, lead) ? "The" : whose(lead),
           scope.inLog(name.id()),
           gathered.result().outcome(),
-          shown.inText(String.join(" ", cause.summary())));
+          show(Text.join(" ", summary(gathered))));
     }
     if (!gathered.status().unexpected().isEmpty() && !workers.isEmpty()) {
       LOG.warn(
           "The gather {} has deliveries from {}, which {} did not ask for. Check the names for a typo.",
           scope.inLog(name.id()),
-          gathered.status().unexpected().stream()
-              .map(shown::name)
-              .collect(Collectors.joining(", ")),
-          shown.name(lead));
+          show(Text.agents(gathered.status().unexpected(), Phrases::list)),
+          show(Text.agent(lead)));
     }
   }
 

@@ -8,6 +8,7 @@ import io.agentsync.model.StoreException;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.text.LoggerNames;
 import io.agentsync.model.text.Scope;
+import io.agentsync.model.text.Text;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,24 +27,24 @@ record LeadWarnings(ScopeContext context, GatherOwner owner, boolean resumed) {
   private static final Logger LOG = LoggerFactory.getLogger(LoggerNames.GATHERING);
 
   /** Returns the warnings, the most important first. */
-  List<String> of(Answer answer, Instant now) {
+  List<Text> of(Answer answer, Instant now) {
     if (answer.mismatch().isPresent()) {
       return List.of();
     }
     GatherSnapshot gather = answer.gather();
-    List<String> warnings = new ArrayList<>();
-    earlierOutcome(answer, now).ifPresent(warnings::add);
+    List<Text> warnings = new ArrayList<>();
+    earlierOutcome(answer, now).map(Text::of).ifPresent(warnings::add);
     warnings.addAll(GatherWarnings.ofResults(gather, context.scope(), now));
     if (context.scope().isJob()) {
       GatherWarnings.ofStoppedWorkers(gather)
           .ifPresent(
-              it -> warnings.add(it + " " + context.gathers().explain(gather).howToRepeat()));
+              it -> warnings.add(it.followedBy(context.gathers().explain(gather).howToRepeat())));
       // A fan-out stops its own workers, and a late lead would name processes that may be gone.
       if (!answer.late() && !owner.isFanOut()) {
         GatherWarnings.ofRunningWorkers(gather).ifPresent(warnings::add);
       }
     }
-    owner.warning(gather).ifPresent(warnings::add);
+    owner.warning(gather).map(Text::of).ifPresent(warnings::add);
     return warnings;
   }
 

@@ -8,10 +8,10 @@ import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Space;
 import io.agentsync.model.AgentSyncException;
-import io.agentsync.model.Cause;
 import io.agentsync.model.Moment;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.TimeSource;
+import io.agentsync.model.report.Explanation;
 import io.agentsync.model.text.Payloads;
 import io.agentsync.model.text.Scope;
 import java.time.Duration;
@@ -204,7 +204,8 @@ public final class StoreHandle implements OngoingWork.Owner {
    * Runs code that waits at a sync point, and passes the new causes of this process's waits there
    * to a listener. Does not begin a session, so a call that is refused creates no store.
    */
-  public <T> T tellingCauses(JournalName point, Consumer<Cause> listener, Supplier<T> waiting) {
+  public <T> T tellingCauses(
+      JournalName point, Consumer<Explanation> listener, Supplier<T> waiting) {
     ToldCauses own = new ToldCauses(point, listener);
     causeListeners.add(own);
     present().ifPresent(begun -> begun.causeListeners().addAll(List.of(own)));

@@ -17,6 +17,7 @@ import io.agentsync.model.TimeSource;
 import io.agentsync.model.report.Audience;
 import io.agentsync.model.text.Programs;
 import io.agentsync.model.text.Scope;
+import io.agentsync.model.text.Text;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -189,9 +190,8 @@ public final class ScopeContext {
     if (location().startsWith("memory:")) {
       return " For details, call diagnoseSyncIssues(\"%s\").".formatted(syncId);
     }
-    String run = run().map(name -> " --" + scope().noun() + " " + name).orElse("");
-    String command = audience().inCommands("sync-diag diagnose " + syncId + run);
-    return " For details, run: " + command;
+    return " For details, run: "
+        + audience().withStore(Text.syncDiag(scope(), "diagnose", syncId)).toString();
   }
 
   /**

@@ -3,6 +3,8 @@ package io.agentsync.internal.synchronizer;
 import io.agentsync.internal.delivery.Courier;
 import io.agentsync.internal.diagnosis.GatherOutcomes;
 import io.agentsync.internal.evidence.WorkerEvidence;
+import io.agentsync.internal.follow.SyncPointJournals;
+import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.inspect.GatherReader;
 import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.internal.view.SyncSpaces;
@@ -21,6 +23,14 @@ public record StoredGathers(ScopeContext context) {
   /** Returns the gather with the given ID, even if it has been cleaned up. */
   public Optional<GatherSnapshot> read(String gatherId) {
     return reader().read(context.point(gatherId));
+  }
+
+  /** Reads one attempt of a gather, with its results. */
+  public Optional<GatherSnapshot> read(String gatherId, long attempt) {
+    return new SyncPointReader(SyncPointJournals.KIND, context.store())
+        .read(journal(gatherId))
+        .flatMap(reading -> reading.state().attempt(attempt))
+        .map(it -> GatherSnapshot.of(gatherId, context.run(), it, context.timeForReaders().now()));
   }
 
   /** Like {@link #read}, but with the workers' results, which may take 16 MiB. */

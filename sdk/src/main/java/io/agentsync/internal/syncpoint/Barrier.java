@@ -15,6 +15,7 @@ import io.agentsync.model.Moment;
 import io.agentsync.model.Names;
 import io.agentsync.model.Straggler;
 import io.agentsync.model.SyncOutcome;
+import io.agentsync.model.text.Text;
 import io.agentsync.model.text.WaitKind;
 import java.time.Duration;
 import java.util.Collection;
@@ -260,7 +261,7 @@ public final class Barrier extends Generation {
   private void applyRule(String op, Moment at, Optional<String> actor) {
     Verdict verdict = spec.rule().judge(tally());
     if (verdict == Verdict.COMPLETE) {
-      end = new End(SyncOutcome.COMPLETED, excusedWords(), actor, op, at);
+      end = new End(SyncOutcome.COMPLETED, excusedWords().map(Text::toString), actor, op, at);
     } else if (verdict == Verdict.HOPELESS) {
       end = new End(SyncOutcome.ABORTED, Optional.of(whyHopeless()), actor, op, at);
     }
@@ -283,7 +284,7 @@ public final class Barrier extends Generation {
     String names = String.join(", ", failed);
     if (spec.rule() instanceof CompletionRule.Quorum quorum) {
       String whyNot = failed.isEmpty() ? "" : "; failed: " + names;
-      String without = excusedWords().map(absent -> "; " + absent).orElse("");
+      String without = excusedWords().map(absent -> "; " + absent.toString()).orElse("");
       return "%d with OK can no longer be reached%s%s".formatted(quorum.least(), whyNot, without);
     }
     return names + " arrived with status FAILED";

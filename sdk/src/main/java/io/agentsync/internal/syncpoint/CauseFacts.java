@@ -35,7 +35,7 @@ public record CauseFacts(
 
   /** The facts to leave out if they would leave no room for an agent, the least useful first. */
   private static final List<Fact> DISPENSABLE =
-      List.of(Fact.OTHERS, Fact.ACTION, Fact.STALL, Fact.FRAME, Fact.REJECTED);
+      List.of(Fact.OTHERS, Fact.MARKS, Fact.ACTION, Fact.STALL, Fact.FRAME, Fact.REJECTED);
 
   /** Leaves room for the names of the fields in 2 KB. */
   private static final int MOST_BYTES = 1_700;
@@ -89,7 +89,8 @@ public record CauseFacts(
     STOPPED,
     RESTART,
     FINISHED,
-    LIMIT
+    LIMIT,
+    MARKS
   }
 
   /** The agents that wait at a sync point, and those that they wait for. */

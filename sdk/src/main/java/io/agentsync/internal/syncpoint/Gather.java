@@ -30,6 +30,7 @@ import io.agentsync.model.Straggler;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.text.StoredPayload;
+import io.agentsync.model.text.Text;
 import io.agentsync.model.text.WaitKind;
 import java.time.Duration;
 import java.time.Instant;
@@ -1098,11 +1099,20 @@ public final class Gather extends Generation {
     if (open() && hasBegun() && tally().isFinal()) {
       SyncOutcome outcome = tally().outcome();
       Optional<String> reason =
-          outcome == SyncOutcome.COMPLETED && !tally().hasQuorum()
-              ? excusedWords()
+          needsOnlyExcuses(outcome)
+              ? excusedWords().map(Text::toString)
               : Optional.of(tally().words(""));
       end = new End(outcome, reason, actor, op, at);
     }
+  }
+
+  private boolean needsOnlyExcuses(SyncOutcome outcome) {
+    return outcome == SyncOutcome.COMPLETED && !tally().hasQuorum();
+  }
+
+  /** Returns the reason for the end, if it lists the excused workers. */
+  Optional<Text> excusesAsReason() {
+    return end != null && needsOnlyExcuses(end.outcome()) ? excusedWords() : Optional.empty();
   }
 
   private GatherTally tally() {

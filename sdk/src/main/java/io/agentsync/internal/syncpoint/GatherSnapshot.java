@@ -9,6 +9,8 @@ import io.agentsync.model.Names;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.report.FanOutStage;
 import io.agentsync.model.report.ShownNames;
+import io.agentsync.model.text.Scope;
+import io.agentsync.model.text.Text;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -23,6 +25,7 @@ import java.util.stream.Collectors;
  *
  * @param status the state, with failures that lack their causes
  * @param result the outcome with the results; empty while the gather is open
+ * @param excuses the reason for the end, if it lists the excused workers
  * @param cause the cause that was stored with the end
  * @param evidence what was recorded about the workers that have no result
  * @param unstarted the missing workers that, unlike other workers, have not recorded a start
@@ -49,6 +52,7 @@ import java.util.stream.Collectors;
 public record GatherSnapshot(
     GatherStatus status,
     Optional<SyncResult> result,
+    Optional<Text> excuses,
     Optional<CauseFacts> cause,
     Map<String, CauseFacts> evidence,
     Set<String> unstarted,
@@ -74,7 +78,7 @@ public record GatherSnapshot(
 
   /** Returns what people call its lead and its workers. */
   public ShownNames names() {
-    return ShownNames.ofStages(stage.stream().toList());
+    return ShownNames.of(status.point().run().map(Scope::ofJob).orElse(Scope.NONE), stage);
   }
 
   /** Returns whether a lead with this plan would have to wait (G-3). */
@@ -87,6 +91,7 @@ public record GatherSnapshot(
     return new GatherSnapshot(
         status,
         result,
+        excuses,
         cause,
         other,
         unstarted,
@@ -139,6 +144,7 @@ public record GatherSnapshot(
     return new GatherSnapshot(
         status,
         gather.end().map(end -> SyncResults.of(id, gather)),
+        gather.excusesAsReason(),
         gather.end().flatMap(End::cause),
         evidence,
         status.failures().keySet().stream().filter(gather::isUnstarted).collect(Collectors.toSet()),

@@ -15,6 +15,7 @@ import io.agentsync.model.Straggler;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.text.StoredPayload;
+import io.agentsync.model.text.Text;
 import io.agentsync.model.text.WaitKind;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,7 +28,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -324,10 +324,8 @@ public abstract sealed class Generation permits Barrier, Gather {
     announced = end != null;
   }
 
-  Optional<String> excusedWords() {
+  Optional<Text> excusedWords() {
     List<Excuse> absent = excuses();
-    return absent.isEmpty()
-        ? Optional.empty()
-        : Optional.of(absent.stream().map(Excuse::words).collect(Collectors.joining("; ")));
+    return absent.isEmpty() ? Optional.empty() : Optional.of(Text.each(absent, Excuse::words));
   }
 }

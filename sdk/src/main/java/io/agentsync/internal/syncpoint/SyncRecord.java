@@ -6,6 +6,7 @@ import io.agentsync.model.Moment;
 import io.agentsync.model.Names;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.text.StoredPayload;
+import io.agentsync.model.text.Text;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -195,9 +196,9 @@ public sealed interface SyncRecord
       point.open(generation, nonce).ifPresent(open -> open.excuse(this));
     }
 
-    String words() {
-      String why = reason.map(said -> ": " + said).orElse("");
-      return "without %s, excused by %s%s".formatted(agent, actor, why);
+    Text words() {
+      Text why = reason.map(said -> Text.of(": ", Text.quote(said))).orElse(Text.EMPTY);
+      return Text.format("without %s, excused by %s%s", Text.agent(agent), actor, why);
     }
   }
 

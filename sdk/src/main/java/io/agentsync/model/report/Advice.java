@@ -1,15 +1,21 @@
 package io.agentsync.model.report;
 
+import io.agentsync.model.text.Text;
+
 /**
  * A suggested step, before an {@link Audience} turns it into a remedy.
  *
  * @param text what to do, as a sentence that leads up to the command if there is one
  */
-public record Advice(String text, Action action) {
+public record Advice(Text text, Action action) {
+
+  public Advice(String text, Action action) {
+    this(Text.of(text), action);
+  }
 
   /** Returns advice that only a person can follow. */
-  public static Advice manual(String text) {
-    return new Advice(text, new Action.Manual());
+  public static Advice manual(CharSequence text) {
+    return new Advice(Text.of(text), new Action.Manual());
   }
 
   /** Returns the advice to run a job again, after an action that gives it a new attempt. */
@@ -22,8 +28,8 @@ public record Advice(String text, Action action) {
   }
 
   /** Returns this advice with other sentences before it. */
-  public Advice after(String sentences) {
-    return new Advice((sentences + " " + text).strip(), action);
+  public Advice after(CharSequence sentences) {
+    return new Advice(Text.of(sentences).followedBy(text), action);
   }
 
   public boolean hasCommand() {

@@ -18,7 +18,7 @@ public record AgentFigures(
     List<Delay> delays, List<Task> tasks, Map<ScopedName, Place> places, List<StageRun> runs) {
 
   public ShownNames names() {
-    return ShownNames.ofStages(runs.stream().flatMap(it -> it.stage().stream()).toList());
+    return ShownNames.of(runs, it -> it.name().scope(), StageRun::stage);
   }
 
   /** A wait in an agent's job or run, and whether the agent is one of its workers. */

@@ -1,8 +1,7 @@
 package io.agentsync.model.report;
 
 import io.agentsync.model.Remedy;
-import io.agentsync.model.text.Passwords;
-import io.agentsync.model.text.ShellWord;
+import io.agentsync.model.text.Text;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -24,33 +23,25 @@ public record Audience(
 
   /** Words advice as a remedy, whose command names the store so that it works in any shell. */
   public Remedy remedy(Advice advice) {
-    if (needsMethod(advice.action())) {
-      return new Remedy(sentence(advice) + " " + line(advice.action()), List.of());
-    }
-    Remedy remedy = new Remedy(sentence(advice), advice.action().command());
-    return advice.hasCommand() && store.isPresent() ? remedy.in(store.get()) : remedy;
+    Remedy remedy = new Remedy(sentence(advice).toString(), command(advice.action()));
+    return !remedy.command().isEmpty() && store.isPresent() ? remedy.in(store.get()) : remedy;
   }
 
   /** Words advice as running text, whose commands name the store only if they have to. */
-  public String text(List<Advice> steps) {
-    StringBuilder text = new StringBuilder();
+  public Text text(List<Advice> steps) {
+    Text text = Text.EMPTY;
     String separator = "";
     for (Advice step : steps) {
-      text.append(separator).append(sentence(step));
-      if (step.hasCommand()) {
-        text.append(' ').append(line(step.action()));
-      }
+      Text command = withStore(Text.command(command(step.action())));
+      text = Text.of(text, separator, sentence(step).followedBy(command));
       separator = step.hasCommand() ? "; " : " ";
     }
-    return text.toString();
+    return text;
   }
 
   /** Returns the command of an action for use in running text. */
-  public String line(Action action) {
-    if (needsMethod(action)) {
-      return method(action);
-    }
-    return (isDefault ? ANYONE : this).remedy(new Advice("", action)).line();
+  public Text line(Action action) {
+    return text(List.of(new Advice("", action)));
   }
 
   /** Returns the call in Java that resumes or reopens a job. */
@@ -60,13 +51,9 @@ public record Audience(
         : "job.resume(...)";
   }
 
-  /** Adds the store to the commands in a text that has no actions, such as an engine's advice. */
-  public String inCommands(String text) {
-    if (isDefault || store.isEmpty()) {
-      return text;
-    }
-    String location = ShellWord.of(Passwords.mask(store.get()));
-    return text.replace("sync-diag ", "sync-diag --store " + location + " ");
+  /** Makes the commands in a text name the store, if they have to. */
+  public Text withStore(Text text) {
+    return isDefault || store.isEmpty() ? text : text.withStore(store.get());
   }
 
   /** Returns the same reader, for advice that does not describe the store. */
@@ -80,9 +67,17 @@ public record Audience(
         && store.filter(it -> it.startsWith("memory:")).isPresent();
   }
 
-  private String sentence(Advice advice) {
+  private List<String> command(Action action) {
+    return needsMethod(action) ? List.of() : action.command();
+  }
+
+  /** Returns the words of a remedy, without its command. */
+  Text sentence(Advice advice) {
+    if (needsMethod(advice.action())) {
+      return advice.text().followedBy(method(advice.action()));
+    }
     return advice.action() instanceof Action.CheckStore && description.isPresent()
-        ? advice.text() + " This store is " + description.get().get() + "."
+        ? Text.format("%s This store is %s.", advice.text(), description.get().get())
         : advice.text();
   }
 }

@@ -2,9 +2,11 @@ package io.agentsync.model.report;
 
 import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
-import io.agentsync.model.Remedy;
 import io.agentsync.model.Severity;
+import io.agentsync.model.text.CauseWords;
 import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Scope;
+import io.agentsync.model.text.Text;
 import java.util.Comparator;
 import java.util.List;
 
@@ -31,43 +33,39 @@ public final class CheckIns {
 
   /** Returns one cause for such a team. */
   public static Cause optional(Cause cause) {
-    return isUnknown(cause) ? notCheckedIn(cause) : cause;
+    return reworded(Explanation.of(cause, Scope.ofRun(cause.run()))).cause();
   }
 
   private static Explanation reworded(Explanation found) {
-    if (!isUnknown(found.cause())) {
+    Cause cause = found.cause();
+    if (cause.kind() != CauseKind.NEVER_STARTED) {
       return found;
     }
-    Cause cause = notCheckedIn(found.cause());
-    Advice advice = new Advice(cause.remedies().get(0).advice(), new Action.Manual());
-    return Explanation.of(cause, found.scope(), List.of(advice), found.key());
-  }
-
-  private static boolean isUnknown(Cause cause) {
-    return cause.kind() == CauseKind.NEVER_STARTED;
-  }
-
-  private static Cause notCheckedIn(Cause cause) {
-    String names = Phrases.and(cause.agents());
+    Text names = Text.agents(cause.agents(), Phrases::and);
     boolean one = cause.agents().size() == 1;
     String advice =
         cause.over()
             ? "Check whether %s %s running with this store, then retry."
             : "Keep waiting. Only your user can tell whether %s %s running with this store.";
-    return new Cause(
-        cause.kind(),
-        cause.over() ? cause.severity() : Severity.INFO,
-        cause.run(),
-        cause.agents(),
-        cause.blocked(),
-        cause.syncIds(),
-        cause.syncId(),
-        cause.since(),
-        cause.over(),
-        "%s %s not checked in and may be at work"
-            .formatted(names, cause.over() ? "had" : one ? "has" : "have"),
-        cause.evidence(),
-        cause.waits(),
-        List.of(new Remedy(advice.formatted(names, one ? "is" : "are"), List.of())));
+    String have = cause.over() ? "had" : one ? "has" : "have";
+    CauseWords words =
+        found
+            .words()
+            .withMessage(Text.format("%s %s not checked in and may be at work", names, have));
+    return Explanation.of(
+        words.toCause(
+            cause.kind(),
+            cause.over() ? cause.severity() : Severity.INFO,
+            cause.run(),
+            cause.agents(),
+            cause.blocked(),
+            cause.syncIds(),
+            cause.syncId(),
+            cause.since(),
+            cause.over()),
+        words,
+        found.scope(),
+        List.of(Advice.manual(Text.format(advice, names, one ? "is" : "are"))),
+        found.key());
   }
 }

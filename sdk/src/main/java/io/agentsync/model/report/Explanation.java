@@ -4,7 +4,9 @@ import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Remedy;
 import io.agentsync.model.text.CauseTraits;
+import io.agentsync.model.text.CauseWords;
 import io.agentsync.model.text.Scope;
+import io.agentsync.model.text.Text;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -13,25 +15,35 @@ import java.util.stream.Collectors;
 /**
  * A cause, with what code needs to act on it without reading its words.
  *
+ * @param words the sentences of the cause, with their parts
  * @param advice what the remedies of the cause were made from, in the same order
  * @param key an opaque value that is equal if the same cause is found again
  * @param secondary whether it is likely to follow from another cause
  * @param gist the error or exit code, which {@link SameReason} compares
  */
 public record Explanation(
-    Cause cause, Scope scope, List<Advice> advice, String key, boolean secondary, String gist) {
-
-  public Explanation(Cause cause, Scope scope, List<Advice> advice, String key, boolean secondary) {
-    this(cause, scope, advice, key, secondary, "");
-  }
+    Cause cause,
+    CauseWords words,
+    Scope scope,
+    List<Advice> advice,
+    String key,
+    boolean secondary,
+    String gist) {
 
   public Explanation {
     advice = List.copyOf(advice);
   }
 
   /** Gives a cause the remedies for some advice, without naming a store. */
-  public static Explanation of(Cause cause, Scope scope, List<Advice> advice, String key) {
-    return new Explanation(cause, scope, advice, key, false).to(Audience.ANYONE);
+  public static Explanation of(
+      Cause cause, CauseWords words, Scope scope, List<Advice> advice, String key) {
+    return new Explanation(cause, words.in(scope), scope, advice, key, false, "")
+        .to(Audience.ANYONE);
+  }
+
+  /** Wraps a cause of which nothing else is known. */
+  public static Explanation of(Cause cause, Scope scope) {
+    return new Explanation(cause, CauseWords.of(cause), scope, List.of(), "", false, "");
   }
 
   public static List<Cause> causes(List<Explanation> explanations) {
@@ -58,6 +70,7 @@ public record Explanation(
   public Explanation to(Audience audience) {
     return new Explanation(
         cause.with(advice.stream().map(audience::remedy).toList()),
+        words.withAdvice(advice.stream().map(it -> audience.sentence(it).in(scope)).toList()),
         scope,
         advice,
         key,
@@ -66,12 +79,17 @@ public record Explanation(
   }
 
   public Explanation withoutCommands() {
-    return of(cause, scope, advice.stream().filter(it -> !it.hasCommand()).toList(), key)
+    return of(cause, words, scope, advice.stream().filter(it -> !it.hasCommand()).toList(), key)
         .withGist(gist);
   }
 
+  /** Returns the two lines of {@link Cause#summary}, with their parts. */
+  public List<Text> summary() {
+    return words.summary(cause);
+  }
+
   public Explanation withGist(String other) {
-    return new Explanation(cause, scope, advice, key, secondary, other);
+    return new Explanation(cause, words, scope, advice, key, secondary, other);
   }
 
   /** Returns whether this is a failure that is over. A gather can fail in any state (G-15). */
@@ -80,7 +98,7 @@ public record Explanation(
   }
 
   public Explanation asSecondary() {
-    return new Explanation(cause, scope, advice, key, true, gist);
+    return new Explanation(cause, words, scope, advice, key, true, gist);
   }
 
   /** Returns whether the cause affects a wait. */

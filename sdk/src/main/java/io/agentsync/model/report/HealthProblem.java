@@ -4,6 +4,7 @@ import io.agentsync.model.Cause;
 import io.agentsync.model.Severity;
 import io.agentsync.model.text.Programs;
 import io.agentsync.model.text.Scope;
+import io.agentsync.model.text.Text;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
@@ -15,7 +16,7 @@ import java.util.Set;
  * @param topic distinguishes the problems that one sync point or agent can have at the same time;
  *     empty for its wait
  * @param agents the agents that cause the problem of a sync point
- * @param cause present if the problem is the cause of a wait
+ * @param explanation present if the problem is the cause of a wait
  * @param reason equal for problems with the {@link SameReason}
  * @param fails the job or run that fails because of this agent
  */
@@ -24,10 +25,10 @@ public record HealthProblem(
     String id,
     Scope scope,
     Severity severity,
-    String message,
+    Text message,
     String topic,
     Set<String> agents,
-    Optional<Cause> cause,
+    Optional<Explanation> explanation,
     String reason,
     Optional<Scope> fails) {
 
@@ -40,26 +41,31 @@ public record HealthProblem(
     AGENT
   }
 
+  public Optional<Cause> cause() {
+    return explanation.map(Explanation::cause);
+  }
+
   /** Returns the ID with its run or job. */
-  public String name() {
-    return new ScopedName(id, scope).label();
+  public Text name() {
+    ScopedName name = new ScopedName(id, scope);
+    return kind == Kind.AGENT ? name.asAgent() : Text.of(name.label());
   }
 
   /** Returns the IDs of everything that the problem affects. */
   public Set<String> ids() {
-    return cause.map(Cause::syncIds).orElse(Set.of(id));
+    return cause().map(Cause::syncIds).orElse(Set.of(id));
   }
 
   /** Returns when the wait failed, if it has. */
   public Optional<Instant> failedAt() {
-    return cause.filter(Cause::over).flatMap(Cause::since);
+    return cause().filter(Cause::over).flatMap(Cause::since);
   }
 
   /** Returns what is unhealthy, for people, such as {@code agent writer (job 7)}. */
-  public String subject() {
+  public Text subject() {
     if (kind == Kind.AGENT && Programs.standsForProgram(id)) {
-      return "the program of job " + scope.run().orElse("-");
+      return Text.of("the program of job " + scope.run().orElse("-"));
     }
-    return (kind == Kind.AGENT ? "agent " : "sync point ") + name();
+    return Text.of(kind == Kind.AGENT ? "agent " : "sync point ", name());
   }
 }

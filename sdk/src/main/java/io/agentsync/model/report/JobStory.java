@@ -5,6 +5,7 @@ import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.Problem;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.StoredPayload;
+import io.agentsync.model.text.Text;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -114,10 +115,14 @@ public record JobStory(
       Instant from,
       Instant to,
       Optional<String> last,
-      Optional<Cause> cause,
+      Optional<Explanation> explanation,
       List<Work> work,
       List<Stay> stays,
       List<Repair> repairs) {
+    public Optional<Cause> cause() {
+      return explanation.map(Explanation::cause);
+    }
+
     public String id() {
       return point.status().syncId();
     }
@@ -168,7 +173,7 @@ public record JobStory(
   public record Stay(String agent, Instant from, Instant to, Optional<StoredPayload> payload) {}
 
   /** Something that an operator did to a wait, in words such as {@code excused wind}. */
-  public record Repair(Instant at, String actor, String action, Optional<String> reason) {}
+  public record Repair(Instant at, String actor, Text action, Optional<String> reason) {}
 
   /** An error, in words that follow the agent's name, such as {@code threw ...}. */
   public record Fault(Instant at, String message, ErrorDetail detail) {}

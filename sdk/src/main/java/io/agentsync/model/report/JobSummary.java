@@ -5,6 +5,7 @@ import io.agentsync.model.CauseKind;
 import io.agentsync.model.Severity;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.text.Scope;
+import io.agentsync.model.text.Text;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashSet;
@@ -51,32 +52,33 @@ public record JobSummary(
    * @param error the error of these agents by itself; empty if there is none
    * @param key an opaque value that is equal for the same reason in another job
    */
-  public record Why(
-      Severity severity, String message, Set<String> agents, String error, String key) {
+  public record Why(Severity severity, Text message, Set<String> agents, String error, String key) {
     public static Why of(Explanation found) {
       Cause cause = found.cause();
       return new Why(
           cause.severity(),
-          cause.message(),
+          found.words().message(),
           cause.agents(),
           cause.kind() == CauseKind.FAILED ? found.gist() : "",
           SameReason.of(found) + keys(cause.agents(), found.scope()));
     }
 
     /** Returns a reason for which the diagnosis has no cause. */
-    public static Why of(Scope scope, Severity severity, String message, Set<String> agents) {
-      String rest = message;
-      for (String agent : agents) {
-        rest = rest.replace(agent, "");
-      }
+    public static Why of(Scope scope, Severity severity, CharSequence words, Set<String> agents) {
+      Text message = Text.of(words).in(scope);
+      Text rest = message.map(it -> it instanceof Text.Agents ? new Text.Words("") : it);
       return new Why(
-          severity, message, agents, "", SameReason.ofError(rest, scope) + keys(agents, scope));
+          severity,
+          message,
+          agents,
+          "",
+          SameReason.ofError(rest.toString(), scope) + keys(agents, scope));
     }
 
-    public Why shownAs(ShownNames names) {
+    public Why shownAs(ShownNames names, Scope scope) {
       Set<String> shown = new LinkedHashSet<>();
-      agents.forEach(it -> shown.add(names.name(it)));
-      return new Why(severity, names.inText(message), shown, error, key);
+      agents.forEach(it -> shown.add(names.name(scope, it)));
+      return new Why(severity, names.show(message), shown, error, key);
     }
 
     public Why withError(String text) {

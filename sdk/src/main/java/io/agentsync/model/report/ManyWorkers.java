@@ -2,8 +2,8 @@ package io.agentsync.model.report;
 
 import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
-import io.agentsync.model.Finding;
-import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.CauseWords;
+import io.agentsync.model.text.Text;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -54,9 +54,10 @@ final class ManyWorkers {
     return reworded(
         first,
         workers,
-        "%d workers have failed at %s (%s)"
-            .formatted(workers.size(), first.cause().syncId(), first.gist()),
-        Phrases.some(workers));
+        Text.format(
+            "%d workers have failed at %s (%s)",
+            workers.size(), first.cause().syncId(), Text.quote(first.gist())),
+        Text.agents(workers));
   }
 
   private Explanation ifQueued(Explanation found) {
@@ -71,15 +72,18 @@ final class ManyWorkers {
     return reworded(
         found,
         workers,
-        "%d workers are queued at %s".formatted(workers.size(), found.cause().syncId()),
-        "they start when others have finished");
+        Text.of("%d workers are queued at %s".formatted(workers.size(), found.cause().syncId())),
+        Text.of("they start when others have finished"));
   }
 
   private static Explanation reworded(
-      Explanation found, Set<String> agents, String message, String evidence) {
+      Explanation found, Set<String> agents, Text message, Text evidence) {
     Cause it = found.cause();
+    CauseWords words =
+        new CauseWords(message, evidence, found.words().waits(), found.words().advice())
+            .in(found.scope());
     Cause cause =
-        new Cause(
+        words.toCause(
             it.kind(),
             it.severity(),
             it.run(),
@@ -88,17 +92,19 @@ final class ManyWorkers {
             it.syncIds(),
             it.syncId(),
             it.since(),
-            it.over(),
-            message,
-            evidence,
-            it.waits(),
-            it.remedies());
+            it.over());
     return new Explanation(
-        cause, found.scope(), found.advice(), found.key(), found.secondary(), found.gist());
+        cause.with(it.remedies()),
+        words,
+        found.scope(),
+        found.advice(),
+        found.key(),
+        found.secondary(),
+        found.gist());
   }
 
   /** Leaves out the findings about a stage that only list the workers of its causes again. */
-  static List<Finding> besidesCauses(WaitDiagnosis diagnosis) {
+  static List<Remark> besidesCauses(WaitDiagnosis diagnosis) {
     Set<String> named = new TreeSet<>();
     diagnosis.causes().stream()
         .filter(it -> it.urgent() && it.kind() == CauseKind.FAILED)

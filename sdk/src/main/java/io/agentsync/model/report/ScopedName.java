@@ -2,6 +2,7 @@ package io.agentsync.model.report;
 
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
+import io.agentsync.model.text.Text;
 import java.util.Collection;
 
 /** Identifies a sync point or an agent in a whole store. An agent outside jobs has no scope. */
@@ -19,7 +20,16 @@ public record ScopedName(String id, Scope scope) {
 
   /** Returns text such as {@code build}, {@code build (run 7)} or {@code build (job 7)}. */
   public String label() {
-    return scope.run().isEmpty() ? id : id + " (" + scope.noun() + " " + scope.run().get() + ")";
+    return id + place();
+  }
+
+  /** Returns the {@link #label} of an agent. */
+  public Text asAgent() {
+    return Text.of(Text.agent(id).in(scope), place());
+  }
+
+  private String place() {
+    return scope.run().isEmpty() ? "" : " (" + scope.noun() + " " + scope.run().get() + ")";
   }
 
   /** Returns text such as {@code build (3 jobs, 2 runs)}, for an ID that several scopes use. */

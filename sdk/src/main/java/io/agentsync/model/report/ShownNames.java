@@ -3,7 +3,9 @@ package io.agentsync.model.report;
 import io.agentsync.model.text.FanOutNames;
 import io.agentsync.model.text.Programs;
 import io.agentsync.model.text.Scope;
+import io.agentsync.model.text.Text;
 import io.agentsync.model.text.WorkerLabels;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -12,80 +14,104 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Decides what people call the agents that the library has named: its own agents are the job's
- * program, and a worker has one of the {@link WorkerLabels}. All other names stay. Output for
- * programs never goes through this class, which is thread-safe.
+ * program, and a worker has one of the {@link WorkerLabels}. All other names stay, even if the
+ * library uses the same name in another job. Output for programs never goes through this class,
+ * which is thread-safe.
  */
 public final class ShownNames {
 
   public static final String PROGRAM = "the program";
 
   /** Leaves every name as it is stored. */
-  public static final ShownNames STORED = new ShownNames(List.of(), false);
+  public static final ShownNames STORED = new ShownNames(false);
 
   private static final String ARTICLE = "the ";
-  private static final String COMMAND = "sync-diag ";
 
   private final boolean replaces;
-  private final Set<String> leads = new HashSet<>();
-  private final Set<String> former = new HashSet<>();
-  private final Map<String, FanOutStage> stages = new HashMap<>();
+  private final Set<ScopedName> leads = new HashSet<>();
+  private final Set<ScopedName> former = new HashSet<>();
+  private final Map<ScopedName, FanOutStage> stages = new HashMap<>();
   private final IdentityHashMap<FanOutStage, WorkerLabels> labels = new IdentityHashMap<>();
 
-  private ShownNames(Collection<FanOutStage> all, boolean replaces) {
+  private ShownNames(boolean replaces) {
     this.replaces = replaces;
-    for (FanOutStage stage : all) {
-      leads.add(stage.lead());
-      former.addAll(stage.former());
-      stage.former().forEach(it -> stages.putIfAbsent(it, stage));
-      stage.workers().forEach(it -> stages.put(it, stage));
-    }
   }
 
-  public static ShownNames ofStages(Collection<FanOutStage> stages) {
-    return new ShownNames(stages, true);
+  /** Returns the names for the stages of some waits. */
+  public static <T> ShownNames of(
+      Collection<T> waits, Function<T, Scope> job, Function<T, Optional<FanOutStage>> stage) {
+    ShownNames names = new ShownNames(true);
+    waits.forEach(wait -> stage.apply(wait).ifPresent(it -> names.add(job.apply(wait), it)));
+    return names;
   }
 
   public static ShownNames of(Collection<WaitStatus> waits) {
-    return ofStages(waits.stream().flatMap(it -> it.stage().stream()).toList());
+    return of(waits, WaitStatus::scope, WaitStatus::stage);
+  }
+
+  /** Returns the names for one wait, which may be a stage. */
+  public static ShownNames of(Scope job, Optional<FanOutStage> stage) {
+    return of(List.of(stage), any -> job, it -> it);
+  }
+
+  /** Returns these names together with those for some more waits. */
+  public ShownNames and(Collection<WaitStatus> waits) {
+    ShownNames all = of(waits);
+    all.leads.addAll(leads);
+    all.former.addAll(former);
+    stages.forEach(all.stages::putIfAbsent);
+    return all;
+  }
+
+  private void add(Scope job, FanOutStage stage) {
+    leads.add(new ScopedName(stage.lead(), job));
+    for (String worker : stage.former()) {
+      former.add(new ScopedName(worker, job));
+      stages.putIfAbsent(new ScopedName(worker, job), stage);
+    }
+    stage.workers().forEach(it -> stages.put(new ScopedName(it, job), stage));
   }
 
   /** Returns whether an agent is one of those that together are the job's program. */
-  public boolean isProgram(String agent) {
-    return replaces && (leads.contains(agent) || Programs.standsForProgram(agent));
+  public boolean isProgram(Scope scope, String agent) {
+    return replaces
+        && scope.isJob()
+        && (leads.contains(new ScopedName(agent, scope)) || Programs.standsForProgram(agent));
   }
 
   /** Returns whether an agent is the worker of a step or a fan-out. */
-  public boolean isWorker(String agent) {
-    return stages.containsKey(agent);
+  public boolean isWorker(Scope scope, String agent) {
+    return stages.containsKey(new ScopedName(agent, scope));
   }
 
   /** Returns whether an agent is the worker of an input that the last run no longer had. */
-  public boolean isFormerWorker(String agent) {
-    return former.contains(agent);
+  public boolean isFormerWorker(Scope scope, String agent) {
+    return former.contains(new ScopedName(agent, scope));
   }
 
-  public boolean isOfLibrary(String agent) {
-    return isWorker(agent) || isProgram(agent);
+  public boolean isOfLibrary(Scope scope, String agent) {
+    return isWorker(scope, agent) || isProgram(scope, agent);
   }
 
-  public synchronized String name(String agent) {
-    FanOutStage stage = stages.get(agent);
+  public synchronized String name(Scope scope, String agent) {
+    FanOutStage stage = stages.get(new ScopedName(agent, scope));
     if (stage != null) {
       return labels.computeIfAbsent(stage, FanOutStage::labels).of(agent);
     }
-    return isProgram(agent) ? PROGRAM : agent;
+    return isProgram(scope, agent) ? PROGRAM : agent;
   }
 
   /**
    * Returns the input of a fan-out's worker, without what tells equal inputs apart. A step has
    * none.
    */
-  public Optional<String> input(String agent) {
-    FanOutStage stage = stages.get(agent);
+  public Optional<String> input(Scope scope, String agent) {
+    FanOutStage stage = stages.get(new ScopedName(agent, scope));
     if (stage == null) {
       return Optional.empty();
     }
@@ -97,53 +123,38 @@ public final class ShownNames {
 
   /** Returns the name for a table, where any other agent is shown without its job or run. */
   public String inTable(Scope scope, String agent) {
-    return isOfLibrary(agent) ? name(agent) : scope.shortName(agent);
+    return isOfLibrary(scope, agent) ? name(scope, agent) : scope.shortName(agent);
   }
 
-  /** Replaces the names in a text, except in the commands that it suggests. */
-  public String inText(String text) {
-    return inText(text, UnaryOperator.identity());
+  /** Renames the agents in a text. Those lose their scope, so that none is renamed twice. */
+  public Text show(Text text) {
+    return show(text, any -> false);
   }
 
-  /** Does the same in markup, for which the names have to be escaped. */
-  public String inText(String text, UnaryOperator<String> escape) {
-    if (!replaces || (stages.isEmpty() && text.indexOf(':') < 0)) {
-      return text;
-    }
-    StringBuilder shown = new StringBuilder();
-    for (int from = 0, to; from < text.length(); from = to) {
-      to = text.startsWith(COMMAND, from) ? endOfCommand(text, from) : endOfWord(text, from);
-      String word = text.substring(from, to);
-      if (isProgram(word) && text.startsWith(ARTICLE, from - ARTICLE.length())) {
-        shown.append(PROGRAM, ARTICLE.length(), PROGRAM.length());
+  /** Does the same, and names some of the agents {@linkplain #inTable as a table does}. */
+  public Text show(Text text, Predicate<String> asInTable) {
+    List<Text.Part> shown = new ArrayList<>();
+    for (Text.Part part : text.parts()) {
+      if (part instanceof Text.Agents agents) {
+        Scope scope = agents.scope();
+        List<String> names = new ArrayList<>(agents.names());
+        names.replaceAll(it -> asInTable.test(it) ? inTable(scope, it) : name(scope, it));
+        if (names.equals(List.of(PROGRAM))) {
+          dropArticle(shown);
+        }
+        shown.add(names.equals(agents.names()) ? agents : agents.with(Scope.NONE, names));
       } else {
-        shown.append(isOfLibrary(word) ? escape.apply(name(word)) : word);
+        shown.add(part);
       }
     }
-    return shown.toString();
+    return new Text(shown);
   }
 
-  private static int endOfCommand(String text, int from) {
-    int end = from;
-    while (end < text.length()
-        && "\n<`".indexOf(text.charAt(end)) < 0
-        && !text.startsWith("; ", end)) {
-      end++;
+  /** The name of the program has an article of its own. */
+  private static void dropArticle(List<Text.Part> before) {
+    int last = before.size() - 1;
+    if (last >= 0 && before.get(last) instanceof Text.Words it && it.text().endsWith(ARTICLE)) {
+      before.set(last, new Text.Words(it.text().substring(0, it.text().lastIndexOf(ARTICLE))));
     }
-    return end;
-  }
-
-  /** A name may contain punctuation, but that at its end belongs to the sentence. */
-  private static int endOfWord(String text, int from) {
-    int end = from + 1;
-    for (int at = from; at < text.length(); at++) {
-      char next = text.charAt(at);
-      if (Character.isLetterOrDigit(next) || next == '_') {
-        end = at + 1;
-      } else if (at == from || "-.:/".indexOf(next) < 0) {
-        break;
-      }
-    }
-    return end;
   }
 }

@@ -1,13 +1,39 @@
 package io.agentsync.model.report;
 
+import io.agentsync.model.StoryLine;
 import io.agentsync.model.SyncStory;
 import io.agentsync.model.report.WaitStatus.Standing;
+import io.agentsync.model.text.Text;
+import java.util.List;
 import java.util.Set;
 
 /**
  * The recorded history of a barrier or a gather.
  *
+ * @param lines the lines of the story, with their parts
+ * @param failures the failures of the story, with their parts
  * @param succeeded the numbers of the generations that ended with success
  * @param standing the standing of the newest generation
  */
-public record Story(SyncStory story, Set<Long> succeeded, Standing standing) {}
+public record Story(
+    SyncStory story,
+    List<Line> lines,
+    List<WaitHistory.Failed> failures,
+    Set<Long> succeeded,
+    Standing standing) {
+
+  /** Returns the part of the story that is about one generation. */
+  public Story only(long generation) {
+    SyncStory part = story.only(generation);
+    Set<StoryLine> kept = Set.copyOf(part.lines());
+    return new Story(
+        part,
+        lines.stream().filter(it -> kept.contains(it.line())).toList(),
+        failures.stream().filter(it -> part.failures().contains(it.generation())).toList(),
+        succeeded,
+        standing);
+  }
+
+  /** A line, and the parts of its meaning. */
+  public record Line(StoryLine line, Text meaning) {}
+}

@@ -3,7 +3,6 @@ package io.agentsync.model.report;
 import io.agentsync.model.Cause;
 import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.Finding;
-import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Participant;
 import io.agentsync.model.Problem;
 import io.agentsync.model.SyncDiagnosis;
@@ -16,6 +15,7 @@ import java.util.Optional;
  * The diagnosis of a barrier or a gather.
  *
  * @param explanations the causes, the worst first
+ * @param remarks all findings
  * @param unexplained the findings that say something that the causes do not
  * @param missed the previous generation, if waiting agents came too late for it
  */
@@ -23,20 +23,25 @@ public record WaitDiagnosis(
     WaitStatus point,
     List<Participant> participants,
     List<Explanation> explanations,
-    List<Finding> findings,
-    List<Finding> unexplained,
+    List<Remark> remarks,
+    List<Remark> unexplained,
     List<Problem> problems,
     Optional<MissedGeneration> missed,
     Map<String, ErrorDetail> errorDetails) {
+
+  public WaitDiagnosis {
+    unexplained = unexplained.stream().map(it -> it.in(point.scope())).toList();
+  }
+
   public WaitDiagnosis(
       WaitStatus point,
       List<Participant> participants,
       List<Explanation> explanations,
-      List<Finding> findings,
-      List<Finding> unexplained,
+      List<Remark> remarks,
+      List<Remark> unexplained,
       List<Problem> problems,
       Optional<MissedGeneration> missed) {
-    this(point, participants, explanations, findings, unexplained, problems, missed, Map.of());
+    this(point, participants, explanations, remarks, unexplained, problems, missed, Map.of());
   }
 
   public SyncStatus status() {
@@ -47,8 +52,12 @@ public record WaitDiagnosis(
     return Explanation.causes(explanations);
   }
 
+  public List<Finding> findings() {
+    return remarks.stream().map(Remark::toFinding).toList();
+  }
+
   public SyncDiagnosis toSyncDiagnosis() {
-    return new SyncDiagnosis(status(), participants, causes(), findings, problems);
+    return new SyncDiagnosis(status(), participants, causes(), findings(), problems);
   }
 
   public boolean healthy() {
@@ -56,12 +65,12 @@ public record WaitDiagnosis(
   }
 
   /** Returns this diagnosis with a fuller description of its gather. */
-  public WaitDiagnosis withGather(GatherStatus gather) {
+  public WaitDiagnosis withGather(ExplainedGather gather) {
     return new WaitDiagnosis(
-        point.with(status(), Optional.of(gather)),
+        point.with(status(), Optional.of(gather.status()), gather.words()),
         participants,
         explanations,
-        findings,
+        remarks,
         unexplained,
         problems,
         missed,
@@ -70,7 +79,7 @@ public record WaitDiagnosis(
 
   WaitDiagnosis withExplanations(List<Explanation> others) {
     return new WaitDiagnosis(
-        point, participants, others, findings, unexplained, problems, missed, errorDetails);
+        point, participants, others, remarks, unexplained, problems, missed, errorDetails);
   }
 
   /** Returns this diagnosis with one problem for each event. */
@@ -79,7 +88,7 @@ public record WaitDiagnosis(
         point,
         participants,
         Explanation.forPeople(explanations, List.of(point)),
-        findings,
+        remarks,
         ManyWorkers.besidesCauses(this),
         problems,
         missed,

@@ -5,6 +5,7 @@ import io.agentsync.model.GenerationTimes;
 import io.agentsync.model.StoreTimeline;
 import io.agentsync.model.SyncStatistics;
 import io.agentsync.model.report.WaitStatus.Standing;
+import io.agentsync.model.text.CauseWords;
 import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.util.List;
@@ -40,14 +41,20 @@ public record WaitHistory(
   /**
    * A failed generation.
    *
+   * @param words the sentences of its cause
    * @param charged the agents of its cause, and those that failed there for other reasons
    * @param keptOpen for a gather, see {@link StageRun#keptOpen}
    */
   public record Failed(
       FailedGeneration generation,
+      CauseWords words,
       Scope scope,
       Set<String> charged,
       Map<String, Duration> keptOpen) {
+
+    public Explanation explanation() {
+      return new Explanation(generation.cause(), words, scope, List.of(), "", false, "");
+    }
 
     public Duration equalShare() {
       return generation.cost().dividedBy(charged.size());

@@ -3,6 +3,7 @@ package io.agentsync.model.report;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.text.GatherWords;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.WaitKind;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.Set;
  * The state of a barrier or a gather, from one read of its journal.
  *
  * @param gather what only a gather has; empty for a barrier
+ * @param words the parts of the sentences in {@code gather}
  * @param awaitedRetries the failed workers that still have time to start again
  * @param awaitsRerun whether it has been reopened, and no worker or lead has come since
  * @param stage present for a step or a fan-out
@@ -22,6 +24,7 @@ import java.util.Set;
 public record WaitStatus(
     SyncStatus status,
     Optional<GatherStatus> gather,
+    GatherWords words,
     Scope scope,
     Standing standing,
     Set<String> awaitedRetries,
@@ -34,6 +37,7 @@ public record WaitStatus(
     return new WaitStatus(
         status,
         gather,
+        words,
         scope,
         standing,
         awaitedRetries,
@@ -52,6 +56,7 @@ public record WaitStatus(
     this(
         status,
         gather,
+        GatherWords.NONE,
         scope,
         standing,
         awaitedRetries,
@@ -85,9 +90,14 @@ public record WaitStatus(
 
   /** Returns the same wait from another read. */
   public WaitStatus with(SyncStatus otherStatus, Optional<GatherStatus> otherGather) {
+    return with(otherStatus, otherGather, words);
+  }
+
+  WaitStatus with(SyncStatus otherStatus, Optional<GatherStatus> otherGather, GatherWords theirs) {
     return new WaitStatus(
         otherStatus,
         otherGather,
+        theirs,
         scope,
         standing,
         awaitedRetries,

@@ -328,7 +328,7 @@ class RunningAgentsTest {
     List<Remedy> remedies = new ArrayList<>(live().remedies());
     left = Duration.ofSeconds(10);
     remedies.addAll(live().remedies());
-    remedies.add(new Remedy(stored().advice().text(), List.of()));
+    remedies.add(new Remedy(stored().advice().text().toString(), List.of()));
     return remedies.stream().map(Remedy::advice).toList();
   }
 

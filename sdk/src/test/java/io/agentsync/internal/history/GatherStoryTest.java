@@ -20,6 +20,7 @@ import io.agentsync.internal.syncpoint.SyncRecord.Withdraw;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Moment;
 import io.agentsync.model.WorkerFailure;
+import io.agentsync.model.report.Story;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -117,6 +118,7 @@ class GatherStoryTest {
             .toList();
     return JournalExplainer.explain(new JournalTranscript("g", lines, true), AT).stream()
         .skip(1)
+        .map(Story.Line::line)
         .map(line -> "%s %s: %s".formatted(line.what(), line.who().orElse("-"), line.meaning()))
         .toList();
   }

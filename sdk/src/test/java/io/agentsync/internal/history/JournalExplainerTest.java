@@ -7,6 +7,7 @@ import io.agentsync.internal.history.JournalExplainer.JournalTranscript;
 import io.agentsync.model.Moment;
 import io.agentsync.model.Problem;
 import io.agentsync.model.StoryLine;
+import io.agentsync.model.report.Story;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -174,9 +175,14 @@ class JournalExplainerTest {
   void anIgnoredJournalIsExplainedInOneLine() {
     List<StoryLine> lines =
         JournalExplainer.explain(
-            new JournalTranscript(
-                "p.jsonl", List.of(new JournalTranscript.Damaged(new Problem("p", "x"))), false),
-            NOW);
+                new JournalTranscript(
+                    "p.jsonl",
+                    List.of(new JournalTranscript.Damaged(new Problem("p", "x"))),
+                    false),
+                NOW)
+            .stream()
+            .map(Story.Line::line)
+            .toList();
 
     assertThat(lines).singleElement().extracting(StoryLine::what).isEqualTo("stale");
   }
@@ -199,6 +205,8 @@ class JournalExplainerTest {
         throw new AssertionError(timed, e);
       }
     }
-    return JournalExplainer.explain(new JournalTranscript("p.jsonl", lines, true), NOW);
+    return JournalExplainer.explain(new JournalTranscript("p.jsonl", lines, true), NOW).stream()
+        .map(Story.Line::line)
+        .toList();
   }
 }

@@ -6,6 +6,7 @@ import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Remedy;
 import io.agentsync.model.Severity;
+import io.agentsync.model.text.CauseWords;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.WaitKind;
 import java.time.Duration;
@@ -80,7 +81,7 @@ class ExplanationTest {
             "",
             List.of(),
             List.of());
-    return Explanation.of(cause, TARGET.scope(), List.of(advice), "key");
+    return Explanation.of(cause, CauseWords.of(cause), TARGET.scope(), List.of(advice), "key");
   }
 
   @Test

@@ -8,12 +8,11 @@ import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.Subcommand;
 import io.agentsync.cli.render.CauseLines;
 import io.agentsync.cli.render.SyncReport;
-import io.agentsync.cli.text.ScopeOption;
 import io.agentsync.cli.text.TimeText;
 import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.WhichGenerationException;
-import io.agentsync.model.text.ShellWord;
+import io.agentsync.model.text.Text;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -97,7 +96,7 @@ public final class ArriveCommand extends Subcommand<ExitCode> {
       AgentSynchronizer synchronizer, SyncReport arrived, Supplier<Duration> rest) {
     call.answers().print(arrived, false);
     if (call.forPeople() && !call.quiet()) {
-      List<String> lines = new ArrayList<>();
+      List<CharSequence> lines = new ArrayList<>();
       new TimelyRead(synchronizer, rest)
           .of(() -> synchronizer.diagnoseSyncIssues(id))
           .flatMap(CauseLines::urgent)
@@ -108,11 +107,11 @@ public final class ArriveCommand extends Subcommand<ExitCode> {
           .ifPresent(time -> lines.add("Deadline: " + TimeText.until(time, call.now())));
 
       lines.add(
-          "To get the outcome: sync-diag wait %s%s"
-              .formatted(
-                  ShellWord.of(id + "#" + arrived.generation()), ScopeOption.of(call.scope())));
+          Text.of(
+              "To get the outcome: ",
+              call.command(call.scope(), "wait", id + "#" + arrived.generation())));
       lines.add("To retry this call, use --after " + arrived.after());
-      lines.forEach(line -> call.answers().printLine(call.inCommands(line)));
+      lines.forEach(line -> call.answers().printLine(line));
     }
     return ExitCode.DONE;
   }

@@ -16,6 +16,8 @@ import io.agentsync.model.Delivery;
 import io.agentsync.model.StoreBusyException;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.WorkerFailure;
+import io.agentsync.model.report.PlainAdvice;
+import io.agentsync.model.text.Text;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -158,7 +160,7 @@ public final class DeliverCommand extends Subcommand<ExitCode> {
               result,
               redelivery);
       Optional<JobReceipt> job = new ReceiptReader(synchronizer).receipt(delivery);
-      String message = call.inCommands(DeliveryReport.describe(delivery, failure.isPresent(), job));
+      Text message = call.withStore(DeliveryReport.describe(delivery, failure.isPresent(), job));
       if (delivery.counts() || !call.forPeople()) {
         call.answers()
             .print(
@@ -177,7 +179,10 @@ public final class DeliverCommand extends Subcommand<ExitCode> {
     Runnable interrupted =
         () ->
             call.messages()
-                .printError("interrupted before the delivery was confirmed. " + redelivery.get());
+                .printError(
+                    Text.of(
+                        "interrupted before the delivery was confirmed. ",
+                        PlainAdvice.of(redelivery.get())));
     try (ExitNotice unused = new ExitNotice(interrupted)) {
       return failure.isPresent()
           ? courier.fail(WorkerFailure.reported(failure.get()))

@@ -3,14 +3,13 @@ package io.agentsync.cli.command.agent;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.text.ResultText;
-import io.agentsync.cli.text.ScopeOption;
 import io.agentsync.model.text.Phrases;
-import io.agentsync.model.text.ShellWord;
 import io.agentsync.model.text.StoredPayload;
+import io.agentsync.model.text.Text;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Warns of the empty results that this run of a stage has stored, which later runs replay. */
 record EmptyResults(Invocation call, AgentSynchronizer synchronizer, String stage) {
@@ -59,13 +58,9 @@ record EmptyResults(Invocation call, AgentSynchronizer synchronizer, String stag
 
   private void warn(String what, String them, List<String> workers) {
     // Name the store, because the reader of an email will paste this into another shell.
-    String redo =
-        "sync-diag --store %s redo %s%s%s"
-            .formatted(
-                ShellWord.of(synchronizer.location()),
-                ShellWord.of(stage),
-                workers.stream().map(it -> " " + ShellWord.of(it)).collect(Collectors.joining()),
-                ScopeOption.of(call.scope()));
+    String[] arguments =
+        Stream.concat(Stream.of("redo", stage), workers.stream()).toArray(String[]::new);
+    Text redo = Text.syncDiag(call.scope(), arguments).withStore(synchronizer.location());
     call.messages()
         .printTrouble(
             List.of(

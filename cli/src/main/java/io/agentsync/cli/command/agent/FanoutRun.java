@@ -25,6 +25,7 @@ import io.agentsync.model.report.Cancellation;
 import io.agentsync.model.report.UnusableOutput;
 import io.agentsync.model.text.FreeText;
 import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Text;
 import io.agentsync.model.text.WorkerLabels;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
@@ -327,9 +328,9 @@ final class FanoutRun implements CommandBatch {
     BatchFailures.Run run =
         new BatchFailures.Run(
             settings.atATime(), settings.failFast(), tried, failedBefore, unusable);
-    List<String> trouble =
+    List<Text> trouble =
         new BatchFailures(report.gather(), named, run).lines(call.answers().style());
-    call.messages().printTrouble(trouble.stream().map(call::inCommands).toList());
+    call.messages().printTrouble(trouble.stream().map(call::withStore).toList());
     if (success
         && stored > 0
         && !announced

@@ -180,7 +180,7 @@ public final class GatherCommand extends Subcommand<ExitCode> {
         .formatted(
             id,
             call.scope().isJob()
-                ? call.inCommands(Audience.ANYONE.text(List.of(again)))
+                ? call.withStore(Audience.ANYONE.text(List.of(again))).toString()
                 : GatherOutput.howToGetResults(call, id));
   }
 

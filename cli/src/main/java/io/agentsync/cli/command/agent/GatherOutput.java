@@ -9,8 +9,8 @@ import io.agentsync.cli.render.GatherFields;
 import io.agentsync.cli.render.GatherReport;
 import io.agentsync.cli.render.JobAdvice;
 import io.agentsync.cli.render.ResultView;
-import io.agentsync.cli.text.ScopeOption;
-import io.agentsync.model.text.ShellWord;
+import io.agentsync.model.report.PlainAdvice;
+import io.agentsync.model.text.Text;
 import java.util.List;
 import java.util.Optional;
 
@@ -53,9 +53,10 @@ final class GatherOutput {
       return new ResultView.Whole();
     }
     return new ResultView.Shortened(
-        call.inCommands(
-            "To get the whole results, run `%s`."
-                .formatted(JobAdvice.saveResults(call.scope(), report.outcome().syncId()))));
+        call.withStore(
+            Text.format(
+                "To get the whole results, run `%s`.",
+                JobAdvice.saveResults(call.scope(), report.outcome().syncId()))));
   }
 
   private static ExitCode print(Invocation call, GatherReport report) {
@@ -67,6 +68,7 @@ final class GatherOutput {
             streams(call)
                 ? () -> call.answers().print(report.outcomeLine())
                 : () -> call.answers().print(report, false))
+        .map(PlainAdvice::of)
         .ifPresent(call.messages()::printError);
     explain(call, report);
     if (report.success()) {
@@ -79,8 +81,11 @@ final class GatherOutput {
   static void explain(Invocation call, GatherReport report) {
     report
         .warnings()
-        .forEach(warning -> call.messages().printTrouble(List.of("warning: " + warning)));
-    call.messages().printTrouble(report.trouble().stream().map(report.names()::inText).toList());
+        .forEach(
+            warning ->
+                call.messages()
+                    .printTrouble(List.of(Text.of("warning: ", PlainAdvice.of(warning)))));
+    call.messages().printTrouble(report.trouble());
   }
 
   /**
@@ -105,8 +110,7 @@ final class GatherOutput {
   }
 
   static String howToGetResults(Invocation call, String id) {
-    String scope = ScopeOption.of(call.scope());
-    return call.inCommands(
-        "To get the results, run `sync-diag wait %s%s`.".formatted(ShellWord.of(id), scope));
+    return "To get the results, run `%s`."
+        .formatted(call.command(call.scope(), "wait", id).toString());
   }
 }

@@ -9,7 +9,6 @@ import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.Subcommand;
 import io.agentsync.cli.render.AgentReport;
 import io.agentsync.cli.render.DroppedDetails;
-import io.agentsync.cli.text.ScopeOption;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Durations;
@@ -18,6 +17,7 @@ import io.agentsync.model.NearNames;
 import io.agentsync.model.RegistrySurvey;
 import io.agentsync.model.text.FreeText;
 import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -99,7 +99,8 @@ public abstract class RegistrationCommand extends Subcommand<ExitCode> {
     List<String> near =
         NearNames.of(agent, survey.agents().stream().map(AgentInfo::agentId).toList());
     return near.isEmpty()
-        ? call.inCommands("; run `sync-diag registry` to list the registered agents")
+        ? "; run `%s` to list the registered agents"
+            .formatted(call.command(Scope.NONE, "registry").toString())
         : NearNames.question(near);
   }
 
@@ -164,7 +165,7 @@ public abstract class RegistrationCommand extends Subcommand<ExitCode> {
     @Override
     public ExitCode call() {
       ExitCode code = super.call();
-      call.messages().printNext("heartbeat " + agent + ScopeOption.of(call.scope()));
+      call.messages().printNext(call.scope(), "heartbeat", agent);
       return code;
     }
   }

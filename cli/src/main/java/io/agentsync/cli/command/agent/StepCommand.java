@@ -129,7 +129,11 @@ public final class StepCommand extends Subcommand<Integer> {
         return print(report, agents.worker(), attempt.run().isEmpty()).code();
       }
       if (!report.refused()) {
-        GatherOutput.explain(call, report.naming(synchronizer.admin().names(id)));
+        GatherOutput.explain(
+            call,
+            report.naming(
+                synchronizer.admin().names(id),
+                synchronizer.admin().explain(id, report.outcome().generation())));
         attempt.run().ifPresent(it -> it.explainShellSyntax(spec, command));
         return ExitCode.FINDINGS.code();
       }
@@ -149,9 +153,8 @@ public final class StepCommand extends Subcommand<Integer> {
     if (!report.status().succeeded().contains(worker)) {
       throw new CommandException(
           ExitCode.FINDINGS,
-          call.inCommands(
-              "the step %s has no result, because an operator has ended it. To give it a new attempt, run: %s"
-                  .formatted(id, JobAdvice.reopen(call.jobFor("step"), id))));
+          "the step %s has no result, because an operator has ended it. To give it a new attempt, run: %s"
+              .formatted(id, call.withStore(JobAdvice.reopen(call.jobFor("step"), id)).toString()));
     }
     // Under resume, one note covers all stages.
     if (replayed && call.resumedSince().isEmpty()) {

@@ -11,7 +11,6 @@ import io.agentsync.cli.live.ReceiptReader;
 import io.agentsync.cli.render.GatherReport;
 import io.agentsync.cli.render.JobAdvice;
 import io.agentsync.cli.render.SyncReport;
-import io.agentsync.cli.text.ScopeOption;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Gathered;
 import io.agentsync.model.ReadOnlyStoreException;
@@ -20,8 +19,9 @@ import io.agentsync.model.SyncResult;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.UnknownSyncPointException;
 import io.agentsync.model.report.Cancellation;
+import io.agentsync.model.report.ExplainedGather;
 import io.agentsync.model.report.ShownNames;
-import io.agentsync.model.text.ShellWord;
+import io.agentsync.model.text.Text;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -167,7 +167,11 @@ public final class WaitCommand extends Subcommand<ExitCode> {
         ended.isPresent()
             ? GatherReport.of(report.store(), report.scope(), Optional.empty(), ended.get(), now)
             : new GatherReport(report, status, List.of(), now);
-    return GatherOutput.print(call, outcome.naming(names), directory);
+    Optional<ExplainedGather> explained =
+        status.failures().isEmpty()
+            ? Optional.empty()
+            : synchronizer.admin().explain(id.syncId(), report.generation());
+    return GatherOutput.print(call, outcome.naming(names, explained), directory);
   }
 
   /** Returns the latest generation. With {@code --timeout}, waits for the sync point to exist. */
@@ -218,8 +222,9 @@ public final class WaitCommand extends Subcommand<ExitCode> {
     if (meant.generation() == newest.generation() && newest.open() && !newest.missing().isEmpty()) {
       call.messages()
           .printProgress(
-              names.inText(
-                  "Waiting at %s for %s".formatted(id, WaitingNotice.names(newest.missing()))));
+              names
+                  .show(WaitingNotice.text(id.toString(), newest.missing()).in(call.scope()))
+                  .toString());
       call.variable(Invocation.AGENT_VARIABLE)
           .filter(agent -> gather.isEmpty() && newest.missing().contains(agent))
           .ifPresent(this::warnOfWaitingForItself);
@@ -234,14 +239,16 @@ public final class WaitCommand extends Subcommand<ExitCode> {
 
   /** Another process of the same agent may still arrive, so this is not an error. */
   private void warnOfWaitingForItself(String agent) {
-    String point = ShellWord.of(id.syncId()) + ScopeOption.of(call.scope());
     call.messages()
         .printError(
-            call.inCommands(
-                ("%s is waiting for %s, and you are %s (from %s), but `wait` does not arrive. To arrive,"
-                        + " use `sync-diag sync %s` or `sync-diag arrive %s`.")
-                    .formatted(
-                        id.syncId(), agent, agent, Invocation.AGENT_VARIABLE, point, point)));
+            Text.format(
+                "%s is waiting for %s, and you are %s (from %s), but `wait` does not arrive. To arrive, use `%s` or `%s`.",
+                id.syncId(),
+                agent,
+                agent,
+                Invocation.AGENT_VARIABLE,
+                call.command(call.scope(), "sync", id.syncId()),
+                call.command(call.scope(), "arrive", id.syncId())));
   }
 
   /** Waits for an outcome; returns empty if there was none in time, or after an interrupt. */

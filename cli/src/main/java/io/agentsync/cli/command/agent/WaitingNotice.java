@@ -4,7 +4,7 @@ import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.SyncStatus;
-import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Text;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -60,13 +60,13 @@ final class WaitingNotice implements AutoCloseable {
   private synchronized void show(SyncStatus status) {
     Set<String> missing = status.missing();
     if (closed.getCount() > 0 && status.open() && !missing.isEmpty() && !missing.equals(shown)) {
-      call.messages().printProgress("Waiting at %s for %s".formatted(syncId, names(missing)));
+      call.messages().printProgress(text(syncId, missing).toString());
       shown = missing;
     }
   }
 
   /** Lists the missing agents, of which a gather may have thousands. */
-  static String names(Set<String> missing) {
-    return Phrases.first(missing, MOST_NAMES);
+  static Text text(String id, Set<String> missing) {
+    return Text.format("Waiting at %s for %s", id, Text.firstAgents(missing, MOST_NAMES));
   }
 }

@@ -14,6 +14,8 @@ import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.Outcomes;
 import io.agentsync.model.text.FreeText;
 import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Scope;
+import io.agentsync.model.text.Text;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -149,15 +151,18 @@ public record GatherAnswer(
    *
    * @param cursor present if the caller may be repeating a call that got no outcome
    */
-  public static String spent(SyncStatus point, Optional<String> cursor, Instant now) {
-    return "Nothing was done: %s ended%s, and the name of a gather can be used only once. For a new job, give the workers a new sync_point name. "
-            .formatted(point.syncId(), age(point, now))
-        + cursor
-            .map(
-                "Only if you called gather for this same job and never received its outcome, call again with cursor=%s."
-                    ::formatted)
-            .orElse(
-                "Your user can read the earlier results with: sync-diag wait " + point.syncId());
+  public static Text spent(SyncStatus point, Optional<String> cursor, Instant now) {
+    Text next =
+        cursor.isPresent()
+            ? Text.format(
+                "Only if you called gather for this same job and never received its outcome, call again with cursor=%s.",
+                cursor.get())
+            : Text.of(
+                "Your user can read the earlier results with: ",
+                Text.syncDiag(Scope.NONE, "wait", point.syncId()));
+    return Text.format(
+        "Nothing was done: %s ended%s, and the name of a gather can be used only once. For a new job, give the workers a new sync_point name. %s",
+        point.syncId(), age(point, now), next);
   }
 
   /** Returns the response to a lead that begins an attempt that it has already collected. */

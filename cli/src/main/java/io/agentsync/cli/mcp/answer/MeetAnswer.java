@@ -4,7 +4,6 @@ import static java.util.stream.Collectors.joining;
 
 import io.agentsync.cli.text.JsonFields;
 import io.agentsync.cli.text.JsonText;
-import io.agentsync.cli.text.ScopeOption;
 import io.agentsync.cli.text.TimeText;
 import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
@@ -18,8 +17,8 @@ import io.agentsync.model.report.MissedGeneration;
 import io.agentsync.model.text.Payloads;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
-import io.agentsync.model.text.ShellWord;
 import io.agentsync.model.text.StoredPayload;
+import io.agentsync.model.text.Text;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -52,7 +51,7 @@ public record MeetAnswer(
     Optional<MissedGeneration> missed,
     Instant now,
     Scope scope,
-    UnaryOperator<String> commands) {
+    UnaryOperator<Text> commands) {
 
   /** Keeps a large team from filling the model's context. */
   static final int MOST_CAUSES = 5;
@@ -271,12 +270,10 @@ public record MeetAnswer(
     omitted.removeAll(payloads().keySet());
     return omitted.isEmpty()
         ? ""
-        : commands.apply(
-            " This response has no room for the payloads from %s. To read all payloads, run: sync-diag wait %s%s --json"
-                .formatted(
-                    GatherAnswer.names(omitted),
-                    ShellWord.of(generation(point)),
-                    ScopeOption.of(scope)));
+        : " This response has no room for the payloads from %s. To read all payloads, run: %s --json"
+            .formatted(
+                GatherAnswer.names(omitted),
+                commands.apply(Text.syncDiag(scope, "wait", generation(point))).toString());
   }
 
   /** Returns the payloads that fit into the response. */

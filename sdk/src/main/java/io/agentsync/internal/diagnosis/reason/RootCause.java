@@ -5,6 +5,7 @@ import io.agentsync.internal.syncpoint.CauseFacts.Wait;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Names;
 import io.agentsync.model.Severity;
+import io.agentsync.model.text.Text;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -38,7 +39,7 @@ public record RootCause(
     Optional<String> gather,
     Optional<String> pool,
     Optional<ForeignWaits> foreign,
-    Optional<String> others,
+    Optional<Text> others,
     AfterRestart afterRestart) {
 
   /** Says how many of the first waits are in another run, or outside any run. */
@@ -163,7 +164,7 @@ public record RootCause(
         reason, agents, more, waits, gather, pool, Optional.of(first), others, afterRestart);
   }
 
-  public RootCause withOthers(Optional<String> note) {
+  public RootCause withOthers(Optional<Text> note) {
     return new RootCause(reason, agents, more, waits, gather, pool, foreign, note, afterRestart);
   }
 

@@ -104,7 +104,12 @@ public final class StoredReasons {
             .with(Fact.RUN, cause.foreign().flatMap(ForeignWaits::run));
     return cause
         .others()
-        .map(note -> facts.withDescription(Fact.OTHERS, note))
+        .map(note -> note.shortened(it -> CauseFacts.description(it, CauseFacts.FACT_BYTES)))
+        .map(
+            note ->
+                facts
+                    .withDescription(Fact.OTHERS, note.toString())
+                    .with(Fact.MARKS, MarkedText.marksOf(note)))
         .orElse(facts)
         .shortened();
   }
@@ -120,7 +125,7 @@ public final class StoredReasons {
         facts.get(Fact.GATHER),
         facts.get(Fact.POOL),
         in.number(Fact.FOREIGN).map(count -> new ForeignWaits(count, facts.get(Fact.RUN))),
-        facts.get(Fact.OTHERS),
+        facts.get(Fact.OTHERS).map(it -> MarkedText.read(it, facts.get(Fact.MARKS))),
         in.constant(Fact.RESTART, AfterRestart.values()).orElse(AfterRestart.UNKNOWN));
   }
 

@@ -14,8 +14,10 @@ import io.agentsync.internal.syncpoint.CauseFacts.Wait;
 import io.agentsync.model.Severity;
 import io.agentsync.model.report.Action;
 import io.agentsync.model.report.Advice;
+import io.agentsync.model.text.CauseWords;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
+import io.agentsync.model.text.Text;
 import io.agentsync.model.text.WaitKind;
 import java.time.Duration;
 import java.time.Instant;
@@ -93,73 +95,82 @@ public record CauseText(
     return ThreadPoolText.addTo(usual, this);
   }
 
+  /** Returns the sentences of the cause, without its advice. */
+  public CauseWords words() {
+    return new CauseWords(message(), evidence(), waits());
+  }
+
   /** Returns what is wrong. */
-  public String message() {
+  public Text message() {
     return wording().message();
   }
 
   /** Returns the facts that support the message. */
-  public String evidence() {
+  public Text evidence() {
     // An agent that has arrived with a failure is not missing.
     String also =
         cause.reason() instanceof ArrivedFailed
             ? "; also: "
             : inGather() ? "; also without a result: " : "; also missing: ";
-    return wording().evidence()
-        + cause.others().map(also::concat).orElse("")
-        + say(
+    return Text.of(
+        wording().evidence(),
+        cause.others().map(it -> Text.of(also, it)).orElse(Text.EMPTY),
+        say(
             "; also, this process did not run for %s, during which the deadline passed",
-            ownPause.filter(any -> !isOwnPause()).map(Phrases::time));
+            ownPause.filter(any -> !isOwnPause()).map(Phrases::time)));
   }
 
   /** Returns the next step as a sentence, or without a text if only a command can help. */
   public Advice advice() {
     Advice advice = wording().advice();
-    String step = advice.text();
+    Text step = advice.text();
     if (spent() && severity == Severity.ERROR) {
-      String first = step.isEmpty() ? "" : step + ". ";
+      Text first = step.isEmpty() ? step : Text.of(step, ".");
       if (occasion == Occasion.EARLIER_ATTEMPT) {
-        return Advice.manual(first + "The gather has been reopened since.");
+        return Advice.manual("The gather has been reopened since.").after(first);
       }
       if (occasion == Occasion.AWAITING_RERUN) {
         return Advice.manual(
-            first
-                + "The gather has been reopened, but no worker or lead has come since. Run the job again with the same ID. If its program no longer reaches this gather, run it under resume, which then leaves the gather out.");
+                "The gather has been reopened, but no worker or lead has come since. Run the job again with the same ID. If its program no longer reaches this gather, run it under resume, which then leaves the gather out.")
+            .after(first);
       }
       return scope.isJob()
-          ? Advice.runAgain(nextAttempt).after(first.strip())
-          : new Advice(first + SPENT, advice.action());
+          ? Advice.runAgain(nextAttempt).after(first)
+          : new Advice(SPENT, advice.action()).after(first);
     }
-    String end = end();
-    return step.isEmpty() ? advice : new Advice(step + end, advice.action());
+    Text end = end();
+    return step.isEmpty() ? advice : new Advice(Text.of(step, end), advice.action());
   }
 
   /** Returns what follows the step. A team in a loop retries by itself. */
-  private String end() {
+  private Text end() {
     String they = agree("it", "they");
     return switch (cause.afterRestart()) {
       case REJOINS ->
-          ". After a restart, %s %s where the team is, and the others keep waiting."
-              .formatted(they, agree("rejoins", "rejoin"));
+          Text.of(
+              ". After a restart, %s %s where the team is, and the others keep waiting."
+                  .formatted(they, agree("rejoins", "rejoin")));
       case WAITS_ALONE ->
-          ". No member is running. After a restart, the team continues where it was.";
+          Text.of(". No member is running. After a restart, the team continues where it was.");
       case STARTS_OVER ->
-          ". Restarted alone, %s would begin again at the first sync point, which can deadlock the team, so stop every agent before you start any. %s."
-              .formatted(again(), USE_PHASES);
+          Text.format(
+              ". Restarted alone, %s would begin again at the first sync point, which can deadlock the team, so stop every agent before you start any. %s.",
+              again(), USE_PHASES);
       case REPLAYS ->
-          ". Restarted in the same %1$s, %2$s will repeat all completed rounds while the others wait. To avoid that, restart the whole team in a new %1$s. %3$s."
-              .formatted(scope.noun(), again(), USE_PHASES);
+          Text.format(
+              ". Restarted in the same %1$s, %2$s will repeat all completed rounds while the others wait. To avoid that, restart the whole team in a new %1$s. %3$s.",
+              scope.noun(), again(), USE_PHASES);
       case UNKNOWN -> {
         boolean inLoop =
             cause.reason() instanceof OutOfStep || cause.reason() instanceof CatchingUp;
-        yield over() && severity == Severity.ERROR && !inLoop ? retry() : ".";
+        yield over() && severity == Severity.ERROR && !inLoop ? Text.of(retry()) : Text.of(".");
       }
     };
   }
 
   /** Returns who has to be restarted, given the words for the agents of the cause. */
-  String toRestart(String agents) {
-    return concernsWholeTeam() ? "the whole team" : agents;
+  Text toRestart(CharSequence agents) {
+    return Text.of(concernsWholeTeam() ? "the whole team" : agents);
   }
 
   boolean concernsWholeTeam() {
@@ -175,25 +186,25 @@ public record CauseText(
   }
 
   /** Returns one sentence for each wait that the cause leads to. */
-  public List<String> waits() {
+  public List<Text> waits() {
     return waits(any -> false);
   }
 
   /** Returns the same for an open wait, whose chain may begin with waits that have ended. */
-  public List<String> waits(Predicate<Wait> ended) {
-    List<String> sentences = new ArrayList<>();
+  public List<Text> waits(Predicate<Wait> ended) {
+    List<Text> sentences = new ArrayList<>();
     for (Wait wait : cause.waits()) {
       Optional<ForeignWaits> foreign = cause.foreign().filter(it -> sentences.size() < it.count());
       sentences.add(
-          "%s %s at %s%s for %s"
-              .formatted(
-                  Phrases.some(wait.arrived()),
-                  over() || (foreign.isEmpty() && ended.test(wait))
-                      ? "waited"
-                      : wait.arrived().size() == 1 ? "is waiting" : "are waiting",
-                  wait.syncId(),
-                  foreign.map(it -> " " + place(Scope.ofRun(it.run()))).orElse(""),
-                  wait.missing().isEmpty() ? "more workers" : Phrases.some(wait.missing())));
+          Text.format(
+              "%s %s at %s%s for %s",
+              Text.agents(wait.arrived()),
+              over() || (foreign.isEmpty() && ended.test(wait))
+                  ? "waited"
+                  : wait.arrived().size() == 1 ? "is waiting" : "are waiting",
+              wait.syncId(),
+              foreign.map(it -> " " + place(Scope.ofRun(it.run()))).orElse(""),
+              wait.missing().isEmpty() ? "more workers" : Text.agents(wait.missing())));
     }
     return sentences;
   }
@@ -227,55 +238,59 @@ public record CauseText(
   }
 
   /** Returns a message with the agents as its subject, unless it follows their name. */
-  String headline(String predicate) {
-    return followsName() ? predicate : agents() + " " + predicate;
+  Text headline(CharSequence predicate) {
+    return followsName() ? Text.of(predicate) : Text.of(agents(), " ", predicate);
   }
 
-  String agents() {
-    return followsName() ? "it" : Phrases.some(cause.agents(), cause.more());
+  Text agents() {
+    return followsName() ? Text.of("it") : Text.agents(cause.agents(), cause.more());
   }
 
   /** Returns the agents for a text that has named them before, without repeating a long list. */
-  String again() {
-    return cause.agents().size() + cause.more() > SHORT_LIST ? "them" : agents();
+  Text again() {
+    return cause.agents().size() + cause.more() > SHORT_LIST ? Text.of("them") : agents();
   }
 
-  String first() {
-    return followsName() ? "it" : firstName();
+  Text first() {
+    return followsName() ? Text.of("it") : firstName();
   }
 
-  String firstName() {
-    return cause.agents().stream().findFirst().orElse("an agent");
+  Text firstName() {
+    return cause.agents().stream().findFirst().map(Text::agent).orElse(Text.of("an agent"));
   }
 
   /** Returns a phrase such as {@code b (pid 42 on host)}. */
-  String firstLocated() {
-    return (followsName() && !pid().isEmpty() ? "the worker" : first()) + pid();
+  Text firstLocated() {
+    return Text.of(followsName() && !pid().isEmpty() ? "the worker" : first(), pid());
   }
 
   /** Returns the agents, with the process if there is only one agent. */
-  String located() {
-    return agents() + agree(pid(), "");
+  Text located() {
+    return one() ? Text.of(agents(), pid()) : agents();
   }
 
   /** Returns a phrase such as {@code the b process (pid 42 on host)}. */
-  String process() {
-    String whose = cause.agents().isEmpty() ? "the" : "the " + first();
-    return (followsName() ? "its" : whose) + " process" + pid();
+  Text process() {
+    Text whose = cause.agents().isEmpty() ? Text.of("the") : Text.of("the ", first());
+    return Text.of(followsName() ? "its" : whose, " process", pid());
   }
 
-  String pid() {
+  Text pid() {
     return say(" (%s)", cause.reason().sign().process());
   }
 
-  String lastAction() {
-    return say("; last action: %s", cause.reason().sign().action())
-        + cause
+  Text lastAction() {
+    return Text.of(
+        say("; last action: %s", cause.reason().sign().action()),
+        cause
             .reason()
             .sign()
             .stall()
-            .map(it -> LAST_SAMPLE + CauseFacts.description(it, CauseFacts.FACT_BYTES))
-            .orElse("");
+            .map(
+                it ->
+                    Text.of(
+                        LAST_SAMPLE, Text.quote(CauseFacts.description(it, CauseFacts.FACT_BYTES))))
+            .orElse(Text.EMPTY));
   }
 
   boolean one() {
@@ -312,12 +327,14 @@ public record CauseText(
     return over() ? "was" : "is";
   }
 
-  /** Inserts the beginning of a value into a phrase, or returns an empty string without a value. */
-  String say(String words, Optional<String> value) {
-    return value
-        .filter(text -> !text.isEmpty())
-        .map(text -> words.replace("%s", CauseFacts.line(text)))
-        .orElse("");
+  /** Quotes the beginning of a value in a phrase, or returns an empty text without a value. */
+  Text say(String words, Optional<String> value) {
+    return say(words, Text.quote(value.orElse("")));
+  }
+
+  /** Does the same with a value that has parts. */
+  Text say(String words, Text value) {
+    return value.isEmpty() ? value : Text.format(words, value.shortened(CauseFacts::line));
   }
 
   /** Returns a phrase such as {@code " 5s ago"}, or an empty string if the time is unknown. */
@@ -351,14 +368,17 @@ public record CauseText(
   }
 
   /** Returns {@code a, b and c}, shortened if the list is long. */
-  String some(NameList names) {
+  Text some(NameList names) {
     return names.cut()
-        ? Phrases.list(names.known().stream().limit(FIRST_OF_MANY).toList()) + " and others"
-        : Phrases.some(names.known());
+        ? Text.of(
+            Text.agents(names.known().stream().limit(FIRST_OF_MANY).toList(), Phrases::list),
+            " and others")
+        : Text.agents(names.known());
   }
 
   /** Returns {@code a, b, c}, as far as a journal would keep it. */
-  String all(NameList names) {
-    return CauseFacts.line(names.joined());
+  Text all(NameList names) {
+    return Text.agents(names.known(), it -> new NameList(it, names.cut()).joined())
+        .shortened(CauseFacts::line);
   }
 }

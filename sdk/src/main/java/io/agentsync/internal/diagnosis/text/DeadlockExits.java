@@ -1,13 +1,12 @@
 package io.agentsync.internal.diagnosis.text;
 
-import static io.agentsync.model.text.Phrases.some;
-
 import io.agentsync.internal.diagnosis.facts.Facts;
 import io.agentsync.internal.diagnosis.facts.TrackRecord;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.Action;
 import io.agentsync.model.report.Advice;
 import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Text;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -68,23 +67,23 @@ final class DeadlockExits {
     SyncStatus status = point.status();
     List<String> stuck = status.missing().stream().filter(agents::contains).toList();
     boolean excuse = canExcuse(point, agents);
-    String words =
-        "%s %s continue without %s at %s%s:"
-            .formatted(
-                let,
-                some(status.arrived()),
-                some(excuse ? stuck : status.missing()),
-                status.syncId(),
-                point.gather().isPresent()
-                    ? ", which gives up " + Phrases.count(resultsLost(point, agents), "result")
-                    : " (" + passes(point) + ")");
+    Text words =
+        Text.format(
+            "%s %s continue without %s at %s%s:",
+            let,
+            Text.agents(status.arrived()),
+            Text.agents(excuse ? stuck : status.missing()),
+            status.syncId(),
+            point.gather().isPresent()
+                ? ", which gives up " + Phrases.count(resultsLost(point, agents), "result")
+                : Text.format(" (%s)", passes(point)));
     Action.Target target = Remedies.target(point);
     return new Advice(
         words, excuse ? new Action.Excuse(target, stuck.get(0)) : new Action.Force(target));
   }
 
   /** Returns a phrase such as {@code a has passed it 3 times, b and c 2 times}. */
-  private static String passes(Facts point) {
+  private static Text passes(Facts point) {
     TrackRecord.Usage usage = point.past().usage();
     Map<Integer, Set<String>> byCount = new TreeMap<>(Comparator.reverseOrder());
     for (String agent : point.status().required()) {
@@ -92,19 +91,22 @@ final class DeadlockExits {
           .computeIfAbsent(usage.passes().getOrDefault(agent, 0), count -> new TreeSet<>())
           .add(agent);
     }
-    List<String> parts = new ArrayList<>();
+    List<Text> parts = new ArrayList<>();
     byCount.forEach(
         (count, agents) -> {
-          String subject = some(agents) + (agents.size() == 1 ? " has" : " have");
+          Text subject = Text.of(Text.agents(agents), agents.size() == 1 ? " has" : " have");
           String times = count == 1 ? " once" : " %d times".formatted(count);
           if (count == 0) {
-            parts.add(subject + (parts.isEmpty() ? " not passed it" : " not"));
+            parts.add(Text.of(subject, parts.isEmpty() ? " not passed it" : " not"));
           } else {
-            parts.add((parts.isEmpty() ? subject + " passed it" : some(agents)) + times);
+            parts.add(
+                Text.of(
+                    parts.isEmpty() ? Text.of(subject, " passed it") : Text.agents(agents), times));
           }
         });
-    return (usage.since() > 1 ? "since generation %d, ".formatted(usage.since()) : "")
-        + String.join(", ", parts.subList(0, Math.min(MOST_COUNTS, parts.size())))
-        + (parts.size() > MOST_COUNTS ? ", the others less often" : "");
+    return Text.of(
+        usage.since() > 1 ? "since generation %d, ".formatted(usage.since()) : "",
+        Text.join(", ", parts.subList(0, Math.min(MOST_COUNTS, parts.size()))),
+        parts.size() > MOST_COUNTS ? ", the others less often" : "");
   }
 }

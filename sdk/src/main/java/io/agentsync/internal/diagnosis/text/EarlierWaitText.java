@@ -10,9 +10,9 @@ import io.agentsync.internal.diagnosis.reason.EarlierWait.TeamMismatch;
 import io.agentsync.internal.diagnosis.reason.EarlierWait.Withdrew;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.report.Advice;
+import io.agentsync.model.text.Text;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Words the reasons of an {@link EarlierWait}. */
@@ -29,13 +29,14 @@ record EarlierWaitText(CauseText text) implements EarlierWait.Visitor<Wording> {
                 it ->
                     it.known().size() <= SMALL_TEAM
                         && !it.cut()
-                        && text.all(it).equals(it.joined()));
+                        && it.joined().contentEquals(text.all(it)));
     return refused(
         reason,
         "team",
         small
-            ? "%s expected {%s}, but the others expected {%s}"
-                .formatted(text.first(), text.all(reason.expected()), text.all(reason.team()))
+            ? Text.format(
+                "%s expected {%s}, but the others expected {%s}",
+                text.first(), text.all(reason.expected()), text.all(reason.team()))
             : difference(reason));
   }
 
@@ -44,34 +45,40 @@ record EarlierWaitText(CauseText text) implements EarlierWait.Visitor<Wording> {
     return refused(
         reason,
         "quorum",
-        "%s and the others agree on the team {%s}, but not on the quorum"
-            .formatted(text.first(), text.all(reason.team())));
+        Text.format(
+            "%s and the others agree on the team {%s}, but not on the quorum",
+            text.first(), text.all(reason.team())));
   }
 
   @Override
   public Wording visit(Withdrew reason) {
     return goneOn(
-        "%s was canceled or gave up in generation %s of %s%s"
-            .formatted(text.first(), reason.generation(), reason.syncId(), text.when(reason.at())),
+        Text.format(
+            "%s was canceled or gave up in generation %s of %s%s",
+            text.first(), reason.generation(), reason.syncId(), text.when(reason.at())),
         Advice.manual(
-            "Make sure that %s %s not canceled while waiting"
-                .formatted(text.agents(), text.are())));
+            Text.format(
+                "Make sure that %s %s not canceled while waiting", text.agents(), text.are())));
   }
 
   @Override
   public Wording visit(GoneOn reason) {
     // The agents that were missing are not the reason for an abort, so naming them would mislead.
-    Optional<String> awaited =
-        reason.awaited().filter(any -> reason.outcome() != SyncOutcome.ABORTED).map(text::some);
+    Text awaited =
+        reason
+            .awaited()
+            .filter(any -> reason.outcome() != SyncOutcome.ABORTED)
+            .map(text::some)
+            .orElse(Text.EMPTY);
     return goneOn(
-        "%s waited%s in generation %s of %s, which ended with %s%s"
-            .formatted(
-                text.first(),
-                text.say(" for %s", awaited),
-                reason.generation(),
-                reason.syncId(),
-                reason.outcome(),
-                text.when(reason.ended())),
+        Text.format(
+            "%s waited%s in generation %s of %s, which ended with %s%s",
+            text.first(),
+            text.say(" for %s", awaited),
+            reason.generation(),
+            reason.syncId(),
+            reason.outcome(),
+            text.when(reason.ended())),
         Wording.longerTimeout("Start the agents closer together or use a longer timeout"));
   }
 
@@ -83,9 +90,10 @@ record EarlierWaitText(CauseText text) implements EarlierWait.Visitor<Wording> {
   @Override
   public Wording visit(RunReused reason) {
     String name = text.scope().run().orElse("?");
-    String evidence =
-        "%s already completed %s%s, so it received that outcome and its payloads without waiting"
-            .formatted(text.first(), reason.syncId(), text.when(reason.completed()));
+    Text evidence =
+        Text.format(
+            "%s already completed %s%s, so it received that outcome and its payloads without waiting",
+            text.first(), reason.syncId(), text.when(reason.completed()));
     if (text.scope().isJob()) {
       return new Wording(
           "job %s is replaying a step".formatted(name),
@@ -111,29 +119,31 @@ record EarlierWaitText(CauseText text) implements EarlierWait.Visitor<Wording> {
     return teams.extra().isEmpty() && !teams.omitted().isEmpty() ? "team and quorum" : "team";
   }
 
-  private Wording refused(Refusal reason, String what, String evidence) {
+  private Wording refused(Refusal reason, String what, Text evidence) {
     return new Wording(
         text.headline(text.were() + " refused for expecting a different " + what),
         evidence,
-        "Give every agent the same %s and restart %s"
-            .formatted(disputedSetting(reason), text.agents()));
+        Text.format(
+            "Give every agent the same %s and restart %s", disputedSetting(reason), text.agents()));
   }
 
-  private String difference(TeamMismatch reason) {
-    List<String> clauses = new ArrayList<>();
+  private Text difference(TeamMismatch reason) {
+    List<Text> clauses = new ArrayList<>();
     if (!reason.extra().isEmpty()) {
-      clauses.add("only %s expected %s".formatted(text.first(), text.some(reason.extra())));
+      clauses.add(Text.format("only %s expected %s", text.first(), text.some(reason.extra())));
     }
     if (!reason.omitted().isEmpty()) {
-      clauses.add("only the others expected " + text.some(reason.omitted()));
+      clauses.add(Text.of("only the others expected ", text.some(reason.omitted())));
     }
-    return clauses.isEmpty() ? "the difference was not recorded" : String.join(", and ", clauses);
+    return clauses.isEmpty()
+        ? Text.of("the difference was not recorded")
+        : Text.join(", and ", clauses);
   }
 
-  private Wording goneOn(String evidence, Advice afterTheEnd) {
+  private Wording goneOn(Text evidence, Advice afterTheEnd) {
     return new Wording(
         text.headline("arrived earlier but %s no longer waiting".formatted(text.be())),
         evidence,
-        text.over() ? afterTheEnd : Advice.manual("Have %s retry".formatted(text.agents())));
+        text.over() ? afterTheEnd : Advice.manual(Text.format("Have %s retry", text.agents())));
   }
 }

@@ -22,6 +22,7 @@ import io.agentsync.internal.syncpoint.ResultLimits.Limit;
 import io.agentsync.model.text.ExitCodes;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.RateLimits;
+import io.agentsync.model.text.Text;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -50,17 +51,17 @@ public record EndedAgentText(CauseText text) implements EndedAgent.Visitor<Wordi
   @Override
   public Wording visit(CrashLoop reason) {
     return new Wording(
-        text.headline(keeps() + " crashing" + printed(reason.last())),
-        "%s %s %d times during this wait; its last process%s%s"
-            .formatted(
-                text.first(),
-                text.over() ? "crashed" : "has crashed",
-                reason.crashes(),
-                death(reason.last(), reason.restarted().isPresent()),
-                restarted(reason.restarted())),
-        "Restarting has not helped. Check the %s of %s and fix the crash"
-            .formatted(
-                mayLackMemory(reason.last()) ? "log and the memory use" : "log", text.agents()));
+        text.headline(Text.of(keeps(), " crashing", printed(reason.last()))),
+        Text.format(
+            "%s %s %d times during this wait; its last process%s%s",
+            text.first(),
+            text.over() ? "crashed" : "has crashed",
+            reason.crashes(),
+            death(reason.last(), reason.restarted().isPresent()),
+            restarted(reason.restarted())),
+        Text.format(
+            "Restarting has not helped. Check the %s of %s and fix the crash",
+            mayLackMemory(reason.last()) ? "log and the memory use" : "log", text.agents()));
   }
 
   @Override
@@ -112,113 +113,122 @@ public record EndedAgentText(CauseText text) implements EndedAgent.Visitor<Wordi
           text.headline(
               (text.over() ? text.were() + " not" : text.have() + " not been")
                   + " started this time"),
-          "%s finished normally%s before this wait began"
-              .formatted(text.first(), ago.isEmpty() ? "" : ago + ","),
-          text.concernsWholeTeam() ? "Restart " + toRestart() : "Start " + text.agents());
+          Text.format(
+              "%s finished normally%s before this wait began",
+              text.first(), ago.isEmpty() ? "" : ago + ","),
+          text.concernsWholeTeam()
+              ? Text.of("Restart ", toRestart())
+              : Text.of("Start ", text.agents()));
     }
     if (reason.how() == Left.How.STOPPED) {
       return new Wording(
           text.headline(text.were() + " stopped before delivering"),
-          "%s was stopped%s%s"
-              .formatted(text.first(), text.when(reason.sign().at()), text.lastAction()),
+          Text.format(
+              "%s was stopped%s%s", text.first(), text.when(reason.sign().at()), text.lastAction()),
           isTooLateToRestart()
               ? "That happens when a process is shut down or interrupted, so there may be nothing to fix"
-              : "Restart " + toRestart() + orResume());
+              : Text.of("Restart ", toRestart(), orResume()));
     }
     String arrives = text.kind().arrive() + text.agree("s", "");
     return new Wording(
         text.headline("left without " + text.kind().arriving()),
-        text.first() + " was deregistered" + text.when(reason.sign().at()) + text.lastAction(),
+        Text.of(
+            text.first(), " was deregistered", text.when(reason.sign().at()), text.lastAction()),
         isTooLateToRestart()
-            ? "Make sure that %s %s before exiting".formatted(text.agents(), arrives)
-            : "Restart %s and make sure that %s %s before exiting"
-                .formatted(toRestart(), afterRestarting(), arrives));
+            ? Text.format("Make sure that %s %s before exiting", text.agents(), arrives)
+            : Text.format(
+                "Restart %s and make sure that %s %s before exiting",
+                toRestart(), afterRestarting(), arrives));
   }
 
   @Override
   public Wording visit(ExitLoop reason) {
     return new Wording(
         text.headline(keeps() + " exiting without " + text.kind().arriving()),
-        "%s %s %d times during this wait, most recently%s%s%s"
-            .formatted(
-                text.first(),
-                text.over() ? "started and exited" : "has started and exited",
-                reason.exits(),
-                text.lastSeen(),
-                text.lastAction(),
-                restarted(reason.restarted())),
-        "Restarting has not helped. Check the log of %s for a crash or an early exit"
-            .formatted(text.agents()));
+        Text.format(
+            "%s %s %d times during this wait, most recently%s%s%s",
+            text.first(),
+            text.over() ? "started and exited" : "has started and exited",
+            reason.exits(),
+            text.lastSeen(),
+            text.lastAction(),
+            restarted(reason.restarted())),
+        Text.format(
+            "Restarting has not helped. Check the log of %s for a crash or an early exit",
+            text.agents()));
   }
 
   @Override
   public Wording visit(AwaitingRetry reason) {
     return new Wording(
         text.headline(text.have() + " failed, and the gather is waiting for a retry"),
-        "a failed worker has %s to start again%s"
-            .formatted(
-                Phrases.time(reason.grace()),
-                text.say("; the failure was: %s", Optional.of(reason.error()))),
-        "Restart %s, unless a launcher is about to do so".formatted(text.agents()));
+        Text.format(
+            "a failed worker has %s to start again%s",
+            Phrases.time(reason.grace()),
+            text.say("; the failure was: %s", Optional.of(reason.error()))),
+        Text.format("Restart %s, unless a launcher is about to do so", text.agents()));
   }
 
   @Override
   public Wording visit(DiedWaiting reason) {
-    String where = text.say(" at %s", Optional.of(text.some(reason.syncIds())));
+    Text where = text.say(" at %s", Optional.of(text.some(reason.syncIds()).toString()));
     if (text.inGather()) {
       return new Wording(
-          text.headline("died while waiting" + where),
+          text.headline(Text.of("died while waiting", where)),
           "its process is no longer running, but no result is lost, and workers can still deliver",
-          "Restart %s to collect the results".formatted(text.agents()));
+          Text.format("Restart %s to collect the results", text.agents()));
     }
     return new Wording(
-        text.headline("died after arriving" + where),
+        text.headline(Text.of("died after arriving", where)),
         text.agree(
             "its process is no longer running, but its arrival still counts",
             "their processes are no longer running, but their arrivals still count"),
         text.cause().afterRestart() == AfterRestart.UNKNOWN && !text.renewed()
-            ? "Restart %s; the others will continue either way".formatted(text.agents())
-            : "Restart " + toRestart());
+            ? Text.format("Restart %s; the others will continue either way", text.agents())
+            : Text.of("Restart ", toRestart()));
   }
 
   private Wording died(Death death) {
-    String advice = "Restart " + toRestart();
+    Text advice = Text.of("Restart ", toRestart());
     if (!printed(death).isEmpty() && death.leftRunning().isEmpty()) {
       advice = fixTheError();
     } else if (isTooLateToRestart()) {
       advice =
-          "Check the log of %s to find out why %s died"
-              .formatted(text.agents(), text.agree("it", "they"));
+          Text.format(
+              "Check the log of %s to find out why %s died",
+              text.agents(), text.agree("it", "they"));
     } else if (death.leftRunning().isPresent()) {
       advice =
-          "Stop the processes that %s left running before you restart %s"
-              .formatted(text.agents(), text.toRestart(text.them()));
+          Text.format(
+              "Stop the processes that %s left running before you restart %s",
+              text.agents(), text.toRestart(text.them()));
     } else if (mayLackMemory(death)) {
-      advice += " and check whether %s ran out of memory".formatted(afterRestarting());
+      advice = Text.format("%s and check whether %s ran out of memory", advice, afterRestarting());
     }
     return new Wording(
-        text.headline("died" + printed(death)),
-        text.process() + death(death, false),
-        advice + keepStderr(death));
+        text.headline(Text.of("died", printed(death))),
+        Text.of(text.process(), death(death, false)),
+        Text.of(advice, keepStderr(death)));
   }
 
   /** Returns a command's error line for the headline, unless a signal has ended the command. */
-  private static String printed(Death death) {
+  private static Text printed(Death death) {
     return death instanceof Exited exited && !ExitCodes.isSignal(exited.code())
         ? error(" (%s)", exited.error())
-        : "";
+        : Text.EMPTY;
   }
 
-  private static String error(String words, Optional<String> error) {
+  private static Text error(String words, Optional<String> error) {
     return error
         .filter(it -> !it.isEmpty())
-        .map(it -> words.replace("%s", CauseFacts.error(it)))
-        .orElse("");
+        .map(it -> Text.format(words, Text.quote(CauseFacts.error(it))))
+        .orElse(Text.EMPTY);
   }
 
-  private String clue(EndedAgent reason) {
-    return text.say("; thrown at %s", reason.clue().frame())
-        + (reason.clue().stderr() == ErrorClue.Stderr.KEPT
+  private Text clue(EndedAgent reason) {
+    return Text.of(
+        text.say("; thrown at %s", reason.clue().frame()),
+        reason.clue().stderr() == ErrorClue.Stderr.KEPT
             ? "; the end of its standard error is stored"
             : "");
   }
@@ -230,88 +240,101 @@ public record EndedAgentText(CauseText text) implements EndedAgent.Visitor<Wordi
   }
 
   /** Returns what follows "the process". */
-  private String death(Death death, boolean restarted) {
-    String end = death instanceof Exited exited ? exit(exited) : vanished((Died) death, restarted);
-    return end + text.lastAction() + text.say("; %s", death.leftRunning()) + clue(death);
+  private Text death(Death death, boolean restarted) {
+    Text end = death instanceof Exited exited ? exit(exited) : vanished((Died) death, restarted);
+    return Text.of(end, text.lastAction(), text.say("; %s", death.leftRunning()), clue(death));
   }
 
-  private String exit(Exited exited) {
+  private Text exit(Exited exited) {
     LastSign sign = exited.sign();
     String when = text.when(sign.at());
     Optional<String> uptime =
         sign.began().flatMap(start -> sign.at().map(end -> Phrases.since(start, end)));
-    return " ended with exit code "
-        + exited.code()
-        + text.say(" (%s)", ExitCodes.signal(exited.code()))
-        + (when.isEmpty() ? "" : "," + when)
-        + text.say(", after running for %s", uptime)
-        + (printed(exited).isEmpty() ? text.say(PRINTED + "%s", exited.error()) : "");
+    return Text.format(
+        " ended with exit code %s%s%s%s%s",
+        exited.code(),
+        text.say(" (%s)", ExitCodes.signal(exited.code())),
+        when.isEmpty() ? "" : "," + when,
+        text.say(", after running for %s", uptime),
+        printed(exited).isEmpty() ? text.say(PRINTED + "%s", exited.error()) : "");
   }
 
-  private String vanished(Died died, boolean restarted) {
-    String seen =
+  private Text vanished(Died died, boolean restarted) {
+    Text seen =
         died.sign().at().isPresent()
-            ? "; last seen" + text.say(" at %s", died.sign().point()) + text.lastSeen()
-            : "";
-    return (restarted ? " ended without recording an exit code" : " is no longer running" + seen)
-        + error("; error: %s", died.error());
+            ? Text.of("; last seen", text.say(" at %s", died.sign().point()), text.lastSeen())
+            : Text.EMPTY;
+    return Text.of(
+        restarted
+            ? " ended without recording an exit code"
+            : Text.of(" is no longer running", seen),
+        error("; error: %s", died.error()));
   }
 
   private static boolean mayLackMemory(Death death) {
     return death instanceof Exited exited && ExitCodes.mayMeanOutOfMemory(exited.code());
   }
 
-  private Wording failed(ReportedError reason, String what, String advice) {
-    String circumstances =
-        text.say(" at %s", reason.sign().point())
-            + text.when(reason.sign().at())
-            + text.lastAction();
-    String evidence;
+  private Wording failed(ReportedError reason, String what, CharSequence advice) {
+    Text circumstances =
+        Text.of(
+            text.say(" at %s", reason.sign().point()),
+            text.when(reason.sign().at()),
+            text.lastAction());
+    Text evidence;
     if (!circumstances.isEmpty() || reason instanceof ArrivedFailed) {
-      evidence = text.first() + " " + what + circumstances + clue(reason);
+      evidence = Text.of(text.first(), " ", what, circumstances, clue(reason));
     } else if (reason.clue().frame().isPresent()) {
       evidence = text.say("thrown at %s", reason.clue().frame());
     } else if (reason.clue().stderr() == ErrorClue.Stderr.KEPT) {
-      evidence = "the end of %s standard error is stored".formatted(text.agree("its", "their"));
+      evidence =
+          Text.of("the end of %s standard error is stored".formatted(text.agree("its", "their")));
     } else {
       evidence =
-          text.agree("it", "they") + (text.inGather() ? " delivered no result" : " did not arrive");
+          Text.of(
+              text.agree("it", "they")
+                  + (text.inGather() ? " delivered no result" : " did not arrive"));
     }
     // The payload of an arrival is stored as an ordinary fact.
-    String error =
+    Text error =
         reason instanceof ArrivedFailed
             ? text.say(" (%s)", reason.error())
             : error(" (%s)", reason.error());
     return new Wording(
-        text.headline(text.have() + " failed" + error), evidence, advice + keepStderr(reason));
+        text.headline(Text.of(text.have(), " failed", error)),
+        evidence,
+        Text.of(advice, keepStderr(reason)));
   }
 
   /** The signal may have come from a shutdown, or from a time limit around {@code exec}. */
-  private String afterStop(String signal) {
+  private Text afterStop(String signal) {
     if (text.concernsWholeTeam()) {
-      return "%s %s stopped by %s. Restart %s"
-          .formatted(text.agents(), text.were(), signal, toRestart());
+      return Text.format(
+          "%s %s stopped by %s. Restart %s", text.agents(), text.were(), signal, toRestart());
     }
     return isTooLateToRestart()
-        ? "%s %s stopped by %s, so there may be nothing to fix"
-            .formatted(text.agents(), text.were(), signal)
-        : "Restart %s, which %s stopped by %s".formatted(text.agents(), text.were(), signal)
-            + orResume();
+        ? Text.format(
+            "%s %s stopped by %s, so there may be nothing to fix",
+            text.agents(), text.were(), signal)
+        : Text.of(
+            Text.format("Restart %s, which %s stopped by %s", text.agents(), text.were(), signal),
+            orResume());
   }
 
-  private String fixTheError() {
-    return (isTooLateToRestart() ? "Fix the error in " : "Fix the error and restart ")
-        + toRestart()
-        + orResume();
+  private Text fixTheError() {
+    return Text.of(
+        isTooLateToRestart() ? "Fix the error in " : "Fix the error and restart ",
+        toRestart(),
+        orResume());
   }
 
-  private String toRestart() {
+  private Text toRestart() {
     return text.toRestart(text.agents());
   }
 
   /** Returns the agents as the subject of a clause that follows {@link #toRestart}. */
-  private String afterRestarting() {
-    return text.concernsWholeTeam() ? text.agents() : text.agree("it", "they");
+  private Text afterRestarting() {
+    return text.concernsWholeTeam() ? text.agents() : Text.of(text.agree("it", "they"));
   }
 
   private String orResume() {

@@ -15,6 +15,7 @@ import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.Outcomes;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
+import io.agentsync.model.text.Text;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -108,7 +109,7 @@ public final class GatherWarnings {
   }
 
   /** Names the workers that a signal has stopped, if the gather has succeeded without them. */
-  public static Optional<String> ofStoppedWorkers(GatherSnapshot gather) {
+  public static Optional<Text> ofStoppedWorkers(GatherSnapshot gather) {
     GatherStatus status = gather.status();
     Map<String, String> signals = new TreeMap<>();
     status
@@ -120,20 +121,20 @@ public final class GatherWarnings {
       return Optional.empty();
     }
     return Optional.of(
-        "\"%s\" has no result from %s, which %s stopped by %s."
-            .formatted(
-                status.point().syncId(),
-                Phrases.some(signals.keySet()),
-                signals.size() == 1 ? "was" : "were",
-                String.join(" or ", new TreeSet<>(signals.values()))));
+        Text.format(
+            "\"%s\" has no result from %s, which %s stopped by %s.",
+            status.point().syncId(),
+            Text.agents(signals.keySet()),
+            signals.size() == 1 ? "was" : "were",
+            String.join(" or ", new TreeSet<>(signals.values()))));
   }
 
   /** Names the processes that have outlived the deadline, and would block the next attempt. */
-  public static Optional<String> ofRunningWorkers(GatherSnapshot gather) {
+  public static Optional<Text> ofRunningWorkers(GatherSnapshot gather) {
     if (gather.endedEarly() || gather.status().point().actor().isPresent()) {
       return Optional.empty();
     }
-    List<String> running = new ArrayList<>();
+    List<Text> running = new ArrayList<>();
     for (String worker : gather.status().point().missing()) {
       Optional.ofNullable(gather.evidence().get(worker))
           .filter(
@@ -141,19 +142,20 @@ public final class GatherWarnings {
           .map(StoredReasons::read)
           .filter(it -> it.reason() instanceof RunningAgent && it.agents().equals(Set.of(worker)))
           .flatMap(it -> it.reason().sign().process())
-          .ifPresent(process -> running.add("%s (%s)".formatted(worker, process)));
+          .ifPresent(process -> running.add(Text.format("%s (%s)", Text.agent(worker), process)));
     }
     return running.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "Still running when \"%s\" ended: %s. Such a worker cannot start a second time, so if it hangs, stop its process before you run the job again."
-                .formatted(gather.status().point().syncId(), Phrases.some(running)));
+            Text.format(
+                "Still running when \"%s\" ended: %s. Such a worker cannot start a second time, so if it hangs, stop its process before you run the job again.",
+                gather.status().point().syncId(), Text.list(running, Phrases::some)));
   }
 
   /** Returns the warnings about the results of a gather, the most important first. */
-  public static List<String> ofResults(GatherSnapshot gather, Scope scope, Instant now) {
+  public static List<Text> ofResults(GatherSnapshot gather, Scope scope, Instant now) {
     GatherWarnings about = new GatherWarnings(gather, now);
-    List<String> warnings = new ArrayList<>();
+    List<Text> warnings = new ArrayList<>();
     about.retries().ifPresent(warnings::add);
     about.returns(scope).ifPresent(warnings::add);
     about.oldResults().ifPresent(warnings::add);
@@ -196,59 +198,61 @@ public final class GatherWarnings {
                 : afterReplay(scope, point.syncId()));
   }
 
-  private Optional<String> retries() {
+  private Optional<Text> retries() {
     if (gather.retrying().isEmpty()) {
       return Optional.empty();
     }
     return Optional.of(
-        "%s had failed and started again, but \"%s\" ended before the retry had delivered. Use a job (AGENT_SYNC_JOB), whose gathers wait for a retry."
-            .formatted(Phrases.some(Names.sorted(gather.retrying())), point.syncId()));
+        Text.format(
+            "%s had failed and started again, but \"%s\" ended before the retry had delivered. Use a job (AGENT_SYNC_JOB), whose gathers wait for a retry.",
+            Text.agents(Names.sorted(gather.retrying())), point.syncId()));
   }
 
-  private Optional<String> returns(Scope scope) {
+  private Optional<Text> returns(Scope scope) {
     Map<String, Instant> results = results(it -> it.cameAgain() && !it.carriedOver());
     if (results.isEmpty()) {
       return Optional.empty();
     }
     return Optional.of(
-        "%s came again after %s had counted, so \"%s\" has the earlier %s. %s."
-            .formatted(
-                Phrases.some(results.keySet()),
-                results.size() == 1 ? "its result" : "their results",
-                point.syncId(),
-                withAge(results),
-                afterReplay(scope, point.syncId())));
+        Text.format(
+            "%s came again after %s had counted, so \"%s\" has the earlier %s. %s.",
+            Text.agents(results.keySet()),
+            results.size() == 1 ? "its result" : "their results",
+            point.syncId(),
+            withAge(results),
+            afterReplay(scope, point.syncId())));
   }
 
   /** A lead that is quicker than its workers ends the gather before they can come again. */
-  private Optional<String> oldResults() {
+  private Optional<Text> oldResults() {
     Instant limit = gather.due().minus(point.waited()).minus(OLD);
     Map<String, Instant> results = results(it -> !it.cameAgain() && it.at().isBefore(limit));
     if (results.isEmpty() || point.run().isPresent()) {
       return Optional.empty();
     }
     return Optional.of(
-        "%s delivered to \"%s\" long before the lead came. An earlier job may have left the %s. Give each job its own job ID (AGENT_SYNC_JOB)."
-            .formatted(Phrases.some(results.keySet()), point.syncId(), withAge(results)));
+        Text.format(
+            "%s delivered to \"%s\" long before the lead came. An earlier job may have left the %s. Give each job its own job ID (AGENT_SYNC_JOB).",
+            Text.agents(results.keySet()), point.syncId(), withAge(results)));
   }
 
-  private Optional<String> surplus() {
+  private Optional<Text> surplus() {
     if (gather.surplus().isEmpty()) {
       return Optional.empty();
     }
     return Optional.of(
-        "The lead of \"%s\" expected %s, so the outcome leaves out %s, which also started or delivered. Check the number of workers, or name them."
-            .formatted(
-                point.syncId(),
-                Phrases.count(gather.status().expected().orElseThrow(), "worker"),
-                Phrases.some(gather.surplus())));
+        Text.format(
+            "The lead of \"%s\" expected %s, so the outcome leaves out %s, which also started or delivered. Check the number of workers, or name them.",
+            point.syncId(),
+            Phrases.count(gather.status().expected().orElseThrow(), "worker"),
+            Text.agents(gather.surplus())));
   }
 
-  private Optional<String> noRoom() {
+  private Optional<Text> noRoom() {
     return noRoom(Limit.JOURNAL).or(() -> noRoom(Limit.ATTEMPT));
   }
 
-  private Optional<String> noRoom(Limit limit) {
+  private Optional<Text> noRoom(Limit limit) {
     List<String> workers =
         gather.limits().entrySet().stream()
             .filter(it -> it.getValue() == limit)
@@ -257,14 +261,14 @@ public final class GatherWarnings {
     return workers.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "\"%s\" had no room left for %s, so %s.%s"
-                .formatted(
-                    point.syncId(),
-                    Phrases.some(workers),
-                    EndedAgentText.wayOut(limit),
-                    limit == Limit.JOURNAL && point.generation() > Gather.NUMBER
-                        ? " " + SUPERSEDED
-                        : ""));
+            Text.format(
+                "\"%s\" had no room left for %s, so %s.%s",
+                point.syncId(),
+                Text.agents(workers),
+                EndedAgentText.wayOut(limit),
+                limit == Limit.JOURNAL && point.generation() > Gather.NUMBER
+                    ? " " + SUPERSEDED
+                    : ""));
   }
 
   /** Returns when the matching results that count were delivered, by worker. */

@@ -5,6 +5,7 @@ import io.agentsync.internal.diagnosis.reason.EarlierWait.Latecomer;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.report.Advice;
 import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Text;
 import java.time.Instant;
 
 /** Words a wait for which the waiting agents came too late. */
@@ -15,37 +16,42 @@ record LatecomerText(CauseText text, Latecomer reason) {
 
   Wording wording() {
     GoneOn missed = reason.missed();
-    String late = text.some(reason.late());
+    Text late = text.some(reason.late());
     return missed.outcome().success() ? afterSuccess(missed, late) : afterFailure(missed, late);
   }
 
-  private Wording afterFailure(GoneOn missed, String late) {
+  private Wording afterFailure(GoneOn missed, Text late) {
     boolean timedOut = missed.outcome() == SyncOutcome.TIMED_OUT;
     Advice advice;
     if (!text.over()) {
-      advice = Advice.manual("Have %s retry".formatted(text.agents()));
+      advice = Advice.manual(Text.format("Have %s retry", text.agents()));
     } else if (timedOut) {
-      advice = Wording.longerTimeout("Start %s earlier or use a longer timeout".formatted(late));
+      advice = Wording.longerTimeout(Text.format("Start %s earlier or use a longer timeout", late));
     } else {
-      advice = Advice.manual("Restart %s sooner or use a longer loss grace period".formatted(late));
+      advice =
+          Advice.manual(Text.format("Restart %s sooner or use a longer loss grace period", late));
     }
     return new Wording(
-        "%s arrived %s generation %s had %s"
-            .formatted(late, after(), missed.generation(), timedOut ? "timed out" : "ended"),
-        "%s had been waiting at %s, but stopped%s"
-            .formatted(text.agents(), missed.syncId(), text.when(missed.ended())),
+        Text.format(
+            "%s arrived %s generation %s had %s",
+            late, after(), missed.generation(), timedOut ? "timed out" : "ended"),
+        Text.format(
+            "%s had been waiting at %s, but stopped%s",
+            text.agents(), missed.syncId(), text.when(missed.ended())),
         advice);
   }
 
-  private Wording afterSuccess(GoneOn missed, String late) {
+  private Wording afterSuccess(GoneOn missed, Text late) {
     return new Wording(
-        text.headline("completed generation %s without %s".formatted(missed.generation(), late)),
-        "that generation of %s ended with %s%s, and %s arrived %s that"
-            .formatted(missed.syncId(), missed.outcome(), text.when(missed.ended()), late, after()),
+        text.headline(Text.format("completed generation %s without %s", missed.generation(), late)),
+        Text.format(
+            "that generation of %s ended with %s%s, and %s arrived %s that",
+            missed.syncId(), missed.outcome(), text.when(missed.ended()), late, after()),
         text.over()
             ? "Give " + USE_A_RUN
-            : "Unless %s %s going to arrive again, stop %s. Next time, give %s"
-                .formatted(text.agents(), text.be(), late, USE_A_RUN));
+            : Text.format(
+                "Unless %s %s going to arrive again, stop %s. Next time, give %s",
+                text.agents(), text.be(), late, USE_A_RUN));
   }
 
   /** Returns a phrase such as {@code 3s after}. */

@@ -16,6 +16,7 @@ import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.model.text.CauseTraits;
 import io.agentsync.model.text.ExitCodes;
 import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -46,40 +47,42 @@ public final class OtherAgentsText {
   /**
    * Shortens each entry by itself, since a cut across two would give one agent another's reason.
    */
-  private static String note(List<RootCause> others) {
+  private static Text note(List<RootCause> others) {
     int room = CauseFacts.FACT_BYTES - RESERVED_BYTES;
     int wanted = Math.min(MOST_REASONS, others.size());
-    List<String> entries = new ArrayList<>();
+    List<Text> entries = new ArrayList<>();
     long omitted = 0;
     for (RootCause cause : others) {
-      String entry = entries.size() < wanted ? entry(cause, room / (wanted - entries.size())) : "";
-      if (entry.isEmpty() || CauseFacts.bytes(entry) > room) {
+      Text entry =
+          entries.size() < wanted ? entry(cause, room / (wanted - entries.size())) : Text.EMPTY;
+      int bytes = CauseFacts.bytes(entry.toString());
+      if (entry.isEmpty() || bytes > room) {
         omitted += cause.reason() instanceof UnnamedWorkers it ? it.count() : cause.agents().size();
       } else {
         entries.add(entry);
-        room -= CauseFacts.bytes(entry);
+        room -= bytes;
       }
     }
     if (omitted > 0) {
-      entries.add(omitted + " more");
+      entries.add(Text.of(omitted + " more"));
     }
-    return Phrases.and(entries);
+    return Text.list(entries, Phrases::and);
   }
 
-  private static String entry(RootCause cause, int room) {
-    String what = inBrief(cause.reason()).orElseThrow();
-    String agents = Phrases.some(cause.agents(), cause.more());
+  private static Text entry(RootCause cause, int room) {
+    Text what = Text.quote(inBrief(cause.reason()).orElseThrow());
+    Text agents = Text.agents(cause.agents(), cause.more());
     if (!agents.isEmpty() && !cause.heldUp().isEmpty()) {
-      what = "held up by %s: %s".formatted(agents, what);
-      agents = Phrases.some(cause.heldUp());
+      what = Text.format("held up by %s: %s", agents, what);
+      agents = Text.agents(cause.heldUp());
     }
-    int left = Math.max(LEAST_BYTES, room - CauseFacts.bytes(agents + " ()"));
+    int left = Math.max(LEAST_BYTES, room - CauseFacts.bytes(agents.toString()) - " ()".length());
     // An error begins with its name, whereas a sample ends with the place in the user's code.
-    String shown =
+    Text shown =
         cause.reason() instanceof EndedAgent && !(cause.reason() instanceof CrashLoop)
-            ? CauseFacts.beginning(what, left)
-            : CauseFacts.description(what, left);
-    return agents.isEmpty() ? what : "%s (%s)".formatted(agents, shown);
+            ? what.shortened(it -> CauseFacts.beginning(it, left))
+            : what.shortened(it -> CauseFacts.description(it, left));
+    return agents.isEmpty() ? what : Text.format("%s (%s)", agents, shown);
   }
 
   private static Optional<String> inBrief(Reason reason) {

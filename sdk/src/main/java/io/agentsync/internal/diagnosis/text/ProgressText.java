@@ -8,6 +8,7 @@ import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.report.Advice;
 import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Text;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -19,11 +20,11 @@ record ProgressText(CauseText text, Work work) {
   }
 
   /** Returns the agent's progress, its current step and its samples, or else when it was seen. */
-  String evidence() {
-    return progress() + details();
+  Text evidence() {
+    return Text.of(progress(), details());
   }
 
-  private String progress() {
+  private Text progress() {
     Activity activity = work.activity();
     boolean neverProgressed = work.progress().equals(work.sign().began());
     if (work.progress().isEmpty()
@@ -31,59 +32,70 @@ record ProgressText(CauseText text, Work work) {
         || (activity == Activity.UNKNOWN && neverProgressed)) {
       return lastSign();
     }
-    String agent = text.firstLocated();
+    Text agent = text.firstLocated();
     String pause = Phrases.since(work.progress().get(), text.now());
     if (activity == Activity.WORKING) {
-      return "%s %s still working".formatted(agent, text.isOrWas());
+      return Text.format("%s %s still working", agent, text.isOrWas());
     }
     String has = text.over() ? "had" : "has";
     if (activity == Activity.STALLED) {
-      return "%s %s reported no progress for %s, since its last call to progress()"
-          .formatted(agent, has, pause);
+      return Text.format(
+          "%s %s reported no progress for %s, since its last call to progress()",
+          agent, has, pause);
     } else if (activity.isStandstill()) {
-      return "%s %s made no progress for %s".formatted(agent, has, pause);
+      return Text.format("%s %s made no progress for %s", agent, has, pause);
     } else if (activity.outlook() == Activity.Outlook.SLOW_OR_HUNG || activity == Activity.LOCK) {
-      return "%s %s been waiting for %s".formatted(agent, has, pause);
+      return Text.format("%s %s been waiting for %s", agent, has, pause);
     }
     // The agent may well have been working in silence since.
-    return "%s last showed progress %s %s"
-        .formatted(agent, pause, text.over() ? "before this wait ended" : "ago");
+    return Text.format(
+        "%s last showed progress %s %s",
+        agent, pause, text.over() ? "before this wait ended" : "ago");
   }
 
-  private String lastSign() {
+  private Text lastSign() {
     LastSign sign = work.sign();
     if (sign.point().isPresent()) {
-      return "%s is not registered and was last seen at %s%s"
-          .formatted(text.first(), sign.point().get(), text.when(sign.at()));
+      return Text.format(
+          "%s is not registered and was last seen at %s%s",
+          text.first(), sign.point().get(), text.when(sign.at()));
     }
     if (sign.at().isEmpty()) {
       return text.cause().kind() == CauseKind.DEADLINE_PASSED
-          ? "nothing else is known about " + text.again()
-          : "there %s no record of %s in the registry or at any other sync point"
-              .formatted(text.isOrWas(), text.again());
+          ? Text.of("nothing else is known about ", text.again())
+          : Text.format(
+              "there %s no record of %s in the registry or at any other sync point",
+              text.isOrWas(), text.again());
     }
     if (text.when(sign.began()).isEmpty()) {
-      return text.firstLocated() + " was last seen" + text.lastSeen();
+      return Text.of(text.firstLocated(), " was last seen", text.lastSeen());
     }
     String seen = text.when(sign.at(), "the end");
-    return "%s started%s and was last seen%s"
-        .formatted(
-            text.firstLocated(), text.when(sign.began()), seen.isEmpty() ? " at the end" : seen);
+    return Text.format(
+        "%s started%s and was last seen%s",
+        text.firstLocated(), text.when(sign.began()), seen.isEmpty() ? " at the end" : seen);
   }
 
   /** Returns the clauses that follow one about the agent, each after a semicolon. */
-  String details() {
-    return text.say(
+  Text details() {
+    return Text.of(
+        text.say(
             "; its " + (text.inGather() ? "delivery" : "arrival") + " was rejected at %s",
-            work.rejected())
-        + work.sample()
-            .map(it -> "; " + CauseFacts.description(it.description(), CauseFacts.FACT_BYTES))
-            .orElse("")
-        + step()
-        + comparison()
-        + work.error()
-            .map(it -> "; last error on standard error: " + CauseFacts.error(it))
-            .orElse("");
+            work.rejected()),
+        work.sample()
+            .map(
+                it ->
+                    Text.of(
+                        "; ",
+                        Text.quote(
+                            CauseFacts.description(it.description(), CauseFacts.FACT_BYTES))))
+            .orElse(Text.EMPTY),
+        step(),
+        comparison(),
+        work.error()
+            .map(
+                it -> Text.of("; last error on standard error: ", Text.quote(CauseFacts.error(it))))
+            .orElse(Text.EMPTY));
   }
 
   private String step() {
@@ -103,15 +115,15 @@ record ProgressText(CauseText text, Work work) {
     return work.sample().isPresent() && beforeThePause ? taken : "";
   }
 
-  private String comparison() {
+  private Text comparison() {
     if (work.expected().isPresent()) {
-      return "";
+      return Text.EMPTY;
     }
     if (work.longest().isPresent() && work.activity() != Activity.WORKING) {
-      return "; its longest earlier step took " + Phrases.time(work.longest().get());
+      return Text.of("; its longest earlier step took " + Phrases.time(work.longest().get()));
     }
     return text.cause().reason() instanceof TimeoutTooShort
-        ? ""
+        ? Text.EMPTY
         : text.say(
             "; the sync point usually takes %s",
             work.sample().flatMap(Work.Sample::usual).map(Phrases::time));
@@ -125,64 +137,75 @@ record ProgressText(CauseText text, Work work) {
   Advice advice(Advice moreTime) {
     if (work.error().isPresent() && work.activity().outlook() != Activity.Outlook.BLOCKED) {
       return Advice.manual(
-          "Check whether that error is holding up %s (the end of standard error is stored)"
-              .formatted(text.agents()));
+          Text.format(
+              "Check whether that error is holding up %s (the end of standard error is stored)",
+              text.agents()));
     }
-    String step = nextStep(moreTime.text());
+    Text step = Text.of(nextStep(moreTime.text()));
     return work.activity().isProgress() ? new Advice(step, moreTime.action()) : Advice.manual(step);
   }
 
-  private String nextStep(String moreTime) {
-    String agents = text.agents();
+  private CharSequence nextStep(Text moreTime) {
+    Text agents = text.agents();
     String are = " " + text.are();
     return switch (work.activity()) {
       // CPU time and output do not prove that the work is useful.
       case WORKING ->
-          text.over() ? "Check that this is not an endless loop. " + moreTime : moreTime;
+          text.over() ? Text.of("Check that this is not an endless loop. ", moreTime) : moreTime;
       case ADVANCING -> moreTime;
       case UNKNOWN -> howToGetEvidence();
       case DETACHED ->
-          "Restarting %s while that process runs would do the work twice. Check on the process"
-              .formatted(agents);
+          Text.format(
+              "Restarting %s while that process runs would do the work twice. Check on the process",
+              agents);
       case STALLED ->
-          "If %s still reading a stream, the stream has stalled. Check the service at its other end"
-              .formatted(agents + " " + text.be());
+          Text.format(
+              "If %s still reading a stream, the stream has stalled. Check the service at its other end",
+              Text.of(agents, " ", text.be()));
       case NETWORK ->
-          "The other end of the connection may be slow or hung. Check the service that %s called"
-              .formatted(agents);
+          Text.format(
+              "The other end of the connection may be slow or hung. Check the service that %s called",
+              agents);
       case SLEEP ->
-          "The sleep may be intended, or part of an endless retry loop. Check why %s sleeping"
-              .formatted(agents + are);
+          Text.format(
+              "The sleep may be intended, or part of an endless retry loop. Check why %s sleeping",
+              Text.of(agents, are));
       case WAITING ->
-          "Check what %s waiting for, which may be slow or hung"
-              .formatted(text.agree(agents + are, "they are"));
+          Text.format(
+              "Check what %s waiting for, which may be slow or hung",
+              text.one() ? Text.of(agents, are) : "they are");
       case SYNC_POINT ->
           "Find out where that thread is waiting. If it runs several agents, give each agent its own thread";
       case THREAD_ENDED ->
-          "Unless another thread has taken over, find out why the thread ended and restart "
-              + text.toRestart(agents);
+          Text.of(
+              "Unless another thread has taken over, find out why the thread ended and restart ",
+              text.toRestart(agents));
       case GARBAGE_COLLECTION ->
-          "Restart %s with a larger heap (-Xmx), or look for a memory leak".formatted(agents);
+          Text.format("Restart %s with a larger heap (-Xmx), or look for a memory leak", agents);
       case LOCK -> "Find out which thread holds the lock, and why it is not released";
       case DEADLOCKED ->
-          "Make sure that the threads take their locks in the same order and restart "
-              + text.toRestart(agents);
+          Text.of(
+              "Make sure that the threads take their locks in the same order and restart ",
+              text.toRestart(agents));
       case STANDARD_INPUT ->
-          "Give %s the input, or close standard input by starting %s with < /dev/null"
-              .formatted(agents, text.them());
+          Text.format(
+              "Give %s the input, or close standard input by starting %s with < /dev/null",
+              agents, text.them());
       case PIPE -> "Check the process at the other end of the pipe";
       case FILE_LOCK -> "Have the process that holds the lock release it, or stop that process";
       case REJECTED ->
-          "Correct the rejected call and have %s %s again".formatted(agents, text.kind().arrive());
+          Text.format(
+              "Correct the rejected call and have %s %s again", agents, text.kind().arrive());
     };
   }
 
-  private String howToGetEvidence() {
+  private Text howToGetEvidence() {
     String how =
         work.progress().isPresent() || work.sign().began().isPresent()
             ? "have %s report each step (Agent.doing in Java, or the status subcommand with --action)"
             : "register %s (with Agent or SynchronizedAgent.execute() in Java, or the exec subcommand)";
-    return "Nothing shows whether %s %s working or hung. To find out, %s"
-        .formatted(text.agents(), text.be(), how.formatted(text.them()));
+    return Text.format(
+        "Nothing shows whether %s %s working or hung. To find out, %s",
+        text.agents(), text.be(), how.formatted(text.them()));
   }
 }

@@ -1,7 +1,5 @@
 package io.agentsync.internal.diagnosis.text;
 
-import static io.agentsync.model.text.Phrases.some;
-
 import io.agentsync.internal.deadlock.WaitAnalysis.WaitRoot;
 import io.agentsync.internal.diagnosis.facts.Facts;
 import io.agentsync.internal.diagnosis.reason.EarlierWait.Refusal;
@@ -16,6 +14,7 @@ import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.Action;
 import io.agentsync.model.report.Advice;
 import io.agentsync.model.text.Scope;
+import io.agentsync.model.text.Text;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -62,7 +61,8 @@ public final class Remedies {
     Facts first = points.apply(where.syncId());
     if (remedies.isEmpty() && first.deserted()) {
       String words = "Nobody is waiting at %s any more, because %s died after arriving.";
-      remedies.add(Advice.manual(words.formatted(where.syncId(), some(first.status().arrived()))));
+      remedies.add(
+          Advice.manual(Text.format(words, where.syncId(), Text.agents(first.status().arrived()))));
     }
     for (Advice next : commands(cause, where)) {
       if (!next.hasCommand()
@@ -105,7 +105,8 @@ public final class Remedies {
         new ArrayList<>(
             List.of(
                 Advice.manual(
-                    "Also restart %s, which ended after a failed wait.".formatted(some(ended)))));
+                    Text.format(
+                        "Also restart %s, which ended after a failed wait.", Text.agents(ended)))));
     if (!point.overdue()) {
       steps.addAll(
           without(
@@ -136,7 +137,7 @@ public final class Remedies {
         String words = "%s To let the open generation complete, excuse the name %s:";
         remedy =
             new Advice(
-                words.formatted(cause.advice().text(), missing.get(0)),
+                Text.format(words, cause.advice().text(), Text.agent(missing.get(0))),
                 new Action.Excuse(target(point), missing.get(0)));
       } else if (reason instanceof MisspeltAgent || reason instanceof SpellingOfWaiter) {
         remedy = change.afterTypo(cause);
@@ -187,7 +188,7 @@ public final class Remedies {
     String words = "To release %s from %s, abort that generation:";
     return List.of(
         new Advice(
-            words.formatted(some(smallest.arrived()), smallest.syncId()),
+            Text.format(words, Text.agents(smallest.arrived()), smallest.syncId()),
             new Action.Abort(target(point))));
   }
 
@@ -279,16 +280,18 @@ public final class Remedies {
       } else if (missing.size() == 1 && !facts.quorum()) {
         found.add(
             new Advice(
-                words.formatted(missing.get(0), syncId),
+                Text.format(words, Text.agent(missing.get(0)), syncId),
                 new Action.Excuse(target(facts), missing.get(0))));
       } else if (!missing.isEmpty()
           && (facts.quorum()
               || missing.size() == facts.status().missing().size() + facts.unnamed())) {
         // With a quorum, forcing also leaves out missing agents that this cause does not name.
         Set<String> skipped = facts.status().missing();
-        String who =
-            missing.size() > 1 && missing.size() == skipped.size() ? "them" : some(skipped);
-        found.add(new Advice(words.formatted(who, syncId), new Action.Force(target(facts))));
+        Text who =
+            missing.size() > 1 && missing.size() == skipped.size()
+                ? Text.of("them")
+                : Text.agents(skipped);
+        found.add(new Advice(Text.format(words, who, syncId), new Action.Force(target(facts))));
       }
     }
     return firstOf(found);

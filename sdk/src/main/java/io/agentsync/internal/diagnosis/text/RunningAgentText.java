@@ -13,6 +13,7 @@ import io.agentsync.internal.diagnosis.reason.RunningAgent.Suspended;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.TimeoutTooShort;
 import io.agentsync.model.report.Advice;
 import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Text;
 
 /** Words the reasons of a {@link RunningAgent}. */
 record RunningAgentText(CauseText text) implements RunningAgent.Visitor<Wording> {
@@ -27,7 +28,7 @@ record RunningAgentText(CauseText text) implements RunningAgent.Visitor<Wording>
           late(
               reason,
               text.have() + " not " + text.kind().arrived() + " yet",
-              Advice.manual("Wait for " + text.agents()));
+              Advice.manual(Text.of("Wait for ", text.agents())));
       case NEAR -> late(reason, "may miss the deadline", ONLY_A_COMMAND);
       case PASSED ->
           late(reason, "did not " + text.kind().arrive() + " in time", moreTime(ONLY_A_COMMAND));
@@ -38,15 +39,16 @@ record RunningAgentText(CauseText text) implements RunningAgent.Visitor<Wording>
   public Wording visit(CatchingUp reason) {
     return new Wording(
         text.headline("%s restarted and %s catching up".formatted(text.were(), text.be())),
-        "in a %s, a restarted agent begins again at round 1, so %s %s to repeat %s; %s"
-            .formatted(
-                text.scope().noun(),
-                text.first(),
-                text.over() ? "had" : "has",
-                Phrases.count(reason.rounds(), "round"),
-                progress().evidence()),
-        "Wait for %s, or restart the whole team in a new %s. %s"
-            .formatted(text.agents(), text.scope().noun(), CauseText.USE_PHASES));
+        Text.format(
+            "in a %s, a restarted agent begins again at round 1, so %s %s to repeat %s; %s",
+            text.scope().noun(),
+            text.first(),
+            text.over() ? "had" : "has",
+            Phrases.count(reason.rounds(), "round"),
+            progress().evidence()),
+        Text.format(
+            "Wait for %s, or restart the whole team in a new %s. %s",
+            text.agents(), text.scope().noun(), CauseText.USE_PHASES));
   }
 
   @Override
@@ -62,26 +64,28 @@ record RunningAgentText(CauseText text) implements RunningAgent.Visitor<Wording>
         };
     Advice wait =
         Advice.manual(
-            "Wait for " + text.agents() + (text.renewed() ? "" : ", or extend the deadline"));
+            Text.of("Wait for ", text.agents(), text.renewed() ? "" : ", or extend the deadline"));
     return new Wording(
-        text.headline(message + action(reason)),
+        text.headline(Text.of(message, action(reason))),
         progress().evidence(),
         progress().advice(moreTime(wait)));
   }
 
   @Override
   public Wording visit(NoHeartbeat reason) {
-    String evidence =
-        text.firstLocated()
-            + " sent its last heartbeat"
-            + text.when(reason.sign().at())
-            + progress().details();
+    Text evidence =
+        Text.of(
+            text.firstLocated(),
+            " sent its last heartbeat",
+            text.when(reason.sign().at()),
+            progress().details());
     Advice check =
         Advice.manual(
-            "Check whether %s %s hanging. If so, restart %s"
-                .formatted(text.located(), text.are(), text.toRestart(text.them())));
+            Text.format(
+                "Check whether %s %s hanging. If so, restart %s",
+                text.located(), text.are(), text.toRestart(text.them())));
     return new Wording(
-        text.headline("stopped sending heartbeats" + action(reason)),
+        text.headline(Text.of("stopped sending heartbeats", action(reason))),
         evidence,
         hasEvidence(reason) ? progress().advice(check) : check);
   }
@@ -95,42 +99,44 @@ record RunningAgentText(CauseText text) implements RunningAgent.Visitor<Wording>
             .orElse("kill -CONT");
     return new Wording(
         text.headline(text.be() + " suspended"),
-        text.process()
-            + " was stopped, for example by Ctrl-Z or by reading from the terminal in the background"
-            + text.lastAction(),
-        "Resume %s with fg or with %s".formatted(text.first(), command));
+        Text.of(
+            text.process(),
+            " was stopped, for example by Ctrl-Z or by reading from the terminal in the background",
+            text.lastAction()),
+        Text.format("Resume %s with fg or with %s", text.first(), command));
   }
 
   @Override
   public Wording visit(NeedsPerson reason) {
     String needs = text.over() ? "needed" : text.agree("needs", "need");
     return new Wording(
-        text.headline(needs + " input from a person" + text.say(" (%s)", reason.request())),
-        "%s asked%s and %s no response"
-            .formatted(
-                text.first(), text.when(reason.sign().at()), text.over() ? "got" : "has had"),
-        "Respond to " + text.located());
+        text.headline(Text.of(needs, " input from a person", text.say(" (%s)", reason.request()))),
+        Text.format(
+            "%s asked%s and %s no response",
+            text.first(), text.when(reason.sign().at()), text.over() ? "got" : "has had"),
+        Text.of("Respond to ", text.located()));
   }
 
   @Override
   public Wording visit(FailsRepeatedly reason) {
-    String whether = "Check whether %s %s ".formatted(text.located(), text.are());
+    Text whether = Text.format("Check whether %s %s ", text.located(), text.are());
     return new Wording(
         text.headline((text.over() ? "" : text.have() + " ") + "repeatedly failed to arrive"),
-        "%s was missing from %s failed generations in a row; %s%s"
-            .formatted(
-                text.first(), reason.generations(), progress().evidence(), text.lastAction()),
+        Text.format(
+            "%s was missing from %s failed generations in a row; %s%s",
+            text.first(), reason.generations(), progress().evidence(), text.lastAction()),
         hasEvidence(reason)
             ? progress()
                 .advice(
                     Wording.longerTimeout(
-                        whether + "skipping this sync point. If not, use a longer timeout"))
+                        Text.of(whether, "skipping this sync point. If not, use a longer timeout")))
             : Advice.manual(
-                whether
-                    + "hanging or skipping this sync point. Restart %s or remove %s from the team"
-                        .formatted(
-                            text.toRestart(text.them()),
-                            text.concernsWholeTeam() ? text.agents() : text.them())));
+                Text.of(
+                    whether,
+                    Text.format(
+                        "hanging or skipping this sync point. Restart %s or remove %s from the team",
+                        text.toRestart(text.them()),
+                        text.concernsWholeTeam() ? text.agents() : text.them()))));
   }
 
   @Override
@@ -146,8 +152,8 @@ record RunningAgentText(CauseText text) implements RunningAgent.Visitor<Wording>
         reason.work().progress().isPresent()
             && (hasEvidence(reason) || reason.work().rejected().isPresent());
     return new Wording(
-        "the timeout %s too short for %s".formatted(text.isOrWas(), text.agents()),
-        known ? evidence + "; " + progress().evidence() : evidence,
+        Text.format("the timeout %s too short for %s", text.isOrWas(), text.agents()),
+        known ? Text.of(evidence, "; ", progress().evidence()) : evidence,
         progress().advice(moreTime(ONLY_A_COMMAND)));
   }
 
@@ -155,7 +161,9 @@ record RunningAgentText(CauseText text) implements RunningAgent.Visitor<Wording>
     String rejected = "tried to %s, but %s rejected".formatted(text.kind().arrive(), text.were());
     return new Wording(
         text.headline(
-            reason.work().activity() == Activity.REJECTED ? rejected : message + action(reason)),
+            reason.work().activity() == Activity.REJECTED
+                ? rejected
+                : Text.of(message, action(reason))),
         progress().evidence(),
         progress().advice(moreTime));
   }
@@ -175,7 +183,7 @@ record RunningAgentText(CauseText text) implements RunningAgent.Visitor<Wording>
     return reason.work().activity() != Activity.UNKNOWN;
   }
 
-  private String action(Reason reason) {
+  private Text action(Reason reason) {
     return text.say(" (%s)", reason.sign().action());
   }
 }

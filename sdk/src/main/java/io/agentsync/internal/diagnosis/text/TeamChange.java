@@ -6,6 +6,7 @@ import io.agentsync.model.NearNames;
 import io.agentsync.model.report.Action;
 import io.agentsync.model.report.Advice;
 import io.agentsync.model.text.Scope;
+import io.agentsync.model.text.Text;
 import io.agentsync.model.text.WaitKind;
 import java.util.Collections;
 
@@ -32,22 +33,24 @@ public record TeamChange(String syncId, long generation, Scope scope, boolean de
     }
     if (!(refusal instanceof TeamMismatch teams)
         || teams.team().cut()
-        || teams.team().known().contains(cause.firstName())) {
+        || teams.team().known().contains(cause.firstName().toString())) {
       return abort(
-          "%s If generation %d of %s has the right %s, restart only %s. Otherwise,"
-              .formatted(SAME.formatted(setting), generation, syncId, setting, cause.agents()),
+          Text.format(
+              "%s If generation %d of %s has the right %s, restart only %s. Otherwise,",
+              SAME.formatted(setting), generation, syncId, setting, cause.agents()),
           setting);
     }
-    String typo =
-        NearNames.of(cause.firstName(), teams.omitted().known()).stream()
+    Text typo =
+        NearNames.of(cause.firstName().toString(), teams.omitted().known()).stream()
             .findFirst()
             .map(
                 member ->
-                    " If %s is a typo for %s, correct it and retry."
-                        .formatted(cause.agents(), member))
-            .orElse("");
+                    Text.format(
+                        " If %s is a typo for %s, correct it and retry.",
+                        cause.agents(), Text.agent(member)))
+            .orElse(Text.EMPTY);
     return abort(
-        "%s%s To add %s to the team,".formatted(SAME.formatted(setting), typo, cause.agents()),
+        Text.format("%s%s To add %s to the team,", SAME.formatted(setting), typo, cause.agents()),
         setting);
   }
 
@@ -62,13 +65,13 @@ public record TeamChange(String syncId, long generation, Scope scope, boolean de
   /** Returns the advice for an open generation that is waiting for a name that no agent uses. */
   Advice afterTypo(CauseText cause) {
     return abort(
-        "%s If %s %s,"
-            .formatted(
-                cause.advice().text(),
-                cause.agents(),
-                cause.cause().agents().size() == 1
-                    ? "is right, restart the other agent under that name. If it is the typo"
-                    : "are the typos"),
+        Text.format(
+            "%s If %s %s,",
+            cause.advice().text(),
+            cause.agents(),
+            cause.cause().agents().size() == 1
+                ? "is right, restart the other agent under that name. If it is the typo"
+                : "are the typos"),
         "name");
   }
 
@@ -79,36 +82,38 @@ public record TeamChange(String syncId, long generation, Scope scope, boolean de
    */
   public Advice withoutOpenGeneration(CauseText cause, Refusal refusal, boolean completed) {
     String setting = EarlierWaitText.disputedSetting(refusal);
-    String advice;
+    Text advice;
     if (completed && scope.run().isPresent()) {
       advice =
-          "%s Generation %d of %s has already completed %s, so use a new %s to change the %s."
-              .formatted(
-                  SAME.formatted(setting),
-                  generation,
-                  syncId,
-                  cause.place(scope),
-                  scope.noun(),
-                  setting);
+          Text.of(
+              "%s Generation %d of %s has already completed %s, so use a new %s to change the %s."
+                  .formatted(
+                      SAME.formatted(setting),
+                      generation,
+                      syncId,
+                      cause.place(scope),
+                      scope.noun(),
+                      setting));
     } else if (declared) {
       advice =
-          "%s To change the declared %s, %s."
-              .formatted(SAME.formatted(setting), setting, DECLARE.formatted(syncId));
+          Text.of(
+              "%s To change the declared %s, %s."
+                  .formatted(SAME.formatted(setting), setting, DECLARE.formatted(syncId)));
     } else {
       advice = cause.advice().text();
     }
     return Advice.manual(advice);
   }
 
-  private Advice abort(String condition, String setting) {
+  private Advice abort(Text condition, String setting) {
     return new Advice(
-        "%s abort %s#%d, which still requires the old %s, and then %srestart all agents:"
-            .formatted(
-                condition,
-                syncId,
-                generation,
-                setting,
-                declared ? DECLARE.formatted(syncId) + " and " : ""),
+        Text.format(
+            "%s abort %s#%d, which still requires the old %s, and then %srestart all agents:",
+            condition,
+            syncId,
+            generation,
+            setting,
+            declared ? DECLARE.formatted(syncId) + " and " : ""),
         new Action.Abort(new Action.Target(WaitKind.BARRIER, scope, syncId, generation)));
   }
 }

@@ -20,6 +20,7 @@ import io.agentsync.model.report.Action;
 import io.agentsync.model.report.Advice;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
+import io.agentsync.model.text.Text;
 import java.util.Optional;
 
 /** Words the reasons of an {@link UnknownAgent}. */
@@ -34,7 +35,7 @@ record UnknownAgentText(CauseText text) implements UnknownAgent.Visitor<Wording>
         text.severity() == Severity.INFO ? " not been seen yet" : " not been seen in this store";
     return new Wording(
         text.headline(text.over() ? text.were() + " never seen in this store" : text.have() + open),
-        ProgressText.of(text).evidence() + strangers(reason),
+        Text.of(ProgressText.of(text).evidence(), strangers(reason)),
         start());
   }
 
@@ -42,13 +43,13 @@ record UnknownAgentText(CauseText text) implements UnknownAgent.Visitor<Wording>
   public Wording visit(NotStartedAgain reason) {
     return new Wording(
         notStarted(),
-        "%s was last seen%s%s%s%s"
-            .formatted(
-                text.first(),
-                text.when(reason.sign().at()),
-                text.say(", after working on %s", reason.sign().point()),
-                text.say(" in run %s", reason.run()),
-                strangers(reason)),
+        Text.format(
+            "%s was last seen%s%s%s%s",
+            text.first(),
+            text.when(reason.sign().at()),
+            text.say(", after working on %s", reason.sign().point()),
+            text.say(" in run %s", reason.run()),
+            strangers(reason)),
         start());
   }
 
@@ -62,12 +63,12 @@ record UnknownAgentText(CauseText text) implements UnknownAgent.Visitor<Wording>
     return new Wording(
         reason.worker().accept(this).message(),
         "%s may be queued behind the %s still running".formatted(text.agree("it", "they"), ahead),
-        "Check the running %s first. If %s %s not queued, make sure that %s started"
-            .formatted(
-                one ? "worker" : "workers",
-                text.agents(),
-                text.are(),
-                text.agree("it is", "they are")));
+        Text.format(
+            "Check the running %s first. If %s %s not queued, make sure that %s started",
+            one ? "worker" : "workers",
+            text.agents(),
+            text.are(),
+            text.agree("it is", "they are")));
   }
 
   @Override
@@ -91,70 +92,77 @@ record UnknownAgentText(CauseText text) implements UnknownAgent.Visitor<Wording>
         reason.otherRun() ? text.place(Scope.ofRun(reason.run())) : "for a gather that has ended";
     return new Wording(
         text.headline("%s still registered %s".formatted(text.be(), job)),
-        "a process%s took the name%s%s, and no other process can register under it until that one ends"
-            .formatted(
-                text.pid(),
-                text.when(reason.sign().began()),
-                text.say(" to work on %s", reason.sign().point())),
-        "If that process is left over from an earlier job, stop it%s. If jobs overlap, give each its own job ID (AGENT_SYNC_JOB), so that they can use the same agent names"
-            .formatted(text.over() ? "" : " and start %s again".formatted(text.agents())));
+        Text.format(
+            "a process%s took the name%s%s, and no other process can register under it until that one ends",
+            text.pid(),
+            text.when(reason.sign().began()),
+            text.say(" to work on %s", reason.sign().point())),
+        Text.format(
+            "If that process is left over from an earlier job, stop it%s. If jobs overlap, give each its own job ID (AGENT_SYNC_JOB), so that they can use the same agent names",
+            text.over() ? "" : Text.format(" and start %s again", text.agents())));
   }
 
   @Override
   public Wording visit(OtherRun reason) {
     String where =
         "%s %s%s".formatted(reason.syncId(), text.place(reason.scope()), text.when(reason.at()));
-    String evidence =
+    Text evidence =
         text.inGather()
-            ? "%s used %s, but the lead %s ".formatted(text.first(), where, text.isOrWas())
-            : "%s arrived at %s, but the waiting agents %s "
-                .formatted(text.first(), where, text.over() ? "were" : "are");
+            ? Text.format("%s used %s, but the lead %s ", text.first(), where, text.isOrWas())
+            : Text.format(
+                "%s arrived at %s, but the waiting agents %s ",
+                text.first(), where, text.over() ? "were" : "are");
     String here = CauseText.place(text.scope(), reason.scope());
     Optional<String> job = text.scope().job().or(reason.scope()::job);
     if (job.isPresent()) {
       return new Wording(
           text.headline(
               "%s %s instead of %s".formatted(text.be(), text.place(reason.scope()), here)),
-          evidence + here,
-          "Give every agent the same job (AGENT_SYNC_JOB or --job %s) and no run%s"
-              .formatted(job.get(), andDeliverAgain()));
+          Text.of(evidence, here),
+          Text.format(
+              "Give every agent the same job (AGENT_SYNC_JOB or --job %s) and no run%s",
+              job.get(), andDeliverAgain()));
     }
     return new Wording(
         text.headline(text.be() + " in a different run"),
-        evidence + here,
-        "Give every agent the same run (AGENT_SYNC_RUN or --run)" + andDeliverAgain());
+        Text.of(evidence, here),
+        Text.of("Give every agent the same run (AGENT_SYNC_RUN or --run)", andDeliverAgain()));
   }
 
   @Override
   public Wording visit(MisspeltAgent reason) {
-    String seen = reason.seen();
-    String message = text.headline(text.agree("may be a typo for ", "may be typos for ") + seen);
+    Text seen = Text.agent(reason.seen());
+    Text message =
+        text.headline(Text.of(text.agree("may be a typo for ", "may be typos for "), seen));
     if (text.inGather()) {
       return new Wording(
           message,
-          "the lead asked for %s, which has not started, but a worker named %s has been seen"
-              .formatted(text.firstName(), seen),
+          Text.format(
+              "the lead asked for %s, which has not started, but a worker named %s has been seen",
+              text.firstName(), seen),
           text.spent()
               ? "Use the same name in the lead and the worker"
-              : "Have %s deliver under the name %s".formatted(seen, text.firstName()));
+              : Text.format("Have %s deliver under the name %s", seen, text.firstName()));
     }
     return new Wording(
         message,
-        "no agent named %s has been seen, but %s has".formatted(text.firstName(), seen),
+        Text.format("no agent named %s has been seen, but %s has", text.firstName(), seen),
         text.one()
-            ? "Use the same name in every agent, either %s or %s".formatted(text.agents(), seen)
-            : "Use the same name for %s in every agent".formatted(seen));
+            ? Text.format("Use the same name in every agent, either %s or %s", text.agents(), seen)
+            : Text.format("Use the same name for %s in every agent", seen));
   }
 
   @Override
   public Wording visit(SpellingOfWaiter reason) {
     return new Wording(
         text.one()
-            ? "%s and %s look like two spellings of one agent"
-                .formatted(reason.waiter(), text.firstName())
-            : text.headline("look like other spellings of " + reason.waiter()),
-        "%s has arrived, but no agent named %s has been seen"
-            .formatted(reason.waiter(), text.firstName()),
+            ? Text.format(
+                "%s and %s look like two spellings of one agent",
+                Text.agent(reason.waiter()), text.firstName())
+            : text.headline(Text.of("look like other spellings of ", Text.agent(reason.waiter()))),
+        Text.format(
+            "%s has arrived, but no agent named %s has been seen",
+            Text.agent(reason.waiter()), text.firstName()),
         SAME_SPELLING);
   }
 
@@ -163,9 +171,13 @@ record UnknownAgentText(CauseText text) implements UnknownAgent.Visitor<Wording>
     return new Wording(
         text.headline(
             "%s waiting for %s own result".formatted(text.be(), text.agree("its", "their"))),
-        text.first() + " is both a lead and a worker" + text.say(" of %s", text.cause().gather()),
-        "Make sure that %s %s before gathering"
-            .formatted(text.agents(), text.agree("delivers", "deliver")));
+        Text.of(
+            text.first(),
+            " is both a lead and a worker",
+            text.say(" of %s", text.cause().gather())),
+        Text.format(
+            "Make sure that %s %s before gathering",
+            text.agents(), text.agree("delivers", "deliver")));
   }
 
   @Override
@@ -173,7 +185,7 @@ record UnknownAgentText(CauseText text) implements UnknownAgent.Visitor<Wording>
     return new Wording(
         "%s and %s look like two spellings of one sync point"
             .formatted(reason.one(), reason.other()),
-        "both require the same team {%s}".formatted(text.all(reason.team())),
+        Text.format("both require the same team {%s}", text.all(reason.team())),
         SAME_SPELLING);
   }
 
@@ -182,19 +194,21 @@ record UnknownAgentText(CauseText text) implements UnknownAgent.Visitor<Wording>
     return new Wording(
         "%s and %s look like two spellings of one gather"
             .formatted(reason.awaited(), reason.used()),
-        "%s used %s, which has no lead".formatted(text.agents(), reason.used()),
-        "Use the same ID in the lead and the workers" + andDeliverAgain());
+        Text.format("%s used %s, which has no lead", text.agents(), reason.used()),
+        Text.of("Use the same ID in the lead and the workers", andDeliverAgain()));
   }
 
   @Override
   public Wording visit(DuplicateAgent reason) {
     boolean itsOwnCopy = text.cause().agents().contains(reason.name());
     return new Wording(
-        "more than one process arrived as "
-            + reason.name()
-            + (itsOwnCopy ? "" : ", while " + text.agents() + " never arrived"),
-        "several processes%s share that name, and only the last payload counts"
-            .formatted(text.say(" (%s)", Optional.of(reason.processes().joined()))),
+        Text.of(
+            "more than one process arrived as ",
+            Text.agent(reason.name()),
+            itsOwnCopy ? "" : Text.format(", while %s never arrived", text.agents())),
+        Text.format(
+            "several processes%s share that name, and only the last payload counts",
+            text.say(" (%s)", Optional.of(reason.processes().joined()))),
         "Give each process its own agent name, or each job its own job ID");
   }
 
@@ -215,42 +229,44 @@ record UnknownAgentText(CauseText text) implements UnknownAgent.Visitor<Wording>
             .formatted(text.over() ? "were" : "have been", text.scope().noun()));
   }
 
-  private String notStarted() {
+  private Text notStarted() {
     return text.headline(
-        (text.over() ? "never" : text.have() + " not")
-            + " started"
-            + text.say(" on %s", text.cause().gather()));
+        Text.of(
+            text.over() ? "never" : text.have() + " not",
+            " started",
+            text.say(" on %s", text.cause().gather())));
   }
 
-  private String strangers(Unstarted reason) {
+  private Text strangers(Unstarted reason) {
     return text.say(
-        "; the lead did not ask for %s, which may be a typo",
-        Optional.of(text.some(reason.strangers())));
+        "; the lead did not ask for %s, which may be a typo", text.some(reason.strangers()));
   }
 
   private Advice start() {
-    String step =
-        "Start %s with this store%s"
-            .formatted(
-                text.agents(), text.say(" in " + text.scope().noun() + " %s", text.scope().run()));
+    Text step =
+        Text.format(
+            "Start %s with this store%s",
+            text.agents(), text.say(" in " + text.scope().noun() + " %s", text.scope().run()));
     if (text.over() && text.inGather()) {
       step =
-          "Make sure that %s %s started with this store and the lead's %s"
-              .formatted(text.agents(), text.are(), text.scope().noun());
+          Text.format(
+              "Make sure that %s %s started with this store and the lead's %s",
+              text.agents(), text.are(), text.scope().noun());
     } else if (text.over()) {
-      step +=
-          " (if %s already running, register %s at startup so that %s progress can be seen)"
-              .formatted(
-                  text.agree(text.agents() + " is", "they are"),
-                  text.them(),
-                  text.agree("its", "their"));
+      step =
+          Text.format(
+              "%s (if %s already running, register %s at startup so that %s progress can be seen)",
+              step,
+              text.one() ? Text.of(text.agents(), " is") : "they are",
+              text.them(),
+              text.agree("its", "their"));
     }
     return new Advice(step, new Action.CheckStore());
   }
 
-  private String andDeliverAgain() {
+  private Text andDeliverAgain() {
     return text.inGather() && !text.over()
-        ? ", and have %s deliver again".formatted(text.agents())
-        : "";
+        ? Text.format(", and have %s deliver again", text.agents())
+        : Text.EMPTY;
   }
 }

@@ -13,6 +13,7 @@ import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.internal.syncpoint.CauseFacts.Wait;
 import io.agentsync.model.Severity;
 import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Text;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -54,9 +55,9 @@ record WaitProblemText(CauseText text) implements WaitProblem.Visitor<Wording> {
             .map(Wait::syncId)
             .toList();
     return new Wording(
-        "%s: %s %s restarted and began again at %s"
-            .formatted(
-                deadlock(), text.some(reason.restarted()), one ? "was" : "were", reason.syncId()),
+        Text.format(
+            "%s: %s %s restarted and began again at %s",
+            deadlock(), text.some(reason.restarted()), one ? "was" : "were", reason.syncId()),
         "the rest of the team %s waiting for %s %s"
             .formatted(
                 text.isOrWas(),
@@ -66,8 +67,8 @@ record WaitProblemText(CauseText text) implements WaitProblem.Visitor<Wording> {
             + CauseText.USE_PHASES);
   }
 
-  private String waitingForEachOther() {
-    return "%s: %s %s waiting for each other".formatted(deadlock(), text.agents(), text.be());
+  private Text waitingForEachOther() {
+    return Text.format("%s: %s %s waiting for each other", deadlock(), text.agents(), text.be());
   }
 
   private String deadlock() {
@@ -77,13 +78,16 @@ record WaitProblemText(CauseText text) implements WaitProblem.Visitor<Wording> {
   @Override
   public Wording visit(Aborted reason) {
     if (reason.actor().isEmpty() && text.occasion() == CauseText.Occasion.EARLIER_ATTEMPT) {
-      return new Wording("replaced by a new attempt", Phrases.reason(reason.note()), "");
+      return new Wording(
+          "replaced by a new attempt", Text.quote(Phrases.reason(reason.note())), "");
     }
     Optional<String> operator = reason.actor().filter(actor -> !actor.equals(NO_OPERATOR));
     return new Wording(
-        "aborted" + text.say(" by %s", reason.actor()),
-        Phrases.reason(reason.note().map(CauseFacts::line)),
-        "Check%s that it is safe to continue".formatted(text.say(" with %s", operator)));
+        Text.of("aborted", text.say(" by %s", reason.actor().map(Text::agent).orElse(Text.EMPTY))),
+        Text.quote(Phrases.reason(reason.note().map(CauseFacts::line))),
+        Text.format(
+            "Check%s that it is safe to continue",
+            text.say(" with %s", operator.map(Text::agent).orElse(Text.EMPTY))));
   }
 
   @Override
@@ -91,7 +95,7 @@ record WaitProblemText(CauseText text) implements WaitProblem.Visitor<Wording> {
     return new Wording(
         "%s was canceled by %s"
             .formatted(text.scope().job().map("job "::concat).orElse("the job"), reason.actor()),
-        Phrases.reason(reason.note().map(CauseFacts::line)),
+        Text.quote(Phrases.reason(reason.note().map(CauseFacts::line))),
         "Nothing needs repair. To do the work after all, use a new job ID");
   }
 
@@ -104,29 +108,29 @@ record WaitProblemText(CauseText text) implements WaitProblem.Visitor<Wording> {
   public Wording visit(Paused reason) {
     return new Wording(
         text.headline("did not run for " + Phrases.time(reason.length())),
-        "%s process was suspended or paused, for example by Ctrl-Z or a long garbage collection, and the deadline passed meanwhile%s"
-            .formatted(
-                text.isOwnPause() ? "this" : text.agree("its", "their"),
-                text.say("; still missing: %s", Optional.of(reason.missing().joined()))),
-        "Find out what paused " + text.agents());
+        Text.format(
+            "%s process was suspended or paused, for example by Ctrl-Z or a long garbage collection, and the deadline passed meanwhile%s",
+            text.isOwnPause() ? "this" : text.agree("its", "their"),
+            text.say("; still missing: %s", text.all(reason.missing()))),
+        Text.of("Find out what paused ", text.agents()));
   }
 
   @Override
   public Wording visit(Outage reason) {
     return new Wording(
         "an outage made the store unreachable for at least " + Phrases.time(reason.length()),
-        "the deadline passed before all agents could reconnect; still missing: "
-            + text.agents()
-            + text.say(
-                "; tried to arrive during the outage: %s", Optional.of(reason.calling().joined())),
+        Text.of(
+            "the deadline passed before all agents could reconnect; still missing: ",
+            text.agents(),
+            text.say("; tried to arrive during the outage: %s", text.all(reason.calling()))),
         "Check that the server is running and reachable");
   }
 
   @Override
   public Wording visit(Incomplete reason) {
     return new Wording(
-        "the recorded cause%s is %s"
-            .formatted(text.say(" for %s", Optional.of(text.agents())), reason.kind()),
+        Text.format(
+            "the recorded cause%s is %s", text.say(" for %s", text.agents()), reason.kind()),
         "its details are missing from the record",
         "Check the logs of the agents");
   }

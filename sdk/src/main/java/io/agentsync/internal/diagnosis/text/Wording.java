@@ -2,6 +2,7 @@ package io.agentsync.internal.diagnosis.text;
 
 import io.agentsync.model.report.Action;
 import io.agentsync.model.report.Advice;
+import io.agentsync.model.text.Text;
 
 /**
  * The words for one reason. The message and the evidence are lowercase clauses, because callers
@@ -11,13 +12,17 @@ import io.agentsync.model.report.Advice;
  * @param evidence how that is known
  * @param advice what to do next; without a text if only a command can help
  */
-record Wording(String message, String evidence, Advice advice) {
+record Wording(Text message, Text evidence, Advice advice) {
 
-  Wording(String message, String evidence, String advice) {
+  Wording(CharSequence message, CharSequence evidence, Advice advice) {
+    this(Text.of(message), Text.of(evidence), advice);
+  }
+
+  Wording(CharSequence message, CharSequence evidence, CharSequence advice) {
     this(message, evidence, Advice.manual(advice));
   }
 
-  static Advice longerTimeout(String text) {
-    return new Advice(text, new Action.LongerTimeout());
+  static Advice longerTimeout(CharSequence text) {
+    return new Advice(Text.of(text), new Action.LongerTimeout());
   }
 }

@@ -15,6 +15,7 @@ import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.Moment;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.report.JobOutcome;
+import io.agentsync.model.text.Programs;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -39,7 +40,8 @@ record JobSelection(
     Optional<String> reason =
         job.cancellation().isPresent() ? ofCanceled(job) : ofOther(job, lives, running.isPresent());
     if (reason.isPresent() && running.isPresent()) {
-      log.skippedJob(job.id(), "its agent %s may still be running".formatted(running.get()));
+      String who = Programs.standsForProgram(running.get()) ? "program" : "agent " + running.get();
+      log.skippedJob(job.id(), "its %s may still be running".formatted(who));
       return Optional.empty();
     }
     return reason;

@@ -140,6 +140,7 @@ final class JobFactsReader {
         ? new WaitStatus(
             wait.status(),
             wait.gather(),
+            wait.words(),
             wait.scope(),
             Standing.ABANDONED,
             Set.of(),

@@ -32,7 +32,8 @@ final class JobStatuses {
             .sorted(Comparator.comparing(it -> it.gather().orElseThrow().firstOpenedAt().wall()))
             .map(it -> stage(it.name().id(), it.decisive().gather().orElseThrow()))
             .toList();
-    return new JobStatus(job.id(), outcome, job.shownWhy().map(JobSummary.Why::message), stages);
+    return new JobStatus(
+        job.id(), outcome, job.shownWhy().map(it -> it.message().toString()), stages);
   }
 
   /** An attempt without a lead has the workers of the last one that had a lead. */

@@ -20,8 +20,8 @@ import io.agentsync.model.report.JobSummary.Why;
 import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.report.WaitStatus.Standing;
-import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Programs;
+import io.agentsync.model.text.Text;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -110,7 +110,7 @@ record JobSummarizer(
   }
 
   private Why shown(Note note) {
-    return note.death().orElse(note.why()).shownAs(ShownNames.of(waits().toList()));
+    return note.death().orElse(note.why()).shownAs(ShownNames.of(waits().toList()), job.scope());
   }
 
   private Optional<Note> error() {
@@ -143,7 +143,11 @@ record JobSummarizer(
                 () ->
                     at(
                         it -> it.partial() && !it.calledOff(),
-                        it -> it.status().reason().orElse("met its minimum")));
+                        it ->
+                            it.status()
+                                .reason()
+                                .map(it.words()::reason)
+                                .orElse(Text.of("met its minimum"))));
     return first(it -> it.syncId().equals(plain.flatMap(Note::syncId))).or(() -> plain);
   }
 
@@ -180,7 +184,10 @@ record JobSummarizer(
       return Optional.empty();
     }
     ProgramText text = new ProgramText(program, job.verdict().leftBehind());
-    String words = "its program " + text.failure() + text.errorLine().map(": "::concat).orElse("");
+    Text words =
+        Text.of(
+            "its program ",
+            Text.quote(text.failure() + text.errorLine().map(": "::concat).orElse("")));
     Why why = Why.of(job.scope(), Severity.ERROR, words, Set.of(program.agent().name()));
     return Optional.of(
         new Note(
@@ -207,21 +214,27 @@ record JobSummarizer(
   }
 
   private Note ofFailure(JobAgent agent) {
-    String words = "died" + inParentheses(agent.latest().last().action());
+    Text words = Text.of("died", inParentheses(agent.latest().last().action()));
     String error = "";
     if (agent.ending() instanceof Ending.Failed failed) {
       error = failed.error().orElse("");
       words =
-          "has failed"
-              + inParentheses(
-                  failed.error().map(failed.thrown().isPresent() ? "threw "::concat : ""::concat));
+          Text.of(
+              "has failed",
+              inParentheses(
+                  failed.error().map(failed.thrown().isPresent() ? "threw "::concat : ""::concat)));
     }
-    Why why = Why.of(job.scope(), Severity.ERROR, agent.name() + " " + words, Set.of(agent.name()));
+    Why why =
+        Why.of(
+            job.scope(),
+            Severity.ERROR,
+            Text.of(Text.agent(agent.name()), " ", words),
+            Set.of(agent.name()));
     return new Note(Optional.empty(), true, why.withError(error));
   }
 
-  private static String inParentheses(Optional<String> text) {
-    return text.map(" (%s)"::formatted).orElse("");
+  private static Text inParentheses(Optional<String> text) {
+    return text.map(it -> Text.format(" (%s)", Text.quote(it))).orElse(Text.EMPTY);
   }
 
   private boolean hasLostItsLead(WaitStatus wait) {
@@ -236,11 +249,15 @@ record JobSummarizer(
             running.reportsError()
                 ? note(
                     Severity.ERROR,
-                    agent.name()
-                        + " reports an error"
-                        + inParentheses(agent.latest().last().action()),
+                    Text.of(
+                        Text.agent(agent.name()),
+                        " reports an error",
+                        inParentheses(agent.latest().last().action())),
                     name)
-                : note(Severity.WARNING, agent.name() + " has stopped sending heartbeats", name));
+                : note(
+                    Severity.WARNING,
+                    Text.of(Text.agent(agent.name()), " has stopped sending heartbeats"),
+                    name));
       }
     }
     return Optional.empty();
@@ -253,14 +270,14 @@ record JobSummarizer(
       return Optional.empty();
     }
     List<String> names = working.stream().map(AgentInfo::agentId).toList();
-    String doing =
+    Text doing =
         working.size() > 1
-            ? " are running"
-            : " is running" + inParentheses(working.get(0).lastAction());
+            ? Text.of(" are running")
+            : Text.of(" is running", inParentheses(working.get(0).lastAction()));
     return Optional.of(
         note(
             Severity.INFO,
-            Phrases.some(names.stream().map(Programs::inWords).toList()) + doing,
+            Text.of(Text.agents(names.stream().map(Programs::inWords).toList()), doing),
             Set.copyOf(names)));
   }
 
@@ -268,7 +285,8 @@ record JobSummarizer(
     return notes.stream().filter(wanted).findFirst();
   }
 
-  private Optional<Note> at(Predicate<WaitStatus> wanted, Function<WaitStatus, String> words) {
+  private Optional<Note> at(
+      Predicate<WaitStatus> wanted, Function<WaitStatus, CharSequence> words) {
     return waits()
         .filter(wanted)
         .findFirst()
@@ -280,7 +298,7 @@ record JobSummarizer(
                     Why.of(job.scope(), Severity.INFO, words.apply(it), Set.of())));
   }
 
-  private Note note(Severity severity, String message, Set<String> agents) {
+  private Note note(Severity severity, CharSequence message, Set<String> agents) {
     return new Note(Optional.empty(), false, Why.of(job.scope(), severity, message, agents));
   }
 

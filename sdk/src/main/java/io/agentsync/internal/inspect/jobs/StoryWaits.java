@@ -14,7 +14,6 @@ import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.Space;
-import io.agentsync.model.Cause;
 import io.agentsync.model.Moment;
 import io.agentsync.model.Problem;
 import io.agentsync.model.SyncState;
@@ -99,7 +98,7 @@ record StoryWaits(
     Space space = SyncSpaces.syncPoints(scope);
     Diagnoser diagnoser =
         new Diagnoser(newest, new Registries(store, time).in(space), id -> List.of(), time.now());
-    List<Cause> current = canceled ? List.of() : currentCauses(store, diagnoser);
+    List<Explanation> current = canceled ? List.of() : currentCauses(store, diagnoser);
     List<Wait> waits = new ArrayList<>();
     all.forEach(
         (name, replays) -> {
@@ -111,14 +110,13 @@ record StoryWaits(
                     Subject.of(name, generation, time.now())
                         .describe(canceled && generation.open(), time.now(), Audience.ANYONE),
                     () -> isArchived(store, name));
-            Optional<Cause> cause = lostLead(job, name, generation, time.now());
+            Optional<Explanation> cause = lostLead(job, name, generation, time.now());
             if (point.countsAs(SyncState.ERROR)) {
               cause =
-                  diagnoser
-                      .failure(name, generation, TrackRecord.NONE)
-                      .map(it -> it.explanation().cause());
+                  diagnoser.failure(name, generation, TrackRecord.NONE).map(it -> it.explanation());
             } else if (point.countsAs(SyncState.SYNCING)) {
-              cause = current.stream().filter(it -> it.concerns(point.status())).findFirst();
+              cause =
+                  current.stream().filter(it -> it.cause().concerns(point.status())).findFirst();
             }
             waits.add(replay.until(until, point, cause));
           }
@@ -128,31 +126,32 @@ record StoryWaits(
   }
 
   /** An alarm counts only if its waits are still there after the agents have been read (SP-22). */
-  private List<Cause> currentCauses(StoreView store, Diagnoser diagnoser) {
+  private List<Explanation> currentCauses(StoreView store, Diagnoser diagnoser) {
     if (newest.stream().noneMatch(it -> it.status().state() == SyncState.SYNCING)) {
       return List.of();
     }
     // Diagnosing a whole run would search the registry that all runs share.
-    List<Cause> causes = new ArrayList<>();
+    List<Explanation> causes = new ArrayList<>();
     for (Subject it : newest) {
       if (it.status().state() == SyncState.SYNCING) {
         causes.addAll(
-            Explanation.causes(
-                diagnoser
-                    .around(it.name(), it.newest().orElseThrow(), it.past(), Optional.empty())
-                    .all()));
+            diagnoser
+                .around(it.name(), it.newest().orElseThrow(), it.past(), Optional.empty())
+                .all());
       }
     }
     WaitEvidence before = WaitEvidence.of(newest);
     WaitEvidence after = WaitEvidence.fresh(store.fresh(), SyncSpaces.syncPoints(scope));
     return causes.stream()
+        .filter(it -> !it.cause().over())
         .filter(
-            it -> !it.over() && (!WaitEvidence.needsConfirmation(it) || before.confirms(it, after)))
-        .sorted(Comparator.comparing(it -> !it.urgent()))
+            it -> !WaitEvidence.needsConfirmation(it.cause()) || before.confirms(it.cause(), after))
+        .sorted(Comparator.comparing(it -> !it.cause().urgent()))
         .toList();
   }
 
-  private Optional<Cause> lostLead(Job job, JournalName name, Generation generation, Moment now) {
+  private Optional<Explanation> lostLead(
+      Job job, JournalName name, Generation generation, Moment now) {
     return job.verdict().withoutLead().stream()
         .filter(
             it ->
@@ -160,7 +159,6 @@ record StoryWaits(
                     && it.status().status().generation() == generation.number())
         .findFirst()
         .flatMap(it -> job.facts().lostLead(it))
-        .flatMap(it -> it.explain(name.id(), scope, now.wall()))
-        .map(Explanation::cause);
+        .flatMap(it -> it.explain(name.id(), scope, now.wall()));
   }
 }

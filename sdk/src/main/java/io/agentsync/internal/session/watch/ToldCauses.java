@@ -12,11 +12,11 @@ import java.util.function.Consumer;
 public final class ToldCauses {
 
   private final JournalName point;
-  private final Consumer<Cause> listener;
+  private final Consumer<Explanation> listener;
   private final Set<List<?>> toldInGather = new HashSet<>();
   private List<String> told = List.of();
 
-  public ToldCauses(JournalName point, Consumer<Cause> listener) {
+  public ToldCauses(JournalName point, Consumer<Explanation> listener) {
     this.point = point;
     this.listener = listener;
   }
@@ -28,7 +28,7 @@ public final class ToldCauses {
   synchronized void accept(List<Explanation> causes, boolean gather) {
     for (Explanation found : causes) {
       if (gather ? noteInGather(found.cause()) : !told.contains(found.key())) {
-        listener.accept(found.cause());
+        listener.accept(found);
       }
     }
     told = causes.stream().map(Explanation::key).toList();

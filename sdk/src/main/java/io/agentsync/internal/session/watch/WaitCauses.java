@@ -35,6 +35,7 @@ import io.agentsync.model.report.Audience;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.text.Scope;
+import io.agentsync.model.text.Text;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -175,8 +176,9 @@ public final class WaitCauses {
       ToldCauses logged = log == null ? new ToldCauses(point, this::log) : log;
       log = logged;
       names =
-          ShownNames.ofStages(
-              open.asGather().flatMap(it -> FanOutStages.of(point.id(), it)).stream().toList());
+          ShownNames.of(
+              SyncSpaces.scopeOf(point.space()),
+              open.asGather().flatMap(it -> FanOutStages.of(point.id(), it)));
       Wait wait = Wait.of(point, open);
       Answer last = newest;
       Set<String> told = last != null && last.about().equals(wait) ? last.keys() : Set.of();
@@ -202,14 +204,14 @@ public final class WaitCauses {
     }
   }
 
-  private void log(Cause cause) {
+  private void log(Explanation found) {
     if (listeners.isMuted(point)) {
       return;
     }
     LOG.warn(
         "This process is still waiting at {}: {}",
         SyncSpaces.scopeOf(point.space()).inLog(point.id()),
-        names.inText(String.join(" ", cause.summary())));
+        names.show(Text.join(" ", found.summary())));
   }
 
   private void tell(Answer answer, ToldCauses logged, boolean gather) {
@@ -388,7 +390,7 @@ public final class WaitCauses {
           context.names().whose(AgentJournals.at(point, call.agent())),
           SyncSpaces.scopeOf(point.space()).inLog(point.id() + "#" + result.generation()),
           result.outcome(),
-          names.inText(String.join(" ", cause.summary())));
+          String.join(" ", cause.summary()));
     }
     return result.withCause(cause);
   }

@@ -57,6 +57,7 @@ import io.agentsync.internal.syncpoint.ResultLimits.Limit;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.text.Scope;
+import io.agentsync.model.text.Text;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -194,7 +195,7 @@ class StoredReasonsTest {
             .about(Set.of("a"), List.of(new Wait("p", Set.of("b"), Set.of("a"))))
             .fromRun(RUN)
             .inPool(Optional.of(""))
-            .withOthers(TEXT);
+            .withOthers(TEXT.map(Text::quote));
 
     assertThat(stored(cause)).isEqualTo(cause);
   }

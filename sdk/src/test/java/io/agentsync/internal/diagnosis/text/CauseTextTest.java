@@ -12,6 +12,7 @@ import io.agentsync.model.CauseKind;
 import io.agentsync.model.Severity;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.text.Scope;
+import io.agentsync.model.text.Text;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -56,7 +57,8 @@ class CauseTextTest {
   void agentsThatDidNotFitIntoTheRecordMakeThePlural() {
     CauseFacts shortened = cause(CauseKind.NEVER_STARTED, "a").with(Fact.MORE, 9);
 
-    assertThat(ended(shortened).message()).isEqualTo("a and 9 more were never seen in this store");
+    assertThat(ended(shortened).message())
+        .hasToString("a and 9 more were never seen in this store");
   }
 
   @Test
@@ -66,6 +68,7 @@ class CauseTextTest {
             new Wait("p", Set.of("a"), Set.of("x")), new Wait("q", Set.of("b", "c"), Set.of("a")));
 
     assertThat(open(new CauseFacts(CauseKind.DIED, Set.of("x"), Map.of(), waits)).waits())
+        .map(Text::toString)
         .containsExactly("a is waiting at p for x", "b and c are waiting at q for a");
   }
 
@@ -78,13 +81,13 @@ class CauseTextTest {
   @Test
   void anEarlierTimeoutNamesTheAgentsThatWereMissing() {
     assertThat(open(earlierWait(SyncOutcome.TIMED_OUT)).evidence())
-        .isEqualTo("a waited for b and c in generation 1 of p, which ended with TIMED_OUT");
+        .hasToString("a waited for b and c in generation 1 of p, which ended with TIMED_OUT");
   }
 
   @Test
   void anEarlierAbortIsNotBlamedOnTheAgentsThatWereMissing() {
     assertThat(open(earlierWait(SyncOutcome.ABORTED)).evidence())
-        .isEqualTo("a waited in generation 1 of p, which ended with ABORTED");
+        .hasToString("a waited in generation 1 of p, which ended with ABORTED");
   }
 
   @ParameterizedTest
@@ -106,7 +109,7 @@ class CauseTextTest {
             .with(Fact.BEGAN, Instant.ofEpochSecond(started))
             .with(Fact.SINCE, Instant.ofEpochSecond(seen));
 
-    assertThat(ended(late).evidence()).isEqualTo(evidence);
+    assertThat(ended(late).evidence()).hasToString(evidence);
   }
 
   private static CauseFacts earlierWait(SyncOutcome outcome) {
@@ -146,7 +149,7 @@ class CauseTextTest {
             Instant.EPOCH,
             CauseText.Occasion.EARLIER_ATTEMPT);
 
-    assertThat(text.message()).isEqualTo("replaced by a new attempt");
+    assertThat(text.message()).hasToString("replaced by a new attempt");
   }
 
   private static CauseText open(CauseFacts cause) {

@@ -37,6 +37,7 @@ class OtherAgentsTextTest {
             .toList();
     return StoredReasons.read(StoredReasons.write(OtherAgentsText.firstOf(causes).orElseThrow()))
         .others()
-        .orElseThrow();
+        .orElseThrow()
+        .toString();
   }
 }

@@ -1,0 +1,266 @@
+package io.agentsync.model.text;
+
+import io.agentsync.model.Remedy;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A sentence that keeps its parts, so that showing it to people never has to search for them. The
+ * output for programs is {@link #toString}. People may get other names for its agents, and another
+ * layout for its commands, but what a user has written stays as it is.
+ *
+ * <p>Combine texts with {@link #of}, {@link #format} and {@link #join}. The operator {@code +} and
+ * {@link String#formatted} lose the parts.
+ */
+public record Text(List<Part> parts) implements CharSequence {
+
+  public static final Text EMPTY = new Text(List.of());
+
+  private static final String TOOL = "sync-diag";
+
+  /** A piece of a text. Its {@code toString} is its form for programs. */
+  public sealed interface Part {}
+
+  /** Our own words, including numbers and the IDs of waits. */
+  public record Words(String text) implements Part {
+    @Override
+    public String toString() {
+      return text;
+    }
+  }
+
+  /**
+   * One agent, or a list that may be shortened.
+   *
+   * @param more the number of further agents, whose names are unknown
+   * @param most how many are named in the brief form {@code a, b, +3}, if the list has that form
+   */
+  public record Agents(Scope scope, List<String> names, long more, Optional<Integer> most)
+      implements Part {
+
+    public Agents with(Scope otherScope, List<String> otherNames) {
+      return new Agents(otherScope, otherNames, more, most);
+    }
+
+    @Override
+    public String toString() {
+      return most.isPresent() ? Phrases.first(names, most.get()) : Phrases.some(names, more);
+    }
+  }
+
+  /** Text from a user or a user's program, such as an error, an action or an input. */
+  public record Quote(String text) implements Part {
+    @Override
+    public String toString() {
+      return text;
+    }
+  }
+
+  /** A command for a shell: a program and its arguments. */
+  public record Command(List<String> words) implements Part {
+    @Override
+    public String toString() {
+      return words.stream().map(ShellWord::of).collect(Collectors.joining(" "));
+    }
+  }
+
+  /** Joins adjacent words, so that equal sentences are equal however they were put together. */
+  public Text {
+    List<Part> joined = new ArrayList<>(parts.size());
+    for (Part part : parts) {
+      int last = joined.size() - 1;
+      if (part instanceof Words next && last >= 0 && joined.get(last) instanceof Words before) {
+        joined.set(last, new Words(before.text + next.text));
+      } else {
+        joined.add(part);
+      }
+    }
+    parts = List.copyOf(joined);
+  }
+
+  /** Concatenates texts. A string counts as our own words. */
+  public static Text of(CharSequence... pieces) {
+    if (pieces.length == 1 && pieces[0] instanceof Text whole) {
+      return whole;
+    }
+    List<Part> parts = new ArrayList<>();
+    for (CharSequence piece : pieces) {
+      add(parts, piece);
+    }
+    return new Text(parts);
+  }
+
+  /** Like {@link String#formatted}, for {@code %s}, {@code %d} and positions as in {@code %2$s}. */
+  public static Text format(String template, Object... values) {
+    List<Part> parts = new ArrayList<>();
+    int from = 0;
+    int next = 0;
+    for (int at = template.indexOf('%'); at >= 0; at = template.indexOf('%', from)) {
+      boolean numbered = Character.isDigit(template.charAt(at + 1));
+      add(parts, template.substring(from, at));
+      add(parts, values[numbered ? template.charAt(at + 1) - '1' : next++]);
+      from = at + (numbered ? "%1$s" : "%s").length();
+    }
+    add(parts, template.substring(from));
+    return new Text(parts);
+  }
+
+  private static void add(List<Part> parts, Object value) {
+    if (value instanceof Text text) {
+      parts.addAll(text.parts);
+    } else if (!value.toString().isEmpty()) {
+      parts.add(new Words(value.toString()));
+    }
+  }
+
+  public static Text join(String separator, Collection<? extends CharSequence> pieces) {
+    return list(pieces, each -> String.join(separator, each));
+  }
+
+  /** Describes each item, and joins the distinct descriptions with semicolons. */
+  public static <T> Text each(Collection<T> things, Function<T, CharSequence> words) {
+    return join("; ", things.stream().map(words).map(Text::of).distinct().toList());
+  }
+
+  /**
+   * Lists texts in one of the ways of {@link Phrases}.
+   *
+   * @param phrase lists all of its items, or the first ones, in their order
+   */
+  public static Text list(
+      Collection<? extends CharSequence> items, Function<List<String>, String> phrase) {
+    return format(phrase.apply(Collections.nCopies(items.size(), "%s")), items.toArray());
+  }
+
+  public static Text quote(String text) {
+    return text.isEmpty() ? EMPTY : new Text(List.of(new Quote(text)));
+  }
+
+  public static Text command(List<String> words) {
+    return words.isEmpty() ? EMPTY : new Text(List.of(new Command(List.copyOf(words))));
+  }
+
+  /** Returns a command of {@code sync-diag} for a job or a run. */
+  public static Text syncDiag(Scope scope, String... arguments) {
+    List<String> words = new ArrayList<>(List.of(TOOL));
+    words.addAll(List.of(arguments));
+    words.addAll(scope.arguments());
+    return command(words);
+  }
+
+  /** Returns the name of an agent, which gets its scope from {@link #in}. */
+  public static Text agent(String name) {
+    return agents(List.of(name));
+  }
+
+  /** Returns {@code a, b and c}, shortened as by {@link Phrases#some}. */
+  public static Text agents(Collection<String> names) {
+    return agents(names, 0);
+  }
+
+  /** Returns the same for a list that has {@code more} names than the ones that are known. */
+  public static Text agents(Collection<String> names, long more) {
+    return names.isEmpty() && more == 0
+        ? EMPTY
+        : new Text(List.of(new Agents(Scope.NONE, List.copyOf(names), more, Optional.empty())));
+  }
+
+  /** Returns the first agents and the number of the others, as {@link Phrases#first} does. */
+  public static Text firstAgents(Collection<String> names, int most) {
+    return new Text(List.of(new Agents(Scope.NONE, List.copyOf(names), 0, Optional.of(most))));
+  }
+
+  /** Returns another kind of {@link #list} of agents. */
+  public static Text agents(Collection<String> names, Function<List<String>, String> phrase) {
+    return list(names.stream().map(Text::agent).toList(), phrase);
+  }
+
+  /** Appends another sentence, with a space between the two unless one of them is empty. */
+  public Text followedBy(CharSequence next) {
+    return of(this, isEmpty() || next.isEmpty() ? "" : " ", next);
+  }
+
+  /** Returns this text as one about the agents of a job or a run. */
+  public Text in(Scope scope) {
+    return scope.run().isEmpty()
+        ? this
+        : map(part -> part instanceof Agents it ? it.with(scope, it.names) : part);
+  }
+
+  /** Makes the commands of {@code sync-diag} name a store, so that they work in any shell. */
+  public Text withStore(String location) {
+    return map(
+        part ->
+            part instanceof Command it && it.words.get(0).equals(TOOL)
+                ? new Command(new Remedy("", it.words).in(location).command())
+                : part);
+  }
+
+  /** Replaces each part. */
+  public Text map(UnaryOperator<Part> change) {
+    return new Text(parts.stream().map(change).toList());
+  }
+
+  /** Changes what this text quotes, for example to put an error on one line. */
+  public Text mapQuotes(UnaryOperator<String> change) {
+    return map(part -> part instanceof Quote it ? new Quote(change.apply(it.text)) : part);
+  }
+
+  /** Shortens this text as a string. The parts before the first change stay what they are. */
+  public Text shortened(UnaryOperator<String> how) {
+    String shorter = how.apply(toString());
+    List<Part> kept = new ArrayList<>();
+    int at = 0;
+    for (Part part : parts) {
+      String piece = part.toString();
+      if (!shorter.startsWith(piece, at)) {
+        break;
+      }
+      kept.add(part);
+      at += piece.length();
+    }
+    return of(new Text(kept), quote(shorter.substring(at)));
+  }
+
+  /** Returns the lists of agents in this text. */
+  public Stream<Agents> agents() {
+    return parts.stream().filter(Agents.class::isInstance).map(Agents.class::cast);
+  }
+
+  @Override
+  public boolean isEmpty() {
+    return parts.isEmpty();
+  }
+
+  @Override
+  public int length() {
+    return toString().length();
+  }
+
+  @Override
+  public char charAt(int index) {
+    return toString().charAt(index);
+  }
+
+  @Override
+  public CharSequence subSequence(int start, int end) {
+    return toString().subSequence(start, end);
+  }
+
+  /** Returns the text for programs, in which agents have their stored names. */
+  @Override
+  public String toString() {
+    StringBuilder text = new StringBuilder();
+    for (Part part : parts) {
+      text.append(part);
+    }
+    return text.toString();
+  }
+}
