@@ -161,17 +161,21 @@ public final class ForgedRecords {
     }
     Object constant = type.get("const");
     if (constant != null) {
-      return constant instanceof String ? "\"" + constant + "\"" : String.valueOf(constant);
+      return literal(constant);
     }
     if (type.get("enum") instanceof List<?> constants) {
-      return "\"" + constants.get(0) + "\"";
+      return literal(constants.get(0));
     }
     return USUAL_BY_TYPE.getOrDefault(String.valueOf(type.get("type")), "1");
   }
 
+  private static String literal(Object constant) {
+    return constant instanceof String ? "\"" + constant + "\"" : String.valueOf(constant);
+  }
+
   private List<String> extremes(Map<?, ?> type) {
     if (type.get("enum") instanceof List<?> constants) {
-      return constants.stream().map(constant -> "\"" + constant + "\"").toList();
+      return constants.stream().map(ForgedRecords::literal).toList();
     }
     if (type.containsKey("const")) {
       return List.of();

@@ -20,6 +20,7 @@ import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -58,11 +59,24 @@ class ForgedRecordsTest {
           Map.entry("after", "0"),
           Map.entry("completed", "0"),
           Map.entry("at", "\"1970-01-01T01:00:00.000Z\""),
+          Map.entry("began", "\"1970-01-01T00:00:00.000Z\""),
           Map.entry("boot", "\"boot\""),
           Map.entry("timens", ""),
           Map.entry("mono", "3600000000000"));
 
-  private static final List<Forged> ALL = ForgedRecords.of("syncpoint-record", COUNTING);
+  private static final List<Forged> ALL = all();
+
+  /** The head of a trimmed journal has its own version, and only there does "began" count. */
+  private static List<Forged> all() {
+    Map<String, String> trimmed = new HashMap<>(COUNTING);
+    trimmed.put("journal.version", "2");
+    return Stream.of(COUNTING, trimmed)
+        .flatMap(usual -> ForgedRecords.of("syncpoint-record", usual).stream())
+        .distinct()
+        // Without "began", that version is an unknown format, which every reader has to refuse.
+        .filter(it -> !it.line().contains("\"version\":2") || it.line().contains("\"began\""))
+        .toList();
+  }
 
   static Stream<String> kinds() {
     return ALL.stream().map(Forged::kind).distinct();
