@@ -255,7 +255,7 @@ class RunningAgentsTest {
   void aRejectedArrivalIsReportedWithItsReason() {
     b.rejected = Optional.of(new RejectedArrival("p", NOW, "its payload is too large"));
 
-    assertThat(stored().message()).isEqualTo("b tried to arrive, but was rejected");
+    assertThat(stored().message()).hasToString("b tried to arrive, but was rejected");
     assertThat(stored().evidence()).contains("its payload is too large");
   }
 

@@ -62,7 +62,7 @@ class ExplanationTest {
                 List.of(
                     Advice.manual("Restart sync-diag now."),
                     new Advice("Or:", new Action.Doctor()))))
-        .isEqualTo("Restart sync-diag now. Or: sync-diag --store /s doctor");
+        .hasToString("Restart sync-diag now. Or: sync-diag --store /s doctor");
   }
 
   private static Explanation explanation(CauseKind kind, Advice... advice) {
