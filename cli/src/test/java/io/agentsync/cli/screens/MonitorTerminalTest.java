@@ -125,7 +125,7 @@ class MonitorTerminalTest {
     start();
     tmux("send-keys", "q");
     awaitGivenBack(0);
-    assertThat(shown()).contains("2 sync points: 1 TIMED_OUT, 1 COMPLETED");
+    assertThat(shown()).contains("2 sync points: 1 ERROR, 1 COMPLETED");
   }
 
   @Test
