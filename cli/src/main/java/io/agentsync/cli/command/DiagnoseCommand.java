@@ -29,6 +29,7 @@ import io.agentsync.model.report.Diagnoses;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.LeftBehind;
 import io.agentsync.model.report.WaitDiagnosis;
+import io.agentsync.model.text.Text;
 import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -198,7 +199,7 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
       Remedy remedy = chosen.get().remedy(chosen.get().fix().orElseThrow());
       call.messages()
           .printNote("%s. %s".formatted(chosen.get().cause().message(), remedy.advice()));
-      call.messages().printNote("  " + remedy.line());
+      call.messages().printNote(Text.of("  ", Text.command(remedy.command())));
       return yes || new UserPrompt(call).agrees("Run it now?") ? run(remedy.command()) : code;
     }
     boolean offered =

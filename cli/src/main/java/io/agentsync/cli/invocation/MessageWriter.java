@@ -46,8 +46,8 @@ public final class MessageWriter {
   }
 
   public void printTrouble(List<? extends CharSequence> lines) {
-    lines.stream().limit(1).forEach(line -> printWrapped("sync-diag: " + line));
-    lines.stream().skip(1).forEach(line -> printWrapped("  " + line));
+    lines.stream().limit(1).forEach(line -> printWrapped(Text.of("sync-diag: ", line)));
+    lines.stream().skip(1).forEach(line -> printWrapped(Text.of("  ", line)));
   }
 
   /**

@@ -15,8 +15,10 @@ import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Liveness;
+import io.agentsync.model.report.PlainAdvice;
 import io.agentsync.model.report.Stop;
 import io.agentsync.model.text.ExitCodes;
+import io.agentsync.model.text.Text;
 import java.io.File;
 import java.io.IOException;
 import java.time.Duration;
@@ -197,9 +199,10 @@ public final class CommandRun {
       words.addAll(words.size() - 1, List.of("sh", "-c"));
       call.messages()
           .printError(
-              spec.name()
-                  + " expects a program and its arguments, not a shell command in one string"
-                  + SuggestedCommand.question(words));
+              Text.of(
+                  spec.name(),
+                  " expects a program and its arguments, not a shell command in one string",
+                  PlainAdvice.of(SuggestedCommand.question(words))));
     }
   }
 

@@ -14,6 +14,7 @@ import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Delivery;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.WorkerFailure;
+import io.agentsync.model.report.PlainAdvice;
 import io.agentsync.model.text.ExitCodes;
 import io.agentsync.model.text.Text;
 import java.io.IOException;
@@ -198,8 +199,9 @@ final class ExecWorker {
     } catch (AgentSyncException e) {
       call.messages()
           .printError(
-              "cannot deliver for %s to %s: %s. %s"
-                  .formatted(label, id, e.getMessage(), redelivery(exitCode)));
+              Text.format(
+                  "cannot deliver for %s to %s: %s. %s",
+                  label, id, String.valueOf(e.getMessage()), PlainAdvice.of(redelivery(exitCode))));
       undelivered = true;
       return ExitCode.STORE;
     } finally {

@@ -15,7 +15,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 class AsciiTerminalTest {
 
   @ParameterizedTest
-  @ValueSource(strings = {"diagnose p", "diagnose unknown", "stats -q --warn-after 0s", "lsit"})
+  @ValueSource(
+      strings = {
+        "diagnose p",
+        "diagnose unknown",
+        "stats -q --warn-after 0s",
+        "lsit",
+        "step empty --job j -- true"
+      })
   void aSuggestedCommandNamesTheStoreWithEscapesThatTheShellUnderstands(
       String call, @TempDir Path directory) {
     assumeTrue("UTF-8".equals(System.getProperty("sun.jnu.encoding")), "needs Unicode file names");

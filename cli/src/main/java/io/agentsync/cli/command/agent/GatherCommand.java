@@ -14,6 +14,7 @@ import io.agentsync.model.Gathered;
 import io.agentsync.model.report.Action;
 import io.agentsync.model.report.Advice;
 import io.agentsync.model.report.Audience;
+import io.agentsync.model.text.Text;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -174,14 +175,14 @@ public final class GatherCommand extends Subcommand<ExitCode> {
   }
 
   /** Ctrl-C and a shutdown usually reach the workers too, whose failures may end the gather. */
-  private String interruption() {
+  private Text interruption() {
     Advice again = Advice.runAgain(Action.nextRun(call.scope(), call.resumedSince().isPresent()));
-    return "interrupted; the gather %s keeps its results, but a worker that is stopped too counts as failed. %s"
-        .formatted(
-            id,
-            call.scope().isJob()
-                ? call.withStore(Audience.ANYONE.text(List.of(again))).toString()
-                : GatherOutput.howToGetResults(call, id));
+    return Text.format(
+        "interrupted; the gather %s keeps its results, but a worker that is stopped too counts as failed. %s",
+        id,
+        call.scope().isJob()
+            ? call.withStore(Audience.ANYONE.text(List.of(again)))
+            : GatherOutput.howToGetResults(call, id));
   }
 
   private void checkJobOptions() {
@@ -223,7 +224,7 @@ public final class GatherCommand extends Subcommand<ExitCode> {
       throw new CommandException(
           ExitCode.OPEN,
           "the reader has closed the pipe; the gather %s stays open. %s"
-              .formatted(id, GatherOutput.howToGetResults(call, id)));
+              .formatted(id, GatherOutput.howToGetResults(call, id).toString()));
     }
   }
 

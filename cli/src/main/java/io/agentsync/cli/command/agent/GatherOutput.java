@@ -42,7 +42,7 @@ final class GatherOutput {
       } catch (CommandException e) {
         print(call, report.showing(view));
         throw new CommandException(
-            e.code(), "%s. %s".formatted(e.getMessage(), howToGetResults(call, id)));
+            e.code(), "%s. %s".formatted(e.getMessage(), howToGetResults(call, id).toString()));
       }
     }
     return print(call, report.showing(view));
@@ -98,10 +98,11 @@ final class GatherOutput {
       return Optional.empty();
     } catch (CommandException e) {
       throw new CommandException(
-          e.code(), "%s. %s".formatted(e.getMessage(), howToGetResults(call, id)));
+          e.code(), "%s. %s".formatted(e.getMessage(), howToGetResults(call, id).toString()));
     } catch (OutputException e) {
       String line =
-          "cannot write the output: %s. %s".formatted(e.reason(), howToGetResults(call, id));
+          "cannot write the output: %s. %s"
+              .formatted(e.reason(), howToGetResults(call, id).toString());
       if (!e.readerGone()) {
         throw new CommandException(ExitCode.STORE, line);
       }
@@ -109,8 +110,7 @@ final class GatherOutput {
     }
   }
 
-  static String howToGetResults(Invocation call, String id) {
-    return "To get the results, run `%s`."
-        .formatted(call.command(call.scope(), "wait", id).toString());
+  static Text howToGetResults(Invocation call, String id) {
+    return Text.format("To get the results, run `%s`.", call.command(call.scope(), "wait", id));
   }
 }
