@@ -213,20 +213,32 @@ public record Text(List<Part> parts) implements CharSequence {
     return map(part -> part instanceof Quote it ? new Quote(change.apply(it.text)) : part);
   }
 
-  /** Shortens this text as a string. The parts before the first change stay what they are. */
+  /** Shortens this text as a string. The parts and the names that stay whole stay what they are. */
   public Text shortened(UnaryOperator<String> how) {
-    String shorter = how.apply(toString());
-    List<Part> kept = new ArrayList<>();
-    int at = 0;
-    for (Part part : parts) {
-      String piece = part.toString();
-      if (!shorter.startsWith(piece, at)) {
-        break;
-      }
-      kept.add(part);
-      at += piece.length();
+    String rest = how.apply(toString());
+    if (rest.equals(toString())) {
+      return this;
     }
-    return of(new Text(kept), quote(shorter.substring(at)));
+    List<Part> all = parts.stream().flatMap(Text::oneByOne).toList();
+    int from = 0;
+    int to = all.size();
+    while (from < to && rest.startsWith(all.get(from).toString())) {
+      rest = rest.substring(all.get(from++).toString().length());
+    }
+    while (from < to && rest.endsWith(all.get(to - 1).toString())) {
+      rest = rest.substring(0, rest.length() - all.get(--to).toString().length());
+    }
+    return of(new Text(all.subList(0, from)), quote(rest), new Text(all.subList(to, all.size())));
+  }
+
+  /** Gives each agent of a list a part of its own. */
+  private static Stream<Part> oneByOne(Part part) {
+    return part instanceof Agents list
+        ? agents(list.names, it -> list.with(list.scope, it).toString())
+            .in(list.scope)
+            .parts
+            .stream()
+        : Stream.of(part);
   }
 
   /** Returns the lists of agents in this text. */

@@ -53,9 +53,17 @@ class TextTest {
 
   @Test
   void shorteningKeepsTheAgentsThatAreStillWhole() {
-    Text text = Text.agents(List.of("first", "second"), Phrases::list);
+    Text text = Text.agents(List.of("first", "second")).in(JOB);
 
-    assertThat(text.shortened(it -> FreeText.truncate(it, 10)).agents().map(Text.Agents::names))
-        .containsExactly(List.of("first"));
+    assertThat(text.shortened(it -> FreeText.truncate(it, 12)))
+        .isEqualTo(Text.of(Text.agent("first").in(JOB), " and ", Text.quote("se…")));
+  }
+
+  @Test
+  void shorteningKeepsTheAgentsAfterAGap() {
+    Text text = Text.of(Text.quote("a long error"), " in ", Text.agent("last"));
+
+    assertThat(text.shortened(it -> it.replace("long", "...")))
+        .isEqualTo(Text.of(Text.quote("a ... error"), " in ", Text.agent("last")));
   }
 }
