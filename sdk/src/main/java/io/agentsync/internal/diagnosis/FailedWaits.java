@@ -238,7 +238,7 @@ public final class FailedWaits {
   }
 
   /** Returns the cause of a call that was refused, with what it takes to be accepted. */
-  public static Cause ofRefusal(
+  public static Explanation ofRefusal(
       JoinRequest call,
       SyncResult result,
       SyncPoint state,
@@ -257,7 +257,8 @@ public final class FailedWaits {
                 text,
                 refusal,
                 state.ended(number).filter(ended -> ended.outcome().success()).isPresent());
-    return ofCall(root, result, scope, now).with(List.of(audience.remedy(advice)));
+    Explanation own = ofCall(root, result, scope, now);
+    return Explanation.of(own.cause(), own.words(), scope, List.of(advice), own.key()).to(audience);
   }
 
   /** Returns the cause for a call that began after its job was canceled (JOB-5). */
@@ -275,15 +276,14 @@ public final class FailedWaits {
   }
 
   /** Returns a cause that concerns one call, such as a warning about its outcome. */
-  public static Cause ofCall(RootCause root, SyncResult result, Scope scope, Instant now) {
+  public static Explanation ofCall(RootCause root, SyncResult result, Scope scope, Instant now) {
     Severity severity = result.success() ? Severity.WARNING : Severity.ERROR;
     return cause(
-            new CauseText(root, severity, scope, now, CauseText.Occasion.OPEN_WAIT),
-            root.agents(),
-            Set.of(),
-            result.syncId(),
-            Optional.of(now))
-        .cause();
+        new CauseText(root, severity, scope, now, CauseText.Occasion.OPEN_WAIT),
+        root.agents(),
+        Set.of(),
+        result.syncId(),
+        Optional.of(now));
   }
 
   private static Explanation cause(

@@ -222,7 +222,7 @@ public record GatherOutcomes(GatherSnapshot gather, Scope scope, Audience audien
     RootCause replay =
         RootCause.of(new RunReused(result.syncId(), Optional.of(gather.due())), Set.of(lead))
             .inGather(result.syncId());
-    return result.withCause(FailedWaits.ofCall(replay, result, scope, now));
+    return result.withCause(FailedWaits.ofCall(replay, result, scope, now).cause());
   }
 
   private static SyncResult copy(

@@ -377,10 +377,11 @@ public final class WaitCauses {
         && !generation.hasRepeatedArrivals()) {
       return result;
     }
-    Cause cause = causeOf(result, call, state, now).orElse(null);
-    if (cause == null) {
+    Explanation found = causeOf(result, call, state, now).orElse(null);
+    if (found == null) {
       return result;
     }
+    Cause cause = found.cause();
     boolean replay = cause.kind() == CauseKind.RUN_USED_AGAIN;
     boolean known = replayLogged || listeners.expectsReplays(SyncSpaces.scopeOf(point.space()));
     if (call != null && cause.urgent() && !(replay && known) && !listeners.isMuted(point)) {
@@ -390,21 +391,21 @@ public final class WaitCauses {
           context.names().whose(AgentJournals.at(point, call.agent())),
           SyncSpaces.scopeOf(point.space()).inLog(point.id() + "#" + result.generation()),
           result.outcome(),
-          String.join(" ", cause.summary()));
+          ShownNames.of(found.scope(), Optional.empty()).show(Text.join(" ", found.summary())));
     }
     return result.withCause(cause);
   }
 
   /** Returns the error of an arrival that was refused, with the advice. */
   public AgentSyncException explain(RefusedArrival refusal, SyncPoint state, Moment now) {
-    Cause cause = causeOf(refusal.result(), refusal.request(), state, now).orElseThrow();
+    Cause cause = causeOf(refusal.result(), refusal.request(), state, now).orElseThrow().cause();
     return new AgentSyncException(refusal.getMessage() + ". " + cause.summary().get(1));
   }
 
-  private Optional<Cause> causeOf(
+  private Optional<Explanation> causeOf(
       SyncResult result, @Nullable JoinRequest call, SyncPoint state, Moment now) {
     Scope scope = SyncSpaces.scopeOf(point.space());
-    Function<RootCause, Cause> ofCall =
+    Function<RootCause, Explanation> ofCall =
         facts -> FailedWaits.ofCall(facts, result, scope, now.wall());
     if (call != null && result.outcome() == SyncOutcome.MISMATCH) {
       return Optional.of(FailedWaits.ofRefusal(call, result, state, scope, now.wall(), audience()));
@@ -441,8 +442,7 @@ public final class WaitCauses {
             facts ->
                 Failure.of(point.id(), scope, ended, facts)
                     .explanation(pause.map(PausedProcess::length))
-                    .to(audience())
-                    .cause())
+                    .to(audience()))
         .or(
             () ->
                 call == null || result.late()
