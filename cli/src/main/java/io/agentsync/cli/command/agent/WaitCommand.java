@@ -20,7 +20,9 @@ import io.agentsync.model.SyncStatus;
 import io.agentsync.model.UnknownSyncPointException;
 import io.agentsync.model.report.Cancellation;
 import io.agentsync.model.report.ExplainedGather;
+import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.ShownNames;
+import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.text.Text;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -121,7 +123,8 @@ public final class WaitCommand extends Subcommand<ExitCode> {
       if (result.isPresent()) {
         return print(
             synchronizer,
-            SyncReport.of(synchronizer.location(), call.scope(), Optional.empty(), result.get()));
+            SyncReport.of(synchronizer.location(), call.scope(), Optional.empty(), result.get()),
+            Optional.empty());
       }
       if (waited.compareTo(maxWait) < 0) {
         throw interrupted(id);
@@ -133,20 +136,28 @@ public final class WaitCommand extends Subcommand<ExitCode> {
   /** Reports an open generation. If there is no time for a diagnosis, it is as it was at first. */
   private ExitCode reportOpen(
       AgentSynchronizer synchronizer, TimelyRead reads, SyncStatus first, Duration waited) {
+    Optional<WaitDiagnosis> found =
+        reads.of(() -> synchronizer.admin().reports().diagnose(id.syncId()));
     SyncDiagnosis diagnosis =
-        reads
-            .of(() -> synchronizer.diagnoseSyncIssues(id.syncId()))
+        found
+            .map(WaitDiagnosis::toSyncDiagnosis)
             .orElseGet(() -> new SyncDiagnosis(first, List.of(), List.of(), List.of()));
     return print(
         synchronizer,
         id.named() && id.generation() > diagnosis.status().generation()
             ? SyncReport.notBegun(
                 synchronizer.location(), call.scope(), diagnosis.status(), id.generation(), waited)
-            : SyncReport.stillOpen(synchronizer.location(), call.scope(), diagnosis, waited));
+            : SyncReport.stillOpen(synchronizer.location(), call.scope(), diagnosis, waited),
+        found);
   }
 
-  /** Prints the report of a sync point, or the same as {@code gather} does for a gather. */
-  private ExitCode print(AgentSynchronizer synchronizer, SyncReport report) {
+  /**
+   * Prints the report of a sync point, or the same as {@code gather} does for a gather.
+   *
+   * @param open the diagnosis that the report of an open generation was made from
+   */
+  private ExitCode print(
+      AgentSynchronizer synchronizer, SyncReport report, Optional<WaitDiagnosis> open) {
     if (gather.isEmpty()) {
       return call.printOutcome(report);
     }
@@ -167,10 +178,16 @@ public final class WaitCommand extends Subcommand<ExitCode> {
         ended.isPresent()
             ? GatherReport.of(report.store(), report.scope(), Optional.empty(), ended.get(), now)
             : new GatherReport(report, status, List.of(), now);
-    Optional<ExplainedGather> explained =
-        status.failures().isEmpty()
-            ? Optional.empty()
-            : synchronizer.admin().explain(id.syncId(), report.generation());
+    Optional<ExplainedGather> explained = Optional.empty();
+    if (open.isPresent() && ended.isEmpty()) {
+      Optional<Explanation> why =
+          open.get().explanations().stream()
+              .filter(it -> report.cause().equals(Optional.of(it.cause())))
+              .findFirst();
+      explained = Optional.of(new ExplainedGather(status, open.get().point().words(), why));
+    } else if (!status.failures().isEmpty()) {
+      explained = synchronizer.admin().explain(id.syncId(), report.generation());
+    }
     return GatherOutput.print(call, outcome.naming(names, explained), directory);
   }
 
