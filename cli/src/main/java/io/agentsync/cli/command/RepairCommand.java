@@ -68,7 +68,7 @@ abstract class RepairCommand extends Subcommand<ExitCode> {
         call.answers().print(summary, dryRun);
       }
       if (!report.effective()) {
-        call.messages().printError(summary.sentence());
+        call.messages().printError(call.forPeople() ? summary.forPeople() : summary.sentence());
       }
       return report.effective() ? ExitCode.DONE : ExitCode.FINDINGS;
     }

@@ -30,9 +30,7 @@ public record RepairSummary(
 
   @Override
   public List<String> table(TextStyle style) {
-    return style
-        .naming(ShownNames.of(List.of(repair.found())))
-        .briefly(store, words().in(repair.found().scope()));
+    return style.briefly(store, forPeople());
   }
 
   @Override
@@ -81,6 +79,11 @@ public record RepairSummary(
   /** Returns the effect, or the reason why there is none, in one sentence. */
   public String sentence() {
     return words().toString();
+  }
+
+  /** Returns that sentence with the names that people know. */
+  public Text forPeople() {
+    return ShownNames.of(List.of(repair.found())).show(words().in(repair.found().scope()));
   }
 
   private Text words() {
