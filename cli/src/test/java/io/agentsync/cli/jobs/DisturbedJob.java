@@ -216,11 +216,12 @@ final class DisturbedJob implements AutoCloseable {
   }
 
   /**
-   * The timeout leaves a busy machine time for the stage, which in a script may start four JVMs.
+   * The timeout leaves a busy machine time for the stage. In a script's second run, it begins at
+   * {@code resume}, and so has to cover the starts of five more JVMs.
    */
   private void shortenTimeout(Stage stage) {
     boolean startsJvms = language.usesGather() && stage == Stage.FINDINGS;
-    processes.setTimeout(stage.timeoutVariable, Duration.ofSeconds(startsJvms ? 30 : 12));
+    processes.setTimeout(stage.timeoutVariable, Duration.ofSeconds(startsJvms ? 60 : 12));
   }
 
   private Run start() throws IOException {
