@@ -24,11 +24,14 @@ import io.agentsync.model.Remedy;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.UnknownSyncPointException;
 import io.agentsync.model.UnreadableSyncPointException;
+import io.agentsync.model.report.Advice;
 import io.agentsync.model.report.DeadPrograms;
 import io.agentsync.model.report.Diagnoses;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.LeftBehind;
+import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.WaitDiagnosis;
+import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Text;
 import java.time.Instant;
 import java.util.LinkedHashSet;
@@ -126,7 +129,9 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
       }
       call.messages().printProblems(diagnosis.problems());
       return fixed(
-          diagnosis.explanations(), diagnosis.healthy() ? ExitCode.DONE : ExitCode.FINDINGS);
+          List.of(diagnosis.point()),
+          diagnosis.explanations(),
+          diagnosis.healthy() ? ExitCode.DONE : ExitCode.FINDINGS);
     } catch (UnreadableSyncPointException e) {
       call.answers().print(new UnreadableReport(synchronizer.location(), syncId, e.problems()));
       return ExitCode.STORE;
@@ -173,7 +178,10 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
     call.messages().printProblems(problems);
     return !found.problems().stream().allMatch(Problem::unused)
         ? ExitCode.STORE
-        : fixed(found.explanations(), report.healthy() ? ExitCode.DONE : ExitCode.FINDINGS);
+        : fixed(
+            found.waits(),
+            found.explanations(),
+            report.healthy() ? ExitCode.DONE : ExitCode.FINDINGS);
   }
 
   /** Leaves out what only follows from the failure of a program, which is shown itself. */
@@ -190,15 +198,17 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
   }
 
   /** With {@code --fix}, runs one repair command. Returns {@code code} if none is run. */
-  private ExitCode fixed(List<Explanation> causes, ExitCode code) {
+  private ExitCode fixed(List<WaitStatus> waits, List<Explanation> causes, ExitCode code) {
     if (!fix) {
       return code;
     }
     Optional<Explanation> chosen = FixChoice.among(causes);
     if (chosen.isPresent()) {
-      Remedy remedy = chosen.get().remedy(chosen.get().fix().orElseThrow());
-      call.messages()
-          .printNote("%s. %s".formatted(chosen.get().cause().message(), remedy.advice()));
+      Explanation found = chosen.get();
+      Advice repair = found.fix().orElseThrow();
+      Remedy remedy = found.remedy(repair);
+      Text offer = Text.format("%s. %s", found.words().message(), repair.text().in(found.scope()));
+      call.messages().printNote(ShownNames.of(waits).show(offer));
       call.messages().printNote(Text.of("  ", Text.command(remedy.command())));
       return yes || new UserPrompt(call).agrees("Run it now?") ? run(remedy.command()) : code;
     }

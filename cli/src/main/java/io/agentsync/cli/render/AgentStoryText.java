@@ -10,6 +10,7 @@ import io.agentsync.model.report.JobStory.Span;
 import io.agentsync.model.report.JobStory.Stay;
 import io.agentsync.model.report.JobStory.Wait;
 import io.agentsync.model.report.JobStory.Work;
+import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.StoredPayload;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,7 +86,7 @@ record AgentStoryText(JobStory story, Member agent, TextStyle style) {
     lines.addAll(
         ErrorDetails.lines(
             Map.of(new StoryWords(story).name(agent.name()), fault.detail()),
-            story.scope(),
+            Scope.NONE,
             true,
             style));
     return lines;

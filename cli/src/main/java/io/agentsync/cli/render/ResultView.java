@@ -89,7 +89,7 @@ public sealed interface ResultView {
         Map<String, Object> results, Function<String, Text> names, TextStyle style) {
       return Pieces.ofLines(
           files.entrySet().stream()
-              .map(it -> line(Text.of(it.getKey()), "saved in " + it.getValue(), style))
+              .map(it -> line(names.apply(it.getKey()), "saved in " + it.getValue(), style))
               .toList());
     }
   }

@@ -31,8 +31,6 @@ import java.util.Optional;
 /**
  * The history of a sync point, one line per record.
  *
- * @param standing the standing of the newest generation
- * @param succeeded the numbers of the generations that ended with success
  * @param gather present if the sync point is a gather
  * @param stage present if it is a step or a fan-out
  */

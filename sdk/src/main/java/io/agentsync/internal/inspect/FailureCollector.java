@@ -104,10 +104,6 @@ final class FailureCollector {
     }
   }
 
-  List<FailedGeneration> result() {
-    return failures.values().stream().map(WaitHistory.Failed::generation).toList();
-  }
-
   /** Returns the failures that have been added since the last call. */
   List<WaitHistory.Failed> take() {
     List<WaitHistory.Failed> taken = List.copyOf(failures.values());

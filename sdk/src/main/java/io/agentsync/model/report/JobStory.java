@@ -108,7 +108,7 @@ public record JobStory(
    * One generation of a sync point, or one attempt of a gather.
    *
    * @param last the agent that the others waited for longest
-   * @param cause why it has failed or is still open
+   * @param explanation why it has failed or is still open
    */
   public record Wait(
       WaitStatus point,

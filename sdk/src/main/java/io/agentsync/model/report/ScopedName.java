@@ -38,11 +38,6 @@ public record ScopedName(String id, Scope scope) {
     return id + " (" + Phrases.counts(jobs, "job", scopes.size() - jobs, "run") + ")";
   }
 
-  /** Returns the name as a command takes it, such as {@code build --job 7}. */
-  public String inCommand() {
-    return scope.run().isEmpty() ? id : id + " " + String.join(" ", scope.arguments());
-  }
-
   // Written by hand, because the JVM takes milliseconds to link the generated methods.
   @Override
   public boolean equals(Object other) {
