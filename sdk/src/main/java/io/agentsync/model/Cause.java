@@ -2,12 +2,11 @@ package io.agentsync.model;
 
 import io.agentsync.model.text.CauseTraits;
 import io.agentsync.model.text.CauseTraits.Trait;
-import io.agentsync.model.text.CauseWords;
-import io.agentsync.model.text.Text;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Explains why agents are waiting, or why their wait failed. Only root causes are reported: if
@@ -69,7 +68,13 @@ public record Cause(
    * right.
    */
   public List<String> summary() {
-    return CauseWords.of(this).summary(this).stream().map(Text::toString).toList();
+    String chain = waits.size() > 1 ? "; " + String.join("; ", waits) : "";
+    String next =
+        remedies.stream()
+            .limit(kind == CauseKind.DEADLOCK && !over ? remedies.size() : 1)
+            .map(step -> (step.advice() + " " + step.line()).strip())
+            .collect(Collectors.joining("; "));
+    return List.of("%s: %s%s.".formatted(message, evidence, chain), next);
   }
 
   /**

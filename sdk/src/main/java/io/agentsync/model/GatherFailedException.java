@@ -1,6 +1,12 @@
 package io.agentsync.model;
 
+import io.agentsync.model.text.FreeText;
 import io.agentsync.model.text.GatherWords;
+import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Text;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 
 /**
@@ -10,6 +16,10 @@ import java.util.function.UnaryOperator;
 public class GatherFailedException extends SyncFailedException {
 
   private static final long serialVersionUID = 1L;
+
+  // These keep the message readable when hundreds of workers fail.
+  private static final int MOST_WORKERS = 10;
+  private static final int LONGEST_REASON = 500;
 
   private final transient Gathered<?> gathered;
 
@@ -22,13 +32,22 @@ public class GatherFailedException extends SyncFailedException {
     this(gathered, advice, UnaryOperator.identity());
   }
 
-  /** Creates an exception whose message is reworded, as it is for the workers of a fan-out. */
+  /** Creates an exception whose message is reworded. */
   public GatherFailedException(Gathered<?> gathered, String advice, UnaryOperator<String> reword) {
     super(
         reword.apply(
-            GatherWords.NONE.describe(gathered).toString()
+            message(gathered, GatherWords.NONE).toString()
                 + (advice.isBlank() ? "" : "\n" + advice.strip())),
         gathered.result());
+    this.gathered = gathered;
+  }
+
+  /** Creates an exception that gives the agents other names. This is only for the library. */
+  @SuppressWarnings("exports")
+  public GatherFailedException(
+      Gathered<?> gathered, Text advice, GatherWords words, UnaryOperator<Text> names) {
+    super(
+        names.apply(Text.of(message(gathered, words), "\n", advice)).toString(), gathered.result());
     this.gathered = gathered;
   }
 
@@ -40,5 +59,47 @@ public class GatherFailedException extends SyncFailedException {
   /** Returns the results and the failures, with the results converted to the given type. */
   public <T> Gathered<T> gathered(Class<T> type) {
     return gathered.as(ResultType.of(type));
+  }
+
+  private static Text message(Gathered<?> gathered, GatherWords words) {
+    SyncResult result = gathered.result();
+    if (gathered.canceled()) {
+      return Text.format(
+          "The gather \"%s\" ended with ABORTED: %s.",
+          result.syncId(), Text.quote(result.cause().orElseThrow().message()));
+    }
+    List<CharSequence> lines = new ArrayList<>();
+    lines.add(
+        Text.format(
+            "The gather \"%s\" %s%s.",
+            result.syncId(),
+            result.success() ? "has results that cannot be read" : "ended with " + result.outcome(),
+            result.reason().map(it -> Text.of(": ", words.reason(it))).orElse(Text.EMPTY)));
+    Map<String, WorkerFailure> all = WorkerFailure.worstFirst(gathered.failures());
+    for (Map.Entry<String, WorkerFailure> each :
+        all.entrySet().stream().limit(MOST_WORKERS).toList()) {
+      String worker = each.getKey();
+      lines.add(
+          Text.format(
+              "  %s: %s",
+              Text.agent(worker), brief(words.failure(worker, each.getValue().message()))));
+      List<String> frames = gathered.errorDetails().getOrDefault(worker, ErrorDetail.NONE).frames();
+      if (!frames.isEmpty()) {
+        lines.add(Text.of("    at ", Text.quote(frames.get(0))));
+      }
+    }
+    if (all.size() > MOST_WORKERS) {
+      lines.add("  and %d more".formatted(all.size() - MOST_WORKERS));
+    }
+    if (!gathered.status().unexpected().isEmpty()) {
+      Text names = Text.agents(gathered.status().unexpected(), Phrases::list);
+      lines.add(Text.of("Delivered, but not asked for: ", brief(names)));
+    }
+    lines.addAll(gathered.warnings());
+    return Text.join("\n", lines);
+  }
+
+  private static Text brief(Text text) {
+    return text.shortened(it -> FreeText.truncate(it, LONGEST_REASON));
   }
 }

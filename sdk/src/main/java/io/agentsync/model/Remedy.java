@@ -1,10 +1,7 @@
 package io.agentsync.model;
 
-import io.agentsync.model.text.Passwords;
-import io.agentsync.model.text.ShellWord;
-import java.util.ArrayList;
+import io.agentsync.model.text.Text;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /**
  * A suggested way to resolve a {@link Cause}.
@@ -21,13 +18,11 @@ public record Remedy(String advice, List<String> command) {
 
   /** Returns a copy whose command has a {@code --store} option. This remedy must have a command. */
   public Remedy in(String store) {
-    List<String> words = new ArrayList<>(command);
-    words.addAll(1, List.of("--store", Passwords.mask(store)));
-    return new Remedy(advice, words);
+    return new Remedy(advice, new Text.Command(command).withStore(store).words());
   }
 
   /** Returns the command, quoted for pasting into a shell, or an empty string if there is none. */
   public String line() {
-    return command.stream().map(ShellWord::of).collect(Collectors.joining(" "));
+    return Text.command(command).toString();
   }
 }

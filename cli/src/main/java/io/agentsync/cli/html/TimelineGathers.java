@@ -85,7 +85,8 @@ record TimelineGathers(List<WaitStatus> gathers, ShownNames names, Instant now) 
                         names.inTable(wait.scope(), it.getKey()),
                         it.getValue().kind().name().toLowerCase(Locale.ROOT),
                         GatherPhrases.brief(
-                            shown(wait.words().failure(it.getKey(), it.getValue()), wait))))
+                            shown(
+                                wait.words().failure(it.getKey(), it.getValue().message()), wait))))
             .toList();
     return each.isEmpty()
         ? Html.NONE

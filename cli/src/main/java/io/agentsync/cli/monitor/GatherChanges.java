@@ -65,7 +65,8 @@ record GatherChanges(
               // The evidence in a message may be worded differently in each snapshot.
               WorkerFailure earlier = known.get(worker);
               if (failure.kind() == kind && (earlier == null || earlier.kind() != kind)) {
-                reasons.put(worker, GatherPhrases.brief(point.words().failure(worker, failure)));
+                reasons.put(
+                    worker, GatherPhrases.brief(point.words().failure(worker, failure.message())));
               }
             });
     boolean shared = Set.copyOf(reasons.values()).size() == 1;

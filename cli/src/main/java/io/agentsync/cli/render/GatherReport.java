@@ -240,7 +240,7 @@ public record GatherReport(
                     failure.kind(),
                     names(workers),
                     words()
-                        .failure(workers.get(0), failure)
+                        .failure(workers.get(0), failure.message())
                         .shortened(it -> FreeText.truncate(it, LONGEST_REASON))));
           } else {
             others.addAll(workers);

@@ -12,7 +12,7 @@ import io.agentsync.model.SyncDiagnosis;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.SyncStatus;
-import io.agentsync.model.text.CauseWords;
+import io.agentsync.model.report.CauseWords;
 import io.agentsync.model.text.Payloads;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;

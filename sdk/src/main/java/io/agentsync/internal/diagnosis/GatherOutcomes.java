@@ -145,7 +145,8 @@ public record GatherOutcomes(GatherSnapshot gather, Scope scope, Audience audien
 
   private Optional<RootCause> evidence(String worker, WorkerFailure failure) {
     boolean absent =
-        failure.kind() == WorkerFailure.Kind.LOST || failure.kind() == WorkerFailure.Kind.MISSING;
+        failure.kind() == WorkerFailure.Kind.LOST
+            || (failure.kind() == WorkerFailure.Kind.MISSING && neededMissingWorkers(gather));
     return absent ? JournalCauses.evidence(gather, worker) : Optional.empty();
   }
 

@@ -201,8 +201,7 @@ public final class GatherLead<T> {
     advice.add(context.adviceOn(name.id()).strip());
     advice.removeIf(CharSequence::isEmpty);
     GatherWords words = latest == null ? GatherWords.NONE : latest.words();
-    String message = show(Text.of(words.describe(gathered), "\n", Text.join("\n", advice)));
-    return new GatherFailedException(gathered, "", forPrograms -> message);
+    return new GatherFailedException(gathered, Text.join("\n", advice), words, this::show);
   }
 
   /** Returns the two lines about the cause of the latest outcome, if it has one. */
@@ -222,8 +221,8 @@ public final class GatherLead<T> {
     return latest == null ? ShownNames.STORED : latest.gather().names();
   }
 
-  private String show(Text text) {
-    return names().show(text.in(context.scope())).toString();
+  private Text show(Text text) {
+    return names().show(text.in(context.scope()));
   }
 
   /** Passes a recorded result to the callback, while the waiting thread is busy running workers. */
@@ -350,7 +349,7 @@ public final class GatherLead<T> {
     List<String> warnings = new ArrayList<>();
     new LeadWarnings(context, owner, insideResume)
         .of(answer, now.wall())
-        .forEach(it -> warnings.add(show(it)));
+        .forEach(it -> warnings.add(show(it).toString()));
     Gathered<T> gathered = gathered(result, outcomes, warnings);
     if (gathered.failures().values().stream()
         .anyMatch(it -> it.kind() == WorkerFailure.Kind.UNREADABLE)) {

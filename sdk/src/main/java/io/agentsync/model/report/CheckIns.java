@@ -3,7 +3,6 @@ package io.agentsync.model.report;
 import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Severity;
-import io.agentsync.model.text.CauseWords;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.Text;

@@ -4,7 +4,6 @@ import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Remedy;
 import io.agentsync.model.text.CauseTraits;
-import io.agentsync.model.text.CauseWords;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.Text;
 import java.util.List;

@@ -2,7 +2,6 @@ package io.agentsync.model.report;
 
 import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
-import io.agentsync.model.text.CauseWords;
 import io.agentsync.model.text.Text;
 import java.util.ArrayList;
 import java.util.HashMap;

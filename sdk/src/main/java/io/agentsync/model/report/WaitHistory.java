@@ -5,7 +5,6 @@ import io.agentsync.model.GenerationTimes;
 import io.agentsync.model.StoreTimeline;
 import io.agentsync.model.SyncStatistics;
 import io.agentsync.model.report.WaitStatus.Standing;
-import io.agentsync.model.text.CauseWords;
 import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.util.List;

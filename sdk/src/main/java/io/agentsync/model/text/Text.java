@@ -1,6 +1,5 @@
 package io.agentsync.model.text;
 
-import io.agentsync.model.Remedy;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -65,6 +64,13 @@ public record Text(List<Part> parts) implements CharSequence {
 
   /** A command for a shell: a program and its arguments. */
   public record Command(List<String> words) implements Part {
+
+    public Command withStore(String location) {
+      List<String> longer = new ArrayList<>(words);
+      longer.addAll(1, List.of("--store", Passwords.mask(location)));
+      return new Command(List.copyOf(longer));
+    }
+
     @Override
     public String toString() {
       return words.stream().map(ShellWord::of).collect(Collectors.joining(" "));
@@ -199,7 +205,7 @@ public record Text(List<Part> parts) implements CharSequence {
     return map(
         part ->
             part instanceof Command it && it.words.get(0).equals(TOOL)
-                ? new Command(new Remedy("", it.words).in(location).command())
+                ? it.withStore(location)
                 : part);
   }
 

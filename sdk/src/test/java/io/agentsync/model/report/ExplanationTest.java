@@ -6,8 +6,8 @@ import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Remedy;
 import io.agentsync.model.Severity;
-import io.agentsync.model.text.CauseWords;
 import io.agentsync.model.text.Scope;
+import io.agentsync.model.text.Text;
 import io.agentsync.model.text.WaitKind;
 import java.time.Duration;
 import java.util.List;
@@ -63,6 +63,16 @@ class ExplanationTest {
                     Advice.manual("Restart sync-diag now."),
                     new Advice("Or:", new Action.Doctor()))))
         .hasToString("Restart sync-diag now. Or: sync-diag --store /s doctor");
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"DIED", "DEADLOCK"})
+  void theSummaryInPartsIsThatOfTheCause(CauseKind kind) {
+    Explanation found =
+        explanation(kind, Advice.manual("Restart it."), new Advice("Or:", new Action.Doctor()))
+            .to(READER);
+
+    assertThat(found.summary()).map(Text::toString).isEqualTo(found.cause().summary());
   }
 
   private static Explanation explanation(CauseKind kind, Advice... advice) {

@@ -14,7 +14,7 @@ import io.agentsync.internal.syncpoint.CauseFacts.Wait;
 import io.agentsync.model.Severity;
 import io.agentsync.model.report.Action;
 import io.agentsync.model.report.Advice;
-import io.agentsync.model.text.CauseWords;
+import io.agentsync.model.report.CauseWords;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.Text;

@@ -1,8 +1,10 @@
-package io.agentsync.model.text;
+package io.agentsync.model.report;
 
 import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Severity;
+import io.agentsync.model.text.Scope;
+import io.agentsync.model.text.Text;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
