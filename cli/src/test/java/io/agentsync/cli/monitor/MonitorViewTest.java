@@ -31,6 +31,7 @@ import io.agentsync.model.report.Survey;
 import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Scope;
+import io.agentsync.model.text.Text;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -175,7 +176,9 @@ class MonitorViewTest {
             Severity.INFO,
             "reviewer is missing: 2 of 3 agents have arrived",
             "coder, planner have been waiting for 20s in generation 7",
-            "start reviewer, or let the others continue: sync-diag force review",
+            Text.of(
+                "start reviewer, or let the others continue: ",
+                Text.syncDiag(Scope.NONE, "force", "review")),
             Set.of("reviewer"));
     MonitorState state =
         MonitorState.of("/srv/agents/shared-state")
