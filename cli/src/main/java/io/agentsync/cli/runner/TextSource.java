@@ -3,7 +3,7 @@ package io.agentsync.cli.runner;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.text.ResultText;
-import io.agentsync.model.text.OversizedResult;
+import io.agentsync.model.report.OversizedResult;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.StoredPayload;
 import java.io.BufferedInputStream;

@@ -2,8 +2,8 @@ package io.agentsync.internal.codec;
 
 import io.agentsync.internal.syncpoint.ResultLimits;
 import io.agentsync.model.InvalidRequestException;
+import io.agentsync.model.report.OversizedResult;
 import io.agentsync.model.text.FreeText;
-import io.agentsync.model.text.OversizedResult;
 import io.agentsync.model.text.Payloads;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.StoredPayload;

@@ -2,7 +2,7 @@ package io.agentsync.internal.syncpoint;
 
 import io.agentsync.internal.syncpoint.ResultLimits.Limit;
 import io.agentsync.model.WorkerFailure;
-import io.agentsync.model.text.OversizedResult;
+import io.agentsync.model.report.OversizedResult;
 import java.util.Optional;
 
 /**

@@ -1,16 +1,18 @@
-package io.agentsync.model.text;
+package io.agentsync.model.report;
 
+import io.agentsync.model.AgentSyncException;
 import java.util.stream.Stream;
 
 /**
  * Marks an exception as the refusal of a result beyond the limit on one large result (G-17). The
  * mark is a suppressed exception, because the refusal's class, message and cause are all stored.
  */
-public final class OversizedResult extends Exception {
+public final class OversizedResult extends AgentSyncException {
   private static final long serialVersionUID = 1;
 
   private OversizedResult() {
-    super(null, null, false, false);
+    super("The result is too large.");
+    setStackTrace(new StackTraceElement[0]);
   }
 
   public static <E extends Throwable> E mark(E refusal) {
