@@ -38,7 +38,7 @@ public final class BriefErrors {
     return TextWidth.withoutEnd(text, Math.max(1, columns));
   }
 
-  /** An agent that has been renamed after its input has no job in its name that could go. */
+  /** An input may contain the ID of its job, which must not be removed from it. */
   private static boolean isLabel(String agent, JobSummary.Why why) {
     return why.message()
         .agents()

@@ -43,7 +43,7 @@ public record TextStyle(boolean colour, boolean unicode, OptionalInt width, Show
     return TextEscaper.ascii(named(text instanceof Text it ? it.map(TextStyle::inAscii) : text));
   }
 
-  /** Our own escapes would change what a command means, so it gets those of the shell. */
+  /** Uses shell escapes in a command, so that it still works when it is pasted. */
   private static Text.Part inAscii(Text.Part part) {
     return part instanceof Text.Command it
         ? new Text.Words(

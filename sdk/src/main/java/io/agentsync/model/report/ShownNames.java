@@ -126,7 +126,7 @@ public final class ShownNames {
     return isOfLibrary(scope, agent) ? name(scope, agent) : scope.shortName(agent);
   }
 
-  /** Renames the agents in a text. Those lose their scope, so that none is renamed twice. */
+  /** Renames the agents in a text. A renamed agent loses its scope, so it is renamed only once. */
   public Text show(Text text) {
     return show(text, any -> false);
   }
