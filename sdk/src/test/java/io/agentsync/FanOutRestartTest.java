@@ -14,10 +14,12 @@ import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Kills a lead's JVM, and continues its job in this one. */
+@Tag("ci")
 class FanOutRestartTest {
 
   /** The order of such a set differs from one JVM to the next. */

@@ -20,12 +20,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Stores that were written by released commits open whole, and agents go on in them. */
+@Tag("ci")
 class ReleasedStoreTest {
 
   private static final Path RECORDED = Path.of("src/test/resources/stores");

@@ -6,12 +6,14 @@ import io.agentsync.cli.testing.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code --status FAILED} reaches the other agents, whatever its payload is. */
+@Tag("ci")
 class FailureReportTest {
 
   @TempDir Path directory;

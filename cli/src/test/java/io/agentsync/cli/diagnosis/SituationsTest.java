@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * healthy ones.
  */
 @EnabledOnOs(OS.LINUX)
+@Tag("ci")
 class SituationsTest {
 
   /** Printed by {@code scripts/situations}. */

@@ -14,10 +14,12 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The hook as it runs on macOS: with ps, and with the awk that BSD systems have. */
+@Tag("ci")
 class PortableHookTest {
 
   private static final Path SCRIPT =

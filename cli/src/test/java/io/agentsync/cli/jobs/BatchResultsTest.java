@@ -10,6 +10,7 @@ import java.io.ByteArrayInputStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -24,6 +25,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** How the results of the batch f are matched with its inputs. */
 @DisabledOnOs(OS.WINDOWS)
 @Timeout(120)
+@Tag("ci")
 class BatchResultsTest {
 
   private static final String ECHO = "echo \"$1\"";

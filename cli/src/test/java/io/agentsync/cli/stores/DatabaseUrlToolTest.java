@@ -25,6 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The tool with a password in {@code AGENT_SYNC_STORE}, as a hosting service gives it. */
+@Tag("ci")
 class DatabaseUrlToolTest {
 
   private static final String MARK = "hunter";

@@ -10,12 +10,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Locations that are not ordinary paths, and stores that another user will use. */
+@Tag("ci")
 class UnusualLocationsTest {
 
   private static final String WITH_PASSWORD = "host=127.0.0.1 password=hunter2";

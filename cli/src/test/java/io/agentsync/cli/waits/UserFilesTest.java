@@ -21,6 +21,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** W-4: a store may be a project directory, and no file of the user's is ever changed. */
+@Tag("ci")
 class UserFilesTest {
   private static final String EVERYTHING =
       "cleanup --state=completed,error --stale-agents=0s --uncollected-older-than=0s --history-older-than=0s";

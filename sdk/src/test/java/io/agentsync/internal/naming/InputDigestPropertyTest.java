@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** With {@code -Dagentsync.otherJdk=DIRECTORY}, the second JVM is of that JDK. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "The inputs include paths that are not Unicode.")
+@Tag("ci")
 class InputDigestPropertyTest {
 
   private static final long SEED = 20_240_229;

@@ -28,12 +28,14 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Plays random runs in two journals, and trims one of them again and again (JOB-15). Both must have
  * the same outcomes, as long as no run returns to a worker that was outdated.
  */
+@Tag("ci")
 class TrimmedGatherPropertyTest {
 
   private static final int SEEDS = Integer.getInteger("agentsync.seeds", 700);
