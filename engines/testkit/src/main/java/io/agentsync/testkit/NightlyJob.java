@@ -70,7 +70,8 @@ final class NightlyJob {
   /** Cleans up, and returns whether that has trimmed the job. */
   static boolean trim(AgentSynchronizer operator) {
     CleanupReport report = operator.cleanup(TRIM);
-    if (!report.problems().isEmpty()) {
+    // A cleanup that a restart of the server interrupts reports a problem with the whole store.
+    if (!report.problems().stream().allMatch(it -> it.path().equals(operator.location()))) {
       throw new AssertionError("The cleanup has found problems: " + report.problems());
     }
     return report.removed().stream().anyMatch(it -> TrimmedJobs.jobOf(it).isPresent());

@@ -4,6 +4,7 @@ import io.agentsync.AgentSynchronizer;
 import io.agentsync.SyncJob;
 import io.agentsync.model.Durability;
 import io.agentsync.model.StoreBusyException;
+import io.agentsync.model.StoreUnreachableException;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -40,8 +41,8 @@ final class NightlyJobMain {
   private static boolean trim(AgentSynchronizer sync) {
     try {
       return NightlyJob.trim(sync);
-    } catch (StoreBusyException e) {
-      // A server keeps the lock of a killed cleanup until its session has expired.
+    } catch (StoreBusyException | StoreUnreachableException e) {
+      // A server may restart, and keeps the lock of a killed cleanup until its session has expired.
       return false;
     }
   }
