@@ -30,20 +30,19 @@ final class NightlyJobMain {
         List<String> words = List.of(line.split(" ", -1));
         if (words.get(0).equals("run")) {
           NightlyJob.run(job, words.subList(1, words.size()), System.out::println);
-          System.out.println(TortureNights.DONE);
         } else {
-          System.out.println(trim(sync) ? TortureNights.TRIMMED : TortureNights.DONE);
+          trim(sync);
         }
+        System.out.println(TortureNights.DONE);
       }
     }
   }
 
-  private static boolean trim(AgentSynchronizer sync) {
+  private static void trim(AgentSynchronizer sync) {
     try {
-      return NightlyJob.trim(sync);
+      NightlyJob.trim(sync);
     } catch (StoreBusyException | StoreUnreachableException e) {
       // A server may restart, and keeps the lock of a killed cleanup until its session has expired.
-      return false;
     }
   }
 }

@@ -20,7 +20,6 @@ import java.util.concurrent.locks.LockSupport;
 final class TortureNights implements AutoCloseable {
 
   static final String DONE = "done";
-  static final String TRIMMED = "done, and trimmed";
 
   private static final int INPUTS = 6;
 
@@ -36,7 +35,6 @@ final class TortureNights implements AutoCloseable {
   private ClientProcess program;
   private ClientProcess cleanup;
   private int made;
-  private int trims;
 
   /** How long the last undisturbed command took, so that kills hit every part of one. */
   private long runNanos = 1;
@@ -84,24 +82,33 @@ final class TortureNights implements AutoCloseable {
     }
   }
 
-  /** Returns what has gone wrong. The job must have shrunk to what its last run has used. */
+  /** Returns what has gone wrong. The job must shrink to what its last run has used. */
   List<String> finish() throws InterruptedException {
+    // After a kill, the first night may only replay, which outdates nothing.
     quietNight();
-    int before = trims;
+    quietNight();
+    // One cleanup may not be enough. A server keeps the lock of a killed one for a while, and by a
+    // process's estimate of the server's time, the last run may not have ended yet.
     long end = System.nanoTime() + 3 * Eventually.MAX_WAIT.toNanos();
-    while (trims == before && System.nanoTime() - end < 0) {
-      quietNight();
-    }
     try (JournalStore store = Engines.open(location, Durability.PROCESS)) {
-      Optional<String> job = Optional.of(NightlyJob.ID);
-      int agents = store.list(new Space("jobagents", job)).size();
-      int large = store.list(new Space("jobresults", job)).size();
-      // The program and the lead have journals too.
-      if (agents > INPUTS + 2 || large > inputs.stream().filter(NightlyJob::isLarge).count()) {
-        violations.add("%d agents and %d large results are left".formatted(agents, large));
+      while (excess(store).isPresent() && System.nanoTime() - end < 0) {
+        cleanup.say("trim");
+        awaitTrim();
       }
+      excess(store).ifPresent(violations::add);
     }
     return violations;
+  }
+
+  /** Describes the job, if it has more than its last run has used. */
+  private Optional<String> excess(JournalStore store) {
+    Optional<String> job = Optional.of(NightlyJob.ID);
+    int agents = store.list(new Space("jobagents", job)).size();
+    int large = store.list(new Space("jobresults", job)).size();
+    // The program and the lead have journals too.
+    return agents > INPUTS + 2 || large > inputs.stream().filter(NightlyJob::isLarge).count()
+        ? Optional.of("%d agents and %d large results are left".formatted(agents, large))
+        : Optional.empty();
   }
 
   private void quietNight() throws InterruptedException {
@@ -140,10 +147,9 @@ final class TortureNights implements AutoCloseable {
 
   private void awaitTrim() throws InterruptedException {
     String line = cleanup.answer();
-    while (!line.startsWith(DONE)) {
+    while (!line.equals(DONE)) {
       line = cleanup.answer();
     }
-    trims += line.equals(TRIMMED) ? 1 : 0;
   }
 
   private void check(String call) {
