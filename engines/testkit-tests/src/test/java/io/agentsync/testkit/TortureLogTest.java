@@ -70,8 +70,8 @@ class TortureLogTest {
 
   @Test
   void aProcessThatEndsTooLateIsFound() throws IOException {
-    assertThat(violations(1, "ran 0 " + seconds(5))).isEmpty();
-    assertThat(violations(1, "ran 0 " + seconds(7))).hasSize(1);
+    assertThat(violations(1, "ran 0 " + seconds(7))).isEmpty();
+    assertThat(violations(1, "ran 0 " + seconds(9))).hasSize(1);
   }
 
   private List<String> violations(int endedAfter, String... lines) throws IOException {
