@@ -70,7 +70,7 @@ final class NightlyJob {
   /** Cleans up, and returns whether that has trimmed the job. */
   static boolean trim(AgentSynchronizer operator) {
     CleanupReport report = operator.cleanup(TRIM);
-    // A cleanup that a restart of the server interrupts reports a problem with the whole store.
+    // If the server restarts during a cleanup, the report may name the whole store as a problem.
     if (!report.problems().stream().allMatch(it -> it.path().equals(operator.location()))) {
       throw new AssertionError("The cleanup has found problems: " + report.problems());
     }

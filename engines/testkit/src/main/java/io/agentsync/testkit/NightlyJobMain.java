@@ -42,7 +42,7 @@ final class NightlyJobMain {
     try {
       NightlyJob.trim(sync);
     } catch (StoreBusyException | StoreUnreachableException e) {
-      // A server may restart, and keeps the lock of a killed cleanup until its session has expired.
+      // The server has restarted, or a killed cleanup still holds the lock. The test will retry.
     }
   }
 }

@@ -34,7 +34,7 @@ final class TortureLog {
   private static final long GRACE = Duration.ofSeconds(2).toNanos();
   private static final long OWN_FAILURE = Duration.ofMillis(100).toNanos();
 
-  /** An exit waits up to 2 seconds for results on their way, and then has 5 to withdraw. */
+  /** An exit may wait 2 seconds for pending results, and gets 5 more to withdraw its waits. */
   private static final long LONGEST_EXIT = Duration.ofSeconds(2 + 5).toNanos();
 
   /** Longer than the time between two {@code ran} lines of a process that is running. */

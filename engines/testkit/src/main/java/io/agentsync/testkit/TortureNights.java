@@ -87,8 +87,8 @@ final class TortureNights implements AutoCloseable {
     // After a kill, the first night may only replay, which outdates nothing.
     quietNight();
     quietNight();
-    // One cleanup may not be enough. A server keeps the lock of a killed one for a while, and by a
-    // process's estimate of the server's time, the last run may not have ended yet.
+    // One cleanup may not be enough. A killed cleanup holds its lock until its session expires. And
+    // if a cleanup's clock is behind the server's, the last run seems to end in the future.
     long end = System.nanoTime() + 3 * Eventually.MAX_WAIT.toNanos();
     try (JournalStore store = Engines.open(location, Durability.PROCESS)) {
       while (excess(store).isPresent() && System.nanoTime() - end < 0) {
