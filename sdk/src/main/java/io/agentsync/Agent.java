@@ -143,7 +143,8 @@ public final class Agent implements AutoCloseable {
    * finished that phase, this waits for the others first, as {@link Phases#advance} does.
    *
    * @throws InvalidRequestException if there is no phase, or a name is invalid or repeated
-   * @throws AgentSyncException if the store's numbers of rounds do not fit this list of phases
+   * @throws AgentSyncException if the store's numbers of rounds do not fit this list of phases, or
+   *     a running team with other members uses these phases
    * @throws InterruptedException if the thread is interrupted while it waits
    */
   public Phases joinPhases(String... phases) throws InterruptedException {
@@ -151,13 +152,20 @@ public final class Agent implements AutoCloseable {
       throw new InvalidRequestException(
           "Agent \"%s\" has no team to join. Name its members in with(...).".formatted(name));
     }
+    return joinPhases(others, phases);
+  }
+
+  /**
+   * Like {@link #joinPhases(String...)}, with another team than the one of {@link Builder#with},
+   * such as a subset that meets in every round.
+   *
+   * @param agents the team, to which this agent is added if necessary
+   */
+  public Phases joinPhases(Set<String> agents, String... phases) throws InterruptedException {
     return Phases.join(
         new PhaseWaits(
-            context,
-            name,
-            others,
-            joined::requireOpen,
-            (phase, wait) -> joined.cancelOnClose(wait)),
+            context, name, joined::requireOpen, (phase, wait) -> joined.cancelOnClose(wait)),
+        agents,
         phases);
   }
 

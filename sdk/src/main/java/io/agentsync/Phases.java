@@ -1,8 +1,7 @@
 package io.agentsync;
 
+import io.agentsync.internal.barrier.Member;
 import io.agentsync.internal.barrier.PhaseWaits;
-import io.agentsync.internal.syncpoint.PhaseCount;
-import io.agentsync.internal.syncpoint.PhasePosition;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Arguments;
 import io.agentsync.model.InvalidRequestException;
@@ -18,55 +17,61 @@ import java.util.Set;
 /**
  * One agent's place in a team that goes through the same phases again and again. Like a {@link
  * java.util.concurrent.Phaser}, it lets no agent begin a phase before all have finished the
- * previous one. The team's position is in the store, so any member can be restarted, and continues
- * where the team is.
+ * previous one. The team's position and its latest results are in the store, so any member can be
+ * restarted, and continues where the team is.
  *
  * <pre>{@code
  * try (AgentSynchronizer sync = AgentSynchronizer.open()) {
- *   sync.agent("scorer").with("crawler", "publisher").run(me -> {
- *     Phases phases = me.joinPhases("collect", "process", "publish");
- *     while (phases.round() <= 1000) {
- *       me.doing(phases.current()); // Do the phase's work here.
- *       phases.advance();
+ *   sync.agent("writer").with("reviewer").run(me -> {
+ *     Phases phases = me.joinPhases("draft", "review");
+ *     while (phases.round() <= 10 && !approved(phases.resultOf("review"))) {
+ *       phases.advanceWith(work(phases.current())); // This member's payload for the others.
  *     }
  *   });
  * }
  * }</pre>
  *
- * <p>Get an instance from {@link SynchronizedAgent#joinPhases} or {@link Agent#joinPhases}. Each
- * phase is a sync point of the same name, at which the team meets after the phase's work. Every
- * member has to name the same team and the same phases, in the same order. Use those sync points
- * for nothing else.
+ * <p>Get an instance from {@link SynchronizedAgent#joinPhases} or {@link
+ * Agent#joinPhases(String...)}. Each phase is a sync point of the same name, at which the team
+ * meets after the phase's work. Every member has to name the same team and the same phases, in the
+ * same order. The names of the phases identify the team, so use those sync points for nothing else,
+ * and give a second team other names, or its own job or run.
  *
  * <p><b>Restarts.</b> An agent starts at the first phase that its team has not completed. If its
- * earlier process had finished that phase and was waiting for the others, it waits with them first.
- * If that process had been stopped gracefully, it has withdrawn its arrival, and the agent does the
- * phase again. So a restart repeats at most the current phase, whose work has to be safe to repeat.
+ * earlier process had finished that phase and was waiting for the others, it waits with them first,
+ * with the same payload. If that process had been stopped gracefully, it has withdrawn its arrival,
+ * and the agent does the phase again. So a restart repeats at most the current phase, whose work
+ * has to be safe to repeat.
  *
  * <p><b>Waiting.</b> {@link #advance} keeps waiting through timeouts, lost agents and outages of
- * the store. The {@linkplain SynchronizerBuilder#timeout timeout} only decides when a wait is
- * recorded as failed, which the health check reports. Make it longer than a member normally waits.
+ * the store. The {@linkplain SynchronizerBuilder#timeout timeout} only decides when the health
+ * check reports a wait. Make it longer than a member normally waits.
+ *
+ * <p><b>Changing the members.</b> Restart the team with another list. The team stops waiting for a
+ * member once all others have arrived without listing it, and it is dead or deregistered.
  *
  * <p><b>Starting afresh.</b> A cleanup trims the history of the phases, but keeps the number of
- * rounds. To start again at round 1, or to change the list of phases, give the phases other names,
- * or use a new {@linkplain SynchronizerBuilder#run run}. In a job, the position lasts as long as
- * the job does.
+ * rounds and the last result of each. To start again at round 1, or to change the list of phases,
+ * give the phases other names, or use a new {@linkplain SynchronizerBuilder#run run}. In a job, the
+ * position and the results last as long as the job does.
  *
- * <p>One thread at a time may call {@link #advance}. Any thread may call the other methods.
+ * <p>One thread at a time may advance. Any thread may call the other methods.
  */
 public final class Phases {
 
-  private final PhaseWaits waits;
-  private final List<String> names;
-  private volatile PhasePosition position;
+  private final Member member;
 
-  private Phases(PhaseWaits waits, List<String> names) {
-    this.waits = waits;
-    this.names = names;
-    this.position = new PhasePosition(1, 0);
+  private Phases(Member member) {
+    this.member = member;
   }
 
-  static Phases join(PhaseWaits waits, String... phases) throws InterruptedException {
+  static Phases join(PhaseWaits waits, Set<String> team, String... phases)
+      throws InterruptedException {
+    Names.requireAll("agent ID", Arguments.require("agents", team));
+    if (team.isEmpty()) {
+      throw new InvalidRequestException(
+          "Agent \"%s\" has no team to join. Name its members.".formatted(waits.agent()));
+    }
     List<String> names = Arrays.asList(Arguments.require("phases", phases));
     Names.requireAll("sync point ID", names);
     if (names.isEmpty() || Set.copyOf(names).size() < names.size()) {
@@ -74,22 +79,17 @@ public final class Phases {
           "The phases %s are not valid. Name at least one phase, and each only once."
               .formatted(names));
     }
-    Phases joined = new Phases(waits, List.copyOf(names));
-    waits.mark(joined.names);
-    if (joined.findTeam().arrived()) {
-      joined.advance();
-    }
-    return joined;
+    return new Phases(Member.join(waits, team, List.copyOf(names)));
   }
 
   /** Returns the name of the phase that this agent is to work on, which is also its sync point. */
   public String current() {
-    return names.get(position.index());
+    return member.phase();
   }
 
   /** Returns the number of the current pass through all phases, starting at 1. */
   public long round() {
-    return position.round();
+    return member.round();
   }
 
   /**
@@ -108,38 +108,39 @@ public final class Phases {
    * @throws InterruptedException if the thread is interrupted, which withdraws the arrival
    */
   public SyncResult advance() throws InterruptedException {
-    SyncResult result = waits.meet(current(), round());
-    if (waits.wasPresentAt(result)) {
-      position = position.next(names.size());
-    } else {
-      PhaseCount unused = findTeam();
-    }
-    return result;
+    return member.advance();
   }
 
-  /** Moves to the team's position, and returns what the store says about that phase. */
-  private PhaseCount findTeam() throws InterruptedException {
-    List<Long> earlier = List.of();
-    while (true) {
-      List<PhaseCount> counts = waits.count(names);
-      List<Long> completed = counts.stream().map(PhaseCount::completed).toList();
-      Optional<PhasePosition> found = PhasePosition.of(completed);
-      if (found.isPresent()) {
-        position = found.get();
-        return counts.get(position.index());
-      }
-      // The phases are read one by one, and an operator may have moved the team in between.
-      if (completed.equals(earlier)) {
-        throw waits.misfit(names, completed);
-      }
-      earlier = completed;
-    }
+  /**
+   * Like {@link #advance}, and passes a value to the team, which every member finds in the phase's
+   * {@linkplain #resultOf result}. Only an operator's repair can complete the phase without it.
+   *
+   * @param payload a value that can be written as JSON, as for {@link
+   *     io.agentsync.model.SyncOptions.Builder#payload}. The whole arrival must fit in 256 KiB.
+   * @throws InvalidRequestException if the value is too large or cannot be written, in which case
+   *     the agent has not arrived
+   */
+  public SyncResult advanceWith(Object payload) throws InterruptedException {
+    return member.advanceWith(Arguments.require("payload", payload));
+  }
+
+  /**
+   * Returns the result with which the team last completed a phase, or empty before it first has.
+   * That is this round's result for the phases before the current one, and the previous round's for
+   * the others. All members get the same payloads, even one that has just been restarted, so they
+   * can use them to agree on when to stop. This method does not read the store.
+   *
+   * @throws InvalidRequestException if the team has no such phase
+   * @throws AgentSyncException if the store has lost the result, as it can in a cleanup by a
+   *     version without this method
+   */
+  public Optional<SyncResult> resultOf(String phase) {
+    return member.resultOf(Arguments.require("phase", phase));
   }
 
   /** Returns the position, as in {@code process in round 59}. */
   @Override
   public String toString() {
-    PhasePosition now = position;
-    return names.get(now.index()) + " in round " + now.round();
+    return member.toString();
   }
 }

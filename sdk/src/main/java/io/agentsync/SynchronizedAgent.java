@@ -243,16 +243,12 @@ public abstract class SynchronizedAgent {
    *
    * @param agents the team, to which this agent is added if necessary
    * @throws InvalidRequestException if there is no phase, or a name is invalid or repeated
-   * @throws AgentSyncException if the store's numbers of rounds do not fit this list of phases, or
-   *     the agent is not executing
+   * @throws AgentSyncException if the store's numbers of rounds do not fit this list of phases, a
+   *     running team with other members uses these phases, or the agent is not executing
    * @throws InterruptedException if the thread is interrupted while it waits
    */
   public Phases joinPhases(Set<String> agents, String... phases) throws InterruptedException {
-    Names.requireAll("agent ID", Arguments.require("agents", agents));
-    if (agents.isEmpty()) {
-      throw new InvalidRequestException(
-          "Agent \"%s\" has no team to join. Name its members.".formatted(name));
-    }
+
     AgentExecution joined = execution;
     Runnable requireExecuting =
         () -> {
@@ -261,8 +257,8 @@ public abstract class SynchronizedAgent {
           }
         };
     return Phases.join(
-        new PhaseWaits(
-            synchronizer.context, name, Set.copyOf(agents), requireExecuting, results::remember),
+        new PhaseWaits(synchronizer.context, name, requireExecuting, results::remember),
+        agents,
         phases);
   }
 

@@ -44,9 +44,7 @@ final class Incidents {
           .forEach(it -> errors.put(it.getKey(), it.getValue().message()));
     }
     Set<String> marks =
-        waits.stream()
-            .map(it -> mark(it.name(), it.decisiveGeneration()))
-            .collect(Collectors.toSet());
+        waits.stream().map(it -> mark(it.name(), it.firstGeneration())).collect(Collectors.toSet());
     return new Incident(
         problem, problem.scope(), marks, signs(problem, waits), problem.failedAt(), errors);
   }

@@ -84,10 +84,15 @@ public final class ReportedReasons {
     }
     incident.marks().forEach(it -> counted.put(it, now));
     return incident.marks().stream()
-        .anyMatch(
-            it ->
-                Stream.concat(Stream.of(it), announcements(it, incident))
-                    .noneMatch(before.counted()::containsKey));
+        .anyMatch(it -> !before.counted().containsKey(it) && !isAnnounced(it, incident));
+  }
+
+  /**
+   * A team's wait is still open after it has failed, so this very check may have announced that.
+   */
+  private boolean isAnnounced(String mark, Incident incident) {
+    return announcements(mark, incident)
+        .anyMatch(it -> before.counted().containsKey(it) || counted.containsKey(it));
   }
 
   private static Stream<String> announcements(String mark, Incident incident) {

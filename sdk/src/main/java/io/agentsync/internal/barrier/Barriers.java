@@ -4,8 +4,7 @@ import io.agentsync.internal.session.ArrivalLog.Call;
 import io.agentsync.internal.synchronizer.ScopeContext;
 import io.agentsync.internal.syncpoint.DeclareOperation;
 import io.agentsync.internal.syncpoint.Gather;
-import io.agentsync.internal.syncpoint.Lookback;
-import io.agentsync.internal.syncpoint.NamedRound;
+import io.agentsync.internal.syncpoint.PhaseCall;
 import io.agentsync.internal.syncpoint.Spec;
 import io.agentsync.internal.syncpoint.WithdrawOperation;
 import io.agentsync.internal.view.SyncSpaces;
@@ -98,17 +97,12 @@ public final class Barriers {
       String syncId,
       String agent,
       Set<String> agents,
-      long round,
+      PhaseCall call,
       Consumer<CompletableFuture<SyncResult>> begun)
       throws InterruptedException {
     SyncOptions none = SyncOptions.none();
     return joinAndWait(
-        syncId,
-        agent,
-        none,
-        () -> expecting(agent, agents, none),
-        Optional.of(NamedRound.withoutFailures(round)),
-        begun);
+        syncId, agent, none, () -> expecting(agent, agents, none), Optional.of(call), begun);
   }
 
   /** Runs a step that prepares an arrival, and records it if the step rejects the arrival. */
@@ -165,7 +159,7 @@ public final class Barriers {
       String agent,
       SyncOptions options,
       Supplier<Optional<Spec>> spec,
-      Optional<Lookback> lookback,
+      Optional<PhaseCall> phase,
       Consumer<CompletableFuture<SyncResult>> begun)
       throws InterruptedException {
     Call<SyncResult, InterruptedException> call =
@@ -175,13 +169,7 @@ public final class Barriers {
           return context
               .session()
               .joinAndWait(
-                  context.handle(),
-                  point,
-                  agent,
-                  expected,
-                  options.whileBlocking(),
-                  lookback,
-                  begun);
+                  context.handle(), point, agent, expected, options.whileBlocking(), phase, begun);
         };
     return context
         .waits()

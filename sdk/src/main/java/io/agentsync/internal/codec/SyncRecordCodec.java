@@ -133,6 +133,7 @@ public final class SyncRecordCodec {
               in.constant("status", ArrivalStatus.values(), ArrivalStatus.OK),
               in.payload(),
               in.flag("blocking"),
+              PhaseCodec.readMembership(in),
               in.moment());
       case "ended" ->
           new Ended(
@@ -161,7 +162,8 @@ public final class SyncRecordCodec {
             in.optionalSpec("spec"),
             in.flag("declared"),
             in.optionalMoment(),
-            trimmed ? Optional.of(in.time("began")) : Optional.empty());
+            trimmed ? Optional.of(in.time("began")) : Optional.empty(),
+            PhaseCodec.readState(in));
       }
       default -> readRare(kind, in);
     };
@@ -262,7 +264,9 @@ public final class SyncRecordCodec {
       if (it.status() != ArrivalStatus.OK) {
         out.put("status", it.status().name());
       }
-      out.put("payload", it.payload()).putIfTrue("blocking", it.blocking()).at(it.at());
+      out.put("payload", it.payload()).putIfTrue("blocking", it.blocking());
+      PhaseCodec.write(out, it.membership());
+      out.at(it.at());
     } else if (record instanceof Ended it) {
       begin(out, "ended", it.op(), it.generation(), it.nonce());
       out.put("outcome", it.outcome().name()).put("arrived", it.arrived());
@@ -279,6 +283,7 @@ public final class SyncRecordCodec {
       }
       out.optionalSpec("spec", it.spec()).putIfTrue("declared", it.declared());
       out.optionalAt(it.at());
+      PhaseCodec.write(out, it.phase());
     } else {
       writeRare(out, record);
     }

@@ -1,6 +1,7 @@
 package io.agentsync.internal.deadlock;
 
 import io.agentsync.internal.deadlock.WaitGraphSnapshot.StuckGeneration;
+import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncRecord.Abort;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
@@ -76,7 +77,7 @@ public final class FailFastMonitor {
         op,
         open.number(),
         open.nonce(),
-        "agent-sync",
+        End.BY_LIBRARY,
         Optional.of(stuck.reason()),
         named,
         Optional.empty(),

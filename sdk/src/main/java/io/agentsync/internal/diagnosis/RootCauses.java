@@ -501,7 +501,7 @@ public final class RootCauses {
   private Root byDeadlines(Root root) {
 
     List<Facts> waits = root.where().syncIds().stream().map(this::point).toList();
-    if (waits.stream().anyMatch(Facts::overdue)) {
+    if (waits.stream().anyMatch(it -> it.overdue() || it.late())) {
       return new Root(root.where(), at(Timing.PASSED, root), Severity.ERROR);
     }
     return root.severity() == Severity.INFO && waits.stream().anyMatch(Facts::nearDeadline)

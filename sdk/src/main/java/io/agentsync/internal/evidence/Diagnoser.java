@@ -25,7 +25,6 @@ import io.agentsync.internal.syncpoint.DeadlineClock;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.Generation;
-import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.internal.syncpoint.SyncStatuses;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
@@ -394,7 +393,7 @@ public final class Diagnoser {
         WaitingAgents.asOf(name.id(), wait, then.filter(due::isAfter).orElse(Instant.MAX));
     // A gather misses its workers whether or not a lead is waiting.
     boolean gather = wait instanceof Gather;
-    Instant began = wait.first().map(Arrive::at).orElse(wait.openedAt()).wall();
+    Instant began = wait.waitingSince().orElse(wait.openedAt()).wall();
     SyncStatus status =
         new SyncStatus(
             name.id(),

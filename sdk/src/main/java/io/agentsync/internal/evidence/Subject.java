@@ -13,6 +13,7 @@ import io.agentsync.internal.syncpoint.FanOutStages;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.syncpoint.PhaseAttempt;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.internal.syncpoint.SyncStatuses;
@@ -173,7 +174,8 @@ public record Subject(
         attemptToRepeat().isPresent(),
         gather().flatMap(it -> FanOutStages.of(name.id(), it)),
         Optional.empty(),
-        setbacks);
+        setbacks,
+        newest.flatMap(Generation::asPhase).map(PhaseAttempt::status));
   }
 
   /**

@@ -44,6 +44,7 @@ public final class JournalFollower<R, S extends JournalState<R>> {
   private final JournalStore store;
   private final JournalName name;
   private final Consumer<S> trim;
+  private final Keeper<S> keeper;
   private R expected;
   private @Nullable R salvaged;
   private @Nullable FoldedJournal<R, S> current;
@@ -53,13 +54,23 @@ public final class JournalFollower<R, S extends JournalState<R>> {
   private Duration maxWait = LOCK_TIMEOUT;
 
   public JournalFollower(JournalKind<R, S> kind, JournalStore store, JournalName name) {
-    this(kind, store, name, state -> {});
+    this(kind, store, name, state -> {}, state -> Optional.empty());
+  }
+
+  /** Says what has to be saved of a closed journal before it is archived, if anything. */
+  public interface Keeper<S> {
+    Optional<Runnable> saving(S closed);
   }
 
   /** Creates a follower that calls {@code trim} after each piece that it reads, to free memory. */
   public JournalFollower(
-      JournalKind<R, S> kind, JournalStore store, JournalName name, Consumer<S> trim) {
+      JournalKind<R, S> kind,
+      JournalStore store,
+      JournalName name,
+      Consumer<S> trim,
+      Keeper<S> keeper) {
     this.trim = trim;
+    this.keeper = keeper;
     this.kind = kind;
     this.store = store;
     this.name = name;
@@ -268,7 +279,7 @@ public final class JournalFollower<R, S extends JournalState<R>> {
       readOn();
       boolean closed = close.getAsBoolean();
       if (closed && current != null) {
-        store.remove(current.journal(), kind.encode(current.state().successor()));
+        remove(current, current.state().successor());
       }
       return closed;
     }
@@ -427,9 +438,18 @@ public final class JournalFollower<R, S extends JournalState<R>> {
       // Without its tombstone, which a cleanup may have deleted by now, a journal is not stale.
       R next = left.closed() ? left.state().successor() : expectedHead();
       if (left.closed() || kind.stale(left.state(), next)) {
-        store.remove(left.journal(), kind.encode(next));
+        remove(left, next);
       }
     }
+  }
+
+  private void remove(FoldedJournal<R, S> left, R tombstone) {
+    // If another process has archived it meanwhile, something newer may have been saved since.
+    keeper
+        .saving(left.state())
+        .filter(any -> left.closed() && left.journal().isCurrent())
+        .ifPresent(Runnable::run);
+    store.remove(left.journal(), kind.encode(tombstone));
   }
 
   /**

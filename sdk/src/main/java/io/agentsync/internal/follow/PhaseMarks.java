@@ -1,6 +1,7 @@
 package io.agentsync.internal.follow;
 
 import io.agentsync.internal.view.StoreView;
+import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.Journal;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
@@ -9,6 +10,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The journals that mark sync points as the phases of a team (SP-23). Only their existence counts.
@@ -39,6 +42,13 @@ public final class PhaseMarks {
     Optional<Journal> mark = store.open(of(point.space()).journal(point.id()));
     mark.ifPresent(Journal::close);
     return mark.isPresent();
+  }
+
+  /** Returns the IDs of the phases in a space outside jobs, which may be of any kind. */
+  public static Set<String> in(StoreView view, Space space) {
+    return space.kind().equals(SyncSpaces.SYNC_POINTS)
+        ? view.list(of(space)).stream().map(JournalName::id).collect(Collectors.toSet())
+        : Set.of();
   }
 
   /** Marks the sync points that have no mark yet, durably. */

@@ -27,6 +27,9 @@ final class RotatedJournals {
   /** It takes this many earlier generations to see repeated failures, however long they are. */
   private static final int FEWEST_GENERATIONS = 3;
 
+  /** The journals of a phase are short, and its state sums up the earlier attempts. */
+  private static final int ENOUGH_AT_PHASE = 10;
+
   private final SyncPointReader reader;
   private final JournalName name;
   private final NavigableMap<Long, Reading<SyncPoint>> byEpoch = new TreeMap<>();
@@ -55,7 +58,7 @@ final class RotatedJournals {
     List<Problem> problems = new ArrayList<>(current.problems());
     long bytes = 0;
     try {
-      while (point.followsRotation() && !isEnough(point.generations().size() - 1, bytes)) {
+      while (point.followsRotation() && !isEnough(point, bytes)) {
         Reading<SyncPoint> earlier = journal(point.epoch() - 1);
         if (earlier == null || !point.continues(earlier.state())) {
           break;
@@ -75,8 +78,9 @@ final class RotatedJournals {
     return new Reading<>(point, List.copyOf(problems), current.bytes() + bytes, current.torn());
   }
 
-  private static boolean isEnough(int generations, long bytes) {
-    return generations >= (bytes < ENOUGH_BYTES ? ENOUGH_GENERATIONS : FEWEST_GENERATIONS);
+  private static boolean isEnough(SyncPoint point, long bytes) {
+    int usual = point.phaseState().isPhase() ? ENOUGH_AT_PHASE : ENOUGH_GENERATIONS;
+    return point.generations().size() - 1 >= (bytes < ENOUGH_BYTES ? usual : FEWEST_GENERATIONS);
   }
 
   /** Returns the journal of an epoch; null if it is not in the history. */

@@ -32,6 +32,7 @@ public final class StoreFormats implements RecordFormats {
     RESULT,
     JOB,
     PHASE,
+    PHASE_RESULT,
     QUESTION
   }
 
@@ -65,6 +66,8 @@ public final class StoreFormats implements RecordFormats {
       return Optional.of(Format.JOB);
     } else if (PhaseMarks.uses(space)) {
       return Optional.of(Format.PHASE);
+    } else if (PhaseResults.uses(space)) {
+      return Optional.of(Format.PHASE_RESULT);
     }
     return space.equals(Statement.QUESTION.space())
         ? Optional.of(Format.QUESTION)
@@ -104,7 +107,7 @@ public final class StoreFormats implements RecordFormats {
   private static boolean isRecord(Format format, byte[] line) {
     try {
       return switch (format) {
-        case WAIT -> SyncPointJournals.WITHOUT_PAYLOADS.decode(line) != null;
+        case WAIT, PHASE_RESULT -> SyncPointJournals.WITHOUT_PAYLOADS.decode(line) != null;
         case AGENT -> AgentJournals.KIND.decode(line) != null;
         case RESULT -> ResultPartCodec.decode(line) != null;
         case JOB -> JobRecordCodec.decode(line) != null;

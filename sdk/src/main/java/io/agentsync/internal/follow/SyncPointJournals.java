@@ -80,6 +80,7 @@ public enum SyncPointJournals implements JournalKind<SyncRecord, SyncPoint> {
           it.status(),
           Optional.empty(),
           it.blocking(),
+          it.membership(),
           it.at());
     }
     return record;

@@ -4,7 +4,6 @@ import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.internal.syncpoint.Generation;
-import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.model.Moment;
 import io.agentsync.model.Straggler;
 import io.agentsync.model.SyncOutcome;
@@ -46,7 +45,7 @@ public record CountedGeneration(
 
   public static CountedGeneration of(ScopedName name, Generation generation, Standing standing) {
     Optional<End> end = generation.end();
-    Optional<Moment> began = generation.first().map(Arrive::at);
+    Optional<Moment> began = generation.waitingSince();
     Gather gather = generation.asGather().filter(any -> !standing.calledOff()).orElse(null);
     List<AgentFigures.Task> tasks = List.of();
     boolean partial = false;

@@ -7,10 +7,12 @@ import io.agentsync.internal.session.watch.EarlierBoots;
 import io.agentsync.internal.syncpoint.DeadlineClock;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.Operation.Step;
+import io.agentsync.internal.syncpoint.PhaseAttempt;
 import io.agentsync.internal.syncpoint.RepairOperation;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord;
 import io.agentsync.internal.syncpoint.SyncStatuses;
+import io.agentsync.internal.thread.Threads;
 import io.agentsync.internal.view.CombinedStore;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
@@ -22,6 +24,7 @@ import io.agentsync.model.SyncStatus;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.report.WaitRepair;
 import io.agentsync.model.report.WaitStatus;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -35,8 +38,23 @@ public record OperatorRepairs(
 
   private static final String PREVIEW = "preview";
 
+  private static final Duration NEXT_ATTEMPT = PhaseAttempt.LONGEST_INTERVAL.plusSeconds(1);
+  private static final Duration PAUSE = Duration.ofMillis(100);
+
   /** Repairs a generation; 0 for the open one. */
   public WaitRepair repair(JournalName point, long generation, SyncRepair how) {
+    WaitRepair first = repairOnce(point, generation, how);
+    WaitRepair last = first;
+    // Without a number, the command means the round that it has found.
+    long target = generation == 0 ? first.report().after().generation() : generation;
+    for (long left = NEXT_ATTEMPT.dividedBy(PAUSE); left > 0 && isBetweenAttempts(last); left--) {
+      Threads.pause(PAUSE.toNanos());
+      last = repairOnce(point, target, how);
+    }
+    return last;
+  }
+
+  private WaitRepair repairOnce(JournalName point, long generation, SyncRepair how) {
     WaitStatus found = storeInspector.status(point);
     RepairReport report =
         sessionHandle
@@ -44,6 +62,18 @@ public record OperatorRepairs(
             .run(SyncSpaces.locate(store, point), operation(point, generation, how))
             .inRun(point.space().run());
     return new WaitRepair(report.foundAs(found.status()), found);
+  }
+
+  /** Returns whether a repair has come just when the members of a team are about to wait again. */
+  private boolean isBetweenAttempts(WaitRepair repair) {
+    SyncStatus after = repair.report().after();
+    return !repair.report().effective()
+        && repair.found().phase().isPresent()
+        && after.outcome().filter(PhaseAttempt::isRepeatedAfter).isPresent()
+        && after
+            .endedAt()
+            .filter(end -> end.plus(NEXT_ATTEMPT).isAfter(time.now().wall()))
+            .isPresent();
   }
 
   /** Returns what a repair would do now, and writes nothing. */

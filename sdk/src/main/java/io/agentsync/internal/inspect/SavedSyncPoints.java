@@ -94,6 +94,7 @@ record SavedSyncPoints(SurveyFiles files) {
         && subject.newest().flatMap(Generation::asGather).isEmpty()
         && status.arrived().equals(status.required())
         && status.arrived().equals(subject.seen().keySet())
+        && subject.newest().flatMap(Generation::asPhase).isEmpty()
         && status.excused().isEmpty()
         && subject.past().leftOut().isEmpty()
         && status.deadline().isEmpty()

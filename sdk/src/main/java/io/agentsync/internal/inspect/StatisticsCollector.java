@@ -7,6 +7,7 @@ import io.agentsync.internal.history.Statistics;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.syncpoint.PhaseAttempt;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.internal.syncpoint.SyncStatuses;
@@ -142,6 +143,11 @@ public final class StatisticsCollector {
     /** A journal that is archived meanwhile is read twice. */
     private final Set<String> nonces = new HashSet<>();
 
+    /** The failed attempts at a phase that belong to the same wait as the next generation. */
+    private final Set<Long> retried = new HashSet<>();
+
+    private long lastNumber;
+
     Count(JournalName name, boolean timed) {
       this.name = name;
       this.wait = new ScopedName(name.id(), SyncSpaces.scopeOf(name.space()));
@@ -163,7 +169,11 @@ public final class StatisticsCollector {
       } catch (StoreException e) {
         problems.add(new Problem(e.place(), e.reason()));
       }
-      return new CountedWait(wait, generations, failures.take(), timeline);
+      List<WaitHistory.Failed> failed =
+          failures.take().stream()
+              .filter(it -> !retried.contains(it.generation().number()))
+              .toList();
+      return new CountedWait(wait, generations, failed, timeline);
     }
 
     private void countArchived(Reading<SyncPoint> reading) {
@@ -177,6 +187,13 @@ public final class StatisticsCollector {
         if (nonces.add(generation.nonce())) {
           CountedGeneration counted =
               CountedGeneration.of(wait, generation, jobs.standingOf(name, generation));
+          if (generation.asPhase().filter(PhaseAttempt::isRetry).isPresent()
+              && !generations.isEmpty()
+              && lastNumber == generation.number() - 1) {
+            retried.add(lastNumber);
+            generations.remove(generations.size() - 1);
+          }
+          lastNumber = generation.number();
           generations.add(counted);
           if (timed && generation.first().isPresent()) {
             timeline.add(

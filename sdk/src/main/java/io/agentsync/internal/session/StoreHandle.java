@@ -219,8 +219,13 @@ public final class StoreHandle implements OngoingWork.Owner {
 
   /** Returns whether a drain has begun, or the JVM's exit while this handle's session was open. */
   public boolean isExiting() {
+    return workers.isDraining() || isJvmExiting();
+  }
+
+  /** Returns whether the JVM's exit has stopped the waits of this handle's session. */
+  public boolean isJvmExiting() {
     StoreSession known = session;
-    return workers.isDraining() || (known != null && known.isExiting());
+    return known != null && known.isExiting();
   }
 
   /** Returns the running workers of the root and all of its views. */

@@ -29,9 +29,11 @@ import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.JoinRequest;
 import io.agentsync.internal.syncpoint.LeadOperation.Answer;
 import io.agentsync.internal.syncpoint.Lookback;
+import io.agentsync.internal.syncpoint.Membership;
 import io.agentsync.internal.syncpoint.NamedRound;
 import io.agentsync.internal.syncpoint.Operation;
 import io.agentsync.internal.syncpoint.Operation.WaitingOperation;
+import io.agentsync.internal.syncpoint.PhaseCall;
 import io.agentsync.internal.syncpoint.RepairOperation;
 import io.agentsync.internal.syncpoint.Spec;
 import io.agentsync.internal.syncpoint.SyncPoint;
@@ -306,7 +308,7 @@ public final class StoreSession {
    * thread can share an append with other agents ({@code GroupCommit}) and receive notifications
    * itself ({@link Notifications}). An interrupt withdraws the arrival.
    *
-   * @param phase the round of a call that {@code Phases} makes (SP-23)
+   * @param phase present if a member of a team makes the call (SP-23)
    * @param begun receives the future before the thread blocks, so that others can cancel it
    * @return the result; with the interrupt flag set if the end was faster than the interrupt
    * @throws InterruptedException if the arrival was withdrawn
@@ -318,7 +320,7 @@ public final class StoreSession {
       String agent,
       Optional<Spec> expected,
       SyncOptions options,
-      Optional<Lookback> phase,
+      Optional<PhaseCall> phase,
       Consumer<CompletableFuture<SyncResult>> begun)
       throws InterruptedException {
     SyncPointWorker worker = enter(point);
@@ -347,7 +349,14 @@ public final class StoreSession {
         run(
             point,
             ArriveOperation.of(
-                request(point, agent, Optional.empty(), lookback, expected, options)));
+                request(
+                    point,
+                    agent,
+                    Optional.empty(),
+                    lookback,
+                    expected,
+                    options,
+                    Optional.empty())));
     agents.activity().sampled().arrived(AgentJournals.at(point, agent));
     return status;
   }
@@ -359,7 +368,7 @@ public final class StoreSession {
       String agent,
       Optional<Spec> expected,
       SyncOptions options,
-      Optional<Lookback> phase,
+      Optional<PhaseCall> phase,
       @Nullable Thread caller) {
     delivered.continueIn(id());
     DeliveredOutcomes.Told told = delivered.of(worker.point(), agent);
@@ -368,9 +377,12 @@ public final class StoreSession {
             worker.point(),
             agent,
             Optional.of(id()),
-            phase.orElseGet(() -> told.lookback(options)),
+            phase
+                .<Lookback>map(it -> NamedRound.withoutFailures(it.round()))
+                .orElseGet(() -> told.lookback(options)),
             expected,
-            options);
+            options,
+            phase);
     return new SyncFuture(calls, worker, owner, request, told, options, caller);
   }
 
@@ -380,7 +392,8 @@ public final class StoreSession {
       Optional<String> holder,
       Lookback lookback,
       Optional<Spec> expected,
-      SyncOptions options) {
+      SyncOptions options,
+      Optional<PhaseCall> phase) {
     return new JoinRequest(
         point.id(),
         point.space().in(context.store().location()),
@@ -393,8 +406,9 @@ public final class StoreSession {
         options.status(),
         options.payload().isPresent()
             ? payload(agent, options.payload().get(), options.status())
-            : Optional.empty(),
-        options.blocking());
+            : phase.flatMap(PhaseCall::payload),
+        options.blocking(),
+        phase.map(PhaseCall::membership).orElse(Membership.NONE));
   }
 
   private static Optional<StoredPayload> payload(String agent, Object given, ArrivalStatus status) {
@@ -515,6 +529,19 @@ public final class StoreSession {
   public boolean remove(JournalName point, Predicate<Generation> wanted, Duration maxWait) {
     SyncPointWorker worker = enter(point);
     try {
+      return worker.remove(wanted, maxWait);
+    } finally {
+      worker.leave();
+    }
+  }
+
+  /**
+   * Like {@link #remove}, for a sync point that is marked as a phase, whose last result is kept.
+   */
+  public boolean removePhase(JournalName point, Predicate<Generation> wanted, Duration maxWait) {
+    SyncPointWorker worker = enter(point);
+    try {
+      worker.usedAsPhase();
       return worker.remove(wanted, maxWait);
     } finally {
       worker.leave();

@@ -7,6 +7,7 @@ import io.agentsync.internal.syncpoint.SyncRecord.Abort;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.internal.syncpoint.SyncRecord.Excuse;
 import io.agentsync.internal.syncpoint.SyncRecord.Force;
+import io.agentsync.internal.syncpoint.SyncRecord.Head;
 import io.agentsync.internal.syncpoint.SyncRecord.Lost;
 import io.agentsync.internal.syncpoint.SyncRecord.Timeout;
 import io.agentsync.internal.syncpoint.SyncRecord.Withdraw;
@@ -43,16 +44,23 @@ public final class Barrier extends Generation {
 
   private final Spec spec;
   private final boolean declared;
+  final PhaseAttempt attempt;
   private final Map<String, Moment> withdrawals = new HashMap<>();
   private final Map<String, ArrivalFate> notCounted = new HashMap<>();
   private @Nullable Map<String, Object> finalPayloads;
   private Set<String> lostAgents = Set.of();
   private boolean deserted;
 
-  Barrier(long number, String nonce, Spec spec, boolean declared, Moment openedAt) {
-    super(number, nonce, spec.timeout(), openedAt);
+  /** Creates the generation that comes next at a sync point. */
+  Barrier(SyncPoint point, String nonce, Spec spec, boolean declared, Moment openedAt) {
+    super(point.nextNumber(), nonce, spec.timeout(), openedAt);
     this.spec = spec;
     this.declared = declared;
+    PhaseAttempt previous = point.newestAttempt().orElse(null);
+    this.attempt =
+        previous == null
+            ? PhaseAttempt.after(point.head().orElse(Head.FIRST), this)
+            : previous.followedBy(this);
   }
 
   @Override
@@ -63,6 +71,18 @@ public final class Barrier extends Generation {
   @Override
   public Spec spec() {
     return spec;
+  }
+
+  @Override
+  public Optional<PhaseAttempt> asPhase() {
+    return attempt.isPhase() ? Optional.of(attempt) : Optional.empty();
+  }
+
+  @Override
+  public Optional<Moment> waitingSince() {
+    return attempt.isPhase() && attempt.isRetry()
+        ? Optional.of(attempt.waitingSince())
+        : super.waitingSince();
   }
 
   @Override
@@ -129,7 +149,8 @@ public final class Barrier extends Generation {
     }
     Arrive last = arrivals.get(others);
     Duration each = arrivals.get(others - 1).at().elapsedUntil(last.at());
-    return Optional.of(new Straggler(last.agent(), 1, each.multipliedBy(others)));
+    Duration earlier = attempt.isPhase() ? attempt.waitedBefore() : Duration.ZERO;
+    return Optional.of(new Straggler(last.agent(), 1, each.multipliedBy(others).plus(earlier)));
   }
 
   @Override
@@ -180,6 +201,7 @@ public final class Barrier extends Generation {
       notCounted.put(record.op(), ArrivalFate.MISMATCHED);
       note(mismatchOf(record, view));
     } else if (claims.add(record)) {
+      attempt.note(record, view);
       deadlines.arrived(record);
       applyRule(record.op(), record.at(), Optional.empty());
     }

@@ -86,7 +86,7 @@ public record CanceledCalls(CancelOperation cancel, SyncPoint point, Moment now)
   }
 
   private Barrier barrier(Spec spec) {
-    return aborted(new Barrier(point.nextNumber(), OP, spec, false, now));
+    return aborted(new Barrier(point, OP, spec, false, now));
   }
 
   private <G extends Generation> G aborted(G generation) {

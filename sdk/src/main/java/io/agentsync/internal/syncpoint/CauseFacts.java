@@ -90,7 +90,8 @@ public record CauseFacts(
     RESTART,
     FINISHED,
     LIMIT,
-    MARKS
+    MARKS,
+    PHASE
   }
 
   /** The agents that wait at a sync point, and those that they wait for. */

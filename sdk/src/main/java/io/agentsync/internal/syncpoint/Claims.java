@@ -40,6 +40,11 @@ final class Claims {
     return latest.keySet();
   }
 
+  /** Returns the arrival that speaks for an agent. */
+  Optional<Arrive> latestOf(String agent) {
+    return Optional.ofNullable(latest.get(agent));
+  }
+
   /** Returns how many agents have arrived with status OK. */
   int ok() {
     return ok;

@@ -28,6 +28,9 @@ public record End(
   /** The actor with which a cleanup ends an open wait in order to remove it. */
   public static final String BY_CLEANUP = "cleanup";
 
+  /** The actor in the records that agent-sync writes on its own, for example after a reboot. */
+  public static final String BY_LIBRARY = "agent-sync";
+
   /** An agent that is waiting ends its wait within this time after the deadline. */
   private static final Duration TO_NOTICE = Duration.ofSeconds(2);
 

@@ -82,6 +82,16 @@ public abstract sealed class Generation permits Barrier, Gather {
     return Optional.empty();
   }
 
+  /** Returns this generation as an attempt at a phase, if its sync point is known to be one. */
+  public Optional<PhaseAttempt> asPhase() {
+    return Optional.empty();
+  }
+
+  /** Returns when its wait began: with its first arrival or, at a phase, with the first attempt. */
+  public Optional<Moment> waitingSince() {
+    return first().map(Arrive::at);
+  }
+
   public boolean open() {
     return end == null;
   }

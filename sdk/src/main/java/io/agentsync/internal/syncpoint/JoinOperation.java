@@ -56,7 +56,7 @@ public interface JoinOperation extends WaitingOperation<SyncResult> {
       Generation open = point.open().orElse(null);
       return open == null
           ? openNext(point, past.missed(), now, freshOp)
-          : join(open, past.missed(), now, freshOp);
+          : join(point, open, past.missed(), now, freshOp);
     }
 
     @Override
@@ -72,13 +72,14 @@ public interface JoinOperation extends WaitingOperation<SyncResult> {
     }
 
     private Step<SyncResult> join(
-        Generation open, List<EndedGeneration> missed, Moment now, String op) {
+        SyncPoint point, Generation open, List<EndedGeneration> missed, Moment now, String op) {
       if (!request.fits(open.spec())) {
         return turnAway(open, now, op);
       }
       Arrive earlier = request.madeEarlier(open).orElse(null);
       return earlier == null
-          ? arrive(open.number(), open.spec(), ExpectedSpec.like(open.nonce()), missed, now, op)
+          ? arrive(
+              point, open.number(), open.spec(), ExpectedSpec.like(open.nonce()), missed, now, op)
           : new Step.Wait<>(
               new AwaitOutcome(request.decidedFor(open.number()), earlier, open.nonce(), missed));
     }
@@ -104,10 +105,11 @@ public interface JoinOperation extends WaitingOperation<SyncResult> {
           newest.isPresent() && spec.equals(newest.get())
               ? ExpectedSpec.like(point.newest().map(Generation::nonce).orElse(ExpectedSpec.HEAD))
               : ExpectedSpec.of(spec);
-      return arrive(point.nextNumber(), spec, view, missed, now, op);
+      return arrive(point, point.nextNumber(), spec, view, missed, now, op);
     }
 
     private Step<SyncResult> arrive(
+        SyncPoint point,
         long number,
         Spec spec,
         ExpectedSpec view,
@@ -129,6 +131,7 @@ public interface JoinOperation extends WaitingOperation<SyncResult> {
               request.status(),
               request.payload(),
               request.blocking(),
+              request.membership().beyond(point, spec),
               now);
       return new Step.Append<>(
           arrival, new ConfirmArrival(request.decidedFor(number), arrival, missed));

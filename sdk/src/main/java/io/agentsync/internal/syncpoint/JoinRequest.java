@@ -19,6 +19,7 @@ import java.util.Set;
  * @param atLeast the number of agents that is enough at the deadline, if the caller gave one
  * @param payload what the agent gives to the others
  * @param blocking whether the agent does nothing else until it has the result
+ * @param membership what a member of a team adds at a phase
  */
 public record JoinRequest(
     String syncId,
@@ -31,7 +32,36 @@ public record JoinRequest(
     Optional<Integer> atLeast,
     ArrivalStatus status,
     Optional<StoredPayload> payload,
-    boolean blocking) {
+    boolean blocking,
+    Membership membership) {
+
+  /** Creates the request of a plain call. */
+  public JoinRequest(
+      String syncId,
+      String store,
+      String agent,
+      Optional<String> session,
+      Lookback lookback,
+      Optional<Spec> view,
+      Optional<Duration> timeout,
+      Optional<Integer> atLeast,
+      ArrivalStatus status,
+      Optional<StoredPayload> payload,
+      boolean blocking) {
+    this(
+        syncId,
+        store,
+        agent,
+        session,
+        lookback,
+        view,
+        timeout,
+        atLeast,
+        status,
+        payload,
+        blocking,
+        Membership.NONE);
+  }
 
   /** Returns whether a generation with that spec suits the caller. */
   boolean fits(Spec spec) {
@@ -72,7 +102,17 @@ public record JoinRequest(
     return decided == lookback
         ? this
         : new JoinRequest(
-            syncId, store, agent, session, decided, view, timeout, atLeast, status, payload,
-            blocking);
+            syncId,
+            store,
+            agent,
+            session,
+            decided,
+            view,
+            timeout,
+            atLeast,
+            status,
+            payload,
+            blocking,
+            membership);
   }
 }

@@ -1,20 +1,37 @@
 package io.agentsync.internal.syncpoint;
 
+import io.agentsync.internal.syncpoint.SyncRecord.Abort;
+import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
+import io.agentsync.internal.syncpoint.SyncRecord.Head;
 import io.agentsync.model.Moment;
-import io.agentsync.model.SyncOutcome;
+import io.agentsync.model.SyncResult;
+import io.agentsync.model.report.PhaseStatus;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
 /**
- * What the sync point of a phase says about a team's position (SP-23).
+ * What a member reads from the current journal of a phase in order to find its team (SP-23).
  *
- * @param completed how many rounds have completed
- * @param arrived whether the agent has already finished its work for the next round
+ * @param finished the arrival by which the member has already finished its work for the next round
+ * @param lastResult the result of the last completed round, if it is in this journal
  * @param newestEnded the number of the last generation that has ended; 0 if none has
  */
-public record PhaseCount(long completed, boolean arrived, long newestEnded) {
+public record PhaseCount(
+    PhaseStatus status,
+    Optional<Arrive> finished,
+    Optional<SyncResult> lastResult,
+    long newestEnded,
+    Optional<OpenAttempt> open) {
 
-  /** Reads the count for an agent, without any history. */
-  public record Read(String agent) implements Operation<PhaseCount> {
+  /** Returns how many rounds have completed. */
+  public long completed() {
+    return status.completed();
+  }
+
+  /** Reads the journal for a member, without any history. */
+  public record Read(String phase, String agent) implements Operation<PhaseCount> {
 
     @Override
     public Step<PhaseCount> next(SyncPoint point, Moment now, String freshOp) {
@@ -22,26 +39,45 @@ public record PhaseCount(long completed, boolean arrived, long newestEnded) {
         // The next journal may have more rounds.
         return new Step.Wait<>(this);
       }
+      Optional<PhaseAttempt> newest = point.newestAttempt();
       return new Step.Done<>(
-          new PhaseCount(point.completed(), hasArrived(point), point.newestEnded()));
+          new PhaseCount(
+              newest
+                  .map(PhaseAttempt::status)
+                  .orElseGet(() -> PhaseAttempt.statusAt(point.head().orElse(Head.FIRST))),
+              newest.flatMap(it -> it.finishedWork(agent)),
+              point.lastResult(phase),
+              point.newestEnded(),
+              point.open().map(OpenAttempt::of)));
+    }
+  }
+
+  /**
+   * The open generation of a phase. As an operation, it aborts that generation, and no other.
+   *
+   * @param arrivals the arrivals that counted when it was read
+   */
+  public record OpenAttempt(
+      long number, String nonce, Set<String> required, Instant openedAt, List<Arrive> arrivals)
+      implements Operation<Boolean> {
+
+    private static final String REASON = "the team was restarted with other members";
+
+    static OpenAttempt of(Generation open) {
+      return new OpenAttempt(
+          open.number(),
+          open.nonce(),
+          open.spec().required(),
+          open.openedAt().wall(),
+          List.copyOf(open.claims()));
     }
 
-    /** An arrival still shows finished work after its generation has timed out or lost an agent. */
-    private boolean hasArrived(SyncPoint point) {
-      if (point.open().filter(open -> open.arrived().contains(agent)).isPresent()) {
-        return true;
-      }
-      List<EndedGeneration> ended = point.endedAfter(0);
-      for (int i = ended.size() - 1; i >= 0; i--) {
-        EndedGeneration each = ended.get(i);
-        if (each.completed() || each.outcome() == SyncOutcome.ABORTED) {
-          return false;
-        }
-        if (each.arrived().contains(agent)) {
-          return true;
-        }
-      }
-      return false;
+    @Override
+    public Step<Boolean> next(SyncPoint point, Moment now, String freshOp) {
+      return point.open(number, nonce).isEmpty()
+          ? new Step.Done<>(true)
+          : new Step.Append<>(
+              new Abort(freshOp, number, nonce, End.BY_LIBRARY, Optional.of(REASON), now), this);
     }
   }
 }

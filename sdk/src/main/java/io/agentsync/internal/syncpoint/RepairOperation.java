@@ -75,7 +75,7 @@ public record RepairOperation(
             .map(generation -> SyncStatuses.status(syncId, generation, now))
             .or(() -> SyncStatuses.status(syncId, point, now))
             .orElseThrow(() -> new UnknownSyncPointException(syncId, store));
-    requireNewest(before.generation());
+    requireCurrent(before.generation(), newest.flatMap(Generation::asPhase));
     Optional<Generation> open = point.open();
     Optional<SyncRecord> record = open.flatMap(it -> record(it, now, freshOp));
     return record.isEmpty()
@@ -94,11 +94,20 @@ public record RepairOperation(
     return new RepairOperation(syncId, store, repair, target, actor, Optional.empty(), deadlines);
   }
 
-  private void requireNewest(long newest) {
-    if (target != 0 && target != newest) {
+  /** At a phase, any attempt stands for its round, since the members retry by themselves. */
+  private void requireCurrent(long newest, Optional<PhaseAttempt> phase) {
+    if (target == 0 || target == newest) {
+      return;
+    }
+    if (phase.isEmpty() || target > newest) {
       throw new AgentSyncException(
           "Nothing was changed: generation %d of \"%s\" in %s is not the latest. Check the state of generation %d before repairing it."
               .formatted(target, syncId, store, newest));
+    }
+    if (target < phase.get().firstAttempt()) {
+      throw new AgentSyncException(
+          "Nothing was changed: the team has completed the round of \"%s\" in %s that generation %d belongs to. The latest wait there is in round %d."
+              .formatted(syncId, store, target, phase.get().round()));
     }
   }
 

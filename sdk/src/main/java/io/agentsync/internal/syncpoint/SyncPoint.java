@@ -8,6 +8,7 @@ import io.agentsync.internal.syncpoint.SyncRecord.Head;
 import io.agentsync.internal.syncpoint.SyncRecord.Removed;
 import io.agentsync.internal.syncpoint.SyncRecord.Withdraw;
 import io.agentsync.model.Moment;
+import io.agentsync.model.SyncResult;
 import io.agentsync.model.text.WaitKind;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -50,6 +51,10 @@ public final class SyncPoint implements JournalState<SyncRecord> {
   private final Set<String> ignored = new HashSet<>();
 
   private long completedInOutlined;
+
+  /** The last completed generation, if it has been outlined. Its result may still be needed. */
+  private @Nullable Generation outlinedResult;
+
   private List<EndedGeneration> past = List.of();
   private @Nullable Head oldestRecalled;
   private @Nullable Generation readAgain;
@@ -145,6 +150,11 @@ public final class SyncPoint implements JournalState<SyncRecord> {
       outlined.add(EndedGeneration.of(oldest));
       completedInOutlined += oldest.completed() ? 1 : 0;
       generations.remove(0);
+      if (generations.get(0).completed()) {
+        outlinedResult = null;
+      } else if (oldest instanceof Barrier && oldest.completed()) {
+        outlinedResult = oldest;
+      }
     }
   }
 
@@ -266,11 +276,44 @@ public final class SyncPoint implements JournalState<SyncRecord> {
     return outlinedUpTo() + generations.size() + 1;
   }
 
+  /** Returns how many generations have been opened in this journal. */
+  public long sinceHead() {
+    return outlined.size() + (long) generations.size();
+  }
+
   /** Returns how many generations have been completed, in this journal and before. */
   public long completed() {
     return head().orElse(Head.FIRST).completed()
         + completedInOutlined
         + generations.stream().filter(Generation::completed).count();
+  }
+
+  /** Returns the last completed generation, if it is in this journal. */
+  public Optional<Generation> lastCompleted() {
+    for (int i = generations.size() - 1; i >= 0; i--) {
+      if (generations.get(i).completed()) {
+        return Optional.of(generations.get(i));
+      }
+    }
+    return Optional.ofNullable(outlinedResult);
+  }
+
+  /** Returns the result of the {@link #lastCompleted} generation, for an agent that comes later. */
+  public Optional<SyncResult> lastResult(String syncId) {
+    return lastCompleted().map(it -> SyncResults.late(syncId, it));
+  }
+
+  Optional<PhaseAttempt> newestAttempt() {
+    return newestOrNull() instanceof Barrier newest
+        ? Optional.of(newest.attempt)
+        : Optional.empty();
+  }
+
+  /** Returns what the ended generations say about the team whose phase this may be. */
+  public PhaseState phaseState() {
+    return newestOrNull() instanceof Barrier newest
+        ? newest.attempt.state()
+        : head().orElse(Head.FIRST).phase();
   }
 
   public Optional<Generation> open() {
@@ -402,13 +445,16 @@ public final class SyncPoint implements JournalState<SyncRecord> {
   }
 
   private Head headAfterThis(long epoch, boolean withSpec, Optional<Moment> at) {
+    PhaseState phase = phaseState();
     return new Head(
         epoch,
         nextNumber() - 1,
         completed(),
         newestSpec().filter(spec -> withSpec && !spec.required().isEmpty()),
         withSpec && bound != null,
-        at);
+        at,
+        Optional.empty(),
+        phase.isPhase() ? phase : PhaseState.NONE);
   }
 
   @Override
@@ -426,7 +472,7 @@ public final class SyncPoint implements JournalState<SyncRecord> {
   void declare(Declare record) {
     if (canOpen(record.generation())) {
       bound = record.spec();
-      addBarrier(new Barrier(record.generation(), record.op(), record.spec(), true, record.at()));
+      addBarrier(new Barrier(this, record.op(), record.spec(), true, record.at()));
     }
   }
 
@@ -477,7 +523,7 @@ public final class SyncPoint implements JournalState<SyncRecord> {
   private void openBy(Arrive record, Spec view) {
     Spec spec = bound != null ? bound : view;
     if (spec.implies(view) && spec.required().contains(record.agent())) {
-      Barrier opened = new Barrier(record.generation(), record.op(), spec, false, record.at());
+      Barrier opened = new Barrier(this, record.op(), spec, false, record.at());
       addBarrier(opened);
       opened.arrive(record, spec);
     } else {

@@ -64,6 +64,7 @@ public sealed interface SyncRecord
    * @param at when the journal before this one was removed; empty in the first journal
    * @param trimmedFrom in the journal of a gather that has been trimmed, when its first attempt
    *     began
+   * @param phase what the earlier journals of a phase say about its team
    */
   record Head(
       long epoch,
@@ -72,10 +73,11 @@ public sealed interface SyncRecord
       Optional<Spec> spec,
       boolean declared,
       Optional<Moment> at,
-      Optional<Instant> trimmedFrom)
+      Optional<Instant> trimmedFrom,
+      PhaseState phase)
       implements SyncRecord, JournalHead {
 
-    /** Creates the head of a journal that has not been trimmed. */
+    /** Creates the head of a journal that is neither trimmed nor a phase's. */
     public Head(
         long epoch,
         long after,
@@ -83,7 +85,7 @@ public sealed interface SyncRecord
         Optional<Spec> spec,
         boolean declared,
         Optional<Moment> at) {
-      this(epoch, after, completed, spec, declared, at, Optional.empty());
+      this(epoch, after, completed, spec, declared, at, Optional.empty(), PhaseState.NONE);
     }
 
     /** The head of a sync point's first journal. */
@@ -114,6 +116,7 @@ public sealed interface SyncRecord
    * @param status how the agent's own work went
    * @param payload what the agent gives to the others
    * @param blocking whether the agent does nothing else until this generation ends
+   * @param membership what a member of a team adds at a phase
    */
   record Arrive(
       String op,
@@ -126,8 +129,37 @@ public sealed interface SyncRecord
       ArrivalStatus status,
       Optional<StoredPayload> payload,
       boolean blocking,
+      Membership membership,
       Moment at)
       implements SyncRecord {
+
+    /** Creates the arrival of a plain call. */
+    public Arrive(
+        String op,
+        long generation,
+        String agent,
+        Optional<String> session,
+        ExpectedSpec view,
+        Optional<Duration> timeout,
+        Optional<Integer> atLeast,
+        ArrivalStatus status,
+        Optional<StoredPayload> payload,
+        boolean blocking,
+        Moment at) {
+      this(
+          op,
+          generation,
+          agent,
+          session,
+          view,
+          timeout,
+          atLeast,
+          status,
+          payload,
+          blocking,
+          Membership.NONE,
+          at);
+    }
 
     @Override
     public void applyTo(SyncPoint point) {
@@ -402,7 +434,7 @@ public sealed interface SyncRecord
           op,
           enough.number(),
           enough.nonce(),
-          "agent-sync",
+          End.BY_LIBRARY,
           Optional.of(reason),
           Optional.of(passed.id()),
           cause,

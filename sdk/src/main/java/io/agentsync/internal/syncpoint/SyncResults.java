@@ -22,6 +22,12 @@ final class SyncResults {
     return result(syncId, ended, end.outcome(), false, end.reason(), end.actor());
   }
 
+  /** Returns the outcome of a generation to an agent that has not waited for it. */
+  static SyncResult late(String syncId, Generation ended) {
+    End end = ended.end().orElseThrow();
+    return result(syncId, ended, end.outcome(), true, end.reason(), end.actor());
+  }
+
   /**
    * Returns the outcome of a generation, which is the same for all callers. Only {@code late} and
    * the mention of failed generations before it differ.

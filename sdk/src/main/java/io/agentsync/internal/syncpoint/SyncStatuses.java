@@ -1,6 +1,5 @@
 package io.agentsync.internal.syncpoint;
 
-import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.model.Moment;
 import io.agentsync.model.SyncStatus;
 import java.time.Duration;
@@ -18,7 +17,7 @@ public final class SyncStatuses {
   public static Optional<SyncStatus> status(String syncId, SyncPoint point, Moment now) {
     return point
         .newest()
-        .or(() -> point.newestSpec().map(spec -> unopened(point.nextNumber(), spec, now)))
+        .or(() -> point.newestSpec().map(spec -> unopened(point, spec, now)))
         .map(newest -> status(syncId, newest, now));
   }
 
@@ -71,14 +70,15 @@ public final class SyncStatuses {
 
   /** A barrier that everyone has left has no arrivals, but the first of them has opened it. */
   private static Optional<Moment> start(Generation generation) {
-    return generation instanceof Barrier barrier && barrier.withdrawn()
+    Optional<Moment> since = generation.waitingSince();
+    return since.isEmpty() && generation instanceof Barrier barrier && barrier.withdrawn()
         ? Optional.of(barrier.openedAt())
-        : generation.first().map(Arrive::at);
+        : since;
   }
 
   /** Returns a generation that is ready, but that no record has opened yet. */
-  private static Generation unopened(long number, Spec spec, Moment now) {
-    return new Barrier(number, "", spec, true, now);
+  private static Generation unopened(SyncPoint point, Spec spec, Moment now) {
+    return new Barrier(point, "", spec, true, now);
   }
 
   /** Returns when a generation times out; empty if no deadline runs. */

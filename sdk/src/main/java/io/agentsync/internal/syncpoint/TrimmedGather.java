@@ -113,7 +113,8 @@ public final class TrimmedGather {
             Optional.empty(),
             false,
             Optional.empty(),
-            Optional.of(oldest.firstOpenedAt().wall())));
+            Optional.of(oldest.firstOpenedAt().wall()),
+            PhaseState.NONE));
     add(record);
     Set<String> left = outdated.workersLeft(whole);
     oldest

@@ -20,6 +20,7 @@ import java.util.Set;
  * @param stage present for a step or a fan-out
  * @param death present if the program has died at this stage; see {@link DeadPrograms}
  * @param setbacks the latest earlier generations of a barrier that did not complete, oldest first
+ * @param phase present if the barrier is a phase of a {@link Team}
  */
 public record WaitStatus(
     SyncStatus status,
@@ -31,7 +32,8 @@ public record WaitStatus(
     boolean awaitsRerun,
     Optional<FanOutStage> stage,
     Optional<Explanation> death,
-    List<SyncStatus> setbacks) {
+    List<SyncStatus> setbacks,
+    Optional<PhaseStatus> phase) {
 
   public WaitStatus withDeath(Explanation event) {
     return new WaitStatus(
@@ -44,7 +46,8 @@ public record WaitStatus(
         awaitsRerun,
         stage,
         Optional.of(event),
-        setbacks);
+        setbacks,
+        phase);
   }
 
   public WaitStatus(
@@ -63,7 +66,8 @@ public record WaitStatus(
         false,
         Optional.empty(),
         Optional.empty(),
-        List.of());
+        List.of(),
+        Optional.empty());
   }
 
   /** Says whether anyone still needs the agents that are missing. */
@@ -104,12 +108,20 @@ public record WaitStatus(
         awaitsRerun,
         stage,
         death,
-        setbacks);
+        setbacks,
+        phase);
   }
 
   /** Returns the number of the generation whose outcome counts for the job (G-15). */
   public long decisiveGeneration() {
     return status.generation() - (awaitsRerun ? 1 : 0);
+  }
+
+  /**
+   * Returns the generation that stands for this wait. At a phase, that is the round's first one.
+   */
+  public long firstGeneration() {
+    return phase.map(PhaseStatus::firstAttempt).orElseGet(this::decisiveGeneration);
   }
 
   public ScopedName name() {

@@ -6,6 +6,7 @@ import io.agentsync.internal.registry.AgentFailure;
 import io.agentsync.internal.registry.Assignment;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.syncpoint.PhaseAttempt;
 import io.agentsync.internal.syncpoint.SyncRecord.Excuse;
 import io.agentsync.internal.syncpoint.SyncRecord.Extend;
 import io.agentsync.internal.syncpoint.SyncRecord.Mismatch;
@@ -201,6 +202,17 @@ public record Facts(
   /** Returns whether the deadline has passed. */
   public boolean overdue() {
     return untilDeadline.filter(Duration::isNegative).isPresent();
+  }
+
+  /** Returns whether this is a wait of a team that continues although it has timed out. */
+  public boolean late() {
+    return past.usage().phase().filter(PhaseAttempt::isLate).isPresent();
+  }
+
+  /** Returns whether the agents here rejoin their team after a restart (SP-23). */
+  public boolean isPhase() {
+    // The members of earlier versions leave only a mark.
+    return past.usage().phase().isPresent() || registry.isPhase(scope, status.syncId());
   }
 
   /** Returns whether 80 % of the time from the first arrival to the deadline has passed. */

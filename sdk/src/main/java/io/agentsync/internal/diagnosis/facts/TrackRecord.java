@@ -3,6 +3,7 @@ package io.agentsync.internal.diagnosis.facts;
 import io.agentsync.internal.syncpoint.Barrier;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.syncpoint.PhaseAttempt;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.model.SyncOutcome;
@@ -54,14 +55,16 @@ public record TrackRecord(
    * @param declared whether a declaration binds its team
    * @param completed how many generations have completed, archived ones included
    * @param latest the last time that each agent has passed, unless that is archived
+   * @param phase the open generation, if the sync point is a phase of a team
    */
   public record Usage(
       Map<String, Integer> passes,
       long since,
       boolean declared,
       long completed,
-      Map<String, Pass> latest) {
-    public static final Usage NONE = new Usage(Map.of(), 1, false, 0, Map.of());
+      Map<String, Pass> latest,
+      Optional<PhaseAttempt> phase) {
+    public static final Usage NONE = new Usage(Map.of(), 1, false, 0, Map.of(), Optional.empty());
 
     /** Returns about how often it has completed, archived generations included. */
     public long rounds() {
@@ -146,13 +149,13 @@ public record TrackRecord(
       }
     }
     long since = point.generations().get(0).number();
-    return new TrackRecord(
-        failures,
-        missing,
-        usual,
-        previous,
-        leftOut,
-        new Usage(passes, since, point.boundSpec().isPresent(), point.completed(), latest));
+    Optional<PhaseAttempt> phase = point.open().flatMap(Generation::asPhase);
+    Usage used =
+        new Usage(passes, since, point.boundSpec().isPresent(), point.completed(), latest, phase);
+    // The attempts at a phase are one wait, and a member that has missed one catches up by itself.
+    return phase.isPresent()
+        ? new TrackRecord(0, Set.of(), usual, Optional.empty(), leftOut, used)
+        : new TrackRecord(failures, missing, usual, previous, leftOut, used);
   }
 
   /** Returns whether an agent is missing repeatedly, counting {@code more} further failures. */

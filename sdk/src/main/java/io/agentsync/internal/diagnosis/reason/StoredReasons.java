@@ -50,6 +50,7 @@ import io.agentsync.internal.diagnosis.reason.WaitProblem.Incomplete;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.OutOfStep;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Outage;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Paused;
+import io.agentsync.internal.diagnosis.reason.WaitProblem.RepeatedPhase;
 import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.internal.syncpoint.CauseFacts.Fact;
 import io.agentsync.internal.syncpoint.ResultLimits.Limit;
@@ -447,6 +448,11 @@ public final class StoredReasons {
     }
 
     @Override
+    public CauseFacts visit(RepeatedPhase it) {
+      return bare.with(Fact.PHASE, it.phase());
+    }
+
+    @Override
     public CauseFacts visit(Aborted it) {
       return bare.with(Fact.NAME, it.actor()).with(Fact.TEXT, it.note());
     }
@@ -591,14 +597,20 @@ public final class StoredReasons {
         case DIFFERENT_SETS -> refusal();
         case GONE_ON -> earlierWait();
         case RUN_USED_AGAIN -> new RunReused(text(Fact.POINT), time(Fact.SINCE));
-        case DEADLOCK ->
-            has(Fact.POINT) ? new OutOfStep(names(Fact.NAMES), text(Fact.POINT)) : new Deadlock();
+        case DEADLOCK -> deadlock();
         case ABORTED ->
             has(Fact.CANCELED)
                 ? new Canceled(text(Fact.NAME), facts.get(Fact.TEXT))
                 : new Aborted(facts.get(Fact.NAME), facts.get(Fact.TEXT));
         case DAMAGED -> new Damaged(text(Fact.POINT), text(Fact.TEXT));
       };
+    }
+
+    private Reason deadlock() {
+      if (has(Fact.PHASE)) {
+        return new RepeatedPhase(text(Fact.PHASE));
+      }
+      return has(Fact.POINT) ? new OutOfStep(names(Fact.NAMES), text(Fact.POINT)) : new Deadlock();
     }
 
     private Left.How departure() {

@@ -23,6 +23,8 @@ public record Traits(CauseKind kind, Repairs repairs, Set<Trait> flags) {
     /** Extends the deadline. Continuing without the agent would leave it further behind. */
     ONLY_MORE_TIME,
     BREAK_DEADLOCK,
+    /** Aborts the wait at a phase, so that every member does the phase again. */
+    REPEAT_PHASE,
     ABORT_ONE_SPELLING,
     DOCTOR
   }

@@ -62,6 +62,32 @@ public sealed interface WaitProblem extends Reason {
     }
   }
 
+  /**
+   * Some members of a team meet at a plain sync point inside a phase. After a restart, one of them
+   * is repeating the phase, and waits there for another that has finished it (SP-23).
+   */
+  record RepeatedPhase(String phase) implements WaitProblem {
+    @Override
+    public Traits traits() {
+      return Traits.of(
+          CauseKind.DEADLOCK,
+          Repairs.REPEAT_PHASE,
+          Trait.PROVEN,
+          Trait.EXPLAINS_CYCLE,
+          Trait.EXPLAINS_LOSS);
+    }
+
+    @Override
+    public List<?> key() {
+      return List.of(phase);
+    }
+
+    @Override
+    public <T> T accept(Visitor<T> visitor) {
+      return visitor.visit(this);
+    }
+  }
+
   /** An operator, or agent-sync itself, has ended the wait. */
   record Aborted(Optional<String> actor, Optional<String> note) implements WaitProblem {
     @Override
@@ -184,6 +210,8 @@ public sealed interface WaitProblem extends Reason {
     T visit(Deadlock reason);
 
     T visit(OutOfStep reason);
+
+    T visit(RepeatedPhase reason);
 
     T visit(Aborted reason);
 

@@ -10,6 +10,7 @@ import io.agentsync.internal.diagnosis.reason.RunningAgent.Busy;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.CatchingUp;
 import io.agentsync.internal.diagnosis.reason.Timing;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.OutOfStep;
+import io.agentsync.internal.diagnosis.reason.WaitProblem.RepeatedPhase;
 import io.agentsync.internal.diagnosis.rules.Sightings.Sighting;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
@@ -44,7 +45,7 @@ public record LoopRules(Sightings sightings, Instant horizon) {
             && pass.looping()
             && agent.startedAfter(agent.lastSighting().map(Sighting::at).orElse(pass.at()))
             && at.scope().run().isPresent()
-            && !isPhase(at);
+            && !at.isPhase();
     if (!replaying) {
       return Optional.empty();
     }
@@ -57,11 +58,11 @@ public record LoopRules(Sightings sightings, Instant horizon) {
   /** Returns what a member of the team at an open sync point would do if it were restarted. */
   public AfterRestart afterRestart(String agent, Facts at) {
     if (at.gather().isPresent()
-        || usage(at).completed() == 0
-        || !at.status().required().contains(agent)) {
+        || !at.status().required().contains(agent)
+        || (usage(at).completed() == 0 && usage(at).phase().isEmpty())) {
       return AfterRestart.UNKNOWN;
     }
-    if (isPhase(at)) {
+    if (at.isPhase()) {
       return isTeamDown(at) ? AfterRestart.WAITS_ALONE : AfterRestart.REJOINS;
     }
     if (at.scope().run().isPresent()) {
@@ -124,6 +125,10 @@ public record LoopRules(Sightings sightings, Instant horizon) {
     if (cycle.isEmpty() || cycle.stream().anyMatch(it -> it.gather().isPresent())) {
       return Optional.empty();
     }
+    Optional<Reason> repeated = repeatedPhase(agents, cycle);
+    if (repeated.isPresent()) {
+      return repeated;
+    }
     Facts first = cycle.get(0);
     boolean inRun = first.scope().run().isPresent();
     boolean sameProcess = agents.stream().anyMatch(it -> isSameProcess(it, cycle));
@@ -131,7 +136,7 @@ public record LoopRules(Sightings sightings, Instant horizon) {
       for (Facts point : cycle) {
         List<String> restarted =
             point.status().arrived().stream().filter(it -> wasRestarted(it, cycle)).toList();
-        if (!restarted.isEmpty() && usage(point).completed() > 0 && !isPhase(point)) {
+        if (!restarted.isEmpty() && usage(point).completed() > 0 && !point.isPhase()) {
           return Optional.of(new OutOfStep(NameList.of(restarted), point.status().syncId()));
         }
       }
@@ -139,6 +144,18 @@ public record LoopRules(Sightings sightings, Instant horizon) {
     // Outside a run, a new process does not receive the outcome of a wait that it has missed.
     return (inRun || sameProcess) && isLoop(cycle)
         ? Optional.of(new OutOfStep(NameList.EMPTY, first.status().syncId()))
+        : Optional.empty();
+  }
+
+  /** Applies if members meet inside a phase, and a restart has made only some of them repeat it. */
+  private Optional<Reason> repeatedPhase(Set<String> agents, List<Facts> cycle) {
+    List<Facts> phases = cycle.stream().filter(Facts::isPhase).toList();
+    // In a job or run, a restarted member first replays its meetings, so the deadlock comes later.
+    boolean restarted =
+        agents.stream().anyMatch(it -> wasRestarted(it, cycle))
+            || (cycle.get(0).scope().run().isPresent() && isLoop(cycle));
+    return phases.size() == 1 && restarted
+        ? Optional.of(new RepeatedPhase(phases.get(0).status().syncId()))
         : Optional.empty();
   }
 
@@ -199,10 +216,6 @@ public record LoopRules(Sightings sightings, Instant horizon) {
 
   private static Optional<Instant> registeredAt(String agent, Facts at) {
     return at.registry().agent(agent).map(AgentInfo::registeredAt);
-  }
-
-  private static boolean isPhase(Facts at) {
-    return at.registry().isPhase(at.scope(), at.status().syncId());
   }
 
   private static Usage usage(Facts at) {

@@ -1,6 +1,7 @@
 package io.agentsync.internal.diagnosis.text;
 
 import io.agentsync.internal.diagnosis.reason.AfterRestart;
+import io.agentsync.internal.diagnosis.reason.EndedAgent;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.ArrivedFailed;
 import io.agentsync.internal.diagnosis.reason.NameList;
 import io.agentsync.internal.diagnosis.reason.Reason;
@@ -9,6 +10,7 @@ import io.agentsync.internal.diagnosis.reason.RootCause.ForeignWaits;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.CatchingUp;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.OutOfStep;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Paused;
+import io.agentsync.internal.diagnosis.reason.WaitProblem.RepeatedPhase;
 import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.internal.syncpoint.CauseFacts.Wait;
 import io.agentsync.model.Severity;
@@ -149,7 +151,8 @@ public record CauseText(
       case REJOINS ->
           Text.of(
               ". After a restart, %s %s where the team is, and the others keep waiting."
-                  .formatted(they, agree("rejoins", "rejoin")));
+                  .formatted(they, agree("rejoins", "rejoin")),
+              forGood());
       case WAITS_ALONE ->
           Text.of(". No member is running. After a restart, the team continues where it was.");
       case STARTS_OVER ->
@@ -162,10 +165,22 @@ public record CauseText(
               scope.noun(), again(), USE_PHASES);
       case UNKNOWN -> {
         boolean inLoop =
-            cause.reason() instanceof OutOfStep || cause.reason() instanceof CatchingUp;
+            cause.reason() instanceof OutOfStep
+                || cause.reason() instanceof RepeatedPhase
+                || cause.reason() instanceof CatchingUp;
         yield over() && severity == Severity.ERROR && !inLoop ? Text.of(retry()) : Text.of(".");
       }
     };
+  }
+
+  /** An excuse lasts for one phase only. */
+  private Text forGood() {
+    return cause.reason() instanceof EndedAgent
+            && !(cause.reason() instanceof EndedAgent.DiedWaiting)
+        ? Text.format(
+            " If %s %s gone for good, restart the team with a list that lacks %s.",
+            again(), are(), them())
+        : Text.EMPTY;
   }
 
   /** Returns who has to be restarted, given the words for the agents of the cause. */

@@ -6,10 +6,12 @@ import io.agentsync.internal.diagnosis.reason.EarlierWait.Refusal;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.Died;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.DiedWaiting;
 import io.agentsync.internal.diagnosis.reason.Reason;
+import io.agentsync.internal.diagnosis.reason.RunningAgent.Busy;
 import io.agentsync.internal.diagnosis.reason.Traits.Trait;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.MisspeltAgent;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.MisspeltSyncPoint;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.SpellingOfWaiter;
+import io.agentsync.internal.diagnosis.reason.WaitProblem.RepeatedPhase;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.Action;
 import io.agentsync.model.report.Advice;
@@ -160,7 +162,11 @@ public final class Remedies {
           List.of(
               new Advice(
                   "Find out which other program is writing to the store:", new Action.Doctor()));
-      case CONTINUE_WITHOUT -> unlessOverdue(cause, where, () -> without(where));
+      case CONTINUE_WITHOUT ->
+          unlessOverdue(
+              cause,
+              where,
+              () -> isOnlySlow(cause, where) ? extendOrContinue(where) : without(where));
       case MORE_TIME ->
           unlessOverdue(
               cause, where, () -> isProgressing(cause) ? extendOrContinue(where) : without(where));
@@ -168,6 +174,7 @@ public final class Remedies {
       case BREAK_DEADLOCK ->
           unlessOverdue(
               cause, where, () -> DeadlockExits.of(where.agents(), facts(where), MOST_COMMANDS));
+      case REPEAT_PHASE -> repeatPhase((RepeatedPhase) cause.cause().reason());
       case ABORT_ONE_SPELLING -> unlessOverdue(cause, where, () -> abortOneSpelling(cause, where));
     };
   }
@@ -180,6 +187,17 @@ public final class Remedies {
     }
     // More time would keep a wrong team in place.
     return cause.cause().is(Trait.WRONG_TEAM) ? List.of() : moreTime(cause, where);
+  }
+
+  private List<Advice> repeatPhase(RepeatedPhase reason) {
+    String words =
+        "To let every member do %s again, run this command, and then restart the whole team:";
+    return List.of(
+        new Advice(
+            words.formatted(reason.phase()),
+            new Action.Abort(target(points.apply(reason.phase())))),
+        Advice.manual(
+            "To keep this from happening again, let the subset meet in a second Phases: see \"A subset\" in docs/teams.md."));
   }
 
   private List<Advice> abortOneSpelling(CauseText cause, WaitRoot where) {
@@ -222,6 +240,13 @@ public final class Remedies {
 
   private boolean overdue(String syncId) {
     return points.apply(syncId).overdue();
+  }
+
+  /** A team keeps waiting after a timeout, so more time can still help. */
+  private boolean isOnlySlow(CauseText cause, WaitRoot where) {
+    return cause.cause().reason() instanceof Busy
+        && isProgressing(cause)
+        && points.apply(where.syncId()).late();
   }
 
   private static boolean isProgressing(CauseText cause) {

@@ -9,8 +9,10 @@ import io.agentsync.internal.diagnosis.reason.WaitProblem.Incomplete;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.OutOfStep;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Outage;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Paused;
+import io.agentsync.internal.diagnosis.reason.WaitProblem.RepeatedPhase;
 import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.internal.syncpoint.CauseFacts.Wait;
+import io.agentsync.internal.syncpoint.End;
 import io.agentsync.model.Severity;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Text;
@@ -20,9 +22,6 @@ import java.util.Optional;
 
 /** Words the reasons of a {@link WaitProblem}. */
 record WaitProblemText(CauseText text) implements WaitProblem.Visitor<Wording> {
-
-  /** The actor in records that agent-sync writes on its own, for example after a reboot. */
-  private static final String NO_OPERATOR = "agent-sync";
 
   private static final String SAME_ORDER =
       "Make sure that all agents use these sync points in the same order and the same number of times";
@@ -67,6 +66,18 @@ record WaitProblemText(CauseText text) implements WaitProblem.Visitor<Wording> {
             + CauseText.USE_PHASES);
   }
 
+  @Override
+  public Wording visit(RepeatedPhase reason) {
+    return new Wording(
+        waitingForEachOther(),
+        "they meet inside the phase %s, which only some of them have had to repeat after a restart"
+            .formatted(reason.phase()),
+        text.over()
+            ? "Abort the wait at %s, so that every member does that phase again, and restart the whole team"
+                .formatted(reason.phase())
+            : "");
+  }
+
   private Text waitingForEachOther() {
     return Text.format("%s: %s %s waiting for each other", deadlock(), text.agents(), text.be());
   }
@@ -81,7 +92,7 @@ record WaitProblemText(CauseText text) implements WaitProblem.Visitor<Wording> {
       return new Wording(
           "replaced by a new attempt", Text.quote(Phrases.reason(reason.note())), "");
     }
-    Optional<String> operator = reason.actor().filter(actor -> !actor.equals(NO_OPERATOR));
+    Optional<String> operator = reason.actor().filter(actor -> !actor.equals(End.BY_LIBRARY));
     return new Wording(
         Text.of("aborted", text.say(" by %s", reason.actor().map(Text::agent).orElse(Text.EMPTY))),
         Text.quote(Phrases.reason(reason.note().map(CauseFacts::line))),

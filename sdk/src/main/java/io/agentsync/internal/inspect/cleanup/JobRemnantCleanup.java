@@ -6,6 +6,7 @@ import io.agentsync.internal.follow.JobJournals;
 import io.agentsync.internal.follow.JournalFollower;
 import io.agentsync.internal.follow.JournalKind;
 import io.agentsync.internal.follow.PhaseMarks;
+import io.agentsync.internal.follow.PhaseResults;
 import io.agentsync.internal.follow.ResultValues;
 import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.state.JournalState;
@@ -91,7 +92,11 @@ record JobRemnantCleanup(JournalStore store, TombstoneNeeds needs, CleanupLog lo
             }
             journals.addAll(results.getOrDefault(job, List.of()));
             journals.addAll(view.list(ActivityJournals.in(Scope.ofJob(job))));
-            journals.addAll(view.list(PhaseMarks.of(SyncSpaces.syncPoints(Scope.ofJob(job)))));
+            Space points = SyncSpaces.syncPoints(Scope.ofJob(job));
+            List<JournalName> marks = view.list(PhaseMarks.of(points));
+            // The marks go last, because only they show that there may be results.
+            marks.forEach(it -> journals.add(PhaseResults.of(points).journal(it.id())));
+            journals.addAll(marks);
             List<JournalName> its =
                 JobJournals.spaces(job).stream()
                     .flatMap(it -> view.tombstones(it).stream())

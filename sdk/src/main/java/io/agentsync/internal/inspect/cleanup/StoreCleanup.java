@@ -4,6 +4,7 @@ import io.agentsync.internal.engine.SharedDirectory;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.JobJournals;
 import io.agentsync.internal.follow.JournalReader.Reading;
+import io.agentsync.internal.follow.PhaseMarks;
 import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.session.GroupRemoval;
 import io.agentsync.internal.session.StoreSession;
@@ -35,6 +36,7 @@ import io.agentsync.model.TimeSource;
 import io.agentsync.model.report.Progress;
 import io.agentsync.model.text.Scope;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -73,6 +75,7 @@ public final class StoreCleanup {
   private final GroupRemoval together;
   private final Moment now;
   private final Map<JournalName, Generation> ended = new LinkedHashMap<>();
+  private final Map<Space, Set<String>> phases = new HashMap<>();
   private final Set<String> prunedHistory = new HashSet<>();
   private final CleanupLog log = new CleanupLog();
   private final CleanupProgress progress;
@@ -233,7 +236,7 @@ public final class StoreCleanup {
       for (JournalName name : names) {
         progress.next();
         try {
-          reader.read(name).ifPresent(reading -> clean(name, reading));
+          reader.read(name).ifPresent(reading -> clean(name, reading, view));
         } catch (StoreException e) {
           log.unreadJournal(e);
         }
@@ -269,7 +272,7 @@ public final class StoreCleanup {
         log);
   }
 
-  private void clean(JournalName name, Reading<SyncPoint> reading) {
+  private void clean(JournalName name, Reading<SyncPoint> reading, StoreView view) {
     log.problems.addAll(reading.problems());
     Generation newest = reading.state().newest().orElse(null);
     if (newest instanceof Gather gather && uncollected.contains(gather)) {
@@ -277,8 +280,15 @@ public final class StoreCleanup {
     } else if (newest != null && newest.open()) {
       keep(name, newest);
     } else if (newest != null && wanted(newest)) {
+      if (!(newest instanceof Gather)) {
+        phases.computeIfAbsent(name.space(), space -> PhaseMarks.in(view, space));
+      }
       remove(name, newest);
     }
+  }
+
+  private boolean isPhase(JournalName name) {
+    return phases.getOrDefault(name.space(), Set.of()).contains(name.id());
   }
 
   private void cleanUncollected(JournalName name, Gather gather) {
@@ -336,7 +346,10 @@ public final class StoreCleanup {
   private void removeEnded() {
     Map<JournalName, Generation> group = new LinkedHashMap<>(ended);
     ended.clear();
-    Set<JournalName> removed = options.dryRun() ? Set.of() : together.removeSyncPoints(group);
+    // A phase is removed alone, which saves its last result.
+    Map<JournalName, Generation> plain = new LinkedHashMap<>(group);
+    plain.keySet().removeIf(this::isPhase);
+    Set<JournalName> removed = options.dryRun() ? Set.of() : together.removeSyncPoints(plain);
     group.forEach(
         (name, newest) -> {
           try {
@@ -351,7 +364,9 @@ public final class StoreCleanup {
   private boolean removeAlone(JournalName name, Generation seen) {
     Predicate<Generation> still =
         seen instanceof Gather ? newest -> GroupRemoval.unchanged(seen, newest) : this::wanted;
-    return session.get().remove(name, still, REMOVAL_TIMEOUT);
+    return isPhase(name)
+        ? session.get().removePhase(name, still, REMOVAL_TIMEOUT)
+        : session.get().remove(name, still, REMOVAL_TIMEOUT);
   }
 
   private void report(JournalName name, Generation newest, boolean removed) {

@@ -8,7 +8,6 @@ import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.inspect.cleanup.TombstoneNeeds.Pass;
 import io.agentsync.internal.state.JournalState;
 import io.agentsync.internal.view.StoreView;
-import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Space;
@@ -20,7 +19,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /**
  * Deletes the tombstones outside jobs that neither a running process nor the history needs (J-7).
@@ -82,7 +80,7 @@ record TombstoneCleanup(JournalStore store, Set<Space> spaces, CleanupLog log) {
     Set<JournalName> listed = Set.copyOf(view.list(space));
     Set<JournalName> archived = Set.copyOf(history.apply(space));
     List<JournalName> tombstones = view.tombstones(space);
-    Set<String> phases = tombstones.isEmpty() ? Set.of() : phases(view, space);
+    Set<String> phases = tombstones.isEmpty() ? Set.of() : PhaseMarks.in(view, space);
     List<JournalName> unneeded = new ArrayList<>();
     for (JournalName name : tombstones) {
       try {
@@ -106,11 +104,5 @@ record TombstoneCleanup(JournalStore store, Set<Space> spaces, CleanupLog log) {
       }
     }
     return unneeded;
-  }
-
-  private static Set<String> phases(StoreView view, Space space) {
-    return space.kind().equals(SyncSpaces.SYNC_POINTS)
-        ? view.list(PhaseMarks.of(space)).stream().map(JournalName::id).collect(Collectors.toSet())
-        : Set.of();
   }
 }

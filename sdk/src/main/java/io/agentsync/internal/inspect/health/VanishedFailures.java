@@ -30,6 +30,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -109,7 +110,15 @@ public final class VanishedFailures {
               new Diagnoser(List.of(), agents.in(name.space()), id -> List.of(), time.now());
           generations.forEach(it -> explain(diagnoser, name, it).ifPresent(found::add));
         });
+    // The attempts at one round of a phase are one failure.
+    Set<List<?>> waits = new HashSet<>();
+    current.stream().filter(it -> it.countsAs(SyncState.ERROR)).forEach(it -> waits.add(keyOf(it)));
+    found.removeIf(it -> it.point().phase().isPresent() && !waits.add(keyOf(it.point())));
     return found;
+  }
+
+  private static List<?> keyOf(WaitStatus wait) {
+    return List.of(wait.name(), wait.firstGeneration());
   }
 
   private boolean mayHaveFailed(Generation wait) {

@@ -147,7 +147,8 @@ final class JobFactsReader {
             false,
             wait.stage(),
             Optional.empty(),
-            wait.setbacks())
+            wait.setbacks(),
+            wait.phase())
         : wait;
   }
 

@@ -251,6 +251,14 @@ final class Heartbeats {
     change(agent, held -> held.doubted = true);
   }
 
+  /** Returns whether an agent is not held, or has been doubted since it was last confirmed. */
+  boolean isDoubted(JournalName agent) {
+    synchronized (agents) {
+      HeldAgent held = agents.get(agent);
+      return held == null || held.doubted;
+    }
+  }
+
   private boolean isDoubtful(JournalName agent) {
     synchronized (agents) {
       HeldAgent held = agents.get(agent);

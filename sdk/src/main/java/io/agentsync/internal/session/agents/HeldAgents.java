@@ -47,6 +47,7 @@ public final class HeldAgents {
   private final OwnRegistrations own;
   private final ActivityTracker activity;
   private final Session session;
+  private final Successors successors;
   private final SlotPool slots = new SlotPool();
   private final ReentrantLock moving = new ReentrantLock();
   private volatile String heldBy;
@@ -85,6 +86,7 @@ public final class HeldAgents {
     this.activity = activity;
     this.session = context.session();
     this.heldBy = session.id();
+    this.successors = new Successors(context.store());
   }
 
   /**
@@ -159,6 +161,34 @@ public final class HeldAgents {
   /** Returns the registration by which this session holds an agent, without reading the store. */
   public Optional<Registration> registration(JournalName agent) {
     return heartbeats.held(agent);
+  }
+
+  /** Returns whether an agent may have been deregistered, without reading the store. */
+  public boolean isInDoubt(JournalName agent) {
+    return heartbeats.isDoubted(agent);
+  }
+
+  /**
+   * Reads whether another process has registered an agent since this one did, even if that process
+   * has ended again.
+   *
+   * @param own this process's last registration, whose session may have expired
+   */
+  public boolean hasSuccessor(JournalName agent, Optional<Registration> own) {
+    try {
+      return successors
+          .newest(agent)
+          .filter(it -> !isMine(it) && own.filter(mine -> mine.op().equals(it.op())).isEmpty())
+          .isPresent();
+    } finally {
+      if (!isHeld(agent)) {
+        successors.forget(agent);
+      }
+    }
+  }
+
+  void close() {
+    successors.close();
   }
 
   /** Returns the agents that this session holds, or is changing at the moment. */
@@ -268,6 +298,7 @@ public final class HeldAgents {
 
   void release(JournalName agent) {
     batches.forget(agent);
+    successors.forget(agent);
     context.names().forget(agent);
     own.remove(agent);
     activity.arrivals().forget(agent);

@@ -107,6 +107,7 @@ public final class RegisteredAgents {
     Threads.stop(background);
     pending.close();
     heartbeats.stop();
+    held.close();
     return !heartbeats.heldAgents().isEmpty();
   }
 }

@@ -1,5 +1,6 @@
 package io.agentsync.internal.session.watch;
 
+import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncRecord.Abort;
@@ -29,7 +30,7 @@ public final class EarlierBoots {
   public Optional<Abort> end(Generation open, String id, Moment now) {
     return left(open, now)
         ? Optional.of(
-            new Abort(id, open.number(), open.nonce(), "agent-sync", Optional.of(REASON), now))
+            new Abort(id, open.number(), open.nonce(), End.BY_LIBRARY, Optional.of(REASON), now))
         : Optional.empty();
   }
 

@@ -15,6 +15,7 @@ import io.agentsync.internal.syncpoint.GatherRecord.Evidence;
 import io.agentsync.internal.syncpoint.GatherRecord.Lose;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.LeadOperation;
+import io.agentsync.internal.syncpoint.PhaseAttempt;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord;
 import io.agentsync.internal.syncpoint.SyncRecord.Abort;
@@ -52,6 +53,7 @@ public final class GenerationMonitor {
   private final DeadlineClock deadlines = new DeadlineClock();
   private final @Nullable ForeignDeadlines foreign;
   private final LostAgentMonitor losses;
+  private final TeamMonitor team;
   private final RetryMonitor retries = new RetryMonitor();
   private final EarlierBoots earlierBoots;
   private final DeadlockScanner scanner;
@@ -72,6 +74,7 @@ public final class GenerationMonitor {
     this.foreign =
         inquiries == null ? null : new ForeignDeadlines(context, inquiries, deadlines, spareNanos);
     this.losses = new LostAgentMonitor(lives, context.ticker(), name, spareNanos);
+    this.team = new TeamMonitor(context, name);
     this.earlierBoots = new EarlierBoots(context.store());
     this.scanner = scanner;
     this.deadlocks = new FailFastMonitor(name.id());
@@ -88,7 +91,10 @@ public final class GenerationMonitor {
 
   /** Prepares to watch the waits that some records begin. */
   public void beforeAppending(List<SyncRecord> records, SyncPoint point) {
-    losses.beforeAppending(records, point);
+    // A member waits for a dead agent anyway, so it need not pay to notice every death early.
+    if (!point.phaseState().isPhase()) {
+      losses.beforeAppending(records, point);
+    }
   }
 
   /** Returns the record that ends the generation and, in a gather, those about single workers. */
@@ -106,6 +112,12 @@ public final class GenerationMonitor {
     SyncRecord overdue = endAtDeadline(open, operations, now);
     if (open instanceof Gather gather) {
       return dueInGather(gather, overdue, operations, now);
+    }
+    PhaseAttempt phase = open.asPhase().orElse(null);
+    List<SyncRecord> excuses =
+        phase == null || overdue != null ? List.of() : team.excuses(open, phase, now);
+    if (!excuses.isEmpty()) {
+      return excuses;
     }
     SyncRecord end =
         overdue != null ? overdue : earlyEnd((Barrier) open, operations, now).orElse(null);

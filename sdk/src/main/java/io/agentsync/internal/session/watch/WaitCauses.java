@@ -18,6 +18,7 @@ import io.agentsync.internal.syncpoint.FanOutStages;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.JoinRequest;
+import io.agentsync.internal.syncpoint.PhaseAttempt;
 import io.agentsync.internal.syncpoint.RefusedArrival;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
@@ -384,7 +385,16 @@ public final class WaitCauses {
     Cause cause = found.cause();
     boolean replay = cause.kind() == CauseKind.RUN_USED_AGAIN;
     boolean known = replayLogged || listeners.expectsReplays(SyncSpaces.scopeOf(point.space()));
-    if (call != null && cause.urgent() && !(replay && known) && !listeners.isMuted(point)) {
+    // A member logs the attempts that it repeats.
+    boolean repeated =
+        call != null
+            && call.membership().isPresent()
+            && PhaseAttempt.isRepeatedAfter(result.outcome());
+    if (call != null
+        && cause.urgent()
+        && !(replay && known)
+        && !repeated
+        && !listeners.isMuted(point)) {
       replayLogged |= replay;
       LOG.warn(
           "{} wait at {} ended with {}: {}",

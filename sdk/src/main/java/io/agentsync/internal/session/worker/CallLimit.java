@@ -179,6 +179,7 @@ final class CallLimit implements TimeLimit {
         arrival.status(),
         arrival.payload(),
         arrival.blocking(),
+        arrival.membership(),
         arrival.at());
   }
 

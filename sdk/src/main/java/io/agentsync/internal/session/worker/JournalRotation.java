@@ -39,12 +39,15 @@ final class JournalRotation {
    */
   private static final int TRIES_PER_LENGTH = 64;
 
+  /** Keeps what a restart reads of a phase independent of the number of rounds. */
+  private static final int GENERATIONS_OF_PHASE = 128;
+
   private final JournalFollower<SyncRecord, SyncPoint> journal;
   private final TimeSource time;
   private final OperationIds ids;
   private final long usualLength;
   private final long full;
-  private volatile long longest;
+  private volatile boolean phase;
 
   /** The length at which a postponed rotation is tried again. */
   private long rotateAtBytes;
@@ -54,17 +57,27 @@ final class JournalRotation {
     this.time = context.time();
     this.ids = context.ids();
     this.usualLength = context.limits().longestJournal();
-    this.longest = usualLength;
+
     this.full = context.limits().fullJournal();
   }
 
+  void usedAsPhase() {
+    phase = true;
+  }
+
+  boolean isPhase(SyncPoint state) {
+    return phase || state.phaseState().isPhase();
+  }
+
   /** Keeps the journal of a phase short, because an agent that restarts reads several of them. */
-  void shorten() {
-    longest = usualLength / 4;
+  private long longest() {
+    return phase ? usualLength / 4 : usualLength;
   }
 
   boolean isDue() {
-    return journal.bytes() >= Math.max(longest, rotateAtBytes);
+    return journal.bytes() >= rotateAtBytes
+        && (journal.bytes() >= longest()
+            || (phase && journal.state().sinceHead() >= GENERATIONS_OF_PHASE));
   }
 
   /**
@@ -79,7 +92,7 @@ final class JournalRotation {
     }
     // All processes try again at the same length. One that tries alone is too slow: the others
     // arrive while it takes the lock.
-    long step = Math.max(1, longest / TRIES_PER_LENGTH);
+    long step = Math.max(1, longest() / TRIES_PER_LENGTH);
     rotateAtBytes = (journal.bytes() / step + 1) * step;
   }
 
@@ -146,7 +159,9 @@ final class JournalRotation {
             head.completed(),
             Optional.empty(),
             false,
-            Optional.of(time.now()));
+            Optional.of(time.now()),
+            Optional.empty(),
+            head.phase());
     return rotated
             .get()
             .filter(newest -> newest.number() == head.after())

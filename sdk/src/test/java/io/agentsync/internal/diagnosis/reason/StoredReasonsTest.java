@@ -49,6 +49,7 @@ import io.agentsync.internal.diagnosis.reason.WaitProblem.Incomplete;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.OutOfStep;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Outage;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Paused;
+import io.agentsync.internal.diagnosis.reason.WaitProblem.RepeatedPhase;
 import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.internal.syncpoint.CauseFacts.Fact;
 import io.agentsync.internal.syncpoint.CauseFacts.Wait;
@@ -154,6 +155,7 @@ class StoredReasonsTest {
         new RunReused("p", THEN),
         new Deadlock(),
         new OutOfStep(TEAM, "p"),
+        new RepeatedPhase("p"),
         new OutOfStep(NameList.EMPTY, "p"),
         new CatchingUp(Timing.PASSED, 40, WORK),
         new Aborted(Optional.of("ops"), TEXT),

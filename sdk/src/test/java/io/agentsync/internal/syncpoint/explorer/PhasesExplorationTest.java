@@ -10,7 +10,6 @@ import io.agentsync.internal.syncpoint.NamedRound;
 import io.agentsync.internal.syncpoint.Operation;
 import io.agentsync.internal.syncpoint.Operation.Step;
 import io.agentsync.internal.syncpoint.PhaseCount;
-import io.agentsync.internal.syncpoint.PhasePosition;
 import io.agentsync.internal.syncpoint.Spec;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord;
@@ -18,12 +17,15 @@ import io.agentsync.internal.syncpoint.SyncRecord.Head;
 import io.agentsync.model.ArrivalStatus;
 import io.agentsync.model.Moment;
 import io.agentsync.model.SyncResult;
+import io.agentsync.model.report.PhasePosition;
+import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -195,20 +197,25 @@ class PhasesExplorationTest {
 
   private Doing count(Team team, String agent, Counting counting) {
     Step<PhaseCount> answer =
-        new PhaseCount.Read(agent).next(team.point(counting.read().size()), NOW, "");
+        new PhaseCount.Read("phase", agent).next(team.point(counting.read().size()), NOW, "");
     List<PhaseCount> read = plus(counting.read(), ((Step.Done<PhaseCount>) answer).result());
     if (read.size() < PHASES) {
       return new Counting(read, counting.earlier());
     }
     List<Long> completed = read.stream().map(PhaseCount::completed).toList();
-    PhasePosition at = PhasePosition.of(completed).orElse(null);
-    if (at == null) {
+    io.agentsync.model.report.Team found =
+        io.agentsync.model.report.Team.of(
+            Scope.NONE,
+            List.of("p", "q"),
+            Map.of("p", read.get(0).status(), "q", read.get(1).status()));
+    PhasePosition at = found.position();
+    if (!found.fits(completed)) {
       if (completed.equals(counting.earlier())) {
         violations.add("finds no position");
       }
       return new Counting(List.of(), completed);
     }
-    return waitsAfterEarlierArrival && read.get(at.index()).arrived()
+    return waitsAfterEarlierArrival && read.get(at.index()).finished().isPresent()
         ? advancing(agent, at)
         : new Working(at);
   }

@@ -1,0 +1,176 @@
+package io.agentsync.internal.barrier;
+
+import io.agentsync.internal.barrier.TeamFinder.Found;
+import io.agentsync.internal.codec.SyncRecordCodec;
+import io.agentsync.internal.syncpoint.Membership;
+import io.agentsync.internal.syncpoint.PhaseCall;
+import io.agentsync.internal.syncpoint.PhaseCount;
+import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
+import io.agentsync.model.InvalidRequestException;
+import io.agentsync.model.SyncOutcome;
+import io.agentsync.model.SyncResult;
+import io.agentsync.model.report.PhasePosition;
+import io.agentsync.model.report.Team;
+import io.agentsync.model.text.StoredPayload;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * One member's way through the phases of its team, which {@code Phases} offers to applications
+ * (SP-23). One thread at a time may advance, and any thread may ask where the member is.
+ */
+public final class Member {
+
+  /**
+   * Where a member is.
+   *
+   * @param awaited the agents to wait for, which may be more than the member's own list names
+   * @param results the last result of each phase, unless it has none or the store has lost it
+   */
+  private record Place(
+      PhasePosition position, Set<String> awaited, Map<String, SyncResult> results) {}
+
+  private final PhaseWaits waits;
+  private final TeamFinder finder;
+  private final Membership membership;
+  private volatile Place place;
+
+  private Member(PhaseWaits waits, TeamFinder finder, Found found) {
+    this.waits = waits;
+    this.finder = finder;
+    this.membership = new Membership(finder.phases(), finder.list());
+    this.place = placeIn(found);
+  }
+
+  /** Joins a team, and first completes a wait that the agent's earlier process has begun. */
+  public static Member join(PhaseWaits waits, Set<String> team, List<String> phases)
+      throws InterruptedException {
+    Set<String> list = new TreeSet<>(team);
+    list.add(waits.agent());
+    TeamFinder finder = new TeamFinder(waits.context, waits.agent(), phases, list);
+    waits.requireOwnName();
+    Found found = waits.retrying(finder::join);
+    Member member = new Member(waits, finder, found);
+    Arrive earlier = found.current().finished().orElse(null);
+    if (earlier != null) {
+      member.advance(earlier.payload());
+    }
+    return member;
+  }
+
+  private Place placeIn(Found found) {
+    Team team = found.team();
+    return new Place(team.position(), team.awaitedBy(membership.team()), found.results());
+  }
+
+  public String phase() {
+    return phaseAt(place.position());
+  }
+
+  private String phaseAt(PhasePosition position) {
+    return membership.phases().get(position.index());
+  }
+
+  public long round() {
+    return place.position().round();
+  }
+
+  public SyncResult advance() throws InterruptedException {
+    return advance(Optional.empty());
+  }
+
+  public SyncResult advanceWith(Object payload) throws InterruptedException {
+    return advance(SyncRecordCodec.payload(waits.agent(), payload));
+  }
+
+  private SyncResult advance(Optional<StoredPayload> payload) throws InterruptedException {
+    Place from = place;
+    SyncResult result = meet(from, payload);
+    // A member may also be replaced while it waits, and must then not begin the next phase.
+    waits.requireOwnName();
+    boolean inStep =
+        !result.late()
+            && result.arrived().contains(waits.agent())
+            && result.required().equals(membership.team());
+    if (inStep) {
+      Map<String, SyncResult> results = new HashMap<>(from.results());
+      results.put(result.syncId(), result);
+      place =
+          new Place(from.position().next(membership.phases().size()), membership.team(), results);
+    } else {
+      place = placeIn(waits.retrying(finder::find));
+    }
+    return result;
+  }
+
+  private SyncResult meet(Place at, Optional<StoredPayload> payload) throws InterruptedException {
+    String phase = phaseAt(at.position());
+    long round = at.position().round();
+    try {
+      return waits.meet(phase, at.awaited(), new PhaseCall(round, membership, payload));
+    } catch (InvalidRequestException refused) {
+      return waits.retrying(() -> afterRefusal(phase, round, refused));
+    }
+  }
+
+  /** A round is refused if it is no longer in the history, or if the one before has not ended. */
+  private SyncResult afterRefusal(String phase, long round, InvalidRequestException refused) {
+    PhaseCount count = finder.count(phase);
+    if (count.completed() < round - 1) {
+      throw finder.startAfresh(
+          "Agent \"%s\" is in round %d, but the store has only %d completed rounds of %s. It may have been deleted or restored."
+              .formatted(waits.agent(), round, count.completed(), phase));
+    }
+    if (count.completed() < round) {
+      throw refused;
+    }
+    Optional<SyncResult> saved =
+        count.completed() == round ? finder.lastResult(phase, count) : Optional.empty();
+    return saved.orElseGet(() -> withoutDetails(phase, round, count));
+  }
+
+  private SyncResult withoutDetails(String phase, long round, PhaseCount count) {
+    return new SyncResult(
+        phase,
+        count.newestEnded(),
+        SyncOutcome.COMPLETED,
+        true,
+        membership.team(),
+        Set.of(),
+        Set.of(),
+        Set.of(),
+        Map.of(),
+        Optional.of("round %d has ended, and a cleanup has deleted its details".formatted(round)),
+        Optional.empty(),
+        Duration.ZERO);
+  }
+
+  public Optional<SyncResult> resultOf(String phase) {
+    int index = membership.phases().indexOf(phase);
+    if (index < 0) {
+      throw new InvalidRequestException(
+          "\"%s\" is not a phase of this team. Its phases are %s."
+              .formatted(phase, String.join(", ", membership.phases())));
+    }
+    Place now = place;
+    long round = now.position().completedAt(index);
+    SyncResult result = now.results().get(phase);
+    if (result == null && round > 0) {
+      throw finder.startAfresh(
+          "The result of %s in round %d is no longer in the store. A cleanup by an earlier version of agent-sync may have deleted it. The team has a new result once it has completed %1$s again."
+              .formatted(phase, round));
+    }
+    return Optional.ofNullable(result);
+  }
+
+  @Override
+  public String toString() {
+    PhasePosition now = place.position();
+    return phaseAt(now) + " in round " + now.round();
+  }
+}

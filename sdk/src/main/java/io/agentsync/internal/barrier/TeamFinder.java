@@ -1,0 +1,176 @@
+package io.agentsync.internal.barrier;
+
+import io.agentsync.internal.follow.AgentReader;
+import io.agentsync.internal.follow.PhaseMarks;
+import io.agentsync.internal.follow.PhaseResults;
+import io.agentsync.internal.follow.SignsOfLifeReader;
+import io.agentsync.internal.registry.Registration;
+import io.agentsync.internal.session.StoreSession;
+import io.agentsync.internal.synchronizer.EnvironmentVariables;
+import io.agentsync.internal.synchronizer.ScopeContext;
+import io.agentsync.internal.syncpoint.PhaseCount;
+import io.agentsync.internal.syncpoint.PhaseCount.OpenAttempt;
+import io.agentsync.internal.view.StoreView;
+import io.agentsync.model.AgentSyncException;
+import io.agentsync.model.Liveness;
+import io.agentsync.model.SyncResult;
+import io.agentsync.model.report.PhaseStatus;
+import io.agentsync.model.report.Team;
+import io.agentsync.model.text.LoggerNames;
+import io.agentsync.model.text.Phrases;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads where a member's team is, and decides whether the member may join it (SP-23). A call may
+ * fail with a store's error, and can then be repeated.
+ *
+ * @param list the member's own list of the team
+ */
+record TeamFinder(ScopeContext context, String agent, List<String> phases, Set<String> list) {
+
+  private static final Logger LOG = LoggerFactory.getLogger(LoggerNames.PHASES);
+
+  /**
+   * One consistent reading of a team.
+   *
+   * @param current what the journal of its current phase says
+   * @param results the last result of each phase, unless it has none or the store has lost it
+   */
+  record Found(Team team, PhaseCount current, Map<String, SyncResult> results) {}
+
+  /** Finds the team for a member that is starting. */
+  Found join() {
+    StoreSession unused = context.session();
+    PhaseMarks.add(context.store(), phases.stream().map(context::point).toList());
+    Found found = find();
+    if (found.team().isStrangerTo(list)) {
+      takeOver(found.team());
+    }
+    OpenAttempt open = found.current().open().orElse(null);
+    if (open == null || open.required().containsAll(list) || !isLeftOver(open)) {
+      return found;
+    }
+    context.session().run(context.point(found.team().phase()), open);
+    return find();
+  }
+
+  Found find() {
+    List<Long> earlier = List.of();
+    while (true) {
+      List<PhaseCount> counts = phases.stream().map(this::count).toList();
+      List<Long> completed = counts.stream().map(PhaseCount::completed).toList();
+      Map<String, PhaseStatus> statuses = new HashMap<>();
+      for (int i = 0; i < phases.size(); i++) {
+        statuses.put(phases.get(i), counts.get(i).status());
+      }
+      Team team = Team.of(context.scope(), phases, statuses);
+      // The journals are read one by one, and an operator may have moved the team in between.
+      boolean confirmed = completed.equals(earlier);
+      if (team.fits(completed)) {
+        Map<String, SyncResult> results = results(counts);
+        if (confirmed || results.size() == completed.stream().filter(it -> it > 0).count()) {
+          return new Found(team, counts.get(team.position().index()), results);
+        }
+      } else if (confirmed) {
+        throw misfit(completed);
+      }
+      earlier = completed;
+    }
+  }
+
+  PhaseCount count(String phase) {
+    return context.session().run(context.point(phase), new PhaseCount.Read(phase, agent));
+  }
+
+  private Map<String, SyncResult> results(List<PhaseCount> counts) {
+    Map<String, SyncResult> results = new HashMap<>();
+    for (int i = 0; i < phases.size(); i++) {
+      String phase = phases.get(i);
+      lastResult(phase, counts.get(i)).ifPresent(it -> results.put(phase, it));
+    }
+    return results;
+  }
+
+  Optional<SyncResult> lastResult(String phase, PhaseCount count) {
+    return count.completed() == 0 || count.lastResult().isPresent()
+        ? count.lastResult()
+        : PhaseResults.find(context.store(), context.point(phase), count.completed());
+  }
+
+  /** The names of the phases identify a team, so one whose members were all renamed continues. */
+  private void takeOver(Team others) {
+    List<String> running = others.members().stream().filter(it -> running(it).isPresent()).toList();
+    String wayOut = "give each team its own names for the phases, or its own " + scopeToUse();
+    if (!running.isEmpty()) {
+      throw new AgentSyncException(
+          "Agent \"%s\" cannot join the phases %s, because the team of %s uses them, and %s still running. To run both teams, %s. To replace that team, stop all of its members first. The store is %s."
+              .formatted(
+                  agent,
+                  Phrases.some(phases),
+                  Phrases.some(others.members()),
+                  Phrases.list(running, "is", "are"),
+                  wayOut,
+                  context.location()));
+    }
+    LOG.warn(
+        "Agent {} is taking over the position of the team of {}, which is {}. If you have not just renamed the members, stop this team, and {}.",
+        agent,
+        Phrases.some(others.members()),
+        context.scope().inLog(others.phase() + " in round " + others.round()),
+        wayOut);
+  }
+
+  /**
+   * Returns whether a generation has outlived the whole team that opened it. It would refuse the
+   * new team until its deadline.
+   */
+  private boolean isLeftOver(OpenAttempt open) {
+    SignsOfLifeReader sessions = new SignsOfLifeReader(StoreView.of(context.store()));
+    return open.arrivals().stream().allMatch(it -> it.session().filter(sessions::dead).isPresent())
+        && open.required().stream()
+            .flatMap(member -> running(member).stream())
+            .allMatch(it -> it.since().wall().isAfter(open.openedAt()));
+  }
+
+  /** Returns the registration of an agent that may be running in this scope. */
+  private Optional<Registration> running(String member) {
+    AgentReader registry =
+        new AgentReader(context.store(), context.timeForReaders(), context.scope());
+    return registry
+        .registration(member)
+        .filter(it -> context.scope().isJob() || it.run().equals(context.run()))
+        .filter(
+            any -> registry.info(member).filter(it -> it.liveness() != Liveness.DEAD).isPresent());
+  }
+
+  private AgentSyncException misfit(List<Long> completed) {
+    return startAfresh(
+        "Agent \"%s\" cannot tell where its team is, because the phases have completed different numbers of rounds: %s. The list of phases has changed, or their sync points were used for something else."
+            .formatted(
+                agent,
+                IntStream.range(0, phases.size())
+                    .mapToObj(i -> phases.get(i) + " " + completed.get(i))
+                    .collect(Collectors.joining(", "))));
+  }
+
+  /** Returns an error that names a problem, and says how the team can start again. */
+  AgentSyncException startAfresh(String problem) {
+    return new AgentSyncException(
+        "%s To start afresh at round 1, stop the whole team, and start it with other names for the phases, or in a new %s. The store is %s."
+            .formatted(problem, scopeToUse(), context.location()));
+  }
+
+  private String scopeToUse() {
+    return context.scope().isJob()
+        ? "job"
+        : "run (set %s for every member)".formatted(EnvironmentVariables.RUN);
+  }
+}

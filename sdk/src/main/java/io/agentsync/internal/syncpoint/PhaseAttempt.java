@@ -1,0 +1,252 @@
+package io.agentsync.internal.syncpoint;
+
+import io.agentsync.internal.syncpoint.PhaseState.Excused;
+import io.agentsync.internal.syncpoint.PhaseState.FailedAttempts;
+import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
+import io.agentsync.internal.syncpoint.SyncRecord.Head;
+import io.agentsync.model.Moment;
+import io.agentsync.model.SyncOutcome;
+import io.agentsync.model.report.PhaseStatus;
+import io.agentsync.model.report.PhaseStatus.Takeover;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * A {@link Barrier}, seen as one attempt to complete a round of a phase (SP-23). Members retry
+ * after a timeout, so one wait of a team can consist of many generations. This class connects them.
+ *
+ * <p>Every barrier has one, because the first arrival that shows the sync point to be a phase may
+ * come in the middle of such a wait.
+ */
+public final class PhaseAttempt {
+
+  /** The longest time between the beginnings of two attempts that fail immediately. */
+  public static final Duration LONGEST_INTERVAL = Duration.ofSeconds(5);
+
+  /**
+   * After a longer time in which nobody was waiting, as while a team is down, a new wait begins.
+   */
+  private static final Duration LONGEST_GAP = Duration.ofMinutes(10);
+
+  private final Barrier barrier;
+  private final long round;
+  private PhaseState before;
+
+  /** The arrivals in the earlier attempts that still show finished work, by agent. */
+  private final Map<String, Arrive> finishedBefore;
+
+  /** The lists that lack some of the required agents, by the operation ID of their arrivals. */
+  private final Map<String, Set<String>> shorterLists = new HashMap<>();
+
+  private PhaseAttempt(
+      Barrier barrier, long round, PhaseState before, Map<String, Arrive> finishedBefore) {
+    this.barrier = barrier;
+    this.round = round;
+    this.before = before;
+    this.finishedBefore = finishedBefore;
+  }
+
+  /** Returns the attempt of the first generation in a journal. */
+  static PhaseAttempt after(Head head, Barrier first) {
+    return new PhaseAttempt(first, head.completed() + 1, head.phase(), Map.of());
+  }
+
+  /** Returns the attempt of the generation after this one, which has ended. */
+  PhaseAttempt followedBy(Barrier next) {
+    if (barrier.completed()) {
+      return new PhaseAttempt(next, round + 1, state(), Map.of());
+    }
+    Map<String, Arrive> finished = new HashMap<>();
+    for (String agent : barrier.spec().required()) {
+      finishedWork(agent).ifPresent(arrival -> finished.put(agent, arrival));
+    }
+    return new PhaseAttempt(next, round, state(), finished);
+  }
+
+  /** Returns whether the members of a team wait again after an outcome. */
+  public static boolean isRepeatedAfter(SyncOutcome outcome) {
+    return outcome == SyncOutcome.TIMED_OUT || outcome == SyncOutcome.AGENT_LOST;
+  }
+
+  /** Notes an arrival that counts. */
+  void note(Arrive arrival, Spec view) {
+    Membership said = arrival.membership();
+    if (said.isPresent()) {
+      before = before.withPhases(said.phases());
+    }
+    Set<String> list = said.team().isEmpty() ? view.required() : said.team();
+    if (list.size() < barrier.spec().required().size()) {
+      shorterLists.put(arrival.op(), list);
+    }
+  }
+
+  boolean isPhase() {
+    return before.isPhase();
+  }
+
+  /** Returns the round that it is an attempt at, starting at 1. */
+  public long round() {
+    return round;
+  }
+
+  /** Returns the number of the generation that was the first attempt at this round. */
+  public long firstAttempt() {
+    return before.failed().map(FailedAttempts::first).orElse(barrier.number());
+  }
+
+  /** Returns whether it continues the wait of the generation before it. */
+  public boolean isRetry() {
+    return earlierInThisWait().isPresent();
+  }
+
+  /** Returns when the wait began, which may be in an earlier attempt. */
+  public Moment waitingSince() {
+    return earlierInThisWait().map(FailedAttempts::since).orElse(barrier.openedAt());
+  }
+
+  /** Returns roughly how long its members have waited in the earlier attempts, all together. */
+  Duration waitedBefore() {
+    return waitingSince().elapsedUntil(barrier.openedAt()).multipliedBy(finishedBefore.size());
+  }
+
+  /** Returns whether the wait has timed out before, and no operator has given it more time. */
+  public boolean isLate() {
+    return hasTimedOutBefore() && barrier.extensions().isEmpty();
+  }
+
+  private boolean hasTimedOutBefore() {
+    return earlierInThisWait().filter(FailedAttempts::timedOut).isPresent();
+  }
+
+  private Optional<FailedAttempts> earlierInThisWait() {
+    return before
+        .failed()
+        .filter(it -> it.until().plus(LONGEST_GAP).isAfter(barrier.openedAt().wall()));
+  }
+
+  /**
+   * Returns the arrival by which an agent has finished its work for a round that has yet to
+   * complete. An arrival outlasts a timeout or a loss, but not an abort or a withdrawal.
+   */
+  Optional<Arrive> finishedWork(String agent) {
+    if (isOver()) {
+      return Optional.empty();
+    }
+    Optional<Arrive> here = barrier.claims.latestOf(agent);
+    return here.isPresent() || barrier.left(agent).isPresent()
+        ? here
+        : Optional.ofNullable(finishedBefore.get(agent));
+  }
+
+  private boolean isOver() {
+    return barrier.end().filter(end -> !isRepeatedAfter(end.outcome())).isPresent();
+  }
+
+  /** Returns the excuses from earlier attempts that this one has yet to be given. */
+  public List<Excused> excusesToRepeat() {
+    return before.failed().stream()
+        .flatMap(it -> it.excused().stream())
+        .filter(it -> barrier.missing().contains(it.agent()))
+        .toList();
+  }
+
+  /**
+   * Returns the required agents that a shorter list omits, once every agent on that list has
+   * arrived with it. Until then, the set is empty.
+   */
+  public Set<String> omitted() {
+    for (Set<String> list : shorterLists.values()) {
+      if (list.stream().allMatch(agent -> list.equals(shorterListOf(agent)))) {
+        Set<String> others = new TreeSet<>(barrier.spec().required());
+        others.removeAll(list);
+        return others;
+      }
+    }
+    return Set.of();
+  }
+
+  private Set<String> shorterListOf(String agent) {
+    return barrier.claims.latestOf(agent).map(it -> shorterLists.get(it.op())).orElse(Set.of());
+  }
+
+  /** An agent is removed once the others have completed a phase without it, and do not list it. */
+  private Set<String> members() {
+    Set<String> omitted = barrier.completed() ? omitted() : Set.of();
+    if (omitted.isEmpty()) {
+      return barrier.spec().required();
+    }
+    Set<String> members = new TreeSet<>(barrier.spec().required());
+    members.removeIf(it -> omitted.contains(it) && !barrier.arrived().contains(it));
+    return members;
+  }
+
+  private Optional<Takeover> takeover() {
+    return !before.members().isEmpty()
+            && Collections.disjoint(before.members(), barrier.spec().required())
+        ? Optional.of(new Takeover(before.members(), round))
+        : before.takeover();
+  }
+
+  /** Returns the state after all generations that have ended, which may include this one. */
+  PhaseState state() {
+    End end = barrier.end;
+    if (end == null) {
+      return before;
+    }
+    if (barrier.completed()) {
+      return isPhase()
+          ? new PhaseState(
+              before.phases(),
+              members(),
+              Optional.of(end.at().wall()),
+              takeover(),
+              Optional.empty())
+          : PhaseState.NONE;
+    }
+    List<Excused> excused = new ArrayList<>(excusesToRepeat());
+    barrier.excuses().forEach(it -> excused.add(new Excused(it.agent(), it.actor(), it.reason())));
+    boolean timedOut = hasTimedOutBefore() || end.outcome() == SyncOutcome.TIMED_OUT;
+    return new PhaseState(
+        before.phases(),
+        members(),
+        before.completedAt(),
+        takeover(),
+        Optional.of(
+            new FailedAttempts(firstAttempt(), waitingSince(), end.due(), timedOut, excused)));
+  }
+
+  /** Returns what this attempt says about the team. */
+  public PhaseStatus status() {
+    boolean completed = barrier.completed();
+    return new PhaseStatus(
+        before.phases(),
+        members(),
+        completed ? round : round - 1,
+        completed ? barrier.end().map(end -> end.at().wall()) : before.completedAt(),
+        !completed,
+        firstAttempt(),
+        isOver() ? Optional.empty() : Optional.of(waitingSince().wall()),
+        takeover());
+  }
+
+  /** Returns what a journal without generations says about the team. */
+  static PhaseStatus statusAt(Head head) {
+    PhaseState state = head.phase();
+    return new PhaseStatus(
+        state.phases(),
+        state.isPhase() ? state.members() : head.spec().map(Spec::required).orElse(Set.of()),
+        head.completed(),
+        state.completedAt(),
+        state.failed().isPresent(),
+        state.failed().map(FailedAttempts::first).orElse(head.after()),
+        Optional.empty(),
+        state.takeover());
+  }
+}

@@ -1,0 +1,45 @@
+package io.agentsync.model.report;
+
+import io.agentsync.model.Names;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * What the journal of one phase says about its {@link Team} (SP-23).
+ *
+ * @param phases all phases of the team, in order; empty if no arrival has named them
+ * @param members the agents that its newest attempt requires, apart from any that have been removed
+ * @param completed how many rounds it has completed
+ * @param completedAt when the last of them completed
+ * @param attempted whether an agent has arrived for the next round
+ * @param firstAttempt the generation that began the round of its newest generation
+ * @param waitingSince when the wait for the next round began, unless that wait was aborted
+ */
+public record PhaseStatus(
+    List<String> phases,
+    Set<String> members,
+    long completed,
+    Optional<Instant> completedAt,
+    boolean attempted,
+    long firstAttempt,
+    Optional<Instant> waitingSince,
+    Optional<Takeover> takeover) {
+
+  /**
+   * The last time that a team with no member in common took the phase over.
+   *
+   * @param from the members of the team that had used it before
+   */
+  public record Takeover(Set<String> from, long round) {
+    public Takeover {
+      from = Names.sorted(from);
+    }
+  }
+
+  /** Returns the round of its newest generation. */
+  public long round() {
+    return attempted ? completed + 1 : completed;
+  }
+}

@@ -1,0 +1,133 @@
+package io.agentsync.model.report;
+
+import io.agentsync.model.Names;
+import io.agentsync.model.report.PhaseStatus.Takeover;
+import io.agentsync.model.text.Scope;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/**
+ * A team that goes through the same phases again and again (SP-23). The store has one journal for
+ * each phase, and this class derives the team from them. A member that joins and an operator's
+ * report both use it, so they agree on where the team is.
+ *
+ * @param phases the IDs of its sync points, in order; they identify the team within its scope
+ * @param members the agents of its latest attempt, sorted; empty if there has been none
+ * @param position the first phase that it has not completed
+ * @param phaseBegan when the phase before that completed, if the store still knows
+ * @param waitingSince when the first member finished the current phase, across all attempts
+ * @param tookOverFrom the team whose position this one has taken over in this round, if any
+ */
+public record Team(
+    Scope scope,
+    List<String> phases,
+    Set<String> members,
+    PhasePosition position,
+    Optional<Instant> phaseBegan,
+    Optional<Instant> waitingSince,
+    Set<String> tookOverFrom) {
+
+  /** Returns the teams that some waits belong to, in the order of their first waits. */
+  public static List<Team> among(List<WaitStatus> waits) {
+    record Key(Scope scope, List<String> phases) {}
+    Map<Key, Map<String, PhaseStatus>> teams = new LinkedHashMap<>();
+    for (WaitStatus wait : waits) {
+      PhaseStatus phase = wait.phase().orElse(null);
+      if (phase != null && phase.phases().contains(wait.status().syncId())) {
+        teams
+            .computeIfAbsent(new Key(wait.scope(), phase.phases()), any -> new HashMap<>())
+            .put(wait.status().syncId(), phase);
+      }
+    }
+    return teams.entrySet().stream()
+        .map(it -> of(it.getKey().scope(), it.getKey().phases(), it.getValue()))
+        .toList();
+  }
+
+  /**
+   * Derives a team from its phases.
+   *
+   * @param known the phases by ID. It may lack those that a cleanup has removed from the list.
+   */
+  public static Team of(Scope scope, List<String> phases, Map<String, PhaseStatus> known) {
+    int count = phases.size();
+    PhasePosition position = PhasePosition.FIRST;
+    PhasePosition latestAttempt = new PhasePosition(0, count);
+    Set<String> members = Set.of();
+    for (int i = 0; i < count; i++) {
+      PhaseStatus phase = known.get(phases.get(i));
+      if (phase == null) {
+        continue;
+      }
+      PhasePosition newest = new PhasePosition(phase.round(), i);
+      // Without the previous phase, only the arrivals here show that the team has come this far.
+      boolean reached = phase.attempted() && !known.containsKey(before(phases, i));
+      PhasePosition implied =
+          reached ? newest : new PhasePosition(phase.completed(), i).next(count);
+      position = Collections.max(List.of(position, implied));
+      if (!phase.members().isEmpty() && newest.compareTo(latestAttempt) > 0) {
+        latestAttempt = newest;
+        members = phase.members();
+      }
+    }
+    return new Team(
+        scope,
+        phases,
+        Names.sorted(members),
+        position,
+        Optional.ofNullable(known.get(before(phases, position.index())))
+            .flatMap(PhaseStatus::completedAt),
+        Optional.ofNullable(known.get(phases.get(position.index())))
+            .flatMap(PhaseStatus::waitingSince),
+        tookOverFrom(known, members, position.round()));
+  }
+
+  private static String before(List<String> phases, int index) {
+    return phases.get(Math.floorMod(index - 1, phases.size()));
+  }
+
+  /** A takeover in the middle of a round reaches the first phases only in the next round. */
+  private static Set<String> tookOverFrom(
+      Map<String, PhaseStatus> known, Set<String> members, long round) {
+    return known.values().stream()
+        .flatMap(it -> it.takeover().stream())
+        .filter(it -> it.round() >= round - 1 && Collections.disjoint(it.from(), members))
+        .min(Comparator.comparingLong(Takeover::round))
+        .filter(it -> it.round() == round)
+        .map(Takeover::from)
+        .orElse(Set.of());
+  }
+
+  /** Returns whether the phases can have completed these numbers of rounds, in their order. */
+  public boolean fits(List<Long> completed) {
+    return IntStream.range(0, phases.size())
+        .allMatch(i -> completed.get(i) == position.completedAt(i));
+  }
+
+  /** Returns the phase that the members are working on or waiting at. */
+  public String phase() {
+    return phases.get(position.index());
+  }
+
+  public long round() {
+    return position.round();
+  }
+
+  /** Returns whether the team has members, and none of them is in a list. */
+  public boolean isStrangerTo(Set<String> list) {
+    return !members.isEmpty() && Collections.disjoint(members, list);
+  }
+
+  /** Returns the agents that a member with a list has to wait for: a list alone drops nobody. */
+  public Set<String> awaitedBy(Set<String> list) {
+    return members.containsAll(list) ? members : list;
+  }
+}
