@@ -13,11 +13,13 @@ import io.agentsync.model.Names;
 import io.agentsync.model.SyncRepair;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.report.AgentEntry;
+import io.agentsync.model.report.Crashes;
 import io.agentsync.model.report.Diagnoses;
 import io.agentsync.model.report.Roster;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.Story;
 import io.agentsync.model.report.Survey;
+import io.agentsync.model.report.Team;
 import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.report.WaitHistory;
 import io.agentsync.model.report.WaitRepair;
@@ -111,6 +113,11 @@ public final class Reports {
   /** Returns the activities of agents in any jobs. */
   public Map<ScopedName, AgentActivity> activities(Collection<ScopedName> agents) {
     return inspector.agents().activities(agents);
+  }
+
+  /** Returns the members of some teams that have ever crashed, the latest crash first. */
+  public List<Crashes> crashes(List<Team> teams) {
+    return inspector.agents().crashes(teams);
   }
 
   /** Returns which of the given agents are known to be suspended. */

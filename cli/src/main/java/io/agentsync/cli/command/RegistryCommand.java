@@ -22,6 +22,7 @@ import io.agentsync.model.report.PastAgents;
 import io.agentsync.model.report.Roster;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.ShownNames;
+import io.agentsync.model.report.Team;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
@@ -131,19 +132,28 @@ final class RegistryCommand extends Subcommand<ExitCode> {
                 "Not shown: %s outside this run"
                     .formatted(Phrases.count(survey.agents().size() - own.size(), "agent")));
       }
-      adviseOn(shown.stream().filter(it -> !selection.isOfLibrary(it)).toList(), past);
+      adviseOn(
+          shown.stream().filter(it -> !selection.isOfLibrary(it)).toList(),
+          past,
+          Team.among(waits));
       adviseOnPrograms(selection);
       return call.messages().printProblems(survey.problems());
     }
   }
 
   /** Says what to do about the agents that {@code stats --check} reports. */
-  private void adviseOn(List<AgentEntry> agents, Set<ScopedName> past) {
+  private void adviseOn(List<AgentEntry> agents, Set<ScopedName> past, List<Team> teams) {
     List<AgentEntry> unhealthy = agents.stream().filter(HealthCheck::isUnhealthy).toList();
     // A few may be what the user is looking for, but no one restarts the agents of many old jobs.
     if (past.size() > BusyStore.EXAMPLES) {
       unhealthy = unhealthy.stream().filter(it -> !past.contains(it.name())).toList();
     }
+    List<AgentEntry> members =
+        unhealthy.stream().filter(it -> Team.ofMember(it.name(), teams).isPresent()).toList();
+    if (!members.isEmpty()) {
+      adviseOnMembers(members);
+    }
+    unhealthy = unhealthy.stream().filter(it -> !members.contains(it)).toList();
     if (!unhealthy.isEmpty()) {
       ScopedName agent = unhealthy.get(0).name();
       call.messages()
@@ -164,6 +174,15 @@ final class RegistryCommand extends Subcommand<ExitCode> {
                     call.command(Scope.NONE, "diagnose")));
       }
     }
+  }
+
+  /** Deregistering a member would not keep its team from waiting for it. */
+  private void adviseOnMembers(List<AgentEntry> members) {
+    String names = Phrases.some(members.stream().map(it -> it.name().label()).toList());
+    call.messages()
+        .printNote(
+            "Check and restart %s. A member rejoins where its team is. If one is gone for good, restart the team with a list that lacks it."
+                .formatted(names));
   }
 
   private void adviseOnPrograms(ShownAgents selection) {

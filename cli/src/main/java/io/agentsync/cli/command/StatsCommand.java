@@ -29,6 +29,7 @@ import io.agentsync.model.report.JobSummary;
 import io.agentsync.model.report.Roster;
 import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.Survey;
+import io.agentsync.model.report.Team;
 import io.agentsync.model.report.WaitHistory;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Scope;
@@ -241,6 +242,11 @@ final class StatsCommand extends Subcommand<Object> {
         call.forPeople() && !(unhealthy.isPresent() && call.quiet())
             ? jobs(synchronizer, reports, history)
             : List.of(),
+        // The teams of finished jobs are too many to read.
+        reports.crashes(
+            Team.among(points).stream()
+                .filter(it -> it.isActive() || !it.scope().isJob() || call.scope().isJob())
+                .toList()),
         call.verbose());
   }
 

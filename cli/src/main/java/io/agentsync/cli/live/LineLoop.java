@@ -42,6 +42,9 @@ public record LineLoop(
         Optional<PollResult> result = polling.next(left);
         if (result.isPresent()) {
           state = state.take(result.get());
+          if (forPeople && polls == 0) {
+            MonitorNotice.teams(state, result.get().at()).forEach(out);
+          }
           (forPeople ? state.shownChanges() : state.changes()).forEach(out);
           if (verbose) {
             out.accept(MonitorNotice.polled(state, result.get().at()));

@@ -61,6 +61,6 @@ public record ProgressReader(Reports reports, Instant now) {
     }
     Whereabouts found = reports.waitingAgents(registries);
     return new ProgressMark(
-        now, activities, found.waiting(), Scope.NONE, found.gathers(), Set.of());
+        now, activities, found.waiting(), Scope.NONE, found.gathers(), found.teams(), Set.of());
   }
 }

@@ -183,15 +183,18 @@ record AgentsView(
     if (agent.info().liveness() == Liveness.SUSPECT) {
       return "no heartbeat, last seen " + TimeText.ago(agent.info().lastSeen(), now);
     }
-    Optional<String> evidence = progress.around(agent).evidence(agent.info());
-    String action =
+    ProgressMark own = progress.around(agent);
+    Optional<String> evidence = own.evidence(agent.info());
+    Optional<String> action =
         agent
             .info()
             .lastAction()
             .map(last -> last + evidence.map("; "::concat).orElse(""))
-            .or(() -> evidence)
-            .orElse(agent.info().status().name());
-    return progress.around(agent).phrase(agent.info()).map(phrase -> phrase + ": ").orElse("")
-        + action;
+            .or(() -> evidence);
+    if (action.isEmpty() && own.work(agent.info()).isPresent()) {
+      return own.inPhase(agent.info()).orElseThrow();
+    }
+    return own.inPhase(agent.info()).map(phrase -> phrase + ": ").orElse("")
+        + action.orElse(agent.info().status().name());
   }
 }

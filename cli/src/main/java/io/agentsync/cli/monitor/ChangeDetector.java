@@ -223,7 +223,7 @@ final class ChangeDetector {
           point.arrived().isEmpty()
               ? Text.of("declared; waiting for ", names(point.missing()))
               : Text.of("opened; ", arrival(point, point.arrived()));
-      add(Kind.OPENED, wait, point.arrived(), Text.of(words, unseen(unseen)));
+      add(Kind.OPENED, wait, point.arrived(), Text.of(words, unseen(wait, unseen)));
     }
     if (SyncPointMark.overdue(wait, at)) {
       overdue(wait);
@@ -257,7 +257,7 @@ final class ChangeDetector {
             deserted ? "" : missing(" without ", wait),
             point.actor().map(actor -> Text.of(", by ", Text.agent(actor))).orElse(Text.EMPTY),
             reason.map(it -> Text.of(": ", it)).orElse(Text.EMPTY));
-    add(Kind.ENDED, wait, Set.of(), Text.of(words, unseen(unseen)));
+    add(Kind.ENDED, wait, Set.of(), Text.of(words, unseen(wait, unseen)));
   }
 
   private void add(Kind kind, WaitStatus wait, Set<String> agents, CharSequence words) {
@@ -285,8 +285,9 @@ final class ChangeDetector {
     return Text.firstAgents(agents, MAX_NAMES);
   }
 
-  private static String unseen(long generations) {
-    return generations <= 0
+  /** The number of a round already shows how many have passed. */
+  private static String unseen(WaitStatus wait, long generations) {
+    return generations <= 0 || wait.phase().isPresent()
         ? ""
         : "; %s ended since the last poll"
             .formatted(Phrases.count(generations, "earlier generation"));

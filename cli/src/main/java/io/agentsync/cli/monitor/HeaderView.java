@@ -9,6 +9,7 @@ import io.agentsync.cli.render.ScopeLabels;
 import io.agentsync.cli.render.StateCounts;
 import io.agentsync.cli.render.SyncPointMark;
 import io.agentsync.cli.render.SyncPointOrder;
+import io.agentsync.cli.render.TeamLines;
 import io.agentsync.cli.render.WaitingFor;
 import io.agentsync.cli.text.TextStyle;
 import io.agentsync.cli.text.TextWidth;
@@ -29,7 +30,7 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The top of every page: store, time, counts and problems.
+ * The top of every page: store, time, teams, counts and problems.
  *
  * @param matching how many sync points match the filter
  */
@@ -53,9 +54,12 @@ record HeaderView(
   /** Gives the evidence three lines of a 24-row screen, and leaves the rest to the sync points. */
   private static final int ROWS_PER_EVIDENCE_LINE = 8;
 
+  private static final int ROWS_PER_TEAM_LINE = 6;
+
   List<String> lines() {
     List<String> lines = new ArrayList<>();
     lines.add(title());
+    lines.addAll(teams());
     List<String> problemLines = problemLines();
     // On a short screen, a problem is more urgent than the counts.
     if (problemLines.isEmpty() || size.rows() >= 10) {
@@ -67,6 +71,14 @@ record HeaderView(
       lines.add(furtherCauses());
     }
     return lines;
+  }
+
+  /** Gives the teams up to a sixth of the screen. */
+  private List<String> teams() {
+    TeamLines teams = new TeamLines(state.points(), state.causes(), now);
+    int room = size.rows() / ROWS_PER_TEAM_LINE;
+    List<String> lines = teams.lines(Math.max(1, room / 2), style.within(size.columns()));
+    return lines.stream().limit(room).map(it -> TextWrapper.of(it, size.columns()).get(0)).toList();
   }
 
   static String clock(Instant time) {

@@ -31,7 +31,7 @@ record LogView(
         Math.min(
             Math.min(LONGEST_ID, size.columns() / 3),
             shown.stream().mapToInt(change -> label(change).length()).max().orElse(0));
-    int number = shown.stream().mapToInt(change -> number(change).length()).max().orElse(0);
+    int number = shown.stream().mapToInt(change -> change.number().length()).max().orElse(0);
     shown.forEach(change -> lines.add(line(change, id, number)));
     return lines;
   }
@@ -51,7 +51,7 @@ record LogView(
     if (change.point().isPresent()) {
       row.cell(Tone.PLAIN, label(change), id).gap(ScreenRow.GAP);
       if (size.columns() >= 60) {
-        row.cell(Tone.MUTED, number(change), number).gap(ScreenRow.GAP);
+        row.cell(Tone.MUTED, change.number(), number).gap(ScreenRow.GAP);
       }
     }
     Text whole =
@@ -71,14 +71,6 @@ record LogView(
   private String time(StoreChange change) {
     long days = Duration.between(change.at(), now).toDays();
     return days > 0 ? "%-8s".formatted(days + "d ago") : HeaderView.clock(change.at());
-  }
-
-  private static String number(StoreChange change) {
-    return change
-        .point()
-        .filter(any -> change.gather().isEmpty())
-        .map(point -> "#" + point.generation())
-        .orElse("");
   }
 
   private String label(StoreChange change) {

@@ -2,6 +2,7 @@ package io.agentsync.cli.monitor;
 
 import io.agentsync.cli.render.Report;
 import io.agentsync.cli.render.StateCounts;
+import io.agentsync.cli.render.TeamLines;
 import io.agentsync.cli.text.JsonFields;
 import io.agentsync.cli.text.PlainLine;
 import io.agentsync.cli.text.TextStyle;
@@ -10,6 +11,7 @@ import io.agentsync.model.SyncState;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * A line that reports no change, but that the monitor has started or has read the store.
@@ -24,6 +26,15 @@ public record MonitorNotice(Instant at, String event, String message, JsonFields
   public static MonitorNotice started(Instant at, String store) {
     return new MonitorNotice(
         at, "began", "watching " + store, new JsonFields().put("store", store));
+  }
+
+  /** Returns the lines that tell people where each team is. */
+  public static List<MonitorNotice> teams(MonitorState state, Instant at) {
+    TextStyle whole = new TextStyle(false, true, OptionalInt.empty());
+    return new TeamLines(state.points(), state.causes(), at)
+        .lines(whole).stream()
+            .map(line -> new MonitorNotice(at, "team", line, new JsonFields()))
+            .toList();
   }
 
   /** Returns the line after each read: all changes so far have been printed. */

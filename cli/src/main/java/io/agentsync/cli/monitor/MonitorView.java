@@ -7,6 +7,7 @@ import io.agentsync.cli.render.ListColumns;
 import io.agentsync.cli.render.ScopeLabels;
 import io.agentsync.cli.render.SyncPointMark;
 import io.agentsync.cli.render.SyncPointOrder;
+import io.agentsync.cli.render.TeamLines;
 import io.agentsync.cli.render.WaitingFor;
 import io.agentsync.cli.text.Table;
 import io.agentsync.cli.text.TextStyle;
@@ -34,7 +35,9 @@ public final class MonitorView {
   private static final int MIN_COLUMNS_FOR_WAITING = 36;
 
   /** The columns that a narrow screen drops, in order. A live view keeps LEFT longer than SINCE. */
-  private static final String[] DISPENSABLE = {"SINCE", "GEN", "LEAD", "LEFT", "RUN", "JOB"};
+  private static final String[] DISPENSABLE = {
+    "SINCE", "GEN", "ROUND", "LEAD", "LEFT", "RUN", "JOB"
+  };
 
   private final MonitorState state;
   private final ViewControls controls;
@@ -253,7 +256,7 @@ public final class MonitorView {
   private List<WaitStatus> sort() {
     List<WaitStatus> all = controls.order().sort(state.points(), state.causes(), now);
     if (controls.order() == SyncPointOrder.PROBLEMS) {
-      all = new BusyStore(all).openFirst(all);
+      all = TeamLines.inTeamOrder(new BusyStore(all).openFirst(all));
     }
     boolean hidesPast =
         controls.filter().isEmpty()

@@ -171,14 +171,21 @@ public record StoreChange(
     return id().map(ScopedName::label).orElse("-");
   }
 
+  /** Returns the round of a phase, or the generation of any other barrier. */
+  String number() {
+    return about
+        .filter(it -> it.gather().isEmpty())
+        .map(it -> it.round().isPresent() ? it.number() : "#" + it.status().generation())
+        .orElse("");
+  }
+
   Optional<ScopedName> id() {
     return about.map(WaitStatus::name);
   }
 
   @Override
   public List<String> table(TextStyle style) {
-    String number =
-        point().filter(any -> gather().isEmpty()).map(it -> " #" + it.generation()).orElse("");
+    String number = number().isEmpty() ? "" : " " + number();
     return List.of(
         style.paint(Tone.MUTED, JsonFields.iso(at))
             + "  "

@@ -71,6 +71,7 @@ public record DiagnosesReport(
     List<WaitStatus> points = diagnoses.stream().map(WaitDiagnosis::point).toList();
     TextStyle style = ofTerminal.naming(ShownNames.of(points));
     List<String> lines = style.pageOf(store);
+    lines.addAll(new TeamLines(points, causes, now).paragraph(style));
     CauseSections sections = new CauseSections(causes, points, now, style);
     ShortScopes scopes = ShortScopes.of(points, style);
     boolean manyRuns = new BusyStore(points).hasManyRuns();

@@ -27,6 +27,8 @@ public record DiagnosisReport(
   @Override
   public List<String> table(TextStyle style) {
     List<String> lines = style.pageOf(store);
+    lines.addAll(
+        new TeamLines(List.of(diagnosis.point()), diagnosis.explanations(), now).paragraph(style));
     lines.addAll(DiagnosisText.lines(this, style));
     lines.add("");
     Verdict verdict = Verdict.of(diagnosis.causes(), List.of(diagnosis));

@@ -79,7 +79,7 @@ public final class DiagnosisText {
     lines.add(
         style.paint(Tone.STRONG, point.syncId())
             + style.plain(point.run().map(run -> "  " + wait.scope().noun() + " " + run).orElse(""))
-            + (gather.isPresent() ? "  gather" + attempt : "  generation " + point.generation())
+            + (gather.isPresent() ? "  gather" + attempt : "  " + wait.number())
             + "  "
             + SyncPointMark.of(wait, new WaitingFor(List.of(wait), diagnosis.explanations()), now)
                 .painted(point, style));
@@ -239,7 +239,7 @@ public final class DiagnosisText {
         progress
             .waitingAt(agent)
             .map(where -> where.equals(point.syncId()) ? "waiting" : "waiting at " + where)
-            .or(() -> progress.phrase(agent));
+            .or(() -> progress.inPhase(agent));
     List<String> parts = new ArrayList<>(List.of(agent.liveness().name()));
     // The last heartbeat of an agent that is alive is always recent, so it says nothing new.
     if (agent.liveness() != Liveness.ALIVE || doing.isEmpty()) {

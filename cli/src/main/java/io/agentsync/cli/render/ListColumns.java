@@ -19,8 +19,8 @@ import java.util.function.Function;
 /**
  * Defines the table of sync points that {@code list} and {@code monitor} share, so that both show
  * the same columns in the same way. To add a column for people, add it here; the fields for
- * programs are in {@link ModelFields}. JOB, RUN, GEN and LEAD appear only if some sync point needs
- * them.
+ * programs are in {@link ModelFields}. JOB, RUN, ROUND, GEN and LEAD appear only if some sync point
+ * needs them.
  *
  * @param points all sync points, including those that have no row on the screen
  */
@@ -59,8 +59,14 @@ public record ListColumns(
     if (points.stream().anyMatch(point -> run(point).isPresent())) {
       columns.add(new Column<>("RUN", row -> scope(row.first().scope(), false)));
     }
-    if (points.stream().anyMatch(point -> point.status().generation() > 1)) {
-      columns.add(column("GEN", point -> Table.cell(Long.toString(point.generation()))));
+    if (points.stream().anyMatch(point -> point.round().isPresent())) {
+      columns.add(
+          new Column<>(
+              "ROUND", row -> Table.cell(row.first().round().map(String::valueOf).orElse("-"))));
+    }
+    if (points.stream()
+        .anyMatch(point -> point.round().isEmpty() && point.status().generation() > 1)) {
+      columns.add(new Column<>("GEN", row -> generation(row.first())));
     }
     if (points.stream()
         .anyMatch(point -> point.kind() == WaitKind.GATHER && point.stage().isEmpty())) {
@@ -76,6 +82,10 @@ public record ListColumns(
 
   private static Column<Row> column(String header, Function<SyncStatus, Table.Cell> cell) {
     return new Column<>(header, row -> cell.apply(row.first().status()));
+  }
+
+  private static Table.Cell generation(WaitStatus point) {
+    return Table.cell(point.round().isPresent() ? "-" : Long.toString(point.status().generation()));
   }
 
   private Table.Cell scope(Scope scope, boolean ofJobs) {

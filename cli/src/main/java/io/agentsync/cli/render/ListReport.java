@@ -12,6 +12,7 @@ import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.ShownNames;
+import io.agentsync.model.report.Team;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.WaitKind;
@@ -51,7 +52,7 @@ public record ListReport(
   /** From this width on, the rows of jobs and runs keep their state, their name and their age. */
   private static final int ORDINARY_WIDTH = 80;
 
-  private static final String[] DISPENSABLE_IN_RUNS = {"LEFT", "LEAD", "GEN", "ARRIVED"};
+  private static final String[] DISPENSABLE_IN_RUNS = {"LEFT", "LEAD", "GEN", "ROUND", "ARRIVED"};
 
   /** The length of a summary line if the output is not a terminal. */
   private static final int SUMMARY_WIDTH = 120;
@@ -61,7 +62,7 @@ public record ListReport(
 
   /** The same for a summary, where the run is often all that tells two rows apart. */
   private static final String[] DISPENSABLE_IN_SUMMARY = {
-    "GEN", "LEFT", "SINCE", "STATE", "LEAD", "RUN", "JOB"
+    "GEN", "ROUND", "LEFT", "SINCE", "STATE", "LEAD", "RUN", "JOB"
   };
 
   /** Creates a report whose table summarizes the ended sync points if there are many. */
@@ -81,6 +82,7 @@ public record ListReport(
       return List.of();
     }
     List<String> lines = style.pageOf(store);
+    lines.addAll(new TeamLines(all, causes, now).paragraph(style));
     BusyStore order = new BusyStore(points);
     List<Explanation> news = new RoutineWaits(all, causes).otherCauses();
     if (!news.isEmpty()) {
@@ -88,7 +90,8 @@ public record ListReport(
       lines.add("");
     }
     if (!order.busy()) {
-      lines.addAll(rows(summarize ? order.openFirst(points) : points, style));
+      lines.addAll(
+          rows(summarize ? TeamLines.inTeamOrder(order.openFirst(points)) : points, style));
     } else if (summarize) {
       lines.addAll(summary(order.openFirst(points), style));
     } else {
@@ -117,13 +120,17 @@ public record ListReport(
 
   /**
    * Returns one row per sync point. One line stands for the completed stages of jobs and, on a
-   * terminal, for the other completed sync points if they would crowd out the rest.
+   * terminal, for the other completed sync points if they would crowd out the rest. The phases of
+   * an active team keep their rows.
    */
   private List<String> rows(List<WaitStatus> sorted, TextStyle style) {
     boolean crowded =
         style.width().isPresent() && !sorted.stream().allMatch(ListReport::isCompleted);
     Predicate<WaitStatus> summedUp =
-        point -> isCompleted(point) && (point.scope().isJob() ? sumsUpJobs : crowded);
+        point ->
+            isCompleted(point)
+                && point.team().filter(Team::isActive).isEmpty()
+                && (point.scope().isJob() ? sumsUpJobs : crowded);
     List<WaitStatus> others = sorted.stream().filter(summedUp.negate()).toList();
     List<String> lines =
         new ArrayList<>(others.isEmpty() ? List.of() : table(others, DISPENSABLE, style));
@@ -280,7 +287,7 @@ public record ListReport(
     for (WaitStatus wait : shown) {
       SyncStatus point = wait.status();
       Object row =
-          point.missing().isEmpty() || wait.kind() == WaitKind.GATHER
+          point.missing().isEmpty() || wait.kind() == WaitKind.GATHER || wait.team().isPresent()
               ? wait.name()
               : List.of(
                   SyncPointMark.of(wait, waits, now),

@@ -6,6 +6,7 @@ import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Problem;
 import io.agentsync.model.Proposal;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.Team;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.report.WaitStatus.Standing;
 import io.agentsync.model.text.Scope;
@@ -38,7 +39,7 @@ public final class ModelFields {
         .put("actor", point.actor());
   }
 
-  /** Returns all fields of a sync point, and a {@code gather} object if it is a gather. */
+  /** Returns all fields of a sync point, and those that only a gather or a phase has. */
   public static JsonFields json(WaitStatus point) {
     JsonFields fields = json(point.status());
     if (point.scope().isJob()) {
@@ -48,7 +49,22 @@ public final class ModelFields {
       fields.put("abandoned", true);
     }
     point.gather().ifPresent(it -> fields.put("gather", GatherFields.json(it)));
+    point.round().ifPresent(it -> fields.put("round", it));
+    point.team().ifPresent(it -> fields.put("team", json(it)));
     return fields;
+  }
+
+  private static JsonFields json(Team team) {
+    return new JsonFields()
+        .names("members", team.members())
+        .put("phases", team.phases())
+        .put("phase", team.phase())
+        .put("round", team.round())
+        .time("phaseBeganAt", team.phaseBegan())
+        .time("waitingSince", team.waitingSince())
+        .names("missing", team.missing())
+        .names("tookOverFrom", team.tookOverFrom())
+        .put("running", team.running());
   }
 
   /** Returns the field {@code job}, which only the things in a job have. */

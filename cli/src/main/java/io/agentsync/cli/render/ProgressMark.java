@@ -12,6 +12,7 @@ import io.agentsync.model.ProcessEvidence;
 import io.agentsync.model.ThreadEvidence;
 import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.report.Team;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.CauseTraits;
 import io.agentsync.model.text.Scope;
@@ -33,6 +34,7 @@ import java.util.stream.Stream;
  * @param waits the sync point at which each agent is blocked
  * @param scope where the agents are that it is asked about
  * @param gathers the gathers of the agents' jobs
+ * @param teams the teams in the agents' jobs and runs
  * @param suspended the agents whose processes are known to be suspended
  */
 public record ProgressMark(
@@ -41,6 +43,7 @@ public record ProgressMark(
     Map<ScopedName, String> waits,
     Scope scope,
     List<WaitStatus> gathers,
+    List<Team> teams,
     Set<ScopedName> suspended) {
 
   /** The word that the diagnosis uses for such an agent. */
@@ -51,7 +54,7 @@ public record ProgressMark(
       Map<ScopedName, AgentActivity> activities,
       Map<ScopedName, String> waits,
       Scope scope) {
-    this(readAt, activities, waits, scope, List.of(), Set.of());
+    this(readAt, activities, waits, scope, List.of(), List.of(), Set.of());
   }
 
   public static final ProgressMark NONE =
@@ -62,11 +65,11 @@ public record ProgressMark(
 
   /** Returns the progress of the agents of a job, or of those outside jobs. */
   public ProgressMark in(Scope other) {
-    return new ProgressMark(readAt, activities, waits, other, gathers, suspended);
+    return new ProgressMark(readAt, activities, waits, other, gathers, teams, suspended);
   }
 
   public ProgressMark withSuspended(Set<ScopedName> agents) {
-    return new ProgressMark(readAt, activities, waits, scope, gathers, agents);
+    return new ProgressMark(readAt, activities, waits, scope, gathers, teams, agents);
   }
 
   /** Returns whether an agent's process is suspended, which matters more than what it was doing. */
@@ -145,6 +148,22 @@ public record ProgressMark(
   /** Returns {@code quiet for 4m10s} or {@code progress 2s ago}; empty if it is unknown. */
   public Optional<String> phrase(AgentInfo agent) {
     return worded(agent, "quiet for %s", "progress %s ago", "working");
+  }
+
+  /** Returns {@code working on collect} for a member of a team that is in a phase. */
+  public Optional<String> work(AgentInfo agent) {
+    return Team.ofMember(ScopedName.ofAgent(agent.agentId(), scope), teams)
+        .filter(it -> it.running() && expectsProgress(agent))
+        .map(it -> "working on " + it.phase());
+  }
+
+  /** Returns the {@link #phrase}, after the phase that a member is working on. */
+  public Optional<String> inPhase(AgentInfo agent) {
+    String work = work(agent).orElse(null);
+    if (work == null) {
+      return phrase(agent);
+    }
+    return Optional.of(stalled(agent) ? work + ", " + phrase(agent).orElseThrow() : work);
   }
 
   /** Returns the cell for a column whose header is PROGRESS. */

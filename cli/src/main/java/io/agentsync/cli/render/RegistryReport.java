@@ -393,7 +393,8 @@ public record RegistryReport(
       return Table.cell("-");
     }
     Tone tone = agent.info().status() == AgentStatus.ERROR ? Tone.BAD : Tone.PLAIN;
-    return Table.cell(tone, agent.info().status().name());
+    return Table.cell(
+        tone, progress.around(agent).work(agent.info()).orElse(agent.info().status().name()));
   }
 
   private static Table.Cell text(Optional<String> text) {

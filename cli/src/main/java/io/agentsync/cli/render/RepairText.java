@@ -197,12 +197,16 @@ record RepairText(SyncRepair repair, boolean dryRun, WaitRepair result, Instant 
   private String generation() {
     return "%s %s%s"
         .formatted(
-            gather().isPresent() ? "the gather" : "generation " + after().generation() + " of",
+            gather().isPresent() ? "the gather" : number() + " of",
             after().syncId(),
             after()
                 .run()
                 .map(run -> " in " + result.found().scope().noun() + " " + run)
                 .orElse(""));
+  }
+
+  private String number() {
+    return result.found().with(after(), Optional.empty()).number();
   }
 
   private SyncStatus after() {

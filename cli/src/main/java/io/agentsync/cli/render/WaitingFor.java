@@ -15,6 +15,7 @@ import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.CauseTraits;
 import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Scope;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -27,6 +28,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /** Describes which agents each sync point is waiting for, and why they are missing. */
 public final class WaitingFor {
@@ -217,14 +220,20 @@ public final class WaitingFor {
         : "";
   }
 
-  /** Returns text such as {@code b (not seen yet), c (at q)}. */
-  String sentence(WaitStatus wait, ShownNames shown) {
+  /** Returns some missing agents in the words of {@link #sentence}. */
+  String withReasons(Scope scope, Set<String> agents) {
+    return String.join(
+        ", ",
+        byReason(agents, it -> reasons.getOrDefault(new ScopedName(it, scope), ""), List::copyOf));
+  }
+
+  private static List<String> byReason(
+      Collection<String> missing,
+      UnaryOperator<String> reasonOf,
+      Function<Set<String>, List<String>> names) {
     Map<String, TreeSet<String>> byReason = new LinkedHashMap<>();
-    Set<String> queued = queued(wait);
-    for (String agent : wait.missing()) {
-      if (!queued.contains(agent)) {
-        byReason.computeIfAbsent(reason(wait, agent), its -> new TreeSet<>()).add(agent);
-      }
+    for (String agent : missing) {
+      byReason.computeIfAbsent(reasonOf.apply(agent), its -> new TreeSet<>()).add(agent);
     }
     // Before another group, agents without a reason would seem to share the reason of that group.
     TreeSet<String> unexplained = byReason.remove("");
@@ -235,8 +244,19 @@ public final class WaitingFor {
     byReason.forEach(
         (reason, agents) ->
             parts.add(
-                Phrases.first(shortNames(wait, agents, shown), MOST_NAMES)
+                Phrases.first(names.apply(agents), MOST_NAMES)
                     + (reason.isEmpty() ? "" : " (" + reason + ")")));
+    return parts;
+  }
+
+  /** Returns text such as {@code b (not seen yet), c (at q)}. */
+  String sentence(WaitStatus wait, ShownNames shown) {
+    Set<String> queued = queued(wait);
+    List<String> parts =
+        byReason(
+            wait.missing().stream().filter(it -> !queued.contains(it)).toList(),
+            agent -> reason(wait, agent),
+            agents -> shortNames(wait, agents, shown));
     if (!wait.awaitedRetries().isEmpty() && !wait.calledOff()) {
       parts.add(
           "a retry of "

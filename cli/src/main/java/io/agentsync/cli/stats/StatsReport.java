@@ -13,6 +13,7 @@ import io.agentsync.cli.text.Table;
 import io.agentsync.cli.text.TextStyle;
 import io.agentsync.cli.text.Tone;
 import io.agentsync.model.Problem;
+import io.agentsync.model.report.Crashes;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.JobSummary;
@@ -37,6 +38,7 @@ import java.util.Optional;
  * @param unhealthy unhealthy sync points and agents; empty if health was not checked
  * @param points the sync points and gathers that have not been cleaned up
  * @param jobs all jobs, which only the table shows
+ * @param crashes the crashes of the members of teams, which fail no wait
  * @param verbose whether the table has all figures even if there are jobs
  */
 public record StatsReport(
@@ -51,6 +53,7 @@ public record StatsReport(
     Optional<List<HealthProblem>> unhealthy,
     List<WaitStatus> points,
     List<JobSummary> jobs,
+    List<Crashes> crashes,
     boolean verbose)
     implements Report {
 
@@ -65,7 +68,9 @@ public record StatsReport(
   List<String> body(TextStyle ofTerminal) {
     TextStyle style = ofTerminal.naming(generations.agents().names());
     List<String> dead =
-        DeadAgents.lines(new ShownAgents(agents.agents(), progress, gathers()), now, style);
+        new ArrayList<>(
+            DeadAgents.lines(new ShownAgents(agents.agents(), progress, gathers()), now, style));
+    dead.addAll(new MemberCrashes(crashes).lines(now, style));
     List<String> lines = new ArrayList<>();
     if (!jobs.isEmpty()) {
       lines.addAll(style.wrap(style.paint(Tone.STRONG, JobsReport.tally(jobs))));
@@ -106,6 +111,7 @@ public record StatsReport(
   public List<String> plain() {
     List<String> lines = new ArrayList<>(GenerationNumbers.of(generations).plain());
     lines.addAll(new AgentNumbers(agents).plain());
+    lines.addAll(new MemberCrashes(crashes).plain());
     lines.addAll(storeNumbers().plain());
     unhealthy.ifPresent(found -> found.forEach(each -> lines.add(HealthRow.of(each, now).plain())));
     return lines;
@@ -134,6 +140,7 @@ public record StatsReport(
     return GenerationNumbers.of(generations)
         .json()
         .put("agents", new AgentNumbers(agents).json())
+        .all(new MemberCrashes(crashes).json())
         .put("storeHealth", storeNumbers().json())
         .put("healthy", unhealthy.map(List::isEmpty))
         .put(

@@ -124,7 +124,7 @@ record TeamFinder(ScopeContext context, String agent, List<String> phases, Set<S
         "Agent {} is taking over the position of the team of {}, which is {}. If you have not just renamed the members, stop this team, and {}.",
         agent,
         Phrases.some(others.members()),
-        context.scope().inLog(others.phase() + " in round " + others.round()),
+        context.scope().inLog(others.toString()),
         wayOut);
   }
 

@@ -313,17 +313,16 @@ public final class Diagnosis {
     SyncStatus status = facts.status();
     if (facts.deserted()) {
       return Text.format(
-          "%s died after arriving in generation %d",
-          Text.agents(status.arrived()), status.generation());
+          "%s died after arriving in %s", Text.agents(status.arrived()), facts.number());
     }
     Set<String> alive = new TreeSet<>(status.arrived());
     alive.removeAll(facts.diedWaiting());
     return Text.format(
-        "%s %s been waiting for %s in generation %d",
+        "%s %s been waiting for %s in %s",
         Text.agents(alive),
         alive.size() == 1 ? "has" : "have",
         time(status.waited()),
-        status.generation());
+        facts.number());
   }
 
   /** Damage, and the failed workers of an open gather, have findings of their own. */

@@ -442,7 +442,9 @@ public final class RootCauses {
     if (!(reason instanceof EndedAgent
         || reason instanceof Stuck
         || reason instanceof NoHeartbeat
-        || reason instanceof FailsRepeatedly)) {
+        || reason instanceof FailsRepeatedly
+        || (reason instanceof Busy
+            && point(root.where().syncId()).past().usage().phase().isPresent()))) {
       return root;
     }
     return cause.agents().stream()

@@ -34,10 +34,13 @@ import io.agentsync.model.Liveness;
 import io.agentsync.model.Problem;
 import io.agentsync.model.RegistrySurvey;
 import io.agentsync.model.TimeSource;
+import io.agentsync.model.report.Crashes;
 import io.agentsync.model.report.QuietProgram.NextRun;
+import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.text.Scope;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -471,6 +474,25 @@ public final class AgentFacts implements Facts.Registry {
               .toList();
         },
         List.of());
+  }
+
+  /** Returns how often an agent has died or thrown, if it ever has. */
+  public Optional<Crashes> crashes(String id) {
+    List<Instant> times = new ArrayList<>();
+    exits(id).stream().filter(AgentExit::crashed).forEach(it -> times.add(it.ended()));
+    history(id).changes().stream()
+        .filter(it -> it.failure().isPresent())
+        .forEach(it -> times.add(it.at().wall()));
+    // The last death is not recorded until a restart, unless the process has left an exit code.
+    agent(id)
+        .filter(
+            it ->
+                it.liveness() == Liveness.DEAD
+                    && times.stream().noneMatch(it.registeredAt()::isBefore))
+        .ifPresent(it -> times.add(it.lastSeen()));
+    return times.stream()
+        .max(Comparator.naturalOrder())
+        .map(latest -> new Crashes(new ScopedName(id, scope), times.size(), latest));
   }
 
   int deathsInARow(String id) {

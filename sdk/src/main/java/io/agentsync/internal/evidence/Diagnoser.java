@@ -70,6 +70,7 @@ public final class Diagnoser {
   private final Moment now;
   private final Map<String, Subject> byId = new HashMap<>();
   private @Nullable Sightings sightings;
+  private @Nullable Teams teams;
   private @Nullable JobVerdict verdict;
   private @Nullable Set<String> harmless;
   private Optional<CanceledJob> canceled = Optional.empty();
@@ -118,7 +119,10 @@ public final class Diagnoser {
 
   /** Returns the state of one of the sync points. */
   public WaitStatus describe(Subject subject, Audience audience) {
-    WaitStatus wait = subject.describe(canceled.isPresent(), now, audience);
+    if (teams == null) {
+      teams = new Teams(subjects, agents);
+    }
+    WaitStatus wait = teams.addTo(subject.describe(canceled.isPresent(), now, audience), subject);
     return subject
         .gather()
         .flatMap(gather -> new ProgramDeath(wait, agents).explain(gather))

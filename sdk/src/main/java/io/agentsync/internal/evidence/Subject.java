@@ -175,7 +175,8 @@ public record Subject(
         gather().flatMap(it -> FanOutStages.of(name.id(), it)),
         Optional.empty(),
         setbacks,
-        newest.flatMap(Generation::asPhase).map(PhaseAttempt::status));
+        newest.flatMap(Generation::asPhase).map(PhaseAttempt::status),
+        Optional.empty());
   }
 
   /**

@@ -9,10 +9,13 @@ import io.agentsync.model.AgentActivity;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.report.AgentEntry;
+import io.agentsync.model.report.Crashes;
 import io.agentsync.model.report.Roster;
 import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.report.Team;
 import io.agentsync.model.text.Scope;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +30,33 @@ public record AgentInspector(StoreView store, TimeSource time, SubjectReader sub
     List<Scope> registries = jobs.registries();
     return new Registries(jobs.view(), time)
         .roster(registries, new FormerWorkers(subjects, store), jobs::isCanceled);
+  }
+
+  /** Returns the members of some teams that have ever crashed, the latest crash first. */
+  public List<Crashes> crashes(List<Team> teams) {
+    List<ScopedName> members =
+        teams.stream()
+            .flatMap(
+                team -> team.members().stream().map(it -> ScopedName.ofAgent(it, team.scope())))
+            .distinct()
+            .toList();
+    if (members.isEmpty()) {
+      return List.of();
+    }
+    Registries registries = registriesOf(members);
+    return members.stream()
+        .flatMap(it -> registries.in(SyncSpaces.syncPoints(it.scope())).crashes(it.id()).stream())
+        .sorted(Comparator.comparing(Crashes::latest).reversed())
+        .toList();
+  }
+
+  private Registries registriesOf(List<ScopedName> agents) {
+    Registries registries =
+        new Registries(
+            store.whole(agents.stream().map(it -> SyncSpaces.syncPoints(it.scope())).toList()),
+            time);
+    registries.prefetch(agents);
+    return registries;
   }
 
   /** Returns which of the given agents are known to be suspended. */
@@ -54,11 +84,7 @@ public record AgentInspector(StoreView store, TimeSource time, SubjectReader sub
         .readAll(shared)
         .forEach((id, activity) -> found.put(new ScopedName(id, Scope.NONE), activity));
     List<ScopedName> inJobs = agents.stream().filter(it -> it.scope().isJob()).toList();
-    Registries registries =
-        new Registries(
-            store.whole(inJobs.stream().map(it -> SyncSpaces.syncPoints(it.scope())).toList()),
-            time);
-    registries.prefetch(inJobs);
+    Registries registries = registriesOf(inJobs);
     for (ScopedName agent : inJobs) {
       registries
           .in(SyncSpaces.syncPoints(agent.scope()))

@@ -2,6 +2,7 @@ package io.agentsync.internal.inspect;
 
 import io.agentsync.internal.evidence.Registries;
 import io.agentsync.internal.evidence.Subject;
+import io.agentsync.internal.evidence.Teams;
 import io.agentsync.internal.follow.JournalReader.Reading;
 import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.inspect.Examination.Examined;
@@ -22,6 +23,7 @@ import io.agentsync.model.UnreadableSyncPointException;
 import io.agentsync.model.report.Audience;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.Story;
+import io.agentsync.model.report.Team;
 import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.report.Whereabouts;
@@ -156,13 +158,19 @@ public final class StoreInspector {
     }
     List<Subject> points = new ArrayList<>();
     StoreView view = store.whole(spaces);
-    subjects.read(view, spaces, false).forEach(read -> points.addAll(read.subjects()));
+    Registries agents = new Registries(view, time);
+    List<Team> teams = new ArrayList<>();
+    for (InSpace read : subjects.read(view, spaces, false)) {
+      points.addAll(read.subjects());
+      teams.addAll(new Teams(read.subjects(), agents.in(read.space())).all());
+    }
     return new Whereabouts(
-        BlockedAgents.at(points, new Registries(view, time)),
+        BlockedAgents.at(points, agents),
         points.stream()
             .filter(it -> it.scope().isJob() && it.gather().isPresent())
             .map(this::statusOf)
-            .toList());
+            .toList(),
+        teams);
   }
 
   public SubjectReader subjects() {

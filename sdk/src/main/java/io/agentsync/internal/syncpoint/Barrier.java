@@ -44,7 +44,7 @@ public final class Barrier extends Generation {
 
   private final Spec spec;
   private final boolean declared;
-  final PhaseAttempt attempt;
+  private final PhaseAttempt attempt;
   private final Map<String, Moment> withdrawals = new HashMap<>();
   private final Map<String, ArrivalFate> notCounted = new HashMap<>();
   private @Nullable Map<String, Object> finalPayloads;
@@ -71,6 +71,13 @@ public final class Barrier extends Generation {
   @Override
   public Spec spec() {
     return spec;
+  }
+
+  /**
+   * Returns this generation as an attempt at a phase, even if no arrival has shown it to be one.
+   */
+  public PhaseAttempt attempt() {
+    return attempt;
   }
 
   @Override

@@ -233,6 +233,7 @@ public final class PhaseAttempt {
         !completed,
         firstAttempt(),
         isOver() ? Optional.empty() : Optional.of(waitingSince().wall()),
+        isOver() ? Set.of() : barrier.missing(),
         takeover());
   }
 
@@ -247,6 +248,7 @@ public final class PhaseAttempt {
         state.failed().isPresent(),
         state.failed().map(FailedAttempts::first).orElse(head.after()),
         Optional.empty(),
+        Set.of(),
         state.takeover());
   }
 }

@@ -305,14 +305,14 @@ public final class SyncPoint implements JournalState<SyncRecord> {
 
   Optional<PhaseAttempt> newestAttempt() {
     return newestOrNull() instanceof Barrier newest
-        ? Optional.of(newest.attempt)
+        ? Optional.of(newest.attempt())
         : Optional.empty();
   }
 
   /** Returns what the ended generations say about the team whose phase this may be. */
   public PhaseState phaseState() {
     return newestOrNull() instanceof Barrier newest
-        ? newest.attempt.state()
+        ? newest.attempt().state()
         : head().orElse(Head.FIRST).phase();
   }
 

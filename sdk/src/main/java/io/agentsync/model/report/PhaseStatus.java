@@ -16,6 +16,7 @@ import java.util.Set;
  * @param attempted whether an agent has arrived for the next round
  * @param firstAttempt the generation that began the round of its newest generation
  * @param waitingSince when the wait for the next round began, unless that wait was aborted
+ * @param missing the members that this wait still needs
  */
 public record PhaseStatus(
     List<String> phases,
@@ -25,6 +26,7 @@ public record PhaseStatus(
     boolean attempted,
     long firstAttempt,
     Optional<Instant> waitingSince,
+    Set<String> missing,
     Optional<Takeover> takeover) {
 
   /**

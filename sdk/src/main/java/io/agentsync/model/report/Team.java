@@ -6,10 +6,9 @@ import io.agentsync.model.text.Scope;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -24,7 +23,9 @@ import java.util.stream.IntStream;
  * @param position the first phase that it has not completed
  * @param phaseBegan when the phase before that completed, if the store still knows
  * @param waitingSince when the first member finished the current phase, across all attempts
+ * @param missing the members that the others are waiting for
  * @param tookOverFrom the team whose position this one has taken over in this round, if any
+ * @param running false if it is known that no member is running
  */
 public record Team(
     Scope scope,
@@ -33,29 +34,28 @@ public record Team(
     PhasePosition position,
     Optional<Instant> phaseBegan,
     Optional<Instant> waitingSince,
-    Set<String> tookOverFrom) {
+    Set<String> missing,
+    Set<String> tookOverFrom,
+    boolean running) {
 
   /** Returns the teams that some waits belong to, in the order of their first waits. */
   public static List<Team> among(List<WaitStatus> waits) {
-    record Key(Scope scope, List<String> phases) {}
-    Map<Key, Map<String, PhaseStatus>> teams = new LinkedHashMap<>();
-    for (WaitStatus wait : waits) {
-      PhaseStatus phase = wait.phase().orElse(null);
-      if (phase != null && phase.phases().contains(wait.status().syncId())) {
-        teams
-            .computeIfAbsent(new Key(wait.scope(), phase.phases()), any -> new HashMap<>())
-            .put(wait.status().syncId(), phase);
-      }
-    }
-    return teams.entrySet().stream()
-        .map(it -> of(it.getKey().scope(), it.getKey().phases(), it.getValue()))
-        .toList();
+    return waits.stream().flatMap(it -> it.team().stream()).distinct().toList();
+  }
+
+  /** Returns the team whose phase an agent works on: the largest one, if it is also in a subset. */
+  public static Optional<Team> ofMember(ScopedName agent, List<Team> teams) {
+    return teams.stream()
+        .filter(it -> it.members.contains(agent.id()))
+        .filter(it -> ScopedName.ofAgent(agent.id(), it.scope).equals(agent))
+        .max(Comparator.comparing(Team::running).thenComparing(it -> it.members.size()));
   }
 
   /**
    * Derives a team from its phases.
    *
-   * @param known the phases by ID. It may lack those that a cleanup has removed from the list.
+   * @param known sync points by ID. It may lack the phases that a cleanup has removed from the
+   *     list.
    */
   public static Team of(Scope scope, List<String> phases, Map<String, PhaseStatus> known) {
     int count = phases.size();
@@ -78,6 +78,8 @@ public record Team(
         members = phase.members();
       }
     }
+    Optional<PhaseStatus> current = Optional.ofNullable(known.get(phases.get(position.index())));
+    List<PhaseStatus> own = phases.stream().map(known::get).filter(Objects::nonNull).toList();
     return new Team(
         scope,
         phases,
@@ -85,9 +87,10 @@ public record Team(
         position,
         Optional.ofNullable(known.get(before(phases, position.index())))
             .flatMap(PhaseStatus::completedAt),
-        Optional.ofNullable(known.get(phases.get(position.index())))
-            .flatMap(PhaseStatus::waitingSince),
-        tookOverFrom(known, members, position.round()));
+        current.flatMap(PhaseStatus::waitingSince),
+        current.map(PhaseStatus::missing).orElse(Set.of()),
+        tookOverFrom(own, members, position.round()),
+        true);
   }
 
   private static String before(List<String> phases, int index) {
@@ -96,8 +99,8 @@ public record Team(
 
   /** A takeover in the middle of a round reaches the first phases only in the next round. */
   private static Set<String> tookOverFrom(
-      Map<String, PhaseStatus> known, Set<String> members, long round) {
-    return known.values().stream()
+      List<PhaseStatus> phases, Set<String> members, long round) {
+    return phases.stream()
         .flatMap(it -> it.takeover().stream())
         .filter(it -> it.round() >= round - 1 && Collections.disjoint(it.from(), members))
         .min(Comparator.comparingLong(Takeover::round))
@@ -129,5 +132,24 @@ public record Team(
   /** Returns the agents that a member with a list has to wait for: a list alone drops nobody. */
   public Set<String> awaitedBy(Set<String> list) {
     return members.containsAll(list) ? members : list;
+  }
+
+  /** Returns the same team, of which no member is running. */
+  public Team stopped() {
+    return new Team(
+        scope, phases, members, position, phaseBegan, waitingSince, missing, tookOverFrom, false);
+  }
+
+  /**
+   * Returns false for a team that has stopped between two phases, as one does that has finished.
+   */
+  public boolean isActive() {
+    return running || waitingSince.isPresent();
+  }
+
+  /** Returns the position, as in {@code process in round 59}. */
+  @Override
+  public String toString() {
+    return phase() + " in round " + round();
   }
 }

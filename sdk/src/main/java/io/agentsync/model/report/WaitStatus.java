@@ -20,7 +20,8 @@ import java.util.Set;
  * @param stage present for a step or a fan-out
  * @param death present if the program has died at this stage; see {@link DeadPrograms}
  * @param setbacks the latest earlier generations of a barrier that did not complete, oldest first
- * @param phase present if the barrier is a phase of a {@link Team}
+ * @param phase present if the barrier is a phase of a team
+ * @param team that team, if the report has read the other phases too
  */
 public record WaitStatus(
     SyncStatus status,
@@ -33,7 +34,24 @@ public record WaitStatus(
     Optional<FanOutStage> stage,
     Optional<Explanation> death,
     List<SyncStatus> setbacks,
-    Optional<PhaseStatus> phase) {
+    Optional<PhaseStatus> phase,
+    Optional<Team> team) {
+
+  public WaitStatus in(Team its, PhaseStatus asPhase) {
+    return new WaitStatus(
+        status,
+        gather,
+        words,
+        scope,
+        standing,
+        awaitedRetries,
+        awaitsRerun,
+        stage,
+        death,
+        setbacks,
+        Optional.of(asPhase),
+        Optional.of(its));
+  }
 
   public WaitStatus withDeath(Explanation event) {
     return new WaitStatus(
@@ -47,7 +65,8 @@ public record WaitStatus(
         stage,
         Optional.of(event),
         setbacks,
-        phase);
+        phase,
+        team);
   }
 
   public WaitStatus(
@@ -67,6 +86,7 @@ public record WaitStatus(
         Optional.empty(),
         Optional.empty(),
         List.of(),
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -109,7 +129,8 @@ public record WaitStatus(
         stage,
         death,
         setbacks,
-        phase);
+        phase,
+        team);
   }
 
   /** Returns the number of the generation whose outcome counts for the job (G-15). */
@@ -122,6 +143,16 @@ public record WaitStatus(
    */
   public long firstGeneration() {
     return phase.map(PhaseStatus::firstAttempt).orElseGet(this::decisiveGeneration);
+  }
+
+  /** Returns the round of a phase, unless this is a generation from an earlier round. */
+  public Optional<Long> round() {
+    return phase.filter(it -> status.generation() >= it.firstAttempt()).map(PhaseStatus::round);
+  }
+
+  /** Returns what people count this wait by, such as {@code round 23} or {@code generation 25}. */
+  public String number() {
+    return round().map(it -> "round " + it).orElse("generation " + status.generation());
   }
 
   public ScopedName name() {

@@ -9,4 +9,5 @@ import java.util.Map;
  * @param waiting the sync point at which each blocked agent is waiting
  * @param gathers the gathers of the jobs
  */
-public record Whereabouts(Map<ScopedName, String> waiting, List<WaitStatus> gathers) {}
+public record Whereabouts(
+    Map<ScopedName, String> waiting, List<WaitStatus> gathers, List<Team> teams) {}

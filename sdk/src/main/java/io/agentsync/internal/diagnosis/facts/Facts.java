@@ -209,6 +209,16 @@ public record Facts(
     return past.usage().phase().filter(PhaseAttempt::isLate).isPresent();
   }
 
+  /**
+   * Returns what people count the open wait by, such as {@code round 23} or {@code generation 25}.
+   */
+  public String number() {
+    return past.usage()
+        .phase()
+        .map(it -> "round " + it.round())
+        .orElse("generation " + status.generation());
+  }
+
   /** Returns whether the agents here rejoin their team after a restart (SP-23). */
   public boolean isPhase() {
     // The members of earlier versions leave only a mark.

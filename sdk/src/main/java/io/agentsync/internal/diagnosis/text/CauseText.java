@@ -149,10 +149,12 @@ public record CauseText(
     String they = agree("it", "they");
     return switch (cause.afterRestart()) {
       case REJOINS ->
-          Text.of(
-              ". After a restart, %s %s where the team is, and the others keep waiting."
-                  .formatted(they, agree("rejoins", "rejoin")),
-              forGood());
+          cause.reason().work().activity().isProgress()
+              ? Text.of(".")
+              : Text.of(
+                  ". After a restart, %s %s where the team is, and the others keep waiting."
+                      .formatted(they, agree("rejoins", "rejoin")),
+                  forGood());
       case WAITS_ALONE ->
           Text.of(". No member is running. After a restart, the team continues where it was.");
       case STARTS_OVER ->

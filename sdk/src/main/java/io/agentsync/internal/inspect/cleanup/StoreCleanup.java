@@ -9,6 +9,7 @@ import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.session.GroupRemoval;
 import io.agentsync.internal.session.StoreSession;
 import io.agentsync.internal.session.watch.EarlierBoots;
+import io.agentsync.internal.syncpoint.Barrier;
 import io.agentsync.internal.syncpoint.DeadlineClock;
 import io.agentsync.internal.syncpoint.DiscardOperation;
 import io.agentsync.internal.syncpoint.Gather;
@@ -378,7 +379,13 @@ public final class StoreCleanup {
     } else {
       SyncOutcome outcome = newest.end().orElseThrow().outcome();
       String what = newest instanceof Gather ? "the gather" : "generation " + newest.number();
-      log.removed(Kind.SYNC_POINT, name.id(), "%s ended with %s%s".formatted(what, outcome, run));
+      String kept = "";
+      if (isPhase(name) && newest instanceof Barrier phase) {
+        what = "round " + phase.attempt().round();
+        kept = "; its team keeps its position and results";
+      }
+      log.removed(
+          Kind.SYNC_POINT, name.id(), "%s ended with %s%s%s".formatted(what, outcome, run, kept));
     }
   }
 

@@ -148,7 +148,8 @@ final class JobFactsReader {
             wait.stage(),
             Optional.empty(),
             wait.setbacks(),
-            wait.phase())
+            wait.phase(),
+            wait.team())
         : wait;
   }
 

@@ -1,0 +1,124 @@
+package io.agentsync.cli.render;
+
+import io.agentsync.cli.text.TextStyle;
+import io.agentsync.cli.text.TimeText;
+import io.agentsync.cli.text.Tone;
+import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.report.Team;
+import io.agentsync.model.report.WaitStatus;
+import io.agentsync.model.text.Phrases;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Says where each team is, above the sync points that are its phases. */
+public final class TeamLines {
+
+  private static final int MOST_TEAMS = 3;
+  private static final int MOST_NAMES = 4;
+
+  private final List<WaitStatus> points;
+  private final List<Explanation> causes;
+  private final Instant now;
+
+  public TeamLines(List<WaitStatus> points, List<Explanation> causes, Instant now) {
+    this.points = points;
+    this.causes = causes;
+    this.now = now;
+  }
+
+  /** Returns one sentence for each team, wrapped, with the longest wait first. */
+  public List<String> lines(TextStyle style) {
+    return lines(MOST_TEAMS, style);
+  }
+
+  /** Returns the same for a few teams, and counts the others. */
+  public List<String> lines(int most, TextStyle style) {
+    List<Team> teams = new ArrayList<>(Team.among(points));
+    // Each finished job leaves a team behind, which is news only in a report on that job.
+    if (teams.stream().map(Team::scope).distinct().count() > 1) {
+      teams.removeIf(it -> it.scope().isJob() && !it.isActive());
+    }
+    if (teams.isEmpty()) {
+      return List.of();
+    }
+    teams.sort(
+        Comparator.comparing((Team it) -> !it.isActive())
+            .thenComparing(it -> it.waitingSince().orElse(Instant.MAX)));
+    WaitingFor waits = new WaitingFor(points, causes);
+    ShortScopes scopes = ShortScopes.of(points, style);
+    List<String> lines = new ArrayList<>();
+    for (Team team : teams.subList(0, Math.min(most, teams.size()))) {
+      String place =
+          team.scope().run().isEmpty()
+              ? ""
+              : " in " + team.scope().noun() + " " + scopes.name(team.scope());
+      lines.addAll(
+          style.wrap(
+              style.paint(Tone.STRONG, "Team " + Phrases.first(team.members(), MOST_NAMES) + place)
+                  + style.plain(": " + team + ", " + state(team, waits) + takeover(team)),
+              2));
+    }
+    if (teams.size() > most) {
+      lines.add(style.paint(Tone.MUTED, "and " + Phrases.count(teams.size() - most, "more team")));
+    }
+    return lines;
+  }
+
+  /** Returns the {@link #lines}, followed by an empty line if there are any. */
+  List<String> paragraph(TextStyle style) {
+    List<String> lines = new ArrayList<>(lines(style));
+    if (!lines.isEmpty()) {
+      lines.add("");
+    }
+    return lines;
+  }
+
+  private String state(Team team, WaitingFor waits) {
+    if (!team.running()) {
+      return "no member is running";
+    }
+    if (team.waitingSince().isPresent() && !team.missing().isEmpty()) {
+      return "waiting %s for %s"
+          .formatted(
+              TimeText.since(team.waitingSince().get(), now),
+              waits.withReasons(team.scope(), team.missing()));
+    }
+    return team.phaseBegan()
+        .map(began -> "which began " + TimeText.ago(began, now))
+        .orElse("which no member has finished");
+  }
+
+  private static String takeover(Team team) {
+    return team.tookOverFrom().isEmpty()
+        ? ""
+        : "; it has taken over this position from the team of " + Phrases.some(team.tookOverFrom());
+  }
+
+  /** Moves the phases of each team together and into their order, where the first of them is. */
+  public static List<WaitStatus> inTeamOrder(List<WaitStatus> sorted) {
+    Map<ScopedName, WaitStatus> phases = new HashMap<>();
+    sorted.stream().filter(it -> it.team().isPresent()).forEach(it -> phases.put(it.name(), it));
+    if (phases.isEmpty()) {
+      return sorted;
+    }
+    List<WaitStatus> ordered = new ArrayList<>();
+    Set<ScopedName> placed = new HashSet<>();
+    for (WaitStatus point : sorted) {
+      for (String id : point.team().map(Team::phases).orElse(List.of(point.name().id()))) {
+        ScopedName name = new ScopedName(id, point.scope());
+        WaitStatus next = name.equals(point.name()) ? point : phases.get(name);
+        if (next != null && placed.add(name)) {
+          ordered.add(next);
+        }
+      }
+    }
+    return ordered;
+  }
+}

@@ -1,0 +1,79 @@
+package io.agentsync.internal.evidence;
+
+import io.agentsync.internal.diagnosis.facts.Facts;
+import io.agentsync.internal.registry.Assignment;
+import io.agentsync.internal.syncpoint.Barrier;
+import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.model.Liveness;
+import io.agentsync.model.report.PhaseStatus;
+import io.agentsync.model.report.Team;
+import io.agentsync.model.report.WaitStatus;
+import io.agentsync.model.text.Scope;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The teams among the sync points of one scope (SP-23). */
+public final class Teams {
+
+  private final Map<List<String>, Team> byPhases = new HashMap<>();
+
+  public Teams(List<Subject> subjects, Facts.Registry agents) {
+    Map<String, PhaseStatus> barriers = new HashMap<>();
+    for (Subject subject : subjects) {
+      List<String> phases = phasesAt(subject);
+      if (phases.contains(subject.name().id()) && !byPhases.containsKey(phases)) {
+        if (barriers.isEmpty()) {
+          subjects.forEach(it -> statusOf(it).ifPresent(its -> barriers.put(it.name().id(), its)));
+        }
+        Team team = Team.of(subject.scope(), phases, barriers);
+        boolean running = team.members().stream().anyMatch(it -> runs(it, team.scope(), agents));
+        byPhases.put(phases, running ? team : team.stopped());
+      }
+    }
+  }
+
+  private static List<String> phasesAt(Subject subject) {
+    return subject
+        .newest()
+        .flatMap(Generation::asPhase)
+        .map(it -> it.status().phases())
+        .orElse(List.of());
+  }
+
+  /** Includes a phase at which only members of an earlier version have arrived so far. */
+  private static Optional<PhaseStatus> statusOf(Subject subject) {
+    return subject.newest().orElse(null) instanceof Barrier barrier
+        ? Optional.of(barrier.attempt().status())
+        : Optional.empty();
+  }
+
+  /** All runs share their agents, so an agent of that name may be working in another one. */
+  private static boolean runs(String member, Scope scope, Facts.Registry agents) {
+    return agents.agent(member).filter(it -> it.liveness() != Liveness.DEAD).isPresent()
+        && agents.assignment(member).flatMap(Assignment::run).equals(scope.run());
+  }
+
+  /** Adds its team to the state of a sync point, if it is a phase. */
+  WaitStatus addTo(WaitStatus wait, Subject subject) {
+    return byPhases.isEmpty()
+        ? wait
+        : at(subject)
+            .flatMap(team -> statusOf(subject).map(its -> wait.in(team, its)))
+            .orElse(wait);
+  }
+
+  private Optional<Team> at(Subject subject) {
+    return Optional.ofNullable(byPhases.get(phasesAt(subject)))
+        .or(
+            () ->
+                byPhases.values().stream()
+                    .filter(it -> it.phases().contains(subject.name().id()))
+                    .findFirst());
+  }
+
+  public List<Team> all() {
+    return List.copyOf(byPhases.values());
+  }
+}
