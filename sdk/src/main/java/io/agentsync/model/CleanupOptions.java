@@ -13,7 +13,7 @@ import java.util.Set;
  *     all agents. An agent whose process may still be running is always kept.
  * @param historyOlderThan how long ago a journal must have been archived to be deleted, or empty
  *     for 30 days. In a run, a shorter time is measured from the run's last event, because its
- *     agents may still need the whole history.
+ *     agents may still need the whole history. That does not apply to the phases of a team.
  * @param dryRun whether to report what would be removed without changing anything
  */
 public record CleanupOptions(

@@ -83,7 +83,7 @@ final class CleanupCommand extends Subcommand<ExitCode> {
       converter = DurationConverter.Age.class,
       description =
           "Delete history that is older than DURATION (default: 30d), and the results of jobs that have been outdated for that long. The age of a run's"
-              + " history counts from the run's last activity.")
+              + " history counts from the run's last activity, except for a team's phases.")
   Optional<Duration> historyOlderThan = Optional.empty();
 
   @Option(

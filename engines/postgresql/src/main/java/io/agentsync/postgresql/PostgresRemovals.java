@@ -95,14 +95,14 @@ final class PostgresRemovals {
         .forEach(page -> tables.change(DELETE_TOMBSTONES, Holdings.parameters(page)));
   }
 
-  PrunedHistory prune(Duration age, Predicate<Space> where, boolean dryRun) {
+  PrunedHistory prune(Duration age, Predicate<JournalName> where, boolean dryRun) {
     List<Archived> expired = new ArrayList<>();
     List<Long> misdated = new ArrayList<>();
     List<OldJournal> all = new ArrayList<>();
     for (Archived it : history()) {
       all.add(
           new OldJournal(
-              it.name.space(),
+              it.name,
               "history/" + it.name,
               it.date,
               () -> expired.add(it),

@@ -1,5 +1,6 @@
 package io.agentsync.postgresql;
 
+import io.agentsync.internal.engine.NamePruningStore;
 import io.agentsync.internal.engine.ReplacingStore;
 import io.agentsync.journal.Contents;
 import io.agentsync.journal.Journal;
@@ -35,7 +36,7 @@ import java.util.stream.IntStream;
  * A store in one PostgreSQL schema. All stores that a process opens at the same location share two
  * connections.
  */
-final class PostgresStore implements JournalStore, ReplacingStore, StoreCheckup {
+final class PostgresStore implements JournalStore, NamePruningStore, ReplacingStore, StoreCheckup {
 
   private static final Map<DatabaseLocation, Shared> OPEN = new HashMap<>();
 
@@ -254,6 +255,11 @@ final class PostgresStore implements JournalStore, ReplacingStore, StoreCheckup 
 
   @Override
   public PrunedHistory prune(Duration age, Predicate<Space> where, boolean dryRun) {
+    return pruneNames(age, name -> where.test(name.space()), dryRun);
+  }
+
+  @Override
+  public PrunedHistory pruneNames(Duration age, Predicate<JournalName> where, boolean dryRun) {
     return removals.prune(age, where, dryRun);
   }
 

@@ -1,11 +1,17 @@
 package io.agentsync.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.agentsync.Agent;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.Phases;
+import io.agentsync.internal.engine.NamePruningStore;
+import io.agentsync.journal.Engines;
+import io.agentsync.journal.JournalStore;
+import io.agentsync.journal.Space;
 import io.agentsync.model.CleanupOptions;
+import io.agentsync.model.Durability;
 import io.agentsync.model.SyncState;
 import java.time.Duration;
 import java.util.List;
@@ -41,6 +47,31 @@ public interface PhasesContract extends StoreOfTest {
       }
     }
     assertThat(runTeamThrough(1)).containsOnly("publish in round 2");
+  }
+
+  /** Only plain sync points are replayed, so a team that works in a run does not fill the store. */
+  @Test
+  default void w03_aRunInUseKeepsAllHistoryExceptForItsPhases() throws Exception {
+    Space run = new Space("syncpoints", Optional.of("prod"));
+    try (JournalStore store = Engines.open(location(), Durability.PROCESS);
+        AgentSynchronizer sync = synchronizerIn("prod");
+        Agent a = sync.agent("a").with("a").join()) {
+      assumeTrue(store instanceof NamePruningStore, "The engine prunes whole spaces only.");
+      sync.createSyncPoint("open", Set.of("a"));
+      sync.joinOrCreateSyncPoint("plain", "a", Set.of("a")).get();
+      a.joinPhases("collect").advance();
+
+      sync.cleanup(
+          new CleanupOptions(
+              Duration.ZERO,
+              Set.of(SyncState.COMPLETED),
+              Optional.empty(),
+              Optional.of(Duration.ZERO),
+              false));
+
+      assertThat(store.tombstones(run)).contains(run.journal("collect"));
+      assertThat(store.archived(run)).containsExactly(run.journal("plain"));
+    }
   }
 
   /** Starts two members, lets them pass some phases, stops them, and returns their positions. */

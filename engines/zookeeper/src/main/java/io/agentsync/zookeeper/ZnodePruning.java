@@ -37,7 +37,7 @@ final class ZnodePruning {
   }
 
   /** Deletes journals that were removed at least {@code age} ago, by the clock of the ensemble. */
-  PrunedHistory pruneHistory(Duration age, Predicate<Space> where, boolean dryRun) {
+  PrunedHistory pruneHistory(Duration age, Predicate<JournalName> where, boolean dryRun) {
     List<JournalName> names = namesWithHistory();
     List<OldJournal> all = new ArrayList<>();
     archive
@@ -62,7 +62,7 @@ final class ZnodePruning {
   /** The date of a removal is when its znode last changed. */
   private OldJournal old(JournalName name, String path, Removal removal) {
     return new OldJournal(
-        name.space(),
+        name,
         path.substring(paths.root().length() + 1),
         removal.at(),
         () -> archive.delete(name, path, removal),

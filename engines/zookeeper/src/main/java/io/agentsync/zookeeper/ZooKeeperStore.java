@@ -1,5 +1,6 @@
 package io.agentsync.zookeeper;
 
+import io.agentsync.internal.engine.NamePruningStore;
 import io.agentsync.internal.engine.ReplacingStore;
 import io.agentsync.journal.Contents;
 import io.agentsync.journal.Journal;
@@ -32,7 +33,7 @@ import java.util.stream.Collectors;
  * A store in one namespace of a ZooKeeper ensemble. It delegates each call to the class responsible
  * for it.
  */
-final class ZooKeeperStore implements JournalStore, ReplacingStore, StoreCheckup {
+final class ZooKeeperStore implements JournalStore, NamePruningStore, ReplacingStore, StoreCheckup {
 
   private final EnsembleLocation location;
   private final ClientSettings settings;
@@ -307,6 +308,11 @@ final class ZooKeeperStore implements JournalStore, ReplacingStore, StoreCheckup
 
   @Override
   public PrunedHistory prune(Duration age, Predicate<Space> where, boolean dryRun) {
+    return pruneNames(age, name -> where.test(name.space()), dryRun);
+  }
+
+  @Override
+  public PrunedHistory pruneNames(Duration age, Predicate<JournalName> where, boolean dryRun) {
     return format.exists()
         ? pruning.pruneHistory(age, where, dryRun)
         : new PrunedHistory(List.of(), List.of());

@@ -1,5 +1,6 @@
 package io.agentsync.internal.directory;
 
+import io.agentsync.internal.engine.NamePruningStore;
 import io.agentsync.internal.engine.RecordFormats;
 import io.agentsync.internal.engine.RecordFormats.Origin;
 import io.agentsync.internal.engine.ReplacingStore;
@@ -59,7 +60,8 @@ import org.slf4j.LoggerFactory;
  * file that proves it is alive ({@link DirectorySession}) and a socket for notifications ({@link
  * SocketNotifier}). {@link DirectoryLayout} defines the paths.
  */
-final class DirectoryStore implements JournalStore, ReplacingStore, StoreCheckup, SharedDirectory {
+final class DirectoryStore
+    implements JournalStore, NamePruningStore, ReplacingStore, StoreCheckup, SharedDirectory {
 
   /** With this many journals, checking them in parallel is worth the overhead. */
   private static final int MANY = 1_000;
@@ -558,6 +560,11 @@ final class DirectoryStore implements JournalStore, ReplacingStore, StoreCheckup
 
   @Override
   public PrunedHistory prune(Duration age, Predicate<Space> where, boolean dryRun) {
+    return pruneNames(age, name -> where.test(name.space()), dryRun);
+  }
+
+  @Override
+  public PrunedHistory pruneNames(Duration age, Predicate<JournalName> where, boolean dryRun) {
     return archive.prune(age, where, dryRun);
   }
 

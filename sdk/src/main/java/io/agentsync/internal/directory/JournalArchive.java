@@ -129,7 +129,7 @@ final class JournalArchive {
   }
 
   /** Deletes archived journals by their age; see {@link Retention}. */
-  PrunedHistory prune(Duration age, Predicate<Space> where, boolean dryRun) {
+  PrunedHistory prune(Duration age, Predicate<JournalName> where, boolean dryRun) {
     // In this order, or another process's pruning would look like a clock that has gone backward.
     Instant last = date(layout.settings());
     Instant now = clock.instant();
@@ -150,13 +150,18 @@ final class JournalArchive {
     List<OldJournal> all = new ArrayList<>();
     for (Space space : layout.spacesWithHistory(own.formats()::uses)) {
       for (Path history : StateFiles.directories(layout.histories(space))) {
+        JournalName name = DirectoryLayout.historyIn(space, history).orElse(null);
+        if (name == null) {
+          // No journal has such a name, so the directory is the user's (W-4).
+          continue;
+        }
         for (Path file : ownFiles(space, history)) {
           Runnable delete =
               () -> {
                 StateFiles.delete(file);
                 deletedFrom.accept(history);
               };
-          all.add(new OldJournal(space, place(file), date(file), delete, () -> setDate(file, now)));
+          all.add(new OldJournal(name, place(file), date(file), delete, () -> setDate(file, now)));
         }
       }
     }

@@ -1,9 +1,9 @@
 package io.agentsync.internal.engine;
 
+import io.agentsync.journal.JournalName;
 import io.agentsync.journal.PrunedHistory;
 import io.agentsync.journal.Retention;
 import io.agentsync.journal.Retention.Fate;
-import io.agentsync.journal.Space;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +16,7 @@ import java.util.function.Predicate;
  * @param date when it was archived
  */
 public record OldJournal(
-    Space space, String place, Instant date, Runnable delete, Runnable dateAnew) {
+    JournalName name, String place, Instant date, Runnable delete, Runnable dateAnew) {
 
   /** Returns the newest journals, up to a limit, from a list that begins with the oldest. */
   public static <J> List<J> newest(int most, List<J> all) {
@@ -30,10 +30,10 @@ public record OldJournal(
 
   /** Does to each journal what the retention decides; in a dry run, only says so. */
   public static PrunedHistory prune(
-      List<OldJournal> all, Retention retention, Predicate<Space> where, boolean dryRun) {
+      List<OldJournal> all, Retention retention, Predicate<JournalName> where, boolean dryRun) {
     List<String> deleted = new ArrayList<>();
     for (OldJournal journal : all) {
-      Fate fate = retention.of(journal.date, where.test(journal.space));
+      Fate fate = retention.of(journal.date, where.test(journal.name));
       if (fate == Fate.DELETE) {
         deleted.add(journal.place);
       }

@@ -1,5 +1,6 @@
 package io.agentsync.internal.memory;
 
+import io.agentsync.internal.engine.NamePruningStore;
 import io.agentsync.internal.engine.OldJournal;
 import io.agentsync.internal.engine.QueuedNotifier;
 import io.agentsync.internal.engine.ReplacingStore;
@@ -36,7 +37,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A store in the memory of one JVM. */
-final class MemoryStore implements JournalStore, ReplacingStore {
+final class MemoryStore implements JournalStore, NamePruningStore, ReplacingStore {
 
   private final String location;
   private final Durability durability;
@@ -227,12 +228,18 @@ final class MemoryStore implements JournalStore, ReplacingStore {
   }
 
   @Override
-  public synchronized PrunedHistory prune(Duration age, Predicate<Space> where, boolean dryRun) {
+  public PrunedHistory prune(Duration age, Predicate<Space> where, boolean dryRun) {
+    return pruneNames(age, name -> where.test(name.space()), dryRun);
+  }
+
+  @Override
+  public synchronized PrunedHistory pruneNames(
+      Duration age, Predicate<JournalName> where, boolean dryRun) {
     long now = System.nanoTime();
     List<Archived> old =
         archived.values().stream()
             .flatMap(List::stream)
-            .filter(past -> where.test(past.name().space()) && past.age(now).compareTo(age) >= 0)
+            .filter(past -> where.test(past.name()) && past.age(now).compareTo(age) >= 0)
             .toList();
     if (!dryRun) {
       archived.values().forEach(journals -> journals.removeAll(old));

@@ -1,5 +1,6 @@
 package io.agentsync.internal.inspect.cleanup;
 
+import io.agentsync.internal.follow.PhaseMarks;
 import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.syncpoint.Generation;
@@ -13,6 +14,8 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,6 +32,7 @@ final class RunsInUse {
   private final Duration quiet;
   private final Moment now;
   private final Map<Space, Boolean> known = new HashMap<>();
+  private final Map<Space, Set<String>> phases = new HashMap<>();
 
   /**
    * Creates a finder that reads each run once.
@@ -47,6 +51,31 @@ final class RunsInUse {
     return space.run().isPresent()
         && known.computeIfAbsent(
             SyncSpaces.syncPoints(space), run -> read(run) || read(SyncSpaces.gathers(run)));
+  }
+
+  /**
+   * Returns whether a restarted agent may need the history of a name. The member of a team does not
+   * replay its phases, but continues at the team's position (SP-23).
+   */
+  boolean mayReplay(JournalName name) {
+    // The marks come last, because listing them costs a request.
+    return contains(name.space()) && !isPhase(name);
+  }
+
+  private boolean isPhase(JournalName name) {
+    return name.space().kind().equals(SyncSpaces.SYNC_POINTS)
+        && phases.computeIfAbsent(name.space(), this::readPhases).contains(name.id());
+  }
+
+  private Set<String> readPhases(Space space) {
+    try {
+      return store.list(PhaseMarks.of(space)).stream()
+          .map(JournalName::id)
+          .collect(Collectors.toSet());
+    } catch (StoreException e) {
+      LOG.debug("Cannot tell which sync points in {} are phases. Keeping their history.", space, e);
+      return Set.of();
+    }
   }
 
   private boolean read(Space space) {

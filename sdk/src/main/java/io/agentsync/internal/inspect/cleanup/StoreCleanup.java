@@ -193,20 +193,23 @@ public final class StoreCleanup {
         : List.of();
   }
 
-  /** Deletes old history. Runs in use keep theirs for the usual time, whatever the options say. */
+  /** Deletes old history. What a run in use may replay stays for the usual time in any case. */
   private void pruneHistory() {
     Duration age = options.historyOlderThan().orElse(HISTORY_AGE);
     if (age.compareTo(HISTORY_AGE) >= 0) {
-      pruneHistory(age, space -> true);
+      pruneHistory(age, HistorySelection.ALL);
     } else {
-      pruneHistory(HISTORY_AGE, pruneEarly(age).negate());
+      pruneHistory(HISTORY_AGE, pruneEarly(age).rest());
     }
   }
 
-  /** Deletes history before the usual time, and returns the spaces to which that applied. */
-  private Predicate<Space> pruneEarly(Duration age) {
+  /** Deletes history before the usual time, and returns the part to which that applied. */
+  private HistorySelection pruneEarly(Duration age) {
     RunsInUse runs = new RunsInUse(current.whole(), age, now);
-    Predicate<Space> where = space -> selected(space) && !runs.contains(space);
+    HistorySelection where =
+        new HistorySelection(
+            name -> selected(name.space()) && !runs.mayReplay(name),
+            space -> selected(space) && !runs.contains(space));
     pruneHistory(age, where);
     return where;
   }
@@ -215,10 +218,10 @@ public final class StoreCleanup {
     return spaces.contains(space) || space.equals(AgentJournals.SPACE);
   }
 
-  private void pruneHistory(Duration age, Predicate<Space> where) {
+  private void pruneHistory(Duration age, HistorySelection where) {
     String reason = "older than " + Durations.format(age);
     try {
-      PrunedHistory pruned = store.prune(age, where, options.dryRun());
+      PrunedHistory pruned = where.prune(store, age, options.dryRun());
       pruned.deleted().forEach(file -> log.removed(Kind.LEFTOVER, file, reason));
       prunedHistory.addAll(pruned.deleted());
       log.warnings.addAll(pruned.warnings());
