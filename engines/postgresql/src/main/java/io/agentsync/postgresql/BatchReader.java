@@ -1,6 +1,5 @@
 package io.agentsync.postgresql;
 
-import io.agentsync.internal.engine.OldJournal;
 import io.agentsync.journal.Contents;
 import io.agentsync.journal.Entry;
 import io.agentsync.journal.Journal;
@@ -64,7 +63,7 @@ final class BatchReader {
     BatchReader ahead = new BatchReader(tables);
     Queue<Snapshot> all = new ArrayDeque<>();
     for (Holdings.Stored stored :
-        OldJournal.newest(newest, tables.lookUp(List.of(name), true).get(0).history())) {
+        tables.find(connection -> Holdings.newest(connection, name, newest))) {
       all.add(ahead.open(name, stored, false));
     }
     for (Snapshot next = all.poll(); next != null; next = all.poll()) {

@@ -39,6 +39,15 @@ record Holdings(Optional<Stored> current, Optional<byte[]> tombstone, List<Store
               + OF_ASKED
               + " AND archived IS NOT NULL)");
 
+  private static final String NEWEST =
+      """
+      SELECT id, length FROM (
+        SELECT id, length, number FROM journal
+        WHERE kind = ? AND run = ? AND name = ? AND archived IS NOT NULL
+        ORDER BY number DESC LIMIT ?) newest
+      ORDER BY number
+      """;
+
   /** A journal and its length in bytes. */
   record Stored(long id, long length) {}
 
@@ -52,6 +61,18 @@ record Holdings(Optional<Stored> current, Optional<byte[]> tombstone, List<Store
       throws SQLException {
     return connection.query(
         withHistory ? WITH_HISTORY : WITHOUT_HISTORY, Holdings::read, parameters(names));
+  }
+
+  /** Returns the newest archived journals of a name, oldest first. The tables must exist. */
+  static List<Stored> newest(DatabaseConnection connection, JournalName name, long most)
+      throws SQLException {
+    return connection.query(
+        NEWEST,
+        row -> new Stored(row.getLong(1), row.getLong(2)),
+        name.space().kind(),
+        name.space().run().orElse(""),
+        name.id(),
+        most);
   }
 
   static Object[] parameters(List<JournalName> names) {

@@ -190,6 +190,36 @@ class EngineRoundTripsTest {
   }
 
   @Test
+  void readingTheNewestOfALongHistoryTransfersNothingOfTheRest() {
+    addLongHistory();
+    List<Entry> read = new ArrayList<>();
+
+    assertThat(bytesReceived(() -> store.history(POINT, 2, past -> read.addAll(past.read()))))
+        .isLessThan(2_000);
+
+    assertThat(read).hasSize(2);
+  }
+
+  @Test
+  void addingToALongHistoryTransfersNothingOfIt() {
+    addLongHistory();
+
+    assertThat(bytesReceived(() -> store.remove(journal, new byte[1]))).isLessThan(2_000);
+  }
+
+  private void addLongHistory() {
+    addJournals(2_000, 10, "now()");
+    sql("UPDATE journal SET run = '' WHERE archived IS NOT NULL");
+  }
+
+  private long bytesReceived(Runnable action) {
+    store.exists();
+    long before = link.bytesReceived();
+    action.run();
+    return link.bytesReceived() - before;
+  }
+
+  @Test
   void thousandsOfJournalsArePrunedWithFew() {
     addJournals(6_000, 10, "now()");
 

@@ -149,14 +149,22 @@ final class ArchivedJournals {
    * being deleted. Only the beginning of each journal is fetched before the reader asks for it.
    */
   void history(JournalName name, int newest, Consumer<Journal> reader) {
-    List<Removal> all = List.copyOf(removals(name).values());
-    for (Removal removal : OldJournal.newest(newest, all)) {
+    for (Removal removal : newestRemovals(name, newest)) {
       ZooKeeperJournal journal = journals.archived(name, removal.token());
       List<Entry> beginning = journal.read();
       if (!beginning.isEmpty() || !journal.isPruned()) {
         reader.accept(new ArchivedJournal(journal, beginning));
       }
     }
+  }
+
+  private List<Removal> newestRemovals(JournalName name, int newest) {
+    ReadBatch batch = new ReadBatch(client).addChildren(paths.history(name)).send();
+    List<String> wanted =
+        OldJournal.newest(newest, batch.childPaths(paths.history(name)).stream().sorted().toList());
+    wanted.forEach(batch::addData);
+    batch.send();
+    return wanted.stream().flatMap(path -> batch.data(path).stream()).map(Removal::of).toList();
   }
 
   /** Returns the names in a space that have a history. */

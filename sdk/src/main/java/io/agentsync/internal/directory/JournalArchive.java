@@ -24,6 +24,7 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -40,6 +41,12 @@ import java.util.function.Predicate;
 final class JournalArchive {
 
   private static final long MAX_BYTES_PER_NAME = 64L * 1024 * 1024;
+
+  /**
+   * From this size, a file counts toward the limit only after a check of its content, so that a
+   * large file of the user's does not displace the history. At most 16 such journals fit.
+   */
+  private static final long LARGE_BYTES = MAX_BYTES_PER_NAME / 16;
 
   private final DirectoryLayout layout;
   private final OwnFiles own;
@@ -91,21 +98,36 @@ final class JournalArchive {
     }
   }
 
+  /** A name may have thousands of small files, so those are opened only to be deleted (W-4). */
   private void deleteExcess(Space space, Path history) {
-    Deque<Path> files = new ArrayDeque<>(ownFiles(space, history));
-    long bytes = files.stream().mapToLong(JournalArchive::size).sum();
+    Deque<Map.Entry<Path, Long>> files = new ArrayDeque<>();
+    for (Path file : files(history)) {
+      long size = size(file);
+      if (size < LARGE_BYTES || own.isOwn(space, file)) {
+        files.add(Map.entry(file, size));
+      }
+    }
+    long bytes = files.stream().mapToLong(Map.Entry::getValue).sum();
     while (bytes > MAX_BYTES_PER_NAME && files.size() > 1) {
-      Path oldest = files.removeFirst();
-      bytes -= size(oldest);
-      StateFiles.delete(oldest);
+      Map.Entry<Path, Long> oldest = files.removeFirst();
+      bytes -= oldest.getValue();
+      if (own.isOwn(space, oldest.getKey())) {
+        StateFiles.delete(oldest.getKey());
+      }
     }
   }
 
   /** Passes the newest archived journals of a name to a reader, the oldest of them first. */
   void read(JournalName name, int newest, Consumer<Journal> reader) {
-    List<Path> all =
-        files(layout.history(name)).stream().filter(it -> own.isInStore(name.space(), it)).toList();
-    for (Path file : OldJournal.newest(newest, all)) {
+    List<Path> all = files(layout.history(name));
+    // From the end, because checking a file opens it.
+    Deque<Path> wanted = new ArrayDeque<>();
+    for (int i = all.size() - 1; i >= 0 && wanted.size() < newest; i--) {
+      if (own.isInStore(name.space(), all.get(i))) {
+        wanted.addFirst(all.get(i));
+      }
+    }
+    for (Path file : wanted) {
       DirectoryJournal.open(name, file)
           .ifPresent(
               journal -> {
@@ -240,9 +262,14 @@ final class JournalArchive {
   /** Returns the number of an archived journal, or -1 for any other name. */
   static long number(Path file) {
     String name = String.valueOf(file.getFileName());
-    return name.matches("[0-9]{1,18}\\.jsonl")
-        ? Long.parseLong(name.substring(0, name.length() - ".jsonl".length()))
-        : -1;
+    // Without a regular expression, because sorting a long history calls this thousands of times.
+    int digits = name.length() - ".jsonl".length();
+    boolean fits =
+        name.endsWith(".jsonl")
+            && digits >= 1
+            && digits <= 18
+            && name.chars().limit(digits).allMatch(it -> it >= '0' && it <= '9');
+    return fits ? Long.parseLong(name, 0, digits, 10) : -1;
   }
 
   private static long size(Path file) {
