@@ -2,9 +2,11 @@ package io.agentsync.spring;
 
 import io.agentsync.SynchronizedAgent;
 import io.agentsync.SynchronizedAgentRegistry;
+import io.agentsync.internal.agent.RegistrationRetries;
 import io.agentsync.internal.delivery.FailureLog;
 import io.agentsync.model.AgentConflictException;
 import io.agentsync.model.Durations;
+import io.agentsync.model.StoreException;
 import io.agentsync.model.text.Throwables;
 import java.time.Duration;
 import java.util.List;
@@ -23,7 +25,7 @@ import org.springframework.core.task.VirtualThreadTaskExecutor;
 /**
  * Runs each agent bean on its own thread, from the time the application is ready until it stops. If
  * another process holds an agent's name, as happens in a rolling deployment, that agent waits for
- * the name to be released.
+ * the name to be released. It also waits for a store that is down.
  *
  * <p>The agents are stopped only when this bean is destroyed, because the last web requests may
  * still be waiting for them.
@@ -83,7 +85,7 @@ final class AgentRunner implements ApplicationListener<ApplicationReadyEvent>, A
     String name = agent.getName();
     Thread.currentThread().setName(name);
     try {
-      agent.waitForName(refusal -> noteRefusal(name, refusal));
+      agent.waitForName(new Registration(name));
       agent.execute();
     } catch (Throwable failure) {
       if (stopping) {
@@ -96,13 +98,6 @@ final class AgentRunner implements ApplicationListener<ApplicationReadyEvent>, A
           LOG.error("Agent {} failed.", name, failure);
         }
       }
-    }
-  }
-
-  private void noteRefusal(String name, AgentConflictException refusal) {
-    AgentConflictException last = refusals.put(name, refusal);
-    if (last == null || !last.since().equals(refusal.since())) {
-      LOG.info("Agent {} is waiting for its name to be released: {}", name, refusal.getMessage());
     }
   }
 
@@ -127,6 +122,46 @@ final class AgentRunner implements ApplicationListener<ApplicationReadyEvent>, A
       LOG.warn(
           "Some agents are still running {} after being interrupted. Make sure that they respond to interrupts, or raise agent-sync.shutdown-grace.",
           Durations.format(grace));
+    }
+  }
+
+  /** Reports why an agent is not registered yet. Only the agent's thread calls it. */
+  private final class Registration implements RegistrationRetries {
+    private final String name;
+    private long storeFailures;
+
+    Registration(String name) {
+      this.name = name;
+    }
+
+    @Override
+    public void accept(AgentConflictException refusal) {
+      failures.remove(name);
+      AgentConflictException last = refusals.put(name, refusal);
+      if (last == null || !last.since().equals(refusal.since())) {
+        LOG.info("Agent {} is waiting for its name to be released: {}", name, refusal.getMessage());
+      }
+    }
+
+    /** Logs the 1st, 2nd, 4th, 8th failure, and so on, because an outage may last for hours. */
+    @Override
+    public void storeFailed(StoreException failure) {
+      failures.put(name, failure.toString());
+      if (Long.bitCount(++storeFailures) == 1 && !stopping) {
+        LOG.warn(
+            "Agent {} keeps trying to register, after attempt {} failed: {}",
+            name,
+            storeFailures,
+            failure.getMessage());
+      }
+    }
+
+    @Override
+    public void registered() {
+      failures.remove(name);
+      if (storeFailures > 0) {
+        LOG.info("Agent {} has registered, now that the store is working again.", name);
+      }
     }
   }
 }

@@ -4,12 +4,14 @@ import static io.agentsync.internal.agent.Failures.inSpiteOf;
 
 import io.agentsync.internal.registry.AgentFailure;
 import io.agentsync.internal.session.AgentLease;
+import io.agentsync.internal.session.StoreErrors;
 import io.agentsync.internal.synchronizer.ScopeContext;
 import io.agentsync.model.AgentConflictException;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Delivery;
 import io.agentsync.model.Names;
+import io.agentsync.model.StoreException;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.text.FreeText;
 import io.agentsync.model.text.Throwables;
@@ -49,7 +51,7 @@ public final class AgentExecution {
     void cleanup() throws Exception;
   }
 
-  /** The delay between attempts to register a name that is in use. */
+  /** The delay between attempts to register. */
   private static final long PAUSE_NANOS = Duration.ofSeconds(1).toNanos();
 
   private enum Stage {
@@ -88,7 +90,8 @@ public final class AgentExecution {
    * Prepares an execution.
    *
    * @param refusals called each time the agent's name turns out to be in use; rethrows the
-   *     exception if the agent should not wait
+   *     exception if the agent should not wait. {@link RegistrationRetries} also wait for the
+   *     store.
    */
   public AgentExecution(
       Lifecycle agent,
@@ -205,9 +208,18 @@ public final class AgentExecution {
   private AgentLease registerWhenFree() throws InterruptedException {
     while (true) {
       try {
-        return register();
+        AgentLease held = register();
+        if (refusals instanceof RegistrationRetries retries) {
+          retries.registered();
+        }
+        return held;
       } catch (AgentConflictException refusal) {
         refusals.accept(refusal);
+      } catch (StoreException failure) {
+        if (!(refusals instanceof RegistrationRetries retries && StoreErrors.mayPass(failure))) {
+          throw failure;
+        }
+        retries.storeFailed(failure);
       }
       LockSupport.parkNanos(this, PAUSE_NANOS);
       if (Thread.interrupted()) {
