@@ -121,6 +121,24 @@ public abstract class SynchronizedAgent {
   /**
    * Prepares for {@link #run}. The default implementation does nothing.
    *
+   * <p>The agent is already registered as {@code ACTIVE}, so a {@linkplain
+   * SynchronizedAgentRegistry#getAgentsWithSyncCapability(String) lookup by capability} finds it
+   * during its setup. To keep it out of the lookup until it is ready, make it {@code INACTIVE}
+   * through the synchronizer that you gave to the constructor:
+   *
+   * <pre>{@code
+   * protected void setup() throws Exception {
+   *   sync.registry().updateAgentStatus(getName(), AgentStatus.INACTIVE, "loading the model");
+   *   loadModel();
+   *   reportDoing("ready");
+   * }
+   * }</pre>
+   *
+   * <p>Any call of {@link #reportDoing(String)} makes the agent {@code ACTIVE} again, so do not
+   * call it earlier. A lookup can still find the agent in the moment between its registration and
+   * the first line. A process that dies while its agent is {@code INACTIVE} does not count toward a
+   * crash loop.
+   *
    * @throws Exception if the setup fails, in which case {@link #run} is not called
    */
   protected void setup() throws Exception {}
