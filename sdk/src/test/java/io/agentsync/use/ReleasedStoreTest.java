@@ -1,8 +1,10 @@
 package io.agentsync.use;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.internal.machine.NeedsProc;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Check;
 import io.agentsync.model.CleanupOptions;
@@ -32,13 +34,16 @@ class ReleasedStoreTest {
 
   private static final Path RECORDED = Path.of("src/test/resources/stores");
 
+  private static final String RECORDED_BOOT = "00000000-0000-4000-8000-000000000001";
+
   /** Written with a journal limit of one byte: each journal was rotated right after an end. */
   private static final String ROTATED = "3a9868d7-rotated";
 
   @TempDir private Path directory;
 
   @ParameterizedTest
-  @ValueSource(strings = {"7335d32", "65662ba", "3a9868d7", "595563b0", "56382627", "9fd4d8fb"})
+  @ValueSource(
+      strings = {"7335d32", "65662ba", "3a9868d7", "595563b0", "56382627", "9fd4d8fb", "1b16d44b"})
   void everythingIsStillKnown(String release) throws Exception {
     assertThat(SampleStore.describe(copy(release)))
         .isEqualTo(Files.readAllLines(RECORDED.resolve(release).resolve("facts.txt")));
@@ -46,7 +51,16 @@ class ReleasedStoreTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"7335d32", "65662ba", "3a9868d7", "595563b0", "56382627", "9fd4d8fb", ROTATED})
+      strings = {
+        "7335d32",
+        "65662ba",
+        "3a9868d7",
+        "595563b0",
+        "56382627",
+        "9fd4d8fb",
+        "1b16d44b",
+        ROTATED
+      })
   void theNextGenerationHasTheNextNumber(String release) throws Exception {
     try (AgentSynchronizer sync = AgentSynchronizer.open(copy(release))) {
       for (String syncId : List.of("Build/Linux:x64@2", "removed")) {
@@ -72,7 +86,8 @@ class ReleasedStoreTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"595563b0-gathers", "56382627-gathers", "9fd4d8fb-gathers"})
+  @ValueSource(
+      strings = {"595563b0-gathers", "56382627-gathers", "9fd4d8fb-gathers", "1b16d44b-gathers"})
   void gathersAndSamplesMeanWhatTheyMeantToTheRelease(String release) throws Exception {
     try (AgentSynchronizer sync = AgentSynchronizer.open(copy(release))) {
       assertThat(SampleGathers.describeAndContinue(sync))
@@ -82,7 +97,7 @@ class ReleasedStoreTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"900d35e5-jobs", "56382627-jobs", "9fd4d8fb-jobs"})
+  @ValueSource(strings = {"900d35e5-jobs", "56382627-jobs", "9fd4d8fb-jobs", "1b16d44b-jobs"})
   void jobsMeanWhatTheyMeantToTheRelease_andContinueWithoutRepeatingAWorker(String release)
       throws Exception {
     try (AgentSynchronizer sync = AgentSynchronizer.open(copy(release))) {
@@ -93,7 +108,7 @@ class ReleasedStoreTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"56382627-resumed", "9fd4d8fb-resumed"})
+  @ValueSource(strings = {"56382627-resumed", "9fd4d8fb-resumed", "1b16d44b-resumed"})
   void resumeFinishesAKilledJobWithoutRepeatingACall_whateverItsInputs(String release)
       throws Exception {
     try (AgentSynchronizer sync = AgentSynchronizer.open(copy(release))) {
@@ -103,11 +118,36 @@ class ReleasedStoreTest {
     }
   }
 
-  @Test
-  void finishedPartialRedoneAndKilledStagesRepeatOnlyWhatTheyOwe() throws Exception {
-    assertThat(SampleStages.describeAndContinue(copy("9fd4d8fb-stages").toString()))
+  @ParameterizedTest
+  @ValueSource(strings = {"9fd4d8fb-stages", "1b16d44b-stages"})
+  void finishedPartialRedoneAndKilledStagesRepeatOnlyWhatTheyOwe(String release) throws Exception {
+    assertThat(SampleStages.describeAndContinue(copy(release).toString()))
         .containsExactlyElementsOf(
-            Files.readAllLines(RECORDED.resolve("9fd4d8fb-stages/facts.txt")));
+            Files.readAllLines(RECORDED.resolve(release).resolve("facts.txt")));
+  }
+
+  /** The reboot aborts the wait of the killed member, which therefore repeats its phase. */
+  @Test
+  @NeedsProc
+  void sp14_afterARebootTeamsContinueAtTheSameRoundAndPhase() throws Exception {
+    assertThat(SampleTeams.describeAndContinue(copy("1b16d44b-teams").toString()))
+        .containsExactlyElementsOf(
+            Files.readAllLines(RECORDED.resolve("1b16d44b-teams/facts-after-reboot.txt")));
+  }
+
+  @Test
+  @NeedsProc
+  void sp23_teamsContinueAtTheSameRoundAndPhase() throws Exception {
+    assertThat(SampleTeams.describeAndContinue(inThisBoot(copy("1b16d44b-teams")).toString()))
+        .containsExactlyElementsOf(
+            Files.readAllLines(RECORDED.resolve("1b16d44b-teams/facts.txt")));
+  }
+
+  @Test
+  void job15_trimmedJobsContinueWithoutRepeatingACall() throws Exception {
+    assertThat(SampleTrimmedJobs.describeAndContinue(copy("1b16d44b-trimmed").toString()))
+        .containsExactlyElementsOf(
+            Files.readAllLines(RECORDED.resolve("1b16d44b-trimmed/facts.txt")));
   }
 
   @Test
@@ -125,6 +165,18 @@ class ReleasedStoreTest {
       assertThat(SampleNights.run(sync, SampleNights.NIGHTS)).isEmpty();
       assertThat(SampleNights.run(sync, SampleNights.NIGHTS + 1)).hasSize(2);
     }
+  }
+
+  /** Makes a store look as if it had been written since this machine last booted. */
+  private static Path inThisBoot(Path store) throws IOException {
+    String boot = Files.readString(Path.of("/proc/sys/kernel/random/boot_id")).strip();
+    try (Stream<Path> files = Files.walk(store)) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        String bytes = Files.readString(file, ISO_8859_1);
+        Files.writeString(file, bytes.replace(RECORDED_BOOT, boot), ISO_8859_1);
+      }
+    }
+    return store;
   }
 
   private Path unzip(String release) throws IOException {

@@ -13,7 +13,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A namespace that a released commit wrote opens whole, and its gathers and jobs continue. */
+/**
+ * A namespace that a released commit wrote opens whole, and its gathers, jobs and teams continue.
+ */
 class ReleasedEnsembleTest {
 
   private static final Path RECORDED = Path.of("src/test/resources/stores");
@@ -21,28 +23,39 @@ class ReleasedEnsembleTest {
   @TempDir private Path directory;
 
   @ParameterizedTest
-  @ValueSource(strings = {"595563b0", "56382627-gathers", "9fd4d8fb-gathers"})
+  @ValueSource(strings = {"595563b0", "56382627-gathers", "9fd4d8fb-gathers", "1b16d44b-gathers"})
   void gathersAndSamplesMeanWhatTheyMeantToTheRelease(String release) throws Exception {
     assertSameFacts(release, "SampleGathers");
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"900d35e5", "56382627-jobs", "9fd4d8fb-jobs"})
+  @ValueSource(strings = {"900d35e5", "56382627-jobs", "9fd4d8fb-jobs", "1b16d44b-jobs"})
   void jobsMeanWhatTheyMeantToTheRelease_andContinueWithoutRepeatingAWorker(String release)
       throws Exception {
     assertSameFacts(release, "SampleJobs");
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"56382627-resumed", "9fd4d8fb-resumed"})
+  @ValueSource(strings = {"56382627-resumed", "9fd4d8fb-resumed", "1b16d44b-resumed"})
   void resumeFinishesAKilledJobWithoutRepeatingACall_whateverItsInputs(String release)
       throws Exception {
     assertSameFacts(release, "SampleResumedJobs");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"9fd4d8fb-stages", "1b16d44b-stages"})
+  void finishedPartialRedoneAndKilledStagesRepeatOnlyWhatTheyOwe(String release) throws Exception {
+    assertSameFacts(release, "SampleStages");
+  }
+
   @Test
-  void finishedPartialRedoneAndKilledStagesRepeatOnlyWhatTheyOwe() throws Exception {
-    assertSameFacts("9fd4d8fb-stages", "SampleStages");
+  void sp23_teamsContinueAtTheSameRoundAndPhase() throws Exception {
+    assertSameFacts("1b16d44b-teams", "SampleTeams");
+  }
+
+  @Test
+  void job15_trimmedJobsContinueWithoutRepeatingACall() throws Exception {
+    assertSameFacts("1b16d44b-trimmed", "SampleTrimmedJobs");
   }
 
   private void assertSameFacts(String release, String program) throws Exception {
