@@ -39,9 +39,9 @@ import java.util.Set;
  *
  * <p><b>Restarts.</b> An agent starts at the first phase that its team has not completed. If its
  * earlier process had finished that phase and was waiting for the others, it waits with them first,
- * with the same payload. If that process had been stopped gracefully, it has withdrawn its arrival,
- * and the agent does the phase again. So a restart repeats at most the current phase, whose work
- * has to be safe to repeat.
+ * with the same payload. If that process had been stopped gracefully, which withdraws its arrival,
+ * or a reboot has aborted the wait, the agent does the phase again. So a restart repeats at most
+ * the current phase, whose work has to be safe to repeat.
  *
  * <p><b>Waiting.</b> {@link #advance} keeps waiting through timeouts, lost agents and outages of
  * the store. The {@linkplain SynchronizerBuilder#timeout timeout} only decides when the health

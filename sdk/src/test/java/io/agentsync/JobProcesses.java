@@ -82,7 +82,7 @@ final class JobProcesses implements AutoCloseable {
         new AgentSynchronizer(
             own,
             scope,
-            () -> new Audience(Optional.empty(), Optional.empty(), true),
+            () -> new Audience(Optional.empty(), Optional.of(directory::toString), true),
             AgentSynchronizer.builder().time(time));
     opened.add(process);
     return process;

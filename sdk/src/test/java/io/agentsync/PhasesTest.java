@@ -305,7 +305,7 @@ class PhasesTest {
 
   @Test
   @Tag("ci")
-  void aRestartReadsAtMostAboutOneMibOfEachPhase_andKeepsTheRoundAcrossRotations()
+  void j08_aRestartReadsAtMost128RoundsOfEachPhase_andKeepsTheRoundAcrossRotations()
       throws Exception {
     AgentSynchronizer sync = open(AgentSynchronizer.builder().durability(Durability.PROCESS));
     Agent ann = sync.agent("ann").with("ann").join();
@@ -315,7 +315,9 @@ class PhasesTest {
     }
     ann.close();
 
-    assertThat(Files.size(store.resolve("history/syncpoints/a/1.jsonl"))).isLessThan(1_100_000);
+    assertThat(Files.readAllLines(store.resolve("history/syncpoints/a/1.jsonl")))
+        .filteredOn(line -> line.contains("\"ended\""))
+        .hasSize(128);
     assertThat(open().agent("ann").with("ann").join().joinPhases("a").round())
         .isEqualTo(phases.round());
   }

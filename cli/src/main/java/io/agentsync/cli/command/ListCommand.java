@@ -32,9 +32,9 @@ import picocli.CommandLine.Option;
     description = "List sync points, showing who has arrived and who is missing.",
     footer =
         """
-        The output starts with the reasons why agents are waiting. By default, sync points that
-        have problems are listed first, and one line stands for the completed stages of jobs, unless
-        you select a job or a state, or add -v.
+        The output starts with each team's phase and round, and the reasons why agents are waiting.
+        By default, sync points that have problems are listed first, and one line stands for the
+        completed stages of jobs, unless you select a job or a state, or add -v.
 
         If more than 50 sync points have ended, the table summarizes them, unless you use --state,
         --limit or another sort order.

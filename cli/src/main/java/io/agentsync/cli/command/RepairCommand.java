@@ -28,7 +28,8 @@ abstract class RepairCommand extends Subcommand<ExitCode> {
       paramLabel = "ID",
       converter = GenerationId.Converter.class,
       description =
-          "Sync point to repair. With ID#N, do nothing unless N is its latest generation.")
+          "Sync point to repair. With ID#N, do nothing unless N is its latest generation or, at a"
+              + " team's phase, is in the same round.")
   GenerationId id = new GenerationId("", 0);
 
   @Option(

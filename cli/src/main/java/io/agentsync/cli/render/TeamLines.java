@@ -62,7 +62,7 @@ public final class TeamLines {
       lines.addAll(
           style.wrap(
               style.paint(Tone.STRONG, "Team " + Phrases.first(team.members(), MOST_NAMES) + place)
-                  + style.plain(": " + team + ", " + state(team, waits) + takeover(team)),
+                  + style.plain(": " + position(team) + ", " + state(team, waits) + takeover(team)),
               2));
     }
     if (teams.size() > most) {
@@ -78,6 +78,13 @@ public final class TeamLines {
       lines.add("");
     }
     return lines;
+  }
+
+  /** A team that has stopped between two rounds may have finished, and never begin the next. */
+  private static String position(Team team) {
+    return !team.isActive() && team.position().index() == 0 && team.round() > 1
+        ? "has completed round " + (team.round() - 1)
+        : team.toString();
   }
 
   private String state(Team team, WaitingFor waits) {

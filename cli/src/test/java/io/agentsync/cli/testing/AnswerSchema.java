@@ -23,7 +23,7 @@ public record AnswerSchema(String name) {
 
   public static final Path DIRECTORY = Path.of("..", "docs", "schema").toAbsolutePath().normalize();
 
-  /** The fields that only gathers and jobs have. */
+  /** The fields that only gathers, jobs and teams have. */
   private static final Set<String> OPTIONAL =
       Set.of(
           "dropped",
@@ -36,7 +36,7 @@ public record AnswerSchema(String name) {
           "canceled",
           "abandoned",
           "partial",
-          "failingWorkers");
+          "failingWorkers", "round", "team", "crashes");
 
   private static final SchemaRegistry REGISTRY =
       SchemaRegistry.withDefaultDialect(

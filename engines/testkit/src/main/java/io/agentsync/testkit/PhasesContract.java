@@ -17,6 +17,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -35,18 +39,36 @@ public interface PhasesContract extends StoreOfTest {
   @Test
   default void sp23_aCleanupKeepsThePositionOfATeamThatIsDown() throws Exception {
     runTeamThrough(4);
-    for (int i = 0; i < 2; i++) {
-      try (AgentSynchronizer cleaner = synchronizer()) {
-        cleaner.cleanup(
-            new CleanupOptions(
-                Duration.ZERO,
-                Set.of(SyncState.COMPLETED, SyncState.ERROR),
-                Optional.of(Duration.ZERO),
-                Optional.of(Duration.ZERO),
-                false));
-      }
-    }
+    deleteAllHistory();
     assertThat(runTeamThrough(1)).containsOnly("publish in round 2");
+  }
+
+  /** Each phase keeps the payloads of its last round, even if they are as large as they may be. */
+  @Test
+  default void sp24_aRestartedTeamHasItsLastResults_evenAfterACleanup() throws Exception {
+    String padding = "x".repeat(250_000);
+    runTeam(
+        (name, phases) ->
+            () -> {
+              for (int i = 0; i < 4; i++) {
+                phases.advanceWith(List.of(name + " did " + phases, padding));
+              }
+              return "";
+            });
+    BiFunction<String, Phases, Callable<String>> read =
+        (name, phases) ->
+            () ->
+                Stream.of("collect", "publish")
+                    .flatMap(it -> phases.resultOf(it).orElseThrow().payloads().values().stream())
+                    .map(it -> it.toString().replace(padding, "..."))
+                    .collect(Collectors.joining(" "));
+    String expected =
+        "[a did collect in round 2, ...] [b did collect in round 2, ...]"
+            + " [a did publish in round 1, ...] [b did publish in round 1, ...]";
+
+    assertThat(runTeam(read)).containsOnly(expected);
+    deleteAllHistory();
+    assertThat(runTeam(read)).containsOnly(expected);
   }
 
   /** Only plain sync points are replayed, so a team that works in a run does not fill the store. */
@@ -74,8 +96,34 @@ public interface PhasesContract extends StoreOfTest {
     }
   }
 
-  /** Starts two members, lets them pass some phases, stops them, and returns their positions. */
+  private void deleteAllHistory() {
+    for (int i = 0; i < 2; i++) {
+      try (AgentSynchronizer cleaner = synchronizer()) {
+        cleaner.cleanup(
+            new CleanupOptions(
+                Duration.ZERO,
+                Set.of(SyncState.COMPLETED, SyncState.ERROR),
+                Optional.of(Duration.ZERO),
+                Optional.of(Duration.ZERO),
+                false));
+      }
+    }
+  }
+
+  /** Lets two members pass some phases, and returns their positions. */
   private List<String> runTeamThrough(int count) throws Exception {
+    return runTeam(
+        (name, phases) ->
+            () -> {
+              for (int i = 0; i < count; i++) {
+                phases.advance();
+              }
+              return phases.toString();
+            });
+  }
+
+  /** Starts two members, lets each do some work, stops them, and returns what they report. */
+  private List<String> runTeam(BiFunction<String, Phases, Callable<String>> work) throws Exception {
     try (AgentSynchronizer sync = synchronizer();
         Agent a = sync.agent("a").with("b").join();
         Agent b = sync.agent("b").with("a").join()) {
@@ -84,11 +132,8 @@ public interface PhasesContract extends StoreOfTest {
           team.size(),
           member ->
               () -> {
-                Phases phases = team.get(member).joinPhases("collect", "process", "publish");
-                for (int i = 0; i < count; i++) {
-                  phases.advance();
-                }
-                return phases.toString();
+                Agent me = team.get(member);
+                return work.apply(me.name(), me.joinPhases("collect", "process", "publish")).call();
               });
     }
   }

@@ -12,7 +12,7 @@ import java.util.Optional;
 
 /**
  * Stops a member whose name another process has taken, for example while this one was suspended or
- * cut off (SP-23). This class is not thread-safe.
+ * cut off (SP-25). This class is not thread-safe.
  */
 final class OwnName {
 

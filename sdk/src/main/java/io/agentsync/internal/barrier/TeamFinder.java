@@ -29,8 +29,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads where a member's team is, and decides whether the member may join it (SP-23). A call may
- * fail with a store's error, and can then be repeated.
+ * Reads where a member's team is, and decides whether the member may join it (SP-23, SP-25). A call
+ * may fail with a store's error, and can then be repeated.
  *
  * @param list the member's own list of the team
  */
@@ -121,7 +121,7 @@ record TeamFinder(ScopeContext context, String agent, List<String> phases, Set<S
                   context.location()));
     }
     LOG.warn(
-        "Agent {} is taking over the position of the team of {}, which is {}. If you have not just renamed the members, stop this team, and {}.",
+        "Agent {} is taking over the position of the team of {}, which is at {}. If you have not just renamed the members, stop this team, and {}.",
         agent,
         Phrases.some(others.members()),
         context.scope().inLog(others.toString()),

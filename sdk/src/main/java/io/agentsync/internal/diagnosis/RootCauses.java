@@ -7,14 +7,10 @@ import io.agentsync.internal.diagnosis.facts.Facts;
 import io.agentsync.internal.diagnosis.facts.Spellings;
 import io.agentsync.internal.diagnosis.reason.Activity.Outlook;
 import io.agentsync.internal.diagnosis.reason.AfterRestart;
-import io.agentsync.internal.diagnosis.reason.EndedAgent;
 import io.agentsync.internal.diagnosis.reason.Reason;
 import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.Busy;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.CatchingUp;
-import io.agentsync.internal.diagnosis.reason.RunningAgent.FailsRepeatedly;
-import io.agentsync.internal.diagnosis.reason.RunningAgent.NoHeartbeat;
-import io.agentsync.internal.diagnosis.reason.RunningAgent.Stuck;
 import io.agentsync.internal.diagnosis.reason.Timing;
 import io.agentsync.internal.diagnosis.reason.Traits.Trait;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.AwaitingThread;
@@ -438,14 +434,11 @@ public final class RootCauses {
   /** Notes what a restart would do, if the advice may be to restart the agents. */
   private Root withRestart(Root root) {
     RootCause cause = root.cause();
-    Reason reason = cause.reason();
-    if (!(reason instanceof EndedAgent
-        || reason instanceof Stuck
-        || reason instanceof NoHeartbeat
-        || reason instanceof FailsRepeatedly
-        || (reason instanceof Busy
-            && point(root.where().syncId()).past().usage().phase().isPresent()))) {
-      return root;
+    if (!AfterRestart.mattersFor(cause.reason())) {
+      // Even without a restart, the advice must not ask a team to retry, which it does by itself.
+      return point(root.where().syncId()).past().usage().phase().isPresent()
+          ? new Root(root.where(), cause.with(AfterRestart.REJOINS), root.severity())
+          : root;
     }
     return cause.agents().stream()
         .limit(1)

@@ -17,7 +17,7 @@ import java.util.Optional;
 
 /**
  * Keeps the result of a phase's last round once its journal has been archived, because the history
- * may be deleted at any time (SP-23). Each phase has one journal for that.
+ * may be deleted at any time (SP-24). Each phase has one journal for that.
  */
 public final class PhaseResults {
 

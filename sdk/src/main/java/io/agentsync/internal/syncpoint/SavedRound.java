@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The records that preserve one completed round of a phase (SP-23): a head with the number of the
+ * The records that preserve one completed round of a phase (SP-24): a head with the number of the
  * round, the arrivals that have payloads, and an {@link Ended} record, which shows that all of them
  * were written.
  */

@@ -52,6 +52,8 @@ class SyncRecordCodecTest {
     return Stream.of(
         Head.FIRST,
         new Head(3, 41, 7, Optional.of(SPEC), true, Optional.of(AT)),
+        PhaseCodecTest.HEAD,
+        PhaseCodecTest.ARRIVAL,
         new Declare("o", 1, SPEC, AT),
         arrive(new ExpectedSpec(Optional.of(SPEC), Optional.empty()), Optional.empty()),
         arrive(

@@ -11,5 +11,13 @@ public enum AfterRestart {
   /** It goes through all rounds that its job or run has completed (SP-4). */
   REPLAYS,
   /** It rejoins, but waits for the rest of its team, none of which is running either. */
-  WAITS_ALONE
+  WAITS_ALONE;
+
+  /** Returns whether the advice for a reason may be to restart its agents. */
+  public static boolean mattersFor(Reason reason) {
+    return reason instanceof EndedAgent
+        || reason instanceof RunningAgent.Stuck
+        || reason instanceof RunningAgent.NoHeartbeat
+        || reason instanceof RunningAgent.FailsRepeatedly;
+  }
 }

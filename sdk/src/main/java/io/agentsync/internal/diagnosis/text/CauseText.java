@@ -149,7 +149,7 @@ public record CauseText(
     String they = agree("it", "they");
     return switch (cause.afterRestart()) {
       case REJOINS ->
-          cause.reason().work().activity().isProgress()
+          !AfterRestart.mattersFor(cause.reason()) || cause.reason().work().activity().isProgress()
               ? Text.of(".")
               : Text.of(
                   ". After a restart, %s %s where the team is, and the others keep waiting."

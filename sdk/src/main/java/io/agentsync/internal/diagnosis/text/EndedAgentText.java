@@ -129,16 +129,25 @@ public record EndedAgentText(CauseText text) implements EndedAgent.Visitor<Wordi
               ? "That happens when a process is shut down or interrupted, so there may be nothing to fix"
               : Text.of("Restart ", toRestart(), orResume()));
     }
-    String arrives = text.kind().arrive() + text.agree("s", "");
     return new Wording(
         text.headline("left without " + text.kind().arriving()),
         Text.of(
             text.first(), " was deregistered", text.when(reason.sign().at()), text.lastAction()),
-        isTooLateToRestart()
-            ? Text.format("Make sure that %s %s before exiting", text.agents(), arrives)
-            : Text.format(
-                "Restart %s and make sure that %s %s before exiting",
-                toRestart(), afterRestarting(), arrives));
+        afterLeaving());
+  }
+
+  private Text afterLeaving() {
+    AfterRestart next = text.cause().afterRestart();
+    if (next == AfterRestart.REJOINS || next == AfterRestart.WAITS_ALONE) {
+      // A member of a team may be stopped at any time, as in a deployment.
+      return Text.of("Restart ", toRestart());
+    }
+    String arrives = text.kind().arrive() + text.agree("s", "");
+    return isTooLateToRestart()
+        ? Text.format("Make sure that %s %s before exiting", text.agents(), arrives)
+        : Text.format(
+            "Restart %s and make sure that %s %s before exiting",
+            toRestart(), afterRestarting(), arrives);
   }
 
   @Override

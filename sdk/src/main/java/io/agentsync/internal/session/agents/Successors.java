@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Follows the journals of agents that have to notice when another process takes their names
- * (SP-23). An open journal makes each check one request for the new records.
+ * (SP-25). An open journal makes each check one request for the new records.
  *
  * <p>This class is thread-safe.
  */

@@ -20,8 +20,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Excuses the agents that a phase need not wait for (SP-23): those that an operator has excused in
- * an earlier attempt, and those that the rest of the team has left off its list.
+ * Excuses the agents that a phase need not wait for (SP-23, SP-25): those that an operator has
+ * excused in an earlier attempt, and those that the rest of the team has left off its list.
  *
  * <p>This class is not thread-safe.
  */

@@ -1,0 +1,90 @@
+package io.agentsync.internal.codec;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.agentsync.internal.syncpoint.ExpectedSpec;
+import io.agentsync.internal.syncpoint.Membership;
+import io.agentsync.internal.syncpoint.PhaseState;
+import io.agentsync.internal.syncpoint.PhaseState.Excused;
+import io.agentsync.internal.syncpoint.PhaseState.FailedAttempts;
+import io.agentsync.internal.syncpoint.SyncRecord;
+import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
+import io.agentsync.internal.syncpoint.SyncRecord.Head;
+import io.agentsync.model.ArrivalStatus;
+import io.agentsync.model.Moment;
+import io.agentsync.model.report.PhaseStatus.Takeover;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A record counts even if its fields about a team are invalid, as it does for older versions. */
+class PhaseCodecTest {
+
+  private static final Instant NOON = Instant.parse("2026-01-31T12:00:00Z");
+  private static final Moment AT = new Moment(NOON, Optional.empty(), 0);
+  private static final List<String> PHASES = List.of("review", "draft");
+
+  static final Head HEAD =
+      new Head(
+          1,
+          9,
+          7,
+          Optional.empty(),
+          false,
+          Optional.empty(),
+          Optional.empty(),
+          new PhaseState(
+              PHASES,
+              Set.of("a", "b"),
+              Optional.of(NOON),
+              Optional.of(new Takeover(Set.of("x"), 7)),
+              Optional.of(
+                  new FailedAttempts(
+                      8, AT, NOON, true, List.of(new Excused("b", "ops", Optional.of("slow")))))));
+
+  static final Arrive ARRIVAL =
+      new Arrive(
+          "o",
+          1,
+          "a",
+          Optional.empty(),
+          new ExpectedSpec(Optional.empty(), Optional.of("n")),
+          Optional.empty(),
+          Optional.empty(),
+          ArrivalStatus.OK,
+          Optional.empty(),
+          false,
+          new Membership(PHASES, Set.of("a")),
+          AT);
+
+  /** Decodes a record after giving one of its objects another value. */
+  private static SyncRecord with(SyncRecord record, String field, String value) throws Exception {
+    String line =
+        new String(SyncRecordCodec.encode(record), UTF_8)
+            .replace("\"" + field + "\":{", "\"%s\":%s,\"unknown\":{".formatted(field, value));
+    return SyncRecordCodec.decode(line.getBytes(UTF_8));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"7", "null", "{\"phases\":3}", "{\"phases\":[\"a\",\"a\"]}", "{\"team\":[\"/\"]}"})
+  void sp23_anArrivalCountsWithoutItsInvalidMembership(String value) throws Exception {
+    assertThat(((Arrive) with(ARRIVAL, "member", value)).membership()).isEqualTo(Membership.NONE);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "[]",
+        "{\"phases\":[\"a\"]}",
+        "{\"phases\":[\"a\"],\"members\":[\"b\"],\"failed\":{\"first\":0}}"
+      })
+  void sp23_aHeadKeepsItsCountsWithoutItsInvalidState(String value) throws Exception {
+    assertThat(with(HEAD, "phase", value))
+        .isEqualTo(new Head(1, 9, 7, Optional.empty(), false, Optional.empty()));
+  }
+}
