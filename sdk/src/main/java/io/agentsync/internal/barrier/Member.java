@@ -2,15 +2,19 @@ package io.agentsync.internal.barrier;
 
 import io.agentsync.internal.barrier.TeamFinder.Found;
 import io.agentsync.internal.codec.SyncRecordCodec;
+import io.agentsync.internal.session.context.Ticker;
 import io.agentsync.internal.syncpoint.Membership;
 import io.agentsync.internal.syncpoint.PhaseCall;
 import io.agentsync.internal.syncpoint.PhaseCount;
+import io.agentsync.internal.syncpoint.PhaseCount.OpenAttempt;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
+import io.agentsync.internal.thread.Threads;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.report.PhasePosition;
 import io.agentsync.model.report.Team;
+import io.agentsync.model.text.LoggerNames;
 import io.agentsync.model.text.StoredPayload;
 import java.time.Duration;
 import java.util.HashMap;
@@ -19,12 +23,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * One member's way through the phases of its team, which {@code Phases} offers to applications
  * (SP-23). One thread at a time may advance, and any thread may ask where the member is.
  */
 public final class Member {
+
+  private static final Logger LOG = LoggerFactory.getLogger(LoggerNames.PHASES);
+
+  /** Engines do not reveal their session timeout, which is 10 seconds by default. */
+  private static final Duration TO_EXPIRE = Duration.ofMinutes(1);
+
+  private static final Duration POLL = Duration.ofMillis(250);
 
   /**
    * Where a member is.
@@ -54,13 +67,39 @@ public final class Member {
     list.add(waits.agent());
     TeamFinder finder = new TeamFinder(waits.context, waits.agent(), phases, list);
     waits.requireOwnName();
-    Found found = waits.retrying(finder::join);
+    Found found = outlastOldTeam(waits, finder, waits.retrying(finder::join));
     Member member = new Member(waits, finder, found);
     Arrive earlier = found.current().finished().orElse(null);
     if (earlier != null) {
       member.advance(earlier.payload());
     }
     return member;
+  }
+
+  /**
+   * On a server, a killed team seems to be alive until its sessions expire, and its open wait would
+   * refuse a longer list. So this waits until that wait has ended or has proved to be left over.
+   */
+  private static Found outlastOldTeam(PhaseWaits waits, TeamFinder finder, Found first)
+      throws InterruptedException {
+    OpenAttempt old = finder.obstacle(first).orElse(null);
+    if (old == null || waits.context.store().onOneMachine()) {
+      return first;
+    }
+    LOG.info(
+        "Agent {} has found an open wait of a team with other members at {}. It is waiting for up to {} seconds, in case that team has just been killed.",
+        waits.agent(),
+        waits.context.scope().inLog(first.team().phase()),
+        TO_EXPIRE.toSeconds());
+    long end = Ticker.SYSTEM.nanos() + TO_EXPIRE.toNanos();
+    Found found = first;
+    while (finder.obstacle(found).filter(it -> it.nonce().equals(old.nonce())).isPresent()
+        && Ticker.SYSTEM.nanos() - end < 0) {
+      Threads.pauseInterruptibly(POLL);
+      found = waits.retrying(() -> finder.abortLeftOver(finder.find()));
+    }
+    waits.requireOwnName();
+    return found;
   }
 
   private Place placeIn(Found found) {

@@ -54,8 +54,18 @@ record TeamFinder(ScopeContext context, String agent, List<String> phases, Set<S
     if (found.team().isStrangerTo(list)) {
       takeOver(found.team());
     }
-    OpenAttempt open = found.current().open().orElse(null);
-    if (open == null || open.required().containsAll(list) || !isLeftOver(open)) {
+    return abortLeftOver(found);
+  }
+
+  /** Returns the open generation that would refuse this member's list, if there is one. */
+  Optional<OpenAttempt> obstacle(Found found) {
+    return found.current().open().filter(open -> !open.required().containsAll(list));
+  }
+
+  /** Aborts such a generation if its team is gone, and returns where the team is afterward. */
+  Found abortLeftOver(Found found) {
+    OpenAttempt open = obstacle(found).orElse(null);
+    if (open == null || !isLeftOver(open)) {
       return found;
     }
     context.session().run(context.point(found.team().phase()), open);
