@@ -5,19 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.agentsync.cli.testing.Page;
 import java.io.IOException;
 import java.nio.file.Files;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.api.Test;
 
-/** The demo and the soak test run the very program that the guide to long-lived teams shows. */
+/** The demo runs the very program that the guide to long-lived teams shows. */
 class TeamProgramTest {
 
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "examples/src/main/java/io/agentsync/examples/TeamMember.java",
-        "engines/testkit/src/main/java/io/agentsync/testkit/TeamMember.java"
-      })
-  void aCopyDiffersOnlyInItsPackageAndJavadoc(String file) throws IOException {
+  @Test
+  void aCopyDiffersOnlyInItsPackageAndJavadoc() throws IOException {
+    String file = "examples/src/main/java/io/agentsync/examples/TeamMember.java";
     String copy =
         Files.readString(Page.ROOT.resolve(file))
             .replaceFirst("package .*;\\s+", "")

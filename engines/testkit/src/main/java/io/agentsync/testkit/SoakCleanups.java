@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.internal.follow.ActivityJournals;
 import io.agentsync.internal.follow.AgentJournals;
+import io.agentsync.internal.follow.PhaseResults;
 import io.agentsync.internal.session.StoreErrors;
 import io.agentsync.internal.thread.Threads;
 import io.agentsync.internal.view.SyncSpaces;
@@ -18,6 +19,7 @@ import io.agentsync.model.Durability;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.SyncState;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -27,22 +29,32 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 
 /** Cleans up a team's store twice a second, with a history of at most a second. */
 final class SoakCleanups implements AutoCloseable {
 
-  /** What a running team needs, however long it has run. A round takes about 20 records. */
-  private static final Size LEVEL = new Size(300, 3 * SoakTeam.MEMBERS.size(), 10);
+  private static final List<String> PHASES =
+      Stream.concat(SoakLedger.PHASES.stream(), Stream.of(SoakMemberMain.MEETING)).toList();
+
+  /**
+   * What a running team needs, however long it has run. A round takes about 25 records, and a saved
+   * result has two records besides the payloads.
+   */
+  private static final Size LEVEL =
+      new Size(300, PHASES.size() * (SoakTeam.MEMBERS.size() + 2), 3 * SoakTeam.MEMBERS.size(), 10);
 
   /**
    * The size of a store.
    *
    * @param phaseRecords the records of the phases, including their history
+   * @param resultRecords the records of the saved results, including any history
    * @param agentJournals the agents' journals, including archived ones. Rotation limits each.
    */
-  private record Size(int phaseRecords, int agentJournals, int sessions) {
+  private record Size(int phaseRecords, int resultRecords, int agentJournals, int sessions) {
     boolean isWithin(Size limit) {
       return phaseRecords <= limit.phaseRecords
+          && resultRecords <= limit.resultRecords
           && agentJournals <= limit.agentJournals
           && sessions <= limit.sessions;
     }
@@ -96,22 +108,32 @@ final class SoakCleanups implements AutoCloseable {
   }
 
   private Size size() {
-    AtomicInteger records = new AtomicInteger();
+    int phaseRecords = 0;
+    int resultRecords = 0;
     for (Space space : store.spaces(SyncSpaces.SYNC_POINTS)) {
-      for (String phase : SoakLedger.PHASES) {
-        JournalName name = space.journal(phase);
-        store.history(name, archived -> records.addAndGet(archived.read().size()));
-        Optional<Journal> current = store.open(name);
-        current.ifPresent(journal -> records.addAndGet(journal.read().size()));
-        current.ifPresent(Journal::close);
+      for (String phase : PHASES) {
+        phaseRecords += records(space.journal(phase));
       }
+      Space results = PhaseResults.of(space);
+      Set<JournalName> names = new HashSet<>(store.list(results));
+      names.addAll(store.archived(results));
+      resultRecords += names.stream().mapToInt(this::records).sum();
     }
     AtomicInteger journals = new AtomicInteger();
     for (Space space : List.of(AgentJournals.SPACE, ActivityJournals.SPACE)) {
       journals.addAndGet(store.list(space).size());
       store.archived(space).forEach(name -> store.history(name, any -> journals.incrementAndGet()));
     }
-    return new Size(records.get(), journals.get(), store.sessions().size());
+    return new Size(phaseRecords, resultRecords, journals.get(), store.sessions().size());
+  }
+
+  private int records(JournalName name) {
+    AtomicInteger records = new AtomicInteger();
+    store.history(name, archived -> records.addAndGet(archived.read().size()));
+    Optional<Journal> current = store.open(name);
+    current.ifPresent(journal -> records.addAndGet(journal.read().size()));
+    current.ifPresent(Journal::close);
+    return records.get();
   }
 
   @Override

@@ -4,29 +4,31 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
-import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A soak test of the program in the guide "Long-lived teams". Five processes go through three
- * phases, while a supervisor kills them, suspends them and replaces all of them in turn, cleanups
- * run, and the server stops for longer than the timeout. A ledger outside the store shows that:
+ * A soak test of a long-lived team. Five processes go through three phases and pass payloads, and
+ * two of them also meet inside one phase. A supervisor kills them, suspends them, replaces all of
+ * them in turn, replaces frozen ones that later thaw, and restarts the team with fewer and with
+ * more members. Meanwhile, cleanups run, and the server stops for longer than the timeout. A ledger
+ * outside the store shows that:
  *
  * <ul>
  *   <li>No member begins a phase before all have finished the previous one.
  *   <li>No member works on a phase that has completed.
  *   <li>A restart repeats at most that member's current phase.
- *   <li>No member exits by itself, and the team always continues without an operator.
+ *   <li>All members see the same payloads for a phase and round, also after a restart. No payload
+ *       is missing, and each was produced by its member for that phase and round.
+ *   <li>The two members meet exactly once in each round.
+ *   <li>A replaced process begins no further phase, and exits by itself.
+ *   <li>No other process exits by itself, and the team always continues without a repair.
  * </ul>
  *
- * <p>The store must also stay level. By default, each disturbance happens once, which takes about
- * 25 seconds. The system properties {@code agentsync.torture} and {@code agentsync.seed} work as in
- * {@link TortureContract}. A longer test also kills the whole team.
+ * <p>The store must also stay level. By default, each disturbance happens once, which takes less
+ * than a minute. The system properties {@code agentsync.torture} and {@code agentsync.seed} work as
+ * in {@link TortureContract}. A longer test also kills the whole team at random moments.
  */
 public interface SoakContract {
 
@@ -45,66 +47,22 @@ public interface SoakContract {
       @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path logs) throws Exception {
     assumeTrue(ClientProcess.hasSignals(), "this platform lacks the signals STOP, CONT and TERM");
     long seed = Long.getLong("agentsync.seed", System.nanoTime());
-    Random random = new Random(seed);
     long end = System.nanoTime() + TortureLength.or(Duration.ZERO).toNanos();
     try (SoakTeam team = new SoakTeam(location(), logs);
-        SoakCleanups cleanups = new SoakCleanups(location(), seed)) {
-      for (String member : SoakTeam.MEMBERS) {
-        team.start(member);
-      }
-      team.awaitProgress(30);
+        SoakCleanups cleanups = new SoakCleanups(location(), seed);
+        SoakDisturbances disturbances = new SoakDisturbances(this, team, seed)) {
       while (true) {
-        disturb(team, random);
+        disturbances.startAndResize();
+        disturbances.disturb();
         team.note(cleanups.requireLevel());
         if (System.nanoTime() - end > 0) {
           break;
         }
-        killAndRestart(team, SoakTeam.MEMBERS, random);
-        team.awaitProgress(30);
+        disturbances.killAll();
       }
     } catch (AssertionError | Exception e) {
       throw new AssertionError(
           "%s (seed %d, store %s, logs %s)".formatted(e.getMessage(), seed, location(), logs), e);
-    }
-  }
-
-  /** Applies each kind of disturbance once, in a random order. */
-  private void disturb(SoakTeam team, Random random) throws Exception {
-    List<String> members = new ArrayList<>(SoakTeam.MEMBERS);
-    Collections.shuffle(members, random);
-    int timeout = (int) SoakTeam.TIMEOUT.toMillis();
-    List<Integer> kinds = new ArrayList<>(List.of(0, 1, 2, 3, 4));
-    Collections.shuffle(kinds, random);
-    for (int kind : kinds) {
-      Thread.sleep(random.nextInt(200));
-      switch (kind) {
-        case 0 -> killAndRestart(team, members.subList(0, 1), random);
-        case 1 -> killAndRestart(team, members.subList(1, 3), random);
-        case 2 -> team.suspend(members.get(3), timeout / 2 + random.nextInt(3 * timeout));
-        case 3 -> {
-          for (String member : members) {
-            team.replace(member, random.nextBoolean());
-            team.awaitProgress(0);
-          }
-        }
-        default -> {
-          team.note("stops the server, if there is one");
-          stopServerFor(Duration.ofMillis(2L * timeout + random.nextInt(2 * timeout)));
-        }
-      }
-      team.awaitProgress(2 * SoakLedger.PHASES.size());
-    }
-  }
-
-  private static void killAndRestart(SoakTeam team, List<String> members, Random random)
-      throws Exception {
-    for (String member : members) {
-      team.kill(member);
-      Thread.sleep(random.nextInt(50));
-    }
-    Thread.sleep(random.nextInt(700));
-    for (String member : members) {
-      team.start(member);
     }
   }
 }

@@ -17,14 +17,23 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
-/** The supervisor of five {@link TeamMember} processes. It never touches the store. */
+/** The supervisor of the {@link SoakMemberMain} processes. It never touches the store. */
 final class SoakTeam implements AutoCloseable {
 
   static final List<String> MEMBERS =
       List.of("crawler", "parser", "scorer", "indexer", "publisher");
+
+  /** The members that also meet inside a phase. They are in every team. */
+  static final Set<String> PAIR = Set.of("crawler", "parser");
+
   static final Duration TIMEOUT = Duration.ofSeconds(1);
+
+  /** The test fails long before this timeout can end a wait. */
+  static final Duration LONG_TIMEOUT = Duration.ofHours(1);
 
   private static final Duration MAX_WAIT = Duration.ofSeconds(90);
 
@@ -32,9 +41,12 @@ final class SoakTeam implements AutoCloseable {
   private final Path logs;
   private final Path file;
   private final InputStream appended;
-  private final SoakLedger ledger = new SoakLedger(MEMBERS);
+  private final SoakLedger ledger = new SoakLedger(MEMBERS, PAIR);
   private final Map<String, Process> running = new HashMap<>();
   private final List<Process> started = new ArrayList<>();
+  private final Map<Process, Integer> pausesEnded = new HashMap<>();
+  private List<String> members = MEMBERS;
+  private Duration timeout = TIMEOUT;
   private String unfinishedLine = "";
 
   SoakTeam(String location, Path logs) throws IOException {
@@ -42,6 +54,25 @@ final class SoakTeam implements AutoCloseable {
     this.logs = logs;
     this.file = Files.createFile(logs.resolve("ledger"));
     this.appended = Files.newInputStream(file);
+  }
+
+  List<String> members() {
+    return members;
+  }
+
+  /** Starts the whole team, while none of it is running. */
+  void startAll(List<String> members, Duration timeout) throws IOException {
+    this.members = members;
+    this.timeout = timeout;
+    for (String member : members) {
+      start(member);
+    }
+  }
+
+  /** Starts a team with other members, after the old one has ended in the middle of a phase. */
+  void changeTo(List<String> members, Duration timeout) throws IOException {
+    print("team " + String.join(",", members));
+    startAll(members, timeout);
   }
 
   /** Starts a process for a member, even if the member has one. */
@@ -62,7 +93,7 @@ final class SoakTeam implements AutoCloseable {
             "-Dorg.slf4j.simpleLogger.dateTimeFormat=HH:mm:ss.SSS"));
     command.addAll(ClassPathOption.of(System.getProperty("java.class.path")));
     command.add(SoakMemberMain.class.getName());
-    command.addAll(List.of(member, String.join(",", MEMBERS), TIMEOUT.toSeconds() + "s"));
+    command.addAll(List.of(member, String.join(",", members), timeout.toString()));
     ProcessBuilder builder =
         new ProcessBuilder(command)
             .redirectOutput(Redirect.appendTo(file.toFile()))
@@ -76,7 +107,18 @@ final class SoakTeam implements AutoCloseable {
   }
 
   void kill(String member) throws IOException, InterruptedException {
-    end(member, processOf(member), "KILL");
+    endAll(List.of(member), "KILL");
+  }
+
+  /** Sends a signal to some members, and waits until all of them have ended. */
+  void endAll(List<String> some, String signal) throws IOException, InterruptedException {
+    for (String member : some) {
+      signal(member, processOf(member), signal);
+    }
+    for (String member : some) {
+      awaitEnd(member, processOf(member), signal);
+      running.remove(member);
+    }
   }
 
   /** Stops a member gracefully, and starts it again after that, or shortly before. */
@@ -98,9 +140,79 @@ final class SoakTeam implements AutoCloseable {
     signal(member, processOf(member), "CONT");
   }
 
+  /** Suspends a member that is to be replaced, and returns its process. */
+  Process freeze(String member) throws IOException, InterruptedException {
+    Process process = processOf(member);
+    signal(member, process, "STOP");
+    // A process can run for a while after the signal was sent, and the ledger needs the moment.
+    while (!stateOf(process).startsWith("T")) {
+      requireAlive(member, process);
+      Thread.sleep(5);
+    }
+    print("%d %s frozen".formatted(process.pid(), member));
+    return process;
+  }
+
+  private static String stateOf(Process process) throws IOException, InterruptedException {
+    Process ps = new ProcessBuilder("ps", "-o", "stat=", "-p", "" + process.pid()).start();
+    try (InputStream output = ps.getInputStream()) {
+      String state = new String(output.readAllBytes(), UTF_8).strip();
+      assertThat(ps.waitFor()).as("the exit code of ps for %d", process.pid()).isZero();
+      return state;
+    }
+  }
+
+  /** Thaws a process that has been replaced, and waits until it has exited for that reason. */
+  void thaw(String member, Process old) throws IOException, InterruptedException {
+    signal(member, old, "CONT");
+    await("the replaced process of %s exits".formatted(member), () -> !old.isAlive());
+    read();
+    assertThat(ledger.hasStopped(old.pid()))
+        .as("the old process of %s has exited because it was replaced", member)
+        .isTrue();
+  }
+
+  /** Makes a member pause when it next comes to a place, and waits until it has. */
+  void pause(String member, String place) throws IOException, InterruptedException {
+    send(member, place);
+    awaitPause(member, place);
+  }
+
+  /** Lets a member that has paused continue to another place, and waits until it pauses there. */
+  void resumeUntil(String member, String place) throws IOException, InterruptedException {
+    send(member, place);
+    resume(member);
+    awaitPause(member, place);
+  }
+
+  void resume(String member) throws IOException {
+    pausesEnded.merge(processOf(member), 1, Integer::sum);
+    send(member, SoakMemberMain.RESUME);
+  }
+
+  private void awaitPause(String member, String place) throws IOException, InterruptedException {
+    Process process = processOf(member);
+    await(
+        "%s pauses at %s".formatted(member, place),
+        () -> ledger.pauses(process.pid()) > pausesEnded.getOrDefault(process, 0));
+  }
+
+  private void send(String member, String command) throws IOException {
+    Process process = processOf(member);
+    requireAlive(member, process);
+    note("sends \"%s\" to %s (%d)".formatted(command, member, process.pid()));
+    process.getOutputStream().write((command + "\n").getBytes(UTF_8));
+    process.getOutputStream().flush();
+  }
+
   private void end(String member, Process process, String signal)
       throws IOException, InterruptedException {
     signal(member, process, signal);
+    awaitEnd(member, process, signal);
+  }
+
+  private static void awaitEnd(String member, Process process, String signal)
+      throws InterruptedException {
     assertThat(process.waitFor(MAX_WAIT.toSeconds(), TimeUnit.SECONDS))
         .as("%s ends after SIG%s", member, signal)
         .isTrue();
@@ -117,12 +229,27 @@ final class SoakTeam implements AutoCloseable {
   void awaitProgress(int steps) throws IOException, InterruptedException {
     read();
     long goal = ledger.step() + steps;
+    await(
+        "all members are working, and have reached step " + goal,
+        () ->
+            ledger.step() >= goal
+                && members.stream().allMatch(each -> ledger.isWorking(processOf(each).pid())));
+  }
+
+  void awaitRegistration(String member) throws IOException, InterruptedException {
+    await(member + " has registered", () -> ledger.hasRegistered(processOf(member).pid()));
+  }
+
+  /** Waits for a condition, while it checks the ledger and the current processes. */
+  void await(String what, BooleanSupplier condition) throws IOException, InterruptedException {
+    read();
     long end = System.nanoTime() + MAX_WAIT.toNanos();
-    while (ledger.step() < goal
-        || !MEMBERS.stream().allMatch(each -> ledger.isWorking(each, processOf(each).pid()))) {
+    while (!condition.getAsBoolean()) {
       running.forEach(SoakTeam::requireAlive);
       assertThat(System.nanoTime() - end)
-          .withFailMessage("The team needs an operator: it is stuck at step %d", ledger.step())
+          .withFailMessage(
+              "The team needs an operator at step %d. The test timed out waiting until %s",
+              ledger.step(), what)
           .isNegative();
       Thread.sleep(20);
       read();
@@ -142,6 +269,10 @@ final class SoakTeam implements AutoCloseable {
     text.substring(0, end).lines().forEach(ledger::add);
     unfinishedLine = text.substring(end);
     assertThat(ledger.violations().stream().limit(20)).as("violations in the ledger").isEmpty();
+  }
+
+  private void print(String line) throws IOException {
+    Files.writeString(file, line + "\n", StandardOpenOption.APPEND);
   }
 
   /** Adds a line to the supervisor's log. */
