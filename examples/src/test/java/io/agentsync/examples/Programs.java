@@ -45,6 +45,11 @@ final class Programs implements AutoCloseable {
     }
   }
 
+  /** Returns the store of the examples that take it from the environment. */
+  Path store() {
+    return directory.resolve("store");
+  }
+
   Program start(Class<?> example, Object... args) throws IOException {
     Path output = Files.createTempFile(directory, example.getSimpleName(), ".txt");
     List<String> command = new ArrayList<>();
@@ -60,6 +65,7 @@ final class Programs implements AutoCloseable {
     ProcessBuilder builder =
         new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
     builder.environment().remove("JAVA_TOOL_OPTIONS");
+    builder.environment().put("AGENT_SYNC_STORE", store().toString());
     Process process = builder.start();
     started.add(process);
     return new Program(process, output);
