@@ -10,9 +10,9 @@ import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * A member of a long-lived team, which continues where the team is when it is restarted. This is
- * the program of the guide "Long-lived teams". It uses the store in {@code AGENT_SYNC_STORE}, and
- * runs until it is stopped.
+ * A member of a long-lived team, which continues where the team is when it is restarted. The guide
+ * "Long-lived teams" shows its loop. It uses the store in {@code AGENT_SYNC_STORE}, and runs until
+ * it is stopped.
  *
  * <p>{@code TeamMember AGENT AGENT,AGENT,... TIMEOUT}
  */

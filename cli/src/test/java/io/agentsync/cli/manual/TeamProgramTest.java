@@ -7,18 +7,36 @@ import java.io.IOException;
 import java.nio.file.Files;
 import org.junit.jupiter.api.Test;
 
-/** The demo runs the very program that the guide to long-lived teams shows. */
+/** The guide to long-lived teams shows the very programs that are among the examples. */
 class TeamProgramTest {
 
-  @Test
-  void aCopyDiffersOnlyInItsPackageAndJavadoc() throws IOException {
-    String file = "examples/src/main/java/io/agentsync/examples/TeamMember.java";
-    String copy =
-        Files.readString(Page.ROOT.resolve(file))
-            .replaceFirst("package .*;\\s+", "")
-            .replaceFirst("(?s)/\\*\\*.*?\\*/\\s+", "");
+  private static final Page GUIDE = Page.of("docs/teams.md");
 
-    assertThat(copy)
-        .isEqualToNormalizingNewlines(Page.of("docs/teams.md").program("TeamMember.java"));
+  /** Returns the source of an example without its package and its Javadoc. */
+  static String example(String name) throws IOException {
+    return Files.readString(
+            Page.ROOT.resolve("examples/src/main/java/io/agentsync/examples/" + name + ".java"))
+        .replaceFirst("package .*;\\s+", "")
+        .replaceFirst("(?s)/\\*\\*.*?\\*/\\s+", "");
+  }
+
+  /** Returns the first of the guide's excerpts that contains the text. */
+  static String excerpt(String text) {
+    return GUIDE.blocks("java excerpt").stream()
+        .map(Page.Block::text)
+        .filter(block -> block.contains(text))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  @Test
+  void theProgramIsReviewLoop() throws IOException {
+    assertThat(example("ReviewLoop"))
+        .isEqualToNormalizingNewlines(GUIDE.program("ReviewLoop.java"));
+  }
+
+  @Test
+  void theEndlessLoopIsFromTeamMember() throws IOException {
+    assertThat(example("TeamMember")).containsIgnoringWhitespaces(excerpt("while (true)"));
   }
 }
