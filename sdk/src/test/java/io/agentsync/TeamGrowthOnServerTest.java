@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
 
 /**
  * A server reports a killed process as alive until its session expires. Meanwhile, cy joins with a
- * longer list, and finds ann waiting for bob (SP-23).
+ * longer list, and finds ann waiting for bob (SP-25).
  */
 @Timeout(30)
 class TeamGrowthOnServerTest {
@@ -41,7 +41,7 @@ class TeamGrowthOnServerTest {
   }
 
   @Test
-  void sp23_aLargerTeamEndsTheOldWaitOnceItsSessionsHaveExpired() throws Exception {
+  void sp25_aLargerTeamEndsTheOldWaitOnceItsSessionsHaveExpired() throws Exception {
     Future<SyncResult> oldWait = annWaits();
 
     try (AgentSynchronizer sync = serverWhereLaterProbes(() -> Life.DEAD)) {
@@ -52,7 +52,7 @@ class TeamGrowthOnServerTest {
   }
 
   @Test
-  void sp23_theWaitOfARunningTeamIsLeftAlone() throws Exception {
+  void sp25_theWaitOfARunningTeamIsLeftAlone() throws Exception {
     Future<SyncResult> oldWait = annWaits();
     Callable<Life> bobArrives =
         () -> {

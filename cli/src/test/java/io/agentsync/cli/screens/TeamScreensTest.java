@@ -96,7 +96,8 @@ class TeamScreensTest {
   @ParameterizedTest
   @ValueSource(strings = {"list", "diagnose", "diagnose write", "diagnose merge"})
   void aScreenLeadsWithTheTeam(String command) {
-    assertThat(text(command)).matches("Store: \\S+ Team ann, bob: write in round 2, waiting \\S+ for bob.*");
+    assertThat(text(command))
+        .matches("Store: \\S+ Team ann, bob: write in round 2, waiting \\S+ for bob.*");
   }
 
   @Test

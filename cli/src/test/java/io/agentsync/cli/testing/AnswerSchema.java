@@ -36,7 +36,10 @@ public record AnswerSchema(String name) {
           "canceled",
           "abandoned",
           "partial",
-          "failingWorkers", "round", "team", "crashes");
+          "failingWorkers",
+          "round",
+          "team",
+          "crashes");
 
   private static final SchemaRegistry REGISTRY =
       SchemaRegistry.withDefaultDialect(

@@ -68,6 +68,8 @@ public final class Member {
     TeamFinder finder = new TeamFinder(waits.context, waits.agent(), phases, list);
     waits.requireOwnName();
     Found found = outlastOldTeam(waits, finder, waits.retrying(finder::join));
+    // Joining can take long enough for the member to be replaced.
+    waits.requireOwnName();
     Member member = new Member(waits, finder, found);
     Arrive earlier = found.current().finished().orElse(null);
     if (earlier != null) {
@@ -98,7 +100,6 @@ public final class Member {
       Threads.pauseInterruptibly(POLL);
       found = waits.retrying(() -> finder.abortLeftOver(finder.find()));
     }
-    waits.requireOwnName();
     return found;
   }
 
@@ -130,21 +131,24 @@ public final class Member {
   private SyncResult advance(Optional<StoredPayload> payload) throws InterruptedException {
     Place from = place;
     SyncResult result = meet(from, payload);
+    Place next = after(from, result);
     // A member may also be replaced while it waits, and must then not begin the next phase.
     waits.requireOwnName();
+    place = next;
+    return result;
+  }
+
+  private Place after(Place from, SyncResult result) throws InterruptedException {
     boolean inStep =
         !result.late()
             && result.arrived().contains(waits.agent())
             && result.required().equals(membership.team());
-    if (inStep) {
-      Map<String, SyncResult> results = new HashMap<>(from.results());
-      results.put(result.syncId(), result);
-      place =
-          new Place(from.position().next(membership.phases().size()), membership.team(), results);
-    } else {
-      place = placeIn(waits.retrying(finder::find));
+    if (!inStep) {
+      return placeIn(waits.retrying(finder::find));
     }
-    return result;
+    Map<String, SyncResult> results = new HashMap<>(from.results());
+    results.put(result.syncId(), result);
+    return new Place(from.position().next(membership.phases().size()), membership.team(), results);
   }
 
   private SyncResult meet(Place at, Optional<StoredPayload> payload) throws InterruptedException {
