@@ -10,6 +10,7 @@ import io.agentsync.model.text.Scope;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
@@ -140,6 +141,15 @@ class TeamMembersTest {
 
     team.pass(1, ann, bob);
     assertThat(team.operator.getSyncStatus("b").required()).containsExactly("ann", "bob");
+  }
+
+  @Test
+  void sp25_aSmallerTeamDoesNotWaitForAnAgentOfThatNameInAnotherRun() throws Exception {
+    killWhileWaiting();
+    team.processes.open(Scope.ofRun(Optional.of("other")), call -> {}).agent("cy").join();
+    team.start("ann", "ann,bob");
+
+    assertThat(team.start("bob", "ann,bob").advance().get().excused()).containsExactly("cy");
   }
 
   @Test

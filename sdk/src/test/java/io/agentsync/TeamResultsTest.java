@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.TeamProcesses.Member;
+import io.agentsync.journal.JournalStore.Session;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.InvalidRequestException;
@@ -180,9 +181,36 @@ class TeamResultsTest {
   }
 
   @Test
+  void sp24_aCleanupSavesSuchAResult_beforeItDeletesTheHistory() throws Exception {
+    archiveWithoutSaving();
+
+    team.cleanUp();
+
+    assertThat(payloads(start("ann"), "a")).containsEntry("bob", "bob did a in round 1");
+  }
+
+  @Test
+  void sp24_anExpiredJobKeepsItsResultsForAsLongAsItsPosition() throws Exception {
+    team.close();
+    team = new TeamProcesses(store, Scope.ofJob("j"));
+    passAndStop(2);
+    team.close();
+    team = new TeamProcesses(store, Scope.NONE);
+    // This session never answers the cleanup, like a suspended process.
+    try (Session silent = team.processes.store.openSession(team.processes.time.now())) {
+      team.cleanUp();
+    }
+    team.close();
+    team = new TeamProcesses(store, Scope.ofJob("j"));
+
+    assertThat(team.processes.files().keySet()).noneMatch(it -> it.contains("history/jobpoints"));
+    assertThat(payloads(start("ann"), "b")).containsEntry("bob", "bob did b in round 1");
+  }
+
+  @Test
   void sp24_aLostResultIsAnError_andNotEmpty() throws Exception {
     archiveWithoutSaving();
-    team.cleanUp();
+    team.processes.store.prune(Duration.ZERO, any -> true, false);
     Phases phases = start("ann").phases();
 
     assertThatThrownBy(() -> phases.resultOf("a"))

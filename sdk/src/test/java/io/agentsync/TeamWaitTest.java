@@ -229,6 +229,21 @@ class TeamWaitTest {
   }
 
   @Test
+  void sp23_anExcuseDoesNotOutlastAnAbort() throws Exception {
+    ann = team.start("ann", "ann,bob,cy");
+    wait = ann.advance();
+    excuseBob(team.awaitArrival("a", "ann").generation());
+    team.operator.abortSync("a", "start over");
+    assertThatThrownBy(wait::get).hasMessageContaining("ABORTED");
+
+    wait = ann.advance();
+    var unused = team.start("cy", "ann,bob,cy").advance();
+    team.awaitArrival("a", "cy");
+
+    assertThat(team.retry("a", "ann").missing()).contains("bob");
+  }
+
+  @Test
   void theAdviceForAMemberThatHasDiedSaysHowToRemoveIt() throws Exception {
     waitInRound2();
     bob.kill();

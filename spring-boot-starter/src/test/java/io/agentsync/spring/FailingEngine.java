@@ -9,6 +9,7 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /** Opens {@code failing://x} as {@code memory://x}, with a switch for an outage. */
@@ -16,7 +17,7 @@ public final class FailingEngine implements JournalEngine {
 
   private static final Set<String> FAILING = Set.of("openSession", "create", "open", "readAll");
 
-  static volatile @Nullable StoreException error;
+  static final AtomicReference<@Nullable StoreException> ERROR = new AtomicReference<>();
 
   @Override
   public String scheme() {
@@ -28,7 +29,7 @@ public final class FailingEngine implements JournalEngine {
     JournalStore store = Engines.open(location.replace("failing:", "memory:"), durability);
     InvocationHandler handler =
         (proxy, method, arguments) -> {
-          StoreException now = error;
+          StoreException now = ERROR.get();
           if (now != null && FAILING.contains(method.getName())) {
             throw now;
           }

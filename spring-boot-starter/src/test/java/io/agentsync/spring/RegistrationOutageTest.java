@@ -41,7 +41,7 @@ class RegistrationOutageTest {
 
   @AfterEach
   void close() throws InterruptedException {
-    FailingEngine.error = null;
+    FailingEngine.ERROR.set(null);
     runner.close();
     synchronizer.close();
     other.close();
@@ -52,7 +52,7 @@ class RegistrationOutageTest {
     startDuring(down);
     awaitReason("is down");
 
-    FailingEngine.error = null;
+    FailingEngine.ERROR.set(null);
 
     member.ended.await();
     assertThat(member.stages).isEqualTo(ALL_STAGES);
@@ -63,7 +63,7 @@ class RegistrationOutageTest {
     startDuring(down);
     awaitReason("is down");
 
-    FailingEngine.error = null;
+    FailingEngine.ERROR.set(null);
 
     member.ended.await();
     assertThat(runner.notRunning(other.registry())).isEmpty();
@@ -74,10 +74,10 @@ class RegistrationOutageTest {
     try (Agent holder = other.agent("a").join()) {
       start();
       awaitReason(holder.name());
-      FailingEngine.error = down;
+      FailingEngine.ERROR.set(down);
       member.attempts.drainPermits();
       member.attempts.acquire(2);
-      FailingEngine.error = null;
+      FailingEngine.ERROR.set(null);
     }
 
     member.ended.await();
@@ -118,14 +118,14 @@ class RegistrationOutageTest {
 
   @Test
   void withoutTheStarter_waitingForANameStillThrowsInAnOutage() {
-    FailingEngine.error = down;
+    FailingEngine.ERROR.set(down);
     member.waitForName(refusal -> {});
 
     assertThatThrownBy(member::execute).isSameAs(down);
   }
 
   private void startDuring(StoreException error) {
-    FailingEngine.error = error;
+    FailingEngine.ERROR.set(error);
     start();
   }
 

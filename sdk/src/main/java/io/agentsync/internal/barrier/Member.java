@@ -15,6 +15,7 @@ import io.agentsync.model.SyncResult;
 import io.agentsync.model.report.PhasePosition;
 import io.agentsync.model.report.Team;
 import io.agentsync.model.text.LoggerNames;
+import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.StoredPayload;
 import java.time.Duration;
 import java.util.HashMap;
@@ -144,11 +145,26 @@ public final class Member {
             && result.arrived().contains(waits.agent())
             && result.required().equals(membership.team());
     if (!inStep) {
+      warnOfRemoval(result);
+
       return placeIn(waits.retrying(finder::find));
     }
     Map<String, SyncResult> results = new HashMap<>(from.results());
     results.put(result.syncId(), result);
     return new Place(from.position().next(membership.phases().size()), membership.team(), results);
+  }
+
+  /** If the others are down, a list that names only this member looks just like a smaller team. */
+  private void warnOfRemoval(SyncResult result) {
+    List<String> removed =
+        result.excused().stream().filter(it -> !membership.team().contains(it)).toList();
+    if (!removed.isEmpty()) {
+      LOG.warn(
+          "Agent {} has passed {} without {}, which its list of the team lacks. If that list is wrong, restart the team with the right one.",
+          waits.agent(),
+          waits.context.scope().inLog(result.syncId()),
+          Phrases.some(removed));
+    }
   }
 
   private SyncResult meet(Place at, Optional<StoredPayload> payload) throws InterruptedException {

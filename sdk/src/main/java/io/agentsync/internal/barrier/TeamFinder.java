@@ -12,7 +12,6 @@ import io.agentsync.internal.syncpoint.PhaseCount;
 import io.agentsync.internal.syncpoint.PhaseCount.OpenAttempt;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.model.AgentSyncException;
-import io.agentsync.model.Liveness;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.report.PhaseStatus;
 import io.agentsync.model.report.Team;
@@ -150,15 +149,9 @@ record TeamFinder(ScopeContext context, String agent, List<String> phases, Set<S
             .allMatch(it -> it.since().wall().isAfter(open.openedAt()));
   }
 
-  /** Returns the registration of an agent that may be running in this scope. */
   private Optional<Registration> running(String member) {
-    AgentReader registry =
-        new AgentReader(context.store(), context.timeForReaders(), context.scope());
-    return registry
-        .registration(member)
-        .filter(it -> context.scope().isJob() || it.run().equals(context.run()))
-        .filter(
-            any -> registry.info(member).filter(it -> it.liveness() != Liveness.DEAD).isPresent());
+    return new AgentReader(context.store(), context.timeForReaders(), context.scope())
+        .running(member);
   }
 
   private AgentSyncException misfit(List<Long> completed) {

@@ -81,6 +81,17 @@ public final class AgentReader {
     return registration(agent).flatMap(held -> info(agent, held, new SignsOfLifeReader(store)));
   }
 
+  /** Returns the registration of an agent, unless it is dead or is working in another run. */
+  public Optional<Registration> running(String agent) {
+    return registration(agent)
+        .filter(it -> scope.isJob() || it.run().equals(scope.run()))
+        .filter(
+            held ->
+                info(agent, held, new SignsOfLifeReader(store))
+                    .filter(it -> it.liveness() != Liveness.DEAD)
+                    .isPresent());
+  }
+
   public Optional<Registration> registration(String agent) {
     return registration(store, agent);
   }

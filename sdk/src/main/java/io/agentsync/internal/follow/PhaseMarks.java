@@ -51,6 +51,13 @@ public final class PhaseMarks {
         : Set.of();
   }
 
+  /** Returns the spaces of sync points outside jobs that have phases. */
+  public static List<Space> spaces(StoreView view) {
+    return view.spaces(KIND).stream()
+        .map(it -> new Space(SyncSpaces.SYNC_POINTS, it.run()))
+        .toList();
+  }
+
   /** Marks the sync points that have no mark yet, durably. */
   public static void add(JournalStore store, List<JournalName> points) {
     for (JournalName point : points) {

@@ -6,9 +6,11 @@ import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SavedRound;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord;
+import io.agentsync.internal.view.StoreView;
 import io.agentsync.journal.Journal;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
+import io.agentsync.journal.JournalStore.StoreLock;
 import io.agentsync.journal.Space;
 import io.agentsync.model.SyncResult;
 import java.util.ArrayList;
@@ -61,6 +63,35 @@ public final class PhaseResults {
     }
   }
 
+  /** Returns a follower that saves the last round of a phase before it archives the journal. */
+  public static JournalFollower<SyncRecord, SyncPoint> savingFollower(
+      JournalStore store, JournalName point) {
+    return new JournalFollower<>(
+        SyncPointJournals.KIND,
+        store,
+        point,
+        state -> {},
+        closed -> Optional.of(() -> save(store, point, closed)));
+  }
+
+  /** Saves the last round that is in the history, if an earlier version has not done so. */
+  public static void rescue(JournalStore store, JournalName point) {
+    if (unsavedRound(store, point) > 0) {
+      try (StoreLock lock = store.lock(JournalFollower.REMOVAL, JournalFollower.LOCK_TIMEOUT)) {
+        inHistory(store, point, unsavedRound(store, point)).ifPresent(it -> save(store, point, it));
+      }
+    }
+  }
+
+  /** Returns 0 if the last round before the current journal is saved, or if there is none. */
+  private static long unsavedRound(JournalStore store, JournalName point) {
+    long round =
+        SyncPointJournals.KIND
+            .startingAt(SyncPointJournals.KIND.expectedHead(StoreView.of(store), point))
+            .completed();
+    return SavedRound.result(point.id(), round, saved(store, point)).isPresent() ? 0 : round;
+  }
+
   /**
    * Finds the result of a round that is the last one before the current journal of a phase.
    *
@@ -68,7 +99,7 @@ public final class PhaseResults {
    */
   public static Optional<SyncResult> find(JournalStore store, JournalName point, long round) {
     return SavedRound.result(point.id(), round, saved(store, point))
-        .or(() -> inHistory(store, point, round));
+        .or(() -> inHistory(store, point, round).flatMap(it -> it.lastResult(point.id())));
   }
 
   private static List<SyncRecord> saved(JournalStore store, JournalName point) {
@@ -89,18 +120,18 @@ public final class PhaseResults {
   }
 
   /** An earlier version archives a journal without saving anything. */
-  private static Optional<SyncResult> inHistory(JournalStore store, JournalName point, long round) {
+  private static Optional<SyncPoint> inHistory(JournalStore store, JournalName point, long round) {
     SyncPointReader reader = new SyncPointReader(SyncPointJournals.KIND, store);
-    List<SyncResult> found = new ArrayList<>();
+    List<SyncPoint> found = new ArrayList<>();
     for (int newest : List.of(1, Integer.MAX_VALUE)) {
       reader.history(
           point,
           newest,
-          journal ->
-              journal
-                  .lastResult(point.id())
-                  .filter(any -> journal.completed() == round)
-                  .ifPresent(found::add));
+          journal -> {
+            if (journal.completed() == round && journal.lastCompleted().isPresent()) {
+              found.add(journal);
+            }
+          });
       if (!found.isEmpty()) {
         return Optional.of(found.get(found.size() - 1));
       }

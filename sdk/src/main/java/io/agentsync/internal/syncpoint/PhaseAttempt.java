@@ -151,7 +151,7 @@ public final class PhaseAttempt {
 
   /** Returns the excuses from earlier attempts that this one has yet to be given. */
   public List<Excused> excusesToRepeat() {
-    return before.failed().stream()
+    return earlierInThisWait().stream()
         .flatMap(it -> it.excused().stream())
         .filter(it -> barrier.missing().contains(it.agent()))
         .toList();
@@ -210,8 +210,7 @@ public final class PhaseAttempt {
               Optional.empty())
           : PhaseState.NONE;
     }
-    List<Excused> excused = new ArrayList<>(excusesToRepeat());
-    barrier.excuses().forEach(it -> excused.add(new Excused(it.agent(), it.actor(), it.reason())));
+
     boolean timedOut = hasTimedOutBefore() || end.outcome() == SyncOutcome.TIMED_OUT;
     return new PhaseState(
         before.phases(),
@@ -219,7 +218,18 @@ public final class PhaseAttempt {
         before.completedAt(),
         takeover(),
         Optional.of(
-            new FailedAttempts(firstAttempt(), waitingSince(), end.due(), timedOut, excused)));
+            new FailedAttempts(
+                firstAttempt(), waitingSince(), end.due(), timedOut, lastingExcuses())));
+  }
+
+  /** After an abort or a withdrawal, every member does the phase again, so no excuse lasts. */
+  private List<Excused> lastingExcuses() {
+    if (isOver()) {
+      return List.of();
+    }
+    List<Excused> excused = new ArrayList<>(excusesToRepeat());
+    barrier.excuses().forEach(it -> excused.add(new Excused(it.agent(), it.actor(), it.reason())));
+    return excused;
   }
 
   /** Returns what this attempt says about the team. */

@@ -83,6 +83,7 @@ record JobRemnantCleanup(JournalStore store, TombstoneNeeds needs, CleanupLog lo
     Map<String, List<JournalName>> results = largeResults(jobs);
     StoreView view = viewFor(jobs);
     List<JournalName> tombstones = new ArrayList<>();
+    List<JournalName> ofPhases = new ArrayList<>();
     List<JournalName> journals = new ArrayList<>();
     for (String job : jobs) {
       log.attempt(
@@ -92,11 +93,7 @@ record JobRemnantCleanup(JournalStore store, TombstoneNeeds needs, CleanupLog lo
             }
             journals.addAll(results.getOrDefault(job, List.of()));
             journals.addAll(view.list(ActivityJournals.in(Scope.ofJob(job))));
-            Space points = SyncSpaces.syncPoints(Scope.ofJob(job));
-            List<JournalName> marks = view.list(PhaseMarks.of(points));
-            // The marks go last, because only they show that there may be results.
-            marks.forEach(it -> journals.add(PhaseResults.of(points).journal(it.id())));
-            journals.addAll(marks);
+
             List<JournalName> its =
                 JobJournals.spaces(job).stream()
                     .flatMap(it -> view.tombstones(it).stream())
@@ -104,16 +101,30 @@ record JobRemnantCleanup(JournalStore store, TombstoneNeeds needs, CleanupLog lo
             // The pass has to see every tombstone, so that it asks about all of them.
             List<JournalName> needed = its.stream().filter(it -> isNeeded(view, it, pass)).toList();
             if (needed.isEmpty()) {
+              // While its tombstones keep a team's position, a restarted member needs the results.
+              ofPhases.addAll(phaseJournals(view, job));
               tombstones.addAll(its);
               journals.add(JobJournals.CANCELED.journal(job));
             }
           });
+    }
+    if (!ofPhases.isEmpty()) {
+      store.deleteJournals(ofPhases);
     }
     store.deleteTombstones(tombstones);
     store.deleteJournals(journals);
     journals.stream()
         .filter(it -> it.space().kind().equals(ResultValues.KIND))
         .forEach(it -> it.space().run().ifPresent(hadResults::add));
+  }
+
+  /** Puts the marks last, because only they show that there may be results. */
+  private static List<JournalName> phaseJournals(StoreView view, String job) {
+    Space points = SyncSpaces.syncPoints(Scope.ofJob(job));
+    List<JournalName> marks = view.list(PhaseMarks.of(points));
+    return Stream.concat(
+            marks.stream().map(it -> PhaseResults.of(points).journal(it.id())), marks.stream())
+        .toList();
   }
 
   private Map<String, List<JournalName>> largeResults(List<String> jobs) {

@@ -3,7 +3,7 @@ package io.agentsync.internal.inspect.cleanup;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.JobJournals;
 import io.agentsync.internal.follow.JournalFollower;
-import io.agentsync.internal.follow.JournalKind;
+import io.agentsync.internal.follow.PhaseResults;
 import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.registry.AgentRecord;
 import io.agentsync.internal.registry.AgentRecord.Deregister;
@@ -156,13 +156,17 @@ record JobRemoval(JournalStore store, TimeSource time) {
     Map<JournalName, Generation> ended = new LinkedHashMap<>();
     waits.forEach(
         (name, point) ->
-            point.newest().filter(it -> !it.open()).ifPresent(it -> ended.put(name, it)));
+            point
+                .newest()
+                // A phase is removed alone, which saves its last result.
+                .filter(it -> !it.open() && !point.phaseState().isPhase())
+                .ifPresent(it -> ended.put(name, it)));
     return ended;
   }
 
   private boolean removeAgent(JournalName name, AgentState seen) {
     return remove(
-        AgentJournals.KIND,
+        new JournalFollower<>(AgentJournals.KIND, store, name),
         name,
         journal ->
             journal
@@ -173,7 +177,11 @@ record JobRemoval(JournalStore store, TimeSource time) {
 
   private boolean removeWait(JournalName name, SyncPoint seen) {
     return remove(
-        SyncPointJournals.WITHOUT_PAYLOADS, name, journal -> close(journal, StoredJob.mark(seen)));
+        seen.phaseState().isPhase()
+            ? PhaseResults.savingFollower(store, name)
+            : new JournalFollower<>(SyncPointJournals.WITHOUT_PAYLOADS, store, name),
+        name,
+        journal -> close(journal, StoredJob.mark(seen)));
   }
 
   private void close(JournalFollower<SyncRecord, SyncPoint> journal, String mark) {
@@ -214,8 +222,7 @@ record JobRemoval(JournalStore store, TimeSource time) {
   }
 
   private <R, S extends JournalState<R>> boolean remove(
-      JournalKind<R, S> kind, JournalName name, Consumer<JournalFollower<R, S>> close) {
-    JournalFollower<R, S> journal = new JournalFollower<>(kind, store, name);
+      JournalFollower<R, S> journal, JournalName name, Consumer<JournalFollower<R, S>> close) {
     try {
       // This also completes a removal whose process was killed.
       journal.readOn();

@@ -15,7 +15,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -63,15 +62,12 @@ final class RunsInUse {
   }
 
   private boolean isPhase(JournalName name) {
-    return name.space().kind().equals(SyncSpaces.SYNC_POINTS)
-        && phases.computeIfAbsent(name.space(), this::readPhases).contains(name.id());
+    return phases.computeIfAbsent(name.space(), this::readPhases).contains(name.id());
   }
 
   private Set<String> readPhases(Space space) {
     try {
-      return store.list(PhaseMarks.of(space)).stream()
-          .map(JournalName::id)
-          .collect(Collectors.toSet());
+      return PhaseMarks.in(store, space);
     } catch (StoreException e) {
       LOG.debug("Cannot tell which sync points in {} are phases. Keeping their history.", space, e);
       return Set.of();

@@ -5,6 +5,7 @@ import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.JobJournals;
 import io.agentsync.internal.follow.JournalReader.Reading;
 import io.agentsync.internal.follow.PhaseMarks;
+import io.agentsync.internal.follow.PhaseResults;
 import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.session.GroupRemoval;
 import io.agentsync.internal.session.StoreSession;
@@ -156,7 +157,8 @@ public final class StoreCleanup {
   }
 
   private void cleanAll() {
-    // First, because it frees space on a full disk, which all other steps may need.
+    log.attempt(this::rescueResults);
+    // Early, because it frees space on a full disk, which all other steps may need.
     pruneHistory();
     // Before the journals: these then include everything that the dead sessions have written.
     List<SessionInfo> sessions = store.sessions();
@@ -191,6 +193,15 @@ public final class StoreCleanup {
     return store instanceof SharedDirectory directory
         ? directory.leftovers(LEFTOVER_AGE)
         : List.of();
+  }
+
+  /** The history may hold the only copy of a phase's last result (SP-24). */
+  private void rescueResults() {
+    for (Space space : options.dryRun() ? List.<Space>of() : PhaseMarks.spaces(current)) {
+      if (spaces.contains(space)) {
+        PhaseMarks.in(current, space).forEach(id -> PhaseResults.rescue(store, space.journal(id)));
+      }
+    }
   }
 
   /** Deletes old history. What a run in use may replay stays for the usual time in any case. */

@@ -11,7 +11,6 @@ import io.agentsync.internal.syncpoint.SyncRecord;
 import io.agentsync.internal.syncpoint.SyncRecord.Excuse;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
-import io.agentsync.model.Liveness;
 import io.agentsync.model.Moment;
 import io.agentsync.model.StoreException;
 import java.util.ArrayList;
@@ -32,8 +31,10 @@ final class TeamMonitor {
   private final SessionContext context;
   private final JournalName name;
 
-  /** The generation and the second in which the registry was last read. */
-  private List<?> lastCheck = List.of();
+  /** A generation, and a second in which the registry was read for it. */
+  private record Check(String nonce, long tick) {}
+
+  private Check lastCheck = new Check("", 0);
 
   TeamMonitor(SessionContext context, JournalName name) {
     this.context = context;
@@ -61,8 +62,8 @@ final class TeamMonitor {
   }
 
   private boolean isTimeToCheck(Generation open, Moment now) {
-    List<?> earlier = lastCheck;
-    lastCheck = List.of(open.nonce(), Ticker.tickAfter(now.nanos()));
+    Check earlier = lastCheck;
+    lastCheck = new Check(open.nonce(), Ticker.tickAfter(now.nanos()));
     return !lastCheck.equals(earlier);
   }
 
@@ -70,9 +71,7 @@ final class TeamMonitor {
     AgentReader registry =
         new AgentReader(context.store(), context.time(), SyncSpaces.scopeOf(name.space()));
     try {
-      return agents.stream()
-          .flatMap(agent -> registry.info(agent).stream())
-          .allMatch(it -> it.liveness() == Liveness.DEAD);
+      return agents.stream().allMatch(it -> registry.running(it).isEmpty());
     } catch (StoreException e) {
       // The check for lost agents logs an unreadable registry.
       return false;
