@@ -127,17 +127,13 @@ public abstract class SynchronizedAgent {
    * through the synchronizer that you gave to the constructor:
    *
    * <pre>{@code
-   * protected void setup() throws Exception {
-   *   sync.registry().updateAgentStatus(getName(), AgentStatus.INACTIVE, "loading the model");
-   *   loadModel();
-   *   reportDoing("ready");
-   * }
+   * sync.registry().updateAgentStatus("scorer", AgentStatus.INACTIVE, "loading the model");
    * }</pre>
    *
-   * <p>Any call of {@link #reportDoing(String)} makes the agent {@code ACTIVE} again, so do not
-   * call it earlier. A lookup can still find the agent in the moment between its registration and
-   * the first line. A process that dies while its agent is {@code INACTIVE} does not count toward a
-   * crash loop.
+   * <p>Call {@link #reportDoing(String)} when it is ready, and no earlier, because that makes the
+   * agent {@code ACTIVE} again. A lookup can still find the agent in the moment between its
+   * registration and the change of its status. A process that dies while its agent is {@code
+   * INACTIVE} does not count toward a crash loop.
    *
    * @throws Exception if the setup fails, in which case {@link #run} is not called
    */
@@ -266,7 +262,6 @@ public abstract class SynchronizedAgent {
    * @throws InterruptedException if the thread is interrupted while it waits
    */
   public Phases joinPhases(Set<String> agents, String... phases) throws InterruptedException {
-
     AgentExecution joined = execution;
     Runnable requireExecuting =
         () -> {

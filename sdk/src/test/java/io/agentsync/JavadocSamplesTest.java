@@ -21,7 +21,7 @@ class JavadocSamplesTest {
   private static final Path SOURCES = Path.of("src/main/java/io/agentsync");
   private static final Pattern SAMPLE = Pattern.compile("(?s)<pre>\\{@code\n(.*?)\\}</pre>");
 
-  /** Each sample becomes a method, and may use these imports and fields. */
+  /** Each sample becomes a method, and may use these imports, fields and methods. */
   private static final String PRELUDE =
       """
       import io.agentsync.*;
@@ -37,6 +37,8 @@ class JavadocSamplesTest {
         AgentSynchronizer sync;
         Agent writer;
         java.io.BufferedReader stream;
+        native boolean approved(Optional<SyncResult> review);
+        native String work(String phase);
       """;
 
   @Test

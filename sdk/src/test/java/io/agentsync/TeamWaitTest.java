@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.TeamProcesses.Member;
 import io.agentsync.admin.HealthCheck;
+import io.agentsync.model.CauseKind;
 import io.agentsync.model.RepairReport;
 import io.agentsync.model.SyncRepair;
 import io.agentsync.model.SyncResult;
@@ -35,6 +36,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(60)
 @Tag("ci")
 class TeamWaitTest {
+
+  private static final Set<String> BOTH = Set.of("ann", "bob");
 
   @TempDir Path store;
   private TeamProcesses team;
@@ -262,19 +265,22 @@ class TeamWaitTest {
     assertThat(team.team()).hasToString("a in round 2");
   }
 
-  @Test
-  void followingTheAdviceEndsADeadlockOfASubsetThatMeetsInsideAPhase() throws Exception {
-    Set<String> both = Set.of("ann", "bob");
+  private void deadlockInsideAPhase() throws Exception {
     ann = team.start("ann", "ann,bob");
     bob = team.start("bob", "ann,bob");
-    meet(both);
+    meet();
     wait = ann.advance();
     team.awaitArrival("a", "ann");
     bob.kill();
     team.processes.time.advance(Duration.ofSeconds(1));
     bob = team.start("bob", "ann,bob");
-    var unused = team.inBackground(() -> bob.agent.at("pair").only(both).meet());
+    var unused = team.inBackground(() -> bob.agent.at("pair").only(BOTH).meet());
     team.awaitArrival("pair", "bob");
+  }
+
+  @Test
+  void followingTheAdviceEndsADeadlockOfASubsetThatMeetsInsideAPhase() throws Exception {
+    deadlockInsideAPhase();
 
     assertThat(team.operator.causes().get(0).remedies().get(0).command()).endsWith("abort", "a#1");
 
@@ -284,16 +290,62 @@ class TeamWaitTest {
     team.processes.time.advance(Duration.ofSeconds(1));
     ann = team.start("ann", "ann,bob");
     bob = team.start("bob", "ann,bob");
-    meet(both);
+    meet();
     team.pass(1, ann, bob);
     assertThat(ann.phases()).hasToString("b in round 1");
   }
 
-  private void meet(Set<String> both) throws Exception {
+  @Test
+  void theAdviceStaysTheSame_whenThatMeetingHasTimedOutAndItsAgentHasDied() throws Exception {
+    deadlockInsideAPhase();
+    team.timeOut("pair");
+    bob.kill();
+
+    assertThat(team.operator.causes())
+        .filteredOn(it -> it.syncId().equals("a") && it.kind() == CauseKind.DIED)
+        .map(it -> it.remedies().get(0).advice())
+        .singleElement()
+        .asString()
+        .contains("do a again", "restart the whole team");
+  }
+
+  @Test
+  void aMemberThatHasTimedOutWithoutProgressMayBeRestarted() throws Exception {
+    waitInRound2();
+    team.retry("a", "ann");
+    team.operator.registry().heartbeat("bob");
+
+    assertThat(team.operator.causes().get(0).remedies().get(0).advice())
+        .contains("If it is hung, restart it");
+  }
+
+  @Test
+  void theTimeBeforeAnExcuseIsNotChargedToAMemberThatWasWaiting() throws Exception {
+    var unused =
+        List.of(
+            team.start("ann", "ann,bob,cy").advance(), team.start("cy", "ann,bob,cy").advance());
+    team.await("a", it -> it.arrived().size() == 2);
+    team.retry("a", "ann");
+
+    excuseBob(team.awaitArrival("a", "cy").generation());
+
+    assertThat(team.operator.admin().reports().statistics().statistics().stragglers())
+        .isNotEmpty()
+        .allMatch(it -> it.cost().isZero());
+  }
+
+  @Test
+  void anExcusedMemberIsNotKnownToBeInTheNextPhase() throws Exception {
+    excuseBob(waitInRound2().generation());
+
+    assertThat(team.team().leftOut()).containsExactly("bob");
+  }
+
+  private void meet() throws Exception {
     ann.phases();
-    Future<SyncResult> met = team.inBackground(() -> ann.agent.at("pair").only(both).meet());
+    Future<SyncResult> met = team.inBackground(() -> ann.agent.at("pair").only(BOTH).meet());
     bob.phases();
-    bob.agent.at("pair").only(both).meet();
+    bob.agent.at("pair").only(BOTH).meet();
     met.get();
   }
 }

@@ -3,6 +3,7 @@ package io.agentsync.cli.render;
 import io.agentsync.cli.text.TextStyle;
 import io.agentsync.model.report.AgentTrouble;
 import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.report.Team;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Phrases;
 import java.util.ArrayList;
@@ -24,10 +25,10 @@ final class DeadTeams {
             .collect(Collectors.toSet());
     List<String> lines = new ArrayList<>();
     points.stream()
-        .filter(point -> point.gather().isEmpty() && point.status().required().size() > 1)
+        .filter(point -> point.gather().isEmpty() && members(point).size() > 1)
         .filter(
             point ->
-                point.status().required().stream()
+                members(point).stream()
                     .allMatch(it -> dead.contains(new ScopedName(it, point.scope()))))
         .map(DeadTeams::advice)
         .distinct()
@@ -43,6 +44,11 @@ final class DeadTeams {
     return "Restart the whole team%s, because every member is dead: %s."
         .formatted(
             point.scope().run().map(it -> " of " + point.scope().noun() + " " + it).orElse(""),
-            Phrases.some(point.status().required()));
+            Phrases.some(members(point)));
+  }
+
+  /** A phase may still show the agents of a team that has since been changed or replaced. */
+  private static Set<String> members(WaitStatus point) {
+    return point.team().map(Team::members).orElse(point.status().required());
   }
 }

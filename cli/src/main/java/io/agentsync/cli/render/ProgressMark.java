@@ -153,7 +153,8 @@ public record ProgressMark(
   /** Returns {@code working on collect} for a member of a team that is in a phase. */
   public Optional<String> work(AgentInfo agent) {
     return Team.ofMember(ScopedName.ofAgent(agent.agentId(), scope), teams)
-        .filter(it -> it.running() && expectsProgress(agent))
+        .filter(
+            it -> it.running() && expectsProgress(agent) && !it.leftOut().contains(agent.agentId()))
         .map(it -> "working on " + it.phase());
   }
 

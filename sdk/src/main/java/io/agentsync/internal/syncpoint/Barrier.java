@@ -156,7 +156,7 @@ public final class Barrier extends Generation {
     }
     Arrive last = arrivals.get(others);
     Duration each = arrivals.get(others - 1).at().elapsedUntil(last.at());
-    Duration earlier = attempt.isPhase() ? attempt.waitedBefore() : Duration.ZERO;
+    Duration earlier = attempt.isPhase() ? attempt.waitedBeforeFor(last.agent()) : Duration.ZERO;
     return Optional.of(new Straggler(last.agent(), 1, each.multipliedBy(others).plus(earlier)));
   }
 

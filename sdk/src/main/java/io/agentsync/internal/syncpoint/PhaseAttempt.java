@@ -111,9 +111,14 @@ public final class PhaseAttempt {
     return earlierInThisWait().map(FailedAttempts::since).orElse(barrier.openedAt());
   }
 
-  /** Returns roughly how long its members have waited in the earlier attempts, all together. */
-  Duration waitedBefore() {
-    return waitingSince().elapsedUntil(barrier.openedAt()).multipliedBy(finishedBefore.size());
+  /**
+   * Returns roughly how long the others have waited for an agent in the earlier attempts, all
+   * together.
+   */
+  Duration waitedBeforeFor(String agent) {
+    return finishedBefore.containsKey(agent)
+        ? Duration.ZERO
+        : waitingSince().elapsedUntil(barrier.openedAt()).multipliedBy(finishedBefore.size());
   }
 
   /** Returns whether the wait has timed out before, and no operator has given it more time. */
@@ -187,6 +192,12 @@ public final class PhaseAttempt {
     return members;
   }
 
+  private Set<String> leftOut() {
+    Set<String> absent = new TreeSet<>(members());
+    absent.removeAll(barrier.arrived());
+    return absent;
+  }
+
   private Optional<Takeover> takeover() {
     return !before.members().isEmpty()
             && Collections.disjoint(before.members(), barrier.spec().required())
@@ -244,6 +255,7 @@ public final class PhaseAttempt {
         firstAttempt(),
         isOver() ? Optional.empty() : Optional.of(waitingSince().wall()),
         isOver() ? Set.of() : barrier.missing(),
+        completed ? leftOut() : Set.of(),
         takeover());
   }
 
@@ -258,6 +270,7 @@ public final class PhaseAttempt {
         state.failed().isPresent(),
         state.failed().map(FailedAttempts::first).orElse(head.after()),
         Optional.empty(),
+        Set.of(),
         Set.of(),
         state.takeover());
   }

@@ -17,6 +17,7 @@ import java.util.Set;
  * @param firstAttempt the generation that began the round of its newest generation
  * @param waitingSince when the wait for the next round began, unless that wait was aborted
  * @param missing the members that this wait still needs
+ * @param leftOut the members without which its newest generation has completed
  */
 public record PhaseStatus(
     List<String> phases,
@@ -27,6 +28,7 @@ public record PhaseStatus(
     long firstAttempt,
     Optional<Instant> waitingSince,
     Set<String> missing,
+    Set<String> leftOut,
     Optional<Takeover> takeover) {
 
   /**

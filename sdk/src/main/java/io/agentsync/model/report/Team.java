@@ -24,6 +24,8 @@ import java.util.stream.IntStream;
  * @param phaseBegan when the phase before that completed, if the store still knows
  * @param waitingSince when the first member finished the current phase, across all attempts
  * @param missing the members that the others are waiting for
+ * @param leftOut the members without which it has completed the previous phase, so they may still
+ *     be working on that one
  * @param tookOverFrom the team whose position this one has taken over in this round, if any
  * @param running false if it is known that no member is running
  */
@@ -35,6 +37,7 @@ public record Team(
     Optional<Instant> phaseBegan,
     Optional<Instant> waitingSince,
     Set<String> missing,
+    Set<String> leftOut,
     Set<String> tookOverFrom,
     boolean running) {
 
@@ -79,16 +82,18 @@ public record Team(
       }
     }
     Optional<PhaseStatus> current = Optional.ofNullable(known.get(phases.get(position.index())));
+    Optional<PhaseStatus> previous =
+        Optional.ofNullable(known.get(before(phases, position.index())));
     List<PhaseStatus> own = phases.stream().map(known::get).filter(Objects::nonNull).toList();
     return new Team(
         scope,
         phases,
         Names.sorted(members),
         position,
-        Optional.ofNullable(known.get(before(phases, position.index())))
-            .flatMap(PhaseStatus::completedAt),
+        previous.flatMap(PhaseStatus::completedAt),
         current.flatMap(PhaseStatus::waitingSince),
         current.map(PhaseStatus::missing).orElse(Set.of()),
+        previous.map(PhaseStatus::leftOut).orElse(Set.of()),
         tookOverFrom(own, members, position.round()),
         true);
   }
@@ -137,7 +142,16 @@ public record Team(
   /** Returns the same team, of which no member is running. */
   public Team stopped() {
     return new Team(
-        scope, phases, members, position, phaseBegan, waitingSince, missing, tookOverFrom, false);
+        scope,
+        phases,
+        members,
+        position,
+        phaseBegan,
+        waitingSince,
+        missing,
+        leftOut,
+        tookOverFrom,
+        false);
   }
 
   /**

@@ -11,7 +11,9 @@ public enum AfterRestart {
   /** It goes through all rounds that its job or run has completed (SP-4). */
   REPLAYS,
   /** It rejoins, but waits for the rest of its team, none of which is running either. */
-  WAITS_ALONE;
+  WAITS_ALONE,
+  /** It repeats a meeting inside its phase, although the other agent has finished that phase. */
+  DEADLOCKS;
 
   /** Returns whether the advice for a reason may be to restart its agents. */
   public static boolean mattersFor(Reason reason) {

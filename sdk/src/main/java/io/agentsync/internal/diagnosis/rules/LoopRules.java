@@ -8,10 +8,12 @@ import io.agentsync.internal.diagnosis.reason.NameList;
 import io.agentsync.internal.diagnosis.reason.Reason;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.Busy;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.CatchingUp;
+import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.internal.diagnosis.reason.Timing;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.OutOfStep;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.RepeatedPhase;
 import io.agentsync.internal.diagnosis.rules.Sightings.Sighting;
+import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.model.AgentInfo;
@@ -63,13 +65,42 @@ public record LoopRules(Sightings sightings, Instant horizon) {
       return AfterRestart.UNKNOWN;
     }
     if (at.isPhase()) {
+      if (hasFailedInside(agent, at)) {
+        return AfterRestart.DEADLOCKS;
+      }
       return isTeamDown(at) ? AfterRestart.WAITS_ALONE : AfterRestart.REJOINS;
+    }
+    if (usesPhases(agent)) {
+      return AfterRestart.UNKNOWN;
     }
     if (at.scope().run().isPresent()) {
       Pass pass = usage(at).latest().get(agent);
       return pass != null && pass.looping() ? AfterRestart.REPLAYS : AfterRestart.UNKNOWN;
     }
     return hasMetElsewhere(agent, at) ? AfterRestart.STARTS_OVER : AfterRestart.UNKNOWN;
+  }
+
+  /**
+   * Returns whether an agent's last wait was a deadlock with a member that is still waiting here.
+   */
+  private boolean hasFailedInside(String agent, Facts phase) {
+    Instant since = phase.status().startedAt().orElse(Instant.MAX);
+    return sightings
+        .lastArrival(agent, horizon)
+        .flatMap(seen -> seen.endBy(horizon))
+        .filter(end -> end.due().isAfter(since))
+        .flatMap(End::cause)
+        .map(facts -> StoredReasons.read(facts).reason())
+        .equals(Optional.of(new RepeatedPhase(phase.status().syncId())));
+  }
+
+  private boolean usesPhases(String agent) {
+    for (Sighting seen : sightings.upTo(agent, horizon)) {
+      if (seen.generation().flatMap(Generation::asPhase).isPresent()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** A member that uses {@code Phases} is registered for as long as it is running. */

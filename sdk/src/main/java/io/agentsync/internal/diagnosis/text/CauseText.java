@@ -7,6 +7,7 @@ import io.agentsync.internal.diagnosis.reason.NameList;
 import io.agentsync.internal.diagnosis.reason.Reason;
 import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.reason.RootCause.ForeignWaits;
+import io.agentsync.internal.diagnosis.reason.RunningAgent;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.CatchingUp;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.OutOfStep;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Paused;
@@ -146,17 +147,14 @@ public record CauseText(
 
   /** Returns what follows the step. A team in a loop retries by itself. */
   private Text end() {
-    String they = agree("it", "they");
     return switch (cause.afterRestart()) {
-      case REJOINS ->
-          !AfterRestart.mattersFor(cause.reason()) || cause.reason().work().activity().isProgress()
-              ? Text.of(".")
-              : Text.of(
-                  ". After a restart, %s %s where the team is, and the others keep waiting."
-                      .formatted(they, agree("rejoins", "rejoin")),
-                  forGood());
+      case REJOINS -> rejoining();
       case WAITS_ALONE ->
           Text.of(". No member is running. After a restart, the team continues where it was.");
+      case DEADLOCKS ->
+          Text.format(
+              ". Abort the wait at this phase first. Restarted alone, %s would repeat a meeting inside the phase, and wait for a member that has already finished it.",
+              again());
       case STARTS_OVER ->
           Text.format(
               ". Restarted alone, %s would begin again at the first sync point, which can deadlock the team, so stop every agent before you start any. %s.",
@@ -173,6 +171,21 @@ public record CauseText(
         yield over() && severity == Severity.ERROR && !inLoop ? Text.of(retry()) : Text.of(".");
       }
     };
+  }
+
+  private Text rejoining() {
+    Reason reason = cause.reason();
+    String rejoins = agree("it rejoins", "they rejoin") + " where the team is";
+    if (reason.work().activity().isProgress()) {
+      return Text.of(".");
+    }
+    if (AfterRestart.mattersFor(reason)) {
+      return Text.of(". After a restart, " + rejoins + ", and the others keep waiting.", forGood());
+    }
+    return reason instanceof RunningAgent.Busy && severity != Severity.INFO
+        ? Text.of(
+            ". If %s hung, restart %s: %s.".formatted(agree("it is", "they are"), them(), rejoins))
+        : Text.of(".");
   }
 
   /** An excuse lasts for one phase only. */
@@ -192,7 +205,8 @@ public record CauseText(
 
   boolean concernsWholeTeam() {
     return cause.afterRestart() == AfterRestart.STARTS_OVER
-        || cause.afterRestart() == AfterRestart.WAITS_ALONE;
+        || cause.afterRestart() == AfterRestart.WAITS_ALONE
+        || cause.afterRestart() == AfterRestart.DEADLOCKS;
   }
 
   /** The agents of a job usually exit when their wait fails, so restarting one is not enough. */

@@ -2,6 +2,7 @@ package io.agentsync.internal.diagnosis.text;
 
 import io.agentsync.internal.deadlock.WaitAnalysis.WaitRoot;
 import io.agentsync.internal.diagnosis.facts.Facts;
+import io.agentsync.internal.diagnosis.reason.AfterRestart;
 import io.agentsync.internal.diagnosis.reason.EarlierWait.Refusal;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.Died;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.DiedWaiting;
@@ -55,6 +56,9 @@ public final class Remedies {
   public List<Advice> of(CauseText cause, WaitRoot where) {
     if (hasDiedWithItsLead(cause.cause().reason(), where)) {
       return List.of(Advice.runAgain(points.apply(where.syncId()).nextRun()));
+    }
+    if (cause.cause().afterRestart() == AfterRestart.DEADLOCKS) {
+      return repeatPhase(where.syncId());
     }
     List<Advice> remedies = new ArrayList<>(teamChanges(cause, where));
     if (remedies.isEmpty() && !cause.advice().text().isEmpty()) {
@@ -174,7 +178,7 @@ public final class Remedies {
       case BREAK_DEADLOCK ->
           unlessOverdue(
               cause, where, () -> DeadlockExits.of(where.agents(), facts(where), MOST_COMMANDS));
-      case REPEAT_PHASE -> repeatPhase((RepeatedPhase) cause.cause().reason());
+      case REPEAT_PHASE -> repeatPhase(((RepeatedPhase) cause.cause().reason()).phase());
       case ABORT_ONE_SPELLING -> unlessOverdue(cause, where, () -> abortOneSpelling(cause, where));
     };
   }
@@ -189,13 +193,11 @@ public final class Remedies {
     return cause.cause().is(Trait.WRONG_TEAM) ? List.of() : moreTime(cause, where);
   }
 
-  private List<Advice> repeatPhase(RepeatedPhase reason) {
+  private List<Advice> repeatPhase(String phase) {
     String words =
         "To let every member do %s again, run this command, and then restart the whole team:";
     return List.of(
-        new Advice(
-            words.formatted(reason.phase()),
-            new Action.Abort(target(points.apply(reason.phase())))),
+        new Advice(words.formatted(phase), new Action.Abort(target(points.apply(phase)))),
         Advice.manual(
             "To keep this from happening again, let the subset meet in a second Phases: see \"A subset\" in docs/teams.md."));
   }
