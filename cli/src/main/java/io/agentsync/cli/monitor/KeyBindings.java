@@ -22,11 +22,13 @@ public record KeyBindings(ViewControls controls, Range range) {
    * How far keys can move.
    *
    * @param shown the listed sync points, in order
+   * @param selected the index of the selection among them
    * @param page lines that a page key moves
    * @param depth lines by which the details can be scrolled
    * @param remedy the suggested command for the selected sync point
    */
-  public record Range(List<ScopedName> shown, int page, int depth, Optional<String> remedy) {}
+  public record Range(
+      List<ScopedName> shown, int selected, int page, int depth, Optional<String> remedy) {}
 
   /** Returns the state after a key. */
   public ViewControls press(Key key) {
@@ -115,12 +117,12 @@ public record KeyBindings(ViewControls controls, Range range) {
     List<ScopedName> shown = range.shown();
     return shown.isEmpty()
         ? controls
-        : controls.selecting(Optional.of(shown.get(controls.position(shown)))).onto(Page.DETAILS);
+        : controls.selecting(Optional.of(shown.get(range.selected()))).onto(Page.DETAILS);
   }
 
   private ViewControls moved(Key key) {
     List<ScopedName> shown = range.shown();
-    int at = controls.position(shown);
+    int at = range.selected();
     int last = shown.size() - 1;
     int to =
         switch (key.kind()) {

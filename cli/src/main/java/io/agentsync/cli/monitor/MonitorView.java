@@ -97,13 +97,31 @@ public final class MonitorView {
   public KeyBindings.Range range() {
     int depth = controls.page() == ViewControls.Page.DETAILS ? details().size() - bodyHeight() : 0;
     return new KeyBindings.Range(
-        ids(points()), Math.max(1, bodyHeight() / 2), Math.max(0, depth), remedy());
+        ids(points()),
+        selection(points()),
+        Math.max(1, bodyHeight() / 2),
+        Math.max(0, depth),
+        remedy());
+  }
+
+  /** A team's phases stay in their order, so the selection begins at its current one. */
+  private int selection(List<WaitStatus> points) {
+    List<ScopedName> shown = ids(points);
+    if (controls.selected().isPresent() || points.isEmpty()) {
+      return controls.position(shown);
+    }
+    return points
+        .get(0)
+        .team()
+        .filter(it -> it.waitingSince().isPresent())
+        .map(it -> Math.max(0, shown.indexOf(new ScopedName(it.phase(), it.scope()))))
+        .orElse(0);
   }
 
   /** Returns the first command among the remedies for the selected sync point. */
   private Optional<String> remedy() {
     List<WaitStatus> points = points();
-    int selected = controls.position(ids(points));
+    int selected = selection(points);
     return selected >= points.size()
         ? Optional.empty()
         : state.causes().stream()
@@ -146,7 +164,7 @@ public final class MonitorView {
     int room = height - (header ? 1 : 0);
     boolean scrolls = points.size() > room && room > 1;
     room -= scrolls ? 1 : 0;
-    int position = controls.position(ids(points));
+    int position = selection(points);
     int top = Math.max(0, position - room + 1);
     List<WaitStatus> visible = window(points, top, room);
     WaitingFor waits = new WaitingFor(state.points(), state.causes());

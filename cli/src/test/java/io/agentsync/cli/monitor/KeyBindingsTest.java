@@ -25,7 +25,10 @@ class KeyBindingsTest {
   private void press(Kind... kinds) {
     for (Kind kind : kinds) {
       controls =
-          new KeyBindings(controls, new KeyBindings.Range(IDS, 2, 3, Optional.of("sync-diag x")))
+          new KeyBindings(
+                  controls,
+                  new KeyBindings.Range(
+                      IDS, controls.position(IDS), 2, 3, Optional.of("sync-diag x")))
               .press(Key.of(kind));
     }
   }
@@ -36,7 +39,9 @@ class KeyBindingsTest {
             c ->
                 controls =
                     new KeyBindings(
-                            controls, new KeyBindings.Range(IDS, 2, 3, Optional.of("sync-diag x")))
+                            controls,
+                            new KeyBindings.Range(
+                                IDS, controls.position(IDS), 2, 3, Optional.of("sync-diag x")))
                         .press(Key.text((char) c)));
   }
 
@@ -96,10 +101,12 @@ class KeyBindingsTest {
   @Test
   void theSelectionFollowsItsSyncPoint() {
     type("j");
+    List<ScopedName> moved = ids("c", "d", "b", "a");
     controls =
         new KeyBindings(
                 controls,
-                new KeyBindings.Range(ids("c", "d", "b", "a"), 2, 0, Optional.of("sync-diag x")))
+                new KeyBindings.Range(
+                    moved, controls.position(moved), 2, 0, Optional.of("sync-diag x")))
             .press(Key.of(Kind.DOWN));
     assertThat(controls.selected()).contains(id("a"));
   }
@@ -114,7 +121,7 @@ class KeyBindingsTest {
     assertThat(controls.focus()).isEmpty();
     assertThat(
             new KeyBindings(
-                    controls, new KeyBindings.Range(List.of(), 2, 0, Optional.of("sync-diag x")))
+                    controls, new KeyBindings.Range(List.of(), 0, 2, 0, Optional.of("sync-diag x")))
                 .press(Key.of(Kind.ENTER))
                 .page())
         .isEqualTo(Page.LIST);

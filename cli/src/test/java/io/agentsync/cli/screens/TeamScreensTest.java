@@ -6,6 +6,7 @@ import io.agentsync.Agent;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.Phases;
 import io.agentsync.admin.Reports;
+import io.agentsync.cli.live.ProgressReader;
 import io.agentsync.cli.monitor.MonitorState;
 import io.agentsync.cli.monitor.MonitorView;
 import io.agentsync.cli.monitor.PollResult;
@@ -16,6 +17,7 @@ import io.agentsync.cli.testing.SituationMaker;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.cli.text.TextStyle;
 import io.agentsync.model.SyncResult;
+import io.agentsync.model.report.AgentEntry;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -46,6 +48,7 @@ class TeamScreensTest {
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private AgentSynchronizer sync;
   private Agent bob;
+  private Phases ofBob;
   private Tool tool;
 
   @BeforeEach
@@ -55,7 +58,7 @@ class TeamScreensTest {
         Tool.in(Map.of("AGENT_SYNC_STORE", store.toString(), "COLUMNS", "80", "NO_COLOR", "1"))
             .onTerminal();
     bob = sync.agent("bob").with("ann").join();
-    Phases ofBob = bob.joinPhases(PHASES);
+    ofBob = bob.joinPhases(PHASES);
     Phases ofAnn = sync.agent("ann").with("bob").join().joinPhases(PHASES);
     for (int i = 0; i < PHASES.length; i++) {
       Future<SyncResult> wait = threads.submit(ofAnn::advance);
@@ -68,9 +71,6 @@ class TeamScreensTest {
     SituationMaker.until("ann has noticed the abort", aborted::isDone);
     var unused = threads.submit(ofAnn::advance);
     awaitAnn();
-    SituationMaker.until(
-        "bob's heartbeat says that his wait is over",
-        () -> sync.registry().getAgent("bob").orElseThrow().waitingAt().isEmpty());
   }
 
   private void awaitAnn() throws Exception {
@@ -105,20 +105,40 @@ class TeamScreensTest {
     assertThat(text("list")).containsPattern("ROUND.* write 2 .* check 1 .* merge 1 ");
   }
 
-  @Test
-  void theMonitorShowsTheTeam_andWhatAMemberIsWorkingOn() {
+  private List<String> monitor() {
     Reports reports = sync.admin().reports();
     Instant now = Instant.now();
+    List<AgentEntry> agents = reports.agents().agents();
     MonitorState state =
         MonitorState.of("store")
             .take(
                 new PollResult.Snapshot(
-                    now, reports.survey(), reports.agents().agents(), Optional.empty()));
+                    now,
+                    reports.survey(),
+                    agents,
+                    new ProgressReader(reports, now).ofAgents(agents),
+                    Optional.empty()));
     TextStyle style = new TextStyle(false, true, OptionalInt.of(80));
-    MonitorView view =
-        new MonitorView(state, ViewControls.initial(), now, "", new ScreenSize(80, 24), style);
+    return new MonitorView(state, ViewControls.initial(), now, "", new ScreenSize(80, 24), style)
+        .lines();
+  }
 
-    assertThat(String.join("\n", view.lines()))
+  @Test
+  void theMonitorSelectsThePhaseAtWhichTheTeamIsWaiting() throws Exception {
+    ofBob.advance();
+    var unused = threads.submit(ofBob::advance);
+    SituationMaker.until("bob is waiting", () -> sync.getSyncStatus("check").open());
+
+    assertThat(monitor()).anyMatch(row -> row.startsWith("▸") && row.contains("check"));
+  }
+
+  @Test
+  void theMonitorShowsTheTeam_andWhatAMemberIsWorkingOn() throws Exception {
+    SituationMaker.until(
+        "bob's heartbeat says that his wait is over",
+        () -> sync.registry().getAgent("bob").orElseThrow().waitingAt().isEmpty());
+
+    assertThat(String.join("\n", monitor()))
         .contains("Team ann, bob: write in round 2", "bob  working on write");
   }
 

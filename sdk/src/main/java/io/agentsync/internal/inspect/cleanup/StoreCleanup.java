@@ -160,6 +160,7 @@ public final class StoreCleanup {
     log.attempt(this::rescueResults);
     // Early, because it frees space on a full disk, which all other steps may need.
     pruneHistory();
+    int pruned = log.removed.size();
     // Before the journals: these then include everything that the dead sessions have written.
     List<SessionInfo> sessions = store.sessions();
     if (scope.run().isEmpty()) {
@@ -173,6 +174,7 @@ public final class StoreCleanup {
     options
         .historyOlderThan()
         .filter(age -> age.compareTo(HISTORY_AGE) < 0 && !options.dryRun())
+        .filter(age -> log.removed.size() > pruned)
         .ifPresent(this::pruneEarly);
     removeSessions(sessions);
     TombstoneCleanup unneeded = new TombstoneCleanup(store, spaces, log);
@@ -197,9 +199,10 @@ public final class StoreCleanup {
 
   /** The history may hold the only copy of a phase's last result (SP-24). */
   private void rescueResults() {
-    for (Space space : options.dryRun() ? List.<Space>of() : PhaseMarks.spaces(current)) {
+    StoreView view = current.whole();
+    for (Space space : options.dryRun() ? List.<Space>of() : PhaseMarks.spaces(view)) {
       if (spaces.contains(space)) {
-        PhaseMarks.in(current, space).forEach(id -> PhaseResults.rescue(store, space.journal(id)));
+        PhaseMarks.in(view, space).forEach(id -> PhaseResults.rescue(store, space.journal(id)));
       }
     }
   }
