@@ -9,7 +9,6 @@ import io.agentsync.model.report.Diagnoses;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Executor;
 import org.junit.jupiter.api.Test;
 
@@ -48,7 +47,12 @@ class BatchAdviceTest extends SyncJobTestBase {
     Diagnoses found = job.synchronizer().admin().reports().diagnoseAll();
 
     assertThat(
-            new HealthCheck(Optional.empty(), Optional.empty(), time.now().wall()).incidents(found))
+            job.synchronizer()
+                .admin()
+                .reports()
+                .health()
+                .verdict(HealthCheck.usual(time.now().wall()), found.toSurvey())
+                .incidents())
         .anyMatch(it -> HealthCheck.afterRateLimit(it.problem(), found.waits()).isPresent());
   }
 

@@ -219,12 +219,8 @@ class NightlyYearTest {
     try (AgentSynchronizer process = counted(reads)) {
       Reports reports = process.admin().reports().inOnePass();
       Diagnoses found = reports.diagnoseAll();
-      HealthCheck check =
-          new HealthCheck(Optional.empty(), Optional.empty(), jobs.time.now().wall());
-      if (!reports
-          .health()
-          .current(check.incidents(found), found, HealthCheck.FORGET_AFTER)
-          .isEmpty()) {
+      HealthCheck check = HealthCheck.usual(jobs.time.now().wall());
+      if (!reports.health().verdict(check, found.toSurvey()).healthy()) {
         alarms.add(night);
       }
     }

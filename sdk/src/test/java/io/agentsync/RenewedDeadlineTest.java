@@ -59,8 +59,9 @@ class RenewedDeadlineTest extends SyncJobTestBase {
   }
 
   private List<Incident> incidents(Duration warnAfter) {
-    return new HealthCheck(Optional.of(warnAfter), Optional.empty(), time.now().wall())
-        .incidents(reports().diagnoseAll());
+    HealthCheck check =
+        HealthCheck.usual(time.now().wall()).withLimits(Optional.of(warnAfter), Optional.empty());
+    return reports().health().verdict(check, reports().diagnoseAll().toSurvey()).incidents();
   }
 
   private void runForAnHour() {

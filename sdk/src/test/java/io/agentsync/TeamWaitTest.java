@@ -66,10 +66,11 @@ class TeamWaitTest {
   }
 
   private List<Incident> incidents() {
-    return new HealthCheck(Optional.empty(), Optional.empty(), team.processes.time.now().wall())
-        .incidents(team.operator.admin().reports().diagnoseAll()).stream()
-            .filter(it -> it.problem().kind() == HealthProblem.Kind.SYNC_POINT)
-            .toList();
+    var reports = team.operator.admin().reports();
+    HealthCheck check = HealthCheck.usual(team.processes.time.now().wall());
+    return reports.health().verdict(check, reports.diagnoseAll().toSurvey()).incidents().stream()
+        .filter(it -> it.problem().kind() == HealthProblem.Kind.SYNC_POINT)
+        .toList();
   }
 
   private RepairReport excuseBob(long generation) {
@@ -152,7 +153,8 @@ class TeamWaitTest {
     bob.advance().get();
     var reports = team.operator.admin().reports();
 
-    assertThat(reports.health().vanishedSince(began, reports.diagnoseAll(), new ArrayList<>()))
+    assertThat(
+            reports.health().vanishedSince(began, reports.diagnoseAll().waits(), new ArrayList<>()))
         .hasSize(1);
   }
 

@@ -7,20 +7,26 @@ import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Liveness;
+import io.agentsync.model.Names;
 import io.agentsync.model.Severity;
 import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.AgentTrouble;
 import io.agentsync.model.report.AgentTrouble.Concern;
 import io.agentsync.model.report.Diagnoses;
 import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.Health;
 import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.HealthProblem.Kind;
 import io.agentsync.model.report.Incident;
+import io.agentsync.model.report.Incident.Culprit;
 import io.agentsync.model.report.LeftBehind;
+import io.agentsync.model.report.MissingService;
 import io.agentsync.model.report.QuietProgram;
 import io.agentsync.model.report.Remark;
 import io.agentsync.model.report.SameReason;
 import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.report.Standstill;
+import io.agentsync.model.report.Standstill.StuckAgent;
 import io.agentsync.model.report.Survey;
 import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.report.WaitStatus;
@@ -35,70 +41,177 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Decides what a monitoring system should be told about a store.
+ * Decides whether a store is healthy, from the facts about the store itself, its agents and its
+ * waits. Those who show the verdict differ only in these thresholds.
  *
- * @param warnAfter how long a wait may last, or a program be quiet between its stages, before that
- *     is a warning, even if all seems well
+ * @param warnAfter how long a wait may last, a step be overdue, or a team or program be quiet,
+ *     before that is a warning, even if all seems well
  * @param failAfter the same for an error
+ * @param forgetAfter how long a failure counts if a later run has succeeded; empty for no limit
+ * @param stopGrace how long an agent that has stopped cleanly raises no alarm
+ * @param required the agents that should be running
  */
-public record HealthCheck(Optional<Duration> warnAfter, Optional<Duration> failAfter, Instant now) {
+public record HealthCheck(
+    Optional<Duration> warnAfter,
+    Optional<Duration> failAfter,
+    Optional<Duration> forgetAfter,
+    Duration stopGrace,
+    Set<String> required,
+    Instant now) {
 
   /** How long a failure counts by default, if a later run has succeeded. */
   public static final Duration FORGET_AFTER = Duration.ofDays(1);
 
-  /** Finds urgent causes, other findings, and agents that need attention, of any age. */
-  public List<Incident> incidents(Diagnoses found) {
-    List<HealthProblem> findings = new ArrayList<>();
-    for (WaitDiagnosis point : found.points()) {
+  /** Returns the thresholds of {@code stats --check} without further options. */
+  public static HealthCheck usual(Instant now) {
+    return new HealthCheck(
+        Optional.empty(),
+        Optional.empty(),
+        Optional.of(FORGET_AFTER),
+        Explanation.TIME_TO_RESTART,
+        Set.of(),
+        now);
+  }
+
+  /** Returns the thresholds for someone who is investigating: whatever has a cause counts. */
+  public static HealthCheck ofDiagnosis(Instant now) {
+    return new HealthCheck(
+        Optional.empty(), Optional.empty(), Optional.empty(), Duration.ZERO, Set.of(), now);
+  }
+
+  public HealthCheck withLimits(Optional<Duration> warn, Optional<Duration> fail) {
+    return new HealthCheck(warn, fail, forgetAfter, stopGrace, required, now);
+  }
+
+  public HealthCheck forgettingAfter(Duration age) {
+    return new HealthCheck(warnAfter, failAfter, Optional.of(age), stopGrace, required, now);
+  }
+
+  public HealthCheck requiring(Set<String> agents) {
+    return new HealthCheck(warnAfter, failAfter, forgetAfter, stopGrace, Names.sorted(agents), now);
+  }
+
+  /** Returns the verdict on a store that does not exist, although agents should be using it. */
+  public static Health ofMissingStore(String location, String message) {
+    return new Health(List.of(Incidents.ofStore(location, message)), List.of(), List.of(), 0);
+  }
+
+  /** Judges the facts. Failures of any age count, because this knows nothing of later runs. */
+  Health judge(String location, Survey found, List<MissingService> missing) {
+    List<Incident> incidents = new ArrayList<>();
+    List<Incident> muted = new ArrayList<>();
+    addWaits(found, incidents, muted);
+    List<Explanation> alarms =
+        incidents.stream().flatMap(it -> it.problem().explanation().stream()).toList();
+    unexplained(agentsBesides(found, missing), alarms)
+        .map(Incidents::ofAgent)
+        .forEach(incidents::add);
+
+    Map<ScopedName, Severity> named = new HashMap<>();
+    incidents.forEach(it -> namesAnAgentFirst(it, named));
+    for (MissingService agent : missing) {
+      Incident incident = Incidents.ofMissing(agent);
+      if (hasJustStopped(agent.stoppedAt())) {
+        muted.add(incident);
+      } else if (namesAnAgentFirst(incident, named)) {
+        incidents.add(incident);
+      }
+    }
+    for (Incident each : ofStandstill(found.standstill())) {
+      if (each.problem().severity() != Severity.INFO && namesAnAgentFirst(each, named)) {
+        incidents.add(each);
+      }
+    }
+
+    String unwritable = found.standstill().unwritable().orElse(null);
+    if (unwritable != null) {
+      // An agent that cannot write can neither arrive nor report, so it is not to blame.
+      incidents.stream().filter(Incident::isStandstill).forEach(muted::add);
+      incidents.removeIf(Incident::isStandstill);
+      incidents.add(0, Incidents.ofStore(location, unwritable));
+    }
+    return new Health(incidents, muted, List.of(), found.standstill().unreadable().size());
+  }
+
+  private void addWaits(Survey found, List<Incident> incidents, List<Incident> muted) {
+    LeftBehind leftBehind = new LeftBehind(found.agents());
+    Map<ScopedName, WaitStatus> waits = new HashMap<>();
+    found.points().forEach(it -> waits.put(it.name(), it));
+    for (Explanation each :
+        leftBehind.others(Explanation.stillRelevant(found.explanations(), found.points()))) {
+      Severity severity = severity(each.cause());
+      // Outside a team, an agent that leaves a job is not being restarted, and puts the job at
+      // risk.
+      WaitStatus wait = waits.get(new ScopedName(each.cause().syncId(), each.scope()));
+      boolean justStopped =
+          hasJustStopped(each.stoppedAt())
+              && (!each.scope().isJob() || (wait != null && wait.phase().isPresent()));
+      if (severity != Severity.INFO || justStopped) {
+        Incident incident = Incidents.ofWaits(ofCause(each, severity), waits);
+        (justStopped && incident.endedAt().isEmpty() ? muted : incidents).add(incident);
+      }
+    }
+    for (WaitDiagnosis point : found.remarked()) {
       for (Remark finding : point.unexplained()) {
-        if (finding.severity() != Severity.INFO) {
-          findings.add(ofFinding(point.point(), finding));
+        if (finding.severity() != Severity.INFO && !leftBehind.contains(point.point())) {
+          incidents.add(Incidents.ofWaits(ofFinding(point.point(), finding), waits));
         }
       }
     }
-    List<Incident> ofQuiet = new ArrayList<>();
+  }
+
+  /** Leaves out the agents whose trouble another problem describes better. */
+  private List<AgentTrouble> agentsBesides(Survey found, List<MissingService> missing) {
     List<AgentTrouble> agents = new ArrayList<>(found.agents());
-    for (QuietProgram program : found.quiet()) {
-      Severity severity = severity(program);
-      if (severity != Severity.INFO) {
-        ofQuiet.add(Incidents.ofQuiet(program, severity, now));
+    for (QuietProgram program : found.standstill().programs()) {
+      if (severity(program) != Severity.INFO) {
         // The missing heartbeats of a suspended program are the same problem.
         agents.removeIf(it -> it.name().equals(program.name()) && it.severity() != Severity.ERROR);
       }
     }
-    return Stream.concat(
-            incidents(found.waits(), found.explanations(), findings, agents).stream(),
-            ofQuiet.stream())
-        .toList();
+    Set<ScopedName> required =
+        missing.stream().map(MissingService::name).collect(Collectors.toSet());
+    agents.removeIf(it -> it.concern() == Concern.UNHEALTHY && required.contains(it.name()));
+    return agents;
   }
 
-  /** Finds the same without the findings, which a survey does not have. */
-  List<Incident> incidents(Survey found) {
-    return incidents(found.points(), found.explanations(), List.of(), found.agents());
+  /** A deadlock says more than the silence of its team, and that more than an overdue step. */
+  private List<Incident> ofStandstill(Standstill found) {
+    List<Incident> incidents = new ArrayList<>();
+    found.agents().stream()
+        .filter(StuckAgent::isDeadlocked)
+        .forEach(it -> incidents.add(Incidents.ofStuck(it, Severity.ERROR)));
+    found.programs().forEach(it -> incidents.add(Incidents.ofQuiet(it, severity(it), now)));
+    found.teams().forEach(it -> incidents.add(Incidents.ofQuiet(it, severity(it.since()), now)));
+    for (StuckAgent agent : found.agents()) {
+      agent.overdueSince().ifPresent(it -> incidents.add(Incidents.ofStuck(agent, severity(it))));
+    }
+    return incidents;
   }
 
-  private List<Incident> incidents(
-      List<WaitStatus> waits,
-      List<Explanation> causes,
-      List<HealthProblem> findings,
-      List<AgentTrouble> agents) {
-    LeftBehind leftBehind = new LeftBehind(agents);
-    List<Explanation> alarms =
-        leftBehind.others(Explanation.stillRelevant(causes, waits)).stream()
-            .filter(it -> severity(it.cause()) != Severity.INFO)
-            .toList();
-    Map<ScopedName, WaitStatus> byName = new HashMap<>();
-    waits.forEach(it -> byName.put(it.name(), it));
-    Stream<Incident> ofWaits =
-        Stream.concat(
-                alarms.stream().map(it -> ofCause(it, severity(it.cause()))),
-                findings.stream().filter(it -> !leftBehind.contains(it.scope(), it.ids())))
-            .map(it -> Incidents.ofWaits(it, byName));
-    return Stream.concat(ofWaits, unexplained(agents, alarms).map(Incidents::ofAgent)).toList();
+  /** Notes the agents of a problem, and returns whether no problem as severe has named them all. */
+  private static boolean namesAnAgentFirst(Incident incident, Map<ScopedName, Severity> named) {
+    Severity severity = incident.problem().severity();
+    boolean first = false;
+    for (Culprit agent : incident.culprits()) {
+      if (named.getOrDefault(agent.name(), Severity.INFO).compareTo(severity) < 0) {
+        named.put(agent.name(), severity);
+        first = true;
+      }
+    }
+    return first;
+  }
+
+  private boolean hasJustStopped(Optional<Instant> stoppedAt) {
+    return !stopGrace.isZero()
+        && stoppedAt.isPresent()
+        && !exceeds(stoppedAt.get(), Optional.of(stopGrace));
   }
 
   /** Returns the agents that fail their job or run, unless an urgent cause already names them. */
@@ -186,12 +299,15 @@ public record HealthCheck(Optional<Duration> warnAfter, Optional<Duration> failA
   }
 
   private Severity severity(QuietProgram program) {
-    if (exceeds(program.since(), failAfter)) {
+    Severity byTime = severity(program.since());
+    return byTime == Severity.INFO && program.holdsUpNextRun(now) ? Severity.WARNING : byTime;
+  }
+
+  private Severity severity(Instant since) {
+    if (exceeds(since, failAfter)) {
       return Severity.ERROR;
     }
-    return exceeds(program.since(), warnAfter) || program.holdsUpNextRun(now)
-        ? Severity.WARNING
-        : Severity.INFO;
+    return exceeds(since, warnAfter) ? Severity.WARNING : Severity.INFO;
   }
 
   private boolean exceeds(Cause cause, Optional<Duration> limit) {

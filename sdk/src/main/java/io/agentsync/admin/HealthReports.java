@@ -2,7 +2,9 @@ package io.agentsync.admin;
 
 import io.agentsync.internal.inspect.JobIndex;
 import io.agentsync.internal.inspect.health.LaterSuccesses;
+import io.agentsync.internal.inspect.health.RequiredAgents;
 import io.agentsync.internal.inspect.health.VanishedFailures;
+import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.Journal;
 import io.agentsync.model.Cause;
@@ -13,9 +15,11 @@ import io.agentsync.model.StoreSurvey;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.report.Diagnoses;
 import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.Health;
 import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.HealthProblem.Kind;
 import io.agentsync.model.report.Incident;
+import io.agentsync.model.report.MissingService;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.Survey;
@@ -30,15 +34,14 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Tells what is wrong now from what is over. A failure stops counting once it has reached a certain
- * age and the same ID has succeeded in a later run. In a report on one run or job, every failure
- * counts.
+ * Reaches the verdict on a store, and tells what is wrong now from what is over. A failure stops
+ * counting once it has reached a certain age and the same ID has succeeded in a later run. In a
+ * report on one run or job, every failure counts.
  */
 public final class HealthReports {
   private static final int MOST_FAILURES = 10;
@@ -60,7 +63,7 @@ public final class HealthReports {
   /**
    * What an application's health endpoint and gauges show.
    *
-   * @param causes why agents are blocked now
+   * @param causes what is wrong now
    * @param failures the first few failures that still count
    * @param survey all sync points and causes, from the same pass over the store
    */
@@ -98,11 +101,12 @@ public final class HealthReports {
         failures.add(names.show(Text.join(" ", found.summary())).toString());
       } else if (found != null) {
         causes.add(names.show(problem.message()).toString());
-      } else if (problem.fails().isPresent()) {
+      } else {
         String errors =
             each.errors().values().stream().map("; "::concat).collect(Collectors.joining());
-        failures.add(
-            names.show(Text.of(problem.subject(), ": ", problem.message(), errors)).toString());
+        (problem.fails().isPresent() ? failures : causes)
+            .add(
+                names.show(Text.of(problem.subject(), ": ", problem.message(), errors)).toString());
       }
     }
     return new Details(
@@ -125,33 +129,44 @@ public final class HealthReports {
 
   private List<Incident> incidents(Survey survey, Duration forgetAfter) {
     StoreAdmin.requireReadable(survey.problems());
-    HealthCheck check = new HealthCheck(Optional.empty(), Optional.empty(), time.now().wall());
-    return stillCounting(check.incidents(survey), survey.points(), forgetAfter);
+    return verdict(HealthCheck.usual(time.now().wall()).forgettingAfter(forgetAfter), survey)
+        .incidents();
   }
 
-  /** Returns the problems that still count. */
-  public List<HealthProblem> current(List<Incident> all, Diagnoses found, Duration forgetAfter) {
-    return stillCounting(all, found.waits(), forgetAfter).stream().map(Incident::problem).toList();
-  }
-
-  private List<Incident> stillCounting(
-      List<Incident> all, List<WaitStatus> waits, Duration forgetAfter) {
-    LaterSuccesses later = new LaterSuccesses(jobs.get(), waits);
+  /**
+   * Returns the verdict on a store.
+   *
+   * @param found from {@link Reports#surveyWithAgents} or {@link Diagnoses#toSurvey}
+   */
+  public Health verdict(HealthCheck check, Survey found) {
+    StoreView store = jobs.get().view();
+    List<MissingService> missing = new RequiredAgents(store, time, scope).missing(check.required());
+    Health all = check.judge(store.location(), found, missing);
+    if (all.incidents().stream().noneMatch(it -> isOld(it, check))) {
+      return all;
+    }
+    LaterSuccesses later = new LaterSuccesses(jobs.get(), found.points());
     Map<Scope, Set<String>> ids = new HashMap<>();
-    waits.forEach(
-        it -> ids.computeIfAbsent(it.scope(), any -> new HashSet<>()).add(it.status().syncId()));
-    return all.stream()
-        .filter(
+    found
+        .points()
+        .forEach(
             it ->
-                !(isOld(it.endedAt(), forgetAfter)
-                    && isSuperseded(it, ids.getOrDefault(it.run(), Set.of()), later)))
-        .toList();
+                ids.computeIfAbsent(it.scope(), any -> new HashSet<>()).add(it.status().syncId()));
+    List<Incident> counting = new ArrayList<>();
+    List<Incident> forgotten = new ArrayList<>();
+    for (Incident each : all.incidents()) {
+      boolean over =
+          isOld(each, check) && isSuperseded(each, ids.getOrDefault(each.run(), Set.of()), later);
+      (over ? forgotten : counting).add(each);
+    }
+    return new Health(counting, all.muted(), forgotten, all.unreadable());
   }
 
-  private boolean isOld(Optional<Instant> end, Duration age) {
+  private boolean isOld(Incident failure, HealthCheck check) {
     return scope.run().isEmpty()
-        && end.isPresent()
-        && Duration.between(end.get(), time.now().wall()).compareTo(age) >= 0;
+        && failure.endedAt().isPresent()
+        && check.forgetAfter().isPresent()
+        && !failure.endedAt().get().plus(check.forgetAfter().get()).isAfter(check.now());
   }
 
   private static boolean isSuperseded(
@@ -177,9 +192,9 @@ public final class HealthReports {
    * adds what cannot be read to {@code problems}.
    */
   public List<Incident> vanishedSince(
-      Instant since, Diagnoses found, Collection<Problem> problems) {
+      Instant since, List<WaitStatus> waits, Collection<Problem> problems) {
     return new VanishedFailures(jobs.get(), time, since)
-        .besides(found.waits(), problems).stream()
+        .besides(waits, problems).stream()
             .map(
                 it ->
                     Incidents.ofWaits(

@@ -5,10 +5,20 @@ import io.agentsync.model.Severity;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.report.AgentTrouble;
+import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.HealthProblem;
+import io.agentsync.model.report.HealthProblem.Kind;
 import io.agentsync.model.report.Incident;
+import io.agentsync.model.report.Incident.Condition;
+import io.agentsync.model.report.Incident.Culprit;
+import io.agentsync.model.report.MissingService;
+import io.agentsync.model.report.PhaseStatus;
 import io.agentsync.model.report.QuietProgram;
+import io.agentsync.model.report.SameReason;
 import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.report.Standstill.QuietTeam;
+import io.agentsync.model.report.Standstill.StuckAgent;
+import io.agentsync.model.report.Team;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.Text;
@@ -24,6 +34,7 @@ import java.util.stream.Collectors;
 
 /** Turns health problems into incidents. */
 final class Incidents {
+
   private Incidents() {}
 
   static Incident ofWaits(HealthProblem problem, Map<ScopedName, WaitStatus> all) {
@@ -45,8 +56,32 @@ final class Incidents {
     }
     Set<String> marks =
         waits.stream().map(it -> mark(it.name(), it.firstGeneration())).collect(Collectors.toSet());
+    // Between two attempts, the wait of a team has failed only for a moment.
+    Optional<Instant> endedAt =
+        problem.failedAt().filter(any -> waits.stream().noneMatch(Incidents::isRetried));
+    List<Culprit> culprits =
+        endedAt.isEmpty() && problem.topic().isEmpty() ? culprits(problem) : List.of();
     return new Incident(
-        problem, problem.scope(), marks, signs(problem, waits), problem.failedAt(), errors);
+        problem, problem.scope(), marks, signs(problem, waits), endedAt, errors, culprits);
+  }
+
+  private static boolean isRetried(WaitStatus wait) {
+    return wait.team().filter(Team::running).isPresent()
+        && wait.phase().flatMap(PhaseStatus::waitingSince).isPresent();
+  }
+
+  private static List<Culprit> culprits(HealthProblem problem) {
+    Explanation found = problem.explanation().orElseThrow();
+    Condition condition =
+        switch (found.cause().kind()) {
+          case DIED, FAILED, DIED_WAITING -> Condition.CRASHED;
+          case SILENT, STOPPED, DEADLOCK -> Condition.STUCK;
+          default -> Condition.MISSING;
+        };
+    String error = SameReason.ofError(found.gist(), found.scope()).strip();
+    return problem.agents().stream()
+        .map(it -> new Culprit(ScopedName.ofAgent(it, found.scope()), condition, error))
+        .toList();
   }
 
   /** Returns the key of a generation, which is part of the state file's format. */
@@ -86,21 +121,78 @@ final class Incidents {
         && problem.agents().containsAll(wait.waiting());
   }
 
+  static Incident ofStore(String location, String message) {
+    ScopedName store = new ScopedName(location, Scope.NONE);
+    return ongoing(Kind.STORE, store, Scope.NONE, Severity.ERROR, "", message, List.of());
+  }
+
+  static Incident ofMissing(MissingService agent) {
+    List<Culprit> culprits =
+        List.of(
+            new Culprit(agent.name(), agent.crashed() ? Condition.CRASHED : Condition.MISSING, ""));
+    return ongoing(
+        Kind.AGENT, agent.name(), Scope.NONE, Severity.ERROR, "", agent.message(), culprits);
+  }
+
+  static Incident ofStuck(StuckAgent agent, Severity severity) {
+    return ongoing(
+        Kind.AGENT,
+        agent.name(),
+        agent.worksIn(),
+        severity,
+        HealthProblem.STUCK,
+        agent.message(),
+        List.of(running(agent.name())));
+  }
+
+  static Incident ofQuiet(QuietTeam quiet, Severity severity, Instant now) {
+    Scope scope = quiet.team().scope();
+    return ongoing(
+        Kind.SYNC_POINT,
+        new ScopedName(quiet.team().phase(), scope),
+        scope,
+        severity,
+        HealthProblem.QUIET,
+        quiet.message(now),
+        quiet.running().stream().map(it -> running(ScopedName.ofAgent(it, scope))).toList());
+  }
+
   static Incident ofQuiet(QuietProgram program, Severity severity, Instant now) {
-    Scope job = program.name().scope();
+    return ongoing(
+        Kind.AGENT,
+        program.name(),
+        program.name().scope(),
+        severity,
+        HealthProblem.QUIET,
+        program.message(now),
+        List.of(running(program.name())));
+  }
+
+  private static Culprit running(ScopedName agent) {
+    return new Culprit(agent, Condition.STUCK, "");
+  }
+
+  private static Incident ongoing(
+      Kind kind,
+      ScopedName name,
+      Scope run,
+      Severity severity,
+      String topic,
+      String message,
+      List<Culprit> culprits) {
     HealthProblem problem =
         new HealthProblem(
-            HealthProblem.Kind.AGENT,
-            program.name().id(),
-            job,
+            kind,
+            name.id(),
+            name.scope(),
             severity,
-            Text.of(program.message(now)),
-            HealthProblem.QUIET,
+            Text.quote(message),
+            topic,
             Set.of(),
             Optional.empty(),
-            program.holdsUpNextRun(now) ? "holds up a run" : "quiet",
+            topic,
             Optional.empty());
-    return new Incident(problem, job, Set.of(), Set.of(), Optional.empty(), Map.of());
+    return new Incident(problem, run, Set.of(), Set.of(), Optional.empty(), Map.of(), culprits);
   }
 
   static Incident ofAgent(AgentTrouble agent) {
@@ -126,13 +218,21 @@ final class Incidents {
             Optional.empty(),
             agent.reason(),
             fails);
+    // An agent outside runs is a problem until it is restarted or removed.
+    Optional<Instant> endedAt = agent.endedAt().filter(any -> agent.worksIn().run().isPresent());
+    boolean failed = agent.severity() == Severity.ERROR;
+    Culprit culprit =
+        new Culprit(
+            agent.name(),
+            failed ? Condition.CRASHED : Condition.STUCK,
+            failed && !agent.died() ? agent.reason() : "");
     return new Incident(
         problem,
         agent.worksIn(),
         Set.of(agent.mark()),
-        agent.severity() == Severity.ERROR ? Set.of(blaming(Set.of())) : Set.of(),
-        // An agent outside runs is a problem until it is restarted or removed.
-        agent.endedAt().filter(any -> agent.worksIn().run().isPresent()),
-        agent.errorLine().map(line -> Map.of(agent.id(), line)).orElse(Map.of()));
+        failed ? Set.of(blaming(Set.of())) : Set.of(),
+        endedAt,
+        agent.errorLine().map(line -> Map.of(agent.id(), line)).orElse(Map.of()),
+        endedAt.isEmpty() ? List.of(culprit) : List.of());
   }
 }

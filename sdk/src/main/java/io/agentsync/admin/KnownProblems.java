@@ -2,21 +2,27 @@ package io.agentsync.admin;
 
 import io.agentsync.model.Names;
 import io.agentsync.model.Severity;
+import io.agentsync.model.report.Incident.Condition;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Remembers problems, so that each one is reported once when it starts and once when it ends. A
- * problem is identified by its place, because its wording, times and counts can change while it
- * lasts.
+ * problem is identified by its place and its agents, because its wording, times and counts can
+ * change while it lasts.
  *
  * <p>On each poll of the store, call {@link #add} for every problem and then call {@link #finish}.
  * This class is not thread-safe.
@@ -41,7 +47,7 @@ public final class KnownProblems {
    * @param places all places that the problem affects
    * @param severity how serious the problem is
    * @param agents the agents that are causing it
-   * @param causes what is wrong with each of them, as keys that stay the same while it lasts
+   * @param culprits what is wrong with the agents that are causing it now
    * @param failedAt when the wait failed, or empty if agents are still waiting
    * @param message the description to use when reporting that the problem has ended
    */
@@ -50,9 +56,65 @@ public final class KnownProblems {
       Set<String> places,
       Severity severity,
       Set<String> agents,
-      Set<String> causes,
+      List<Labels> culprits,
       Optional<Instant> failedAt,
-      String message) {}
+      String message) {
+
+    private Set<String> keys() {
+      return culprits.stream().flatMap(Labels::keys).collect(Collectors.toSet());
+    }
+  }
+
+  /**
+   * The few facts about one agent by which its problem is recognized, however that is described and
+   * wherever it shows.
+   *
+   * @param place the agent's own place
+   * @param source where the error was read, because each source words it in its own way
+   * @param error the key of its error, or an empty string
+   */
+  public record Labels(String place, Condition condition, String source, String error) {
+
+    private static final String AGENT = "@";
+
+    private Stream<String> keys() {
+      List<String> keys = new ArrayList<>(List.of(agent(), key(condition.name())));
+      if (condition == Condition.CRASHED || !error.isEmpty()) {
+        keys.add(key(source));
+      }
+      if (!error.isEmpty()) {
+        keys.add(errorKey());
+      }
+      return keys.stream();
+    }
+
+    private boolean addsTo(Set<String> known) {
+      if (known.stream().noneMatch(it -> it.startsWith(AGENT))) {
+        // An earlier version has saved other keys, or none.
+        return false;
+      }
+      // A crash after a hang is another error, and so is a hang after the restart from a crash.
+      boolean otherCondition =
+          !known.contains(key(condition.name()))
+              && (condition == Condition.CRASHED
+                  || (condition == Condition.STUCK
+                      && known.contains(key(Condition.CRASHED.name()))));
+      return otherCondition
+          || (!error.isEmpty() && known.contains(key(source)) && !known.contains(errorKey()));
+    }
+
+    private String agent() {
+      return AGENT + place;
+    }
+
+    private String errorKey() {
+      return key(source + " " + error);
+    }
+
+    private String key(String fact) {
+      return place + ": " + fact;
+    }
+  }
 
   /**
    * What is remembered about the problem at one place. {@code stats --changes} saves this record,
@@ -60,7 +122,8 @@ public final class KnownProblems {
    *
    * @param severity how serious the problem was when it was reported
    * @param agents the agents that have caused it
-   * @param causes the keys that it has had; empty if an older version has not saved them
+   * @param causes the keys of the {@link Labels} that it has had, or what an older version has
+   *     saved
    * @param told when it was reported or, for a failure, when the reported failure occurred
    * @param seen when it was last seen
    * @param ended whether its end has been reported
@@ -86,10 +149,28 @@ public final class KnownProblems {
       return new Known(severity, agents, causes, told, now, ended, relapsed, message);
     }
 
-    private Known withCausesOf(Current problem) {
-      return causes.isEmpty()
-          ? new Known(severity, agents, problem.causes(), told, seen, ended, relapsed, message)
-          : this;
+    private Known with(Current problem) {
+      Set<String> all = new HashSet<>(causes);
+      all.addAll(problem.keys());
+      return new Known(severity, agents, all, told, seen, ended, relapsed, message);
+    }
+
+    private boolean covers(Labels agent, Severity now) {
+      return !ended
+          && !message.isEmpty()
+          && severity.compareTo(now) >= 0
+          && causes.contains(agent.agent())
+          && !agent.addsTo(causes);
+    }
+
+    private boolean isAboutOnly(Set<String> others) {
+      List<String> own = causes.stream().filter(it -> it.startsWith(Labels.AGENT)).toList();
+      return !ended && !own.isEmpty() && others.containsAll(own);
+    }
+
+    /** Returns this problem as one whose end is not reported. */
+    public Known withoutMessage() {
+      return new Known(severity, agents, causes, told, seen, ended, relapsed, "");
     }
 
     private Known noMilderThan(Known other) {
@@ -106,6 +187,7 @@ public final class KnownProblems {
   private final Patience delays;
   private final Map<String, Known> known;
   private final Set<String> present = new HashSet<>();
+  private final Set<String> presentAgents = new HashSet<>();
 
   /**
    * Creates an instance that continues from an earlier state.
@@ -119,8 +201,8 @@ public final class KnownProblems {
 
   /**
    * Records a problem, and returns whether it should be reported because it is new, has become
-   * worse, involves another agent or has another reason. An ongoing problem that spreads to more
-   * places is not new, but a failure at another place is.
+   * worse, involves another agent or has another error. An ongoing problem that spreads or moves to
+   * other places is not new, but a failure at another place is.
    */
   public boolean add(Current problem, Instant now) {
     boolean failed = problem.failedAt().isPresent();
@@ -128,12 +210,21 @@ public final class KnownProblems {
     boolean isNew =
         failed
             ? problem.places().stream().anyMatch(news)
-            : problem.places().stream().allMatch(news);
+            : problem.places().stream().allMatch(news) && !areKnown(problem);
+    Set<String> agents = problem.culprits().stream().map(Labels::agent).collect(Collectors.toSet());
+    presentAgents.addAll(agents);
+    if (isNew && !agents.isEmpty()) {
+      // This report takes the place of the earlier ones, so that there is only one all-clear.
+
+      known.replaceAll(
+          (place, its) ->
+              !present.contains(place) && its.isAboutOnly(agents) ? its.withoutMessage() : its);
+    }
     for (String place : problem.places()) {
       // Report the end of a problem once, no matter how many places it affects.
-      String message = failed || place.equals(problem.place()) ? problem.message() : "";
+      boolean named = failed || (isNew && place.equals(problem.place()));
       Known before = known.get(place);
-      Known next = next(before, problem, isNew, message, now);
+      Known next = next(before, problem, isNew, named ? problem.message() : "", now);
       boolean first = present.add(place);
       // A milder problem at the same place must not make the worse one seem new in the next poll.
       known.put(place, first || before == null ? next : next.noMilderThan(before));
@@ -141,12 +232,21 @@ public final class KnownProblems {
     return isNew;
   }
 
+  /** Returns whether each agent of a problem has been reported for the same thing elsewhere. */
+  private boolean areKnown(Current problem) {
+    return !problem.culprits().isEmpty()
+        && problem.culprits().stream()
+            .allMatch(
+                agent ->
+                    known.values().stream().anyMatch(it -> it.covers(agent, problem.severity())));
+  }
+
   private boolean isNew(@Nullable Known before, Current problem) {
     return before == null
         || before.ended()
         || problem.severity().compareTo(before.severity()) > 0
         || !before.agents().containsAll(problem.agents())
-        || (!before.causes().isEmpty() && !before.causes().containsAll(problem.causes()))
+        || problem.culprits().stream().anyMatch(it -> it.addsTo(before.causes()))
         || problem
             .failedAt()
             .filter(failed -> failed.isAfter(before.told().plus(delays.failure())))
@@ -155,11 +255,11 @@ public final class KnownProblems {
 
   private static Known next(
       @Nullable Known before, Current problem, boolean isNew, String message, Instant now) {
-    if (before != null && !isNew) {
-      return before.at(now).withCausesOf(problem);
+    if (before != null && !isNew && !before.ended()) {
+      return before.at(now).with(problem);
     }
     Set<String> agents = new HashSet<>(problem.agents());
-    Set<String> causes = new HashSet<>(problem.causes());
+    Set<String> causes = new HashSet<>(problem.keys());
     boolean relapsed = before != null;
     if (before != null && !before.ended()) {
       agents.addAll(before.agents());
@@ -182,9 +282,13 @@ public final class KnownProblems {
    * checked.
    */
   public void keep(Predicate<String> places, Instant now) {
+    keepIf((place, its) -> places.test(place), now);
+  }
+
+  private void keepIf(BiPredicate<String, Known> wanted, Instant now) {
     known.replaceAll(
         (place, its) -> {
-          if (its.ended() || !places.test(place)) {
+          if (its.ended() || !wanted.test(place, its)) {
             return its;
           }
           present.add(place);
@@ -196,6 +300,9 @@ public final class KnownProblems {
    * Finishes a poll, and returns the problems that have ended since the previous poll, by place.
    */
   public Map<String, Known> finish(Instant now) {
+    // A problem is not over while its agent is causing one elsewhere.
+    present.forEach(place -> presentAgents.add(Labels.AGENT + place));
+    keepIf((place, its) -> its.causes().stream().anyMatch(presentAgents::contains), now);
     Map<String, Known> ended = new TreeMap<>();
     known.forEach(
         (place, its) -> {
@@ -207,7 +314,14 @@ public final class KnownProblems {
     ended.forEach((place, its) -> known.put(place, its.end()));
     known.values().removeIf(its -> its.ended() && !its.seen().plus(delays.relapse()).isAfter(now));
     present.clear();
+    presentAgents.clear();
     return ended;
+  }
+
+  /** Returns whether the poll at a time has found the problem at a place, or has kept it. */
+  public boolean wasSeenAt(String place, Instant poll) {
+    Known its = known.get(place);
+    return its != null && its.seen().equals(poll);
   }
 
   /** Returns everything that is remembered, by place. */

@@ -60,7 +60,7 @@ public final class NewCauses {
         cause.syncIds().stream().map(where::concat).collect(Collectors.toSet()),
         Severity.ERROR,
         Set.of(),
-        Set.of(),
+        List.of(),
         cause.over() ? cause.since() : Optional.empty(),
         cause.message());
   }

@@ -88,7 +88,7 @@ public final class Reports {
     return surveyor.survey(index());
   }
 
-  /** Also finds the agents that are in trouble, from the registries that any survey reads. */
+  /** Also finds the agents that are in trouble, and all else that the health check judges. */
   public Survey surveyWithAgents() {
     return surveyor.surveyWithAgents(index());
   }

@@ -3,6 +3,7 @@ package io.agentsync.admin;
 import io.agentsync.internal.clock.StoreClock;
 import io.agentsync.internal.codec.RejectionText;
 import io.agentsync.internal.delivery.Courier;
+import io.agentsync.internal.engine.WriteObstacles;
 import io.agentsync.internal.follow.ActivityReader;
 import io.agentsync.internal.follow.AgentReader;
 import io.agentsync.internal.follow.JobJournals;
@@ -136,10 +137,15 @@ public final class StoreAdmin {
         new Reports(
             space,
             inspector,
-            new StoreSurveyor(this.time, audience, inspector),
+            new StoreSurveyor(this.time, audience, inspector, this::writeObstacle),
             repairs,
             this.time,
             covered -> new JobIndex(combined, covered, Optional.of(cache)));
+  }
+
+  /** Returns what keeps all agents from writing to the store, as far as its engine can tell. */
+  public Optional<String> writeObstacle() {
+    return store instanceof WriteObstacles engine ? engine.writeObstacle() : Optional.empty();
   }
 
   /** Returns the run or job that this instance covers. */

@@ -3,8 +3,10 @@ package io.agentsync.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.admin.KnownProblems.Current;
+import io.agentsync.admin.KnownProblems.Labels;
 import io.agentsync.admin.KnownProblems.Patience;
 import io.agentsync.model.Severity;
+import io.agentsync.model.report.Incident.Condition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -13,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntPredicate;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class KnownProblemsTest {
@@ -26,7 +29,7 @@ class KnownProblemsTest {
 
   private static Current waiting(Severity severity, Set<String> agents, String... places) {
     return new Current(
-        places[0], Set.of(places), severity, agents, Set.of(), Optional.empty(), "2 agents wait");
+        places[0], Set.of(places), severity, agents, List.of(), Optional.empty(), "2 agents wait");
   }
 
   private Current failed(String... places) {
@@ -35,7 +38,7 @@ class KnownProblemsTest {
         Set.of(places),
         Severity.ERROR,
         Set.of("b"),
-        Set.of(),
+        List.of(),
         Optional.of(now),
         "timed out");
   }
@@ -101,23 +104,42 @@ class KnownProblemsTest {
     assertThat(known.add(waiting(Severity.ERROR, Set.of("d"), "p"), now)).isTrue();
   }
 
-  private boolean isNew(String... reasons) {
+  private boolean isNew(String place, Condition condition, String error) {
+    List<Labels> b = List.of(new Labels("agent b", condition, "wait", error));
     return known.add(
-        new Current(
-            "p", Set.of("p"), Severity.ERROR, Set.of("b"), Set.of(reasons), Optional.empty(), ""),
+        new Current(place, Set.of(place), Severity.ERROR, Set.of("b"), b, Optional.empty(), "b"),
         now);
   }
 
   @Test
-  void eachReasonIsNewOnce() {
-    assertThat(List.of(isNew("deadlock"), isNew("died"), isNew("deadlock"), isNew("died")))
-        .containsExactly(true, true, false, false);
+  void eachErrorIsNewOnce() {
+    assertThat(Stream.of("401", "", "503", "401").map(it -> isNew("p", Condition.CRASHED, it)))
+        .containsExactly(true, false, true, false);
   }
 
   @Test
-  void aProblemThatWasSavedWithoutReasonsTakesOnThoseOfTheNextCheck() {
-    assertThat(List.of(isNew(), isNew("deadlock"), isNew("died")))
+  void aLateAgentThatTurnsOutToBeStuckIsTheSameProblem_butItsCrashIsNew() {
+    assertThat(
+            Stream.of(Condition.MISSING, Condition.STUCK, Condition.CRASHED)
+                .map(it -> isNew("p", it, "")))
         .containsExactly(true, false, true);
+  }
+
+  @Test
+  void aProblemThatMovesWithItsAgentIsNeitherNewNorOver() {
+    isNew("p", Condition.CRASHED, "");
+    known.finish(now);
+
+    assertThat(isNew("q", Condition.CRASHED, "")).isFalse();
+    assertThat(known.finish(now)).isEmpty();
+  }
+
+  @Test
+  void aProblemThatWasSavedWithoutLabelsTakesOnThoseOfTheNextCheck() {
+    known.add(waiting(Severity.ERROR, Set.of("b"), "p"), now);
+
+    assertThat(Stream.of("401", "503").map(it -> isNew("p", Condition.CRASHED, it)))
+        .containsExactly(false, true);
   }
 
   @Test

@@ -26,22 +26,16 @@ import io.agentsync.cli.invocation.OutputException;
 import io.agentsync.cli.stats.AgentAlarms;
 import io.agentsync.cli.stats.HealthRow;
 import io.agentsync.cli.text.ScopeOption;
-import io.agentsync.cli.text.TimeText;
-import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Problem;
 import io.agentsync.model.StoreException;
-import io.agentsync.model.SyncState;
-import io.agentsync.model.SyncStatus;
-import io.agentsync.model.report.AgentEntry;
-import io.agentsync.model.report.AgentTrouble;
 import io.agentsync.model.report.Diagnoses;
+import io.agentsync.model.report.Health;
 import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.HealthProblem.Kind;
 import io.agentsync.model.report.Incident;
 import io.agentsync.model.report.Roster;
 import io.agentsync.model.report.SameReason;
 import io.agentsync.model.report.ShownNames;
-import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.FreeText;
 import io.agentsync.model.text.Phrases;
@@ -50,12 +44,10 @@ import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.Text;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -100,12 +92,6 @@ final class ChangesCheck {
   private final List<HealthProblem> newAgents = new ArrayList<>();
   private final Set<String> otherCommands = new LinkedHashSet<>();
 
-  /** All sync points and agents that can be read, with what became of them. */
-  private final Map<String, String> fates = new HashMap<>();
-
-  /** What people call the agents among them. */
-  private final Map<String, Text> agentNames = new HashMap<>();
-
   /** The places whose problems were only counted, so that their ends are no news either. */
   private final Set<String> unnamed = new HashSet<>();
 
@@ -126,24 +112,27 @@ final class ChangesCheck {
     this.before = memory.read();
     this.state = memory.readReasons();
     // The state file of an older version has no reasons, even after a successful check.
+    Known missing = before.get(NO_STORE_YET);
     this.checkedBefore =
-        state.isPresent()
-            || (memory.exists() && Collections.disjoint(before.keySet(), WHOLE_STORE));
+        (missing == null || missing.ended())
+            && (state.isPresent() || (memory.exists() && !before.containsKey(STORE)));
     this.known = new KnownProblems(DELAYS, before);
   }
 
   /** Runs the check. Each combination of store, run and limits has its own state file. */
-  static ExitCode run(Invocation call, HealthCheck health, Duration forgetAfter) {
+  static ExitCode run(Invocation call, HealthCheck health) {
     if (!call.forPeople()) {
       throw CommandException.usage(
           "--changes supports only the default output format; remove -o or --json");
     }
     // The keys of runs stay as they are, so that their state files are still found.
     Object scope = call.scope().isJob() ? call.scope().arguments() : call.scope().run();
-    List<Object> key = List.of(call.location(), scope, health.warnAfter(), health.failAfter());
+    List<Object> key =
+        new ArrayList<>(List.of(call.location(), scope, health.warnAfter(), health.failAfter()));
+    key.addAll(health.required());
     try (ProblemMemory memory = ProblemMemory.open(call, key)) {
       ChangesCheck check = new ChangesCheck(call, health, memory);
-      ExitCode code = check.read(forgetAfter);
+      ExitCode code = check.read();
       check.print();
       // Save last: if the process is killed first, the next check repeats the report.
       memory.save(check.places(), check.state);
@@ -151,13 +140,13 @@ final class ChangesCheck {
     }
   }
 
-  private ExitCode read(Duration forgetAfter) {
+  private ExitCode read() {
     try (AgentSynchronizer synchronizer = call.store().open()) {
       // A job that has been checked before may have been deleted by a cleanup.
       if (!checkedBefore) {
         call.store().requireJob(synchronizer);
       }
-      return compare(synchronizer, forgetAfter);
+      return compare(synchronizer);
     } catch (CommandException e) {
       if (e.code() != ExitCode.STORE) {
         throw e;
@@ -166,7 +155,10 @@ final class ChangesCheck {
         return nothingIsReadable(e);
       }
       noStoreYet(String.valueOf(e.getMessage()));
-      return call.scope().isJob() ? ExitCode.STORE : ExitCode.DONE;
+      if (call.scope().isJob()) {
+        return ExitCode.STORE;
+      }
+      return health.required().isEmpty() ? ExitCode.DONE : ExitCode.FINDINGS;
     } catch (StoreException e) {
       return nothingIsReadable(e);
     }
@@ -183,7 +175,7 @@ final class ChangesCheck {
     return ExitCode.STORE;
   }
 
-  private ExitCode compare(AgentSynchronizer synchronizer, Duration forgetAfter) {
+  private ExitCode compare(AgentSynchronizer synchronizer) {
     Reports pass = synchronizer.admin().reports().inOnePass();
     Diagnoses diagnosis = pass.diagnoseAll().forPeople();
     waits = diagnosis.waits();
@@ -191,51 +183,59 @@ final class ChangesCheck {
     Roster agents = diagnosis.roster();
     Set<Problem> problems = new LinkedHashSet<>(diagnosis.problems());
     problems.addAll(agents.problems());
-    // A script may have written journals by hand, without a store around them.
-    if (diagnosis.points().isEmpty() && agents.agents().isEmpty() && problems.isEmpty()) {
-      new EmptyReport(call, synchronizer).noStore().ifPresent(this::noStoreYet);
-    }
+    new EmptyReport(call, synchronizer).requireStore(diagnosis);
+
     HealthReports reports = pass.health();
-    List<Incident> present = health.incidents(diagnosis);
-    boolean healthy = reports.current(present, diagnosis, forgetAfter).isEmpty();
+    Health verdict = reports.verdict(health, diagnosis.toSurvey());
     State last = state.orElse(State.startingAt(health.now().minus(HealthCheck.FORGET_AFTER)));
-    List<Incident> vanished =
-        reports.vanishedSince(last.checked().minus(OVERLAP), diagnosis, problems);
+    List<Incident> vanished = reports.vanishedSince(last.checked().minus(OVERLAP), waits, problems);
 
     ReportedReasons reasons = new ReportedReasons(last, health.now());
-    reportNews(present, vanished, reasons);
+    reportNews(verdict, vanished, reasons);
     reasons.noteEnded(diagnosis.agents());
     state = Optional.of(reasons.finish(problems.isEmpty()));
     for (Problem each : problems) {
       unreadable(each.path(), each.reason(), each.path() + ": " + each.reason());
     }
-    reportEnds(diagnosis, agents, problems.isEmpty());
-    return !problems.isEmpty() ? ExitCode.STORE : healthy ? ExitCode.DONE : ExitCode.FINDINGS;
+    lines.addAll(
+        new ProblemEnds(before, diagnosis, verdict, health.now())
+            .finish(known, problems.isEmpty()));
+    if (!problems.isEmpty()) {
+      return ExitCode.STORE;
+    }
+    return verdict.healthy() ? ExitCode.DONE : ExitCode.FINDINGS;
   }
 
-  private void reportNews(
-      List<Incident> present, List<Incident> vanished, ReportedReasons reasons) {
+  private void reportNews(Health verdict, List<Incident> vanished, ReportedReasons reasons) {
     List<Incident> fresh = new ArrayList<>();
-    for (Incident each : present) {
-      Current problem = current(each.problem(), names);
+    for (Incident each : verdict.incidents()) {
+      Current problem = current(each, names);
       boolean newHere = known.add(problem, health.now());
       boolean newFailure = reasons.isNewFailure(each);
       boolean over = each.endedAt().isPresent();
       // The state file of an older version knows only places.
       boolean isNew = (over && state.isPresent()) ? newFailure : newHere;
       Known earlier = before.get(problem.place());
-      boolean reported = earlier != null && !earlier.message().isEmpty();
+      boolean reported = wasReported(problem.place());
       boolean relapse = earlier != null && reported && earlier.ended();
       if (!reported) {
-        unnamed.addAll(problem.places());
+        problem.places().stream().filter(it -> !wasReported(it)).forEach(unnamed::add);
       }
       if (isNew && each.run().run().isEmpty() && (!over || relapse)) {
-        report(new News(each, 1), false);
+        report(new News(each, 1), "");
       } else if (isNew) {
         fresh.add(each);
       }
     }
-    Set<Incident> gone = new HashSet<>(vanished);
+    Map<Incident, String> past = new HashMap<>();
+    for (Incident each : verdict.forgotten()) {
+      past.put(each, "a later run has succeeded");
+      if (reasons.isNewFailure(each)
+          && (state.isPresent() || !before.containsKey(current(each, names).place()))) {
+        fresh.add(each);
+      }
+    }
+    vanished.forEach(it -> past.put(it, "since retried or cleaned up"));
     boolean knowsNoPlace = WHOLE_STORE.containsAll(before.keySet());
     for (Incident each : vanished) {
       // A first check does not go through the past of a sync point that is used again and again.
@@ -245,7 +245,7 @@ final class ChangesCheck {
       }
     }
     for (News news : reasons.add(fresh, this::example)) {
-      report(news, gone.contains(news.incident()));
+      report(news, past.getOrDefault(news.incident(), ""));
     }
     for (Reported each : reasons.takeRepeats()) {
       lines.add(
@@ -255,27 +255,35 @@ final class ChangesCheck {
     }
   }
 
-  private void report(News news, boolean vanished) {
+  /** Adds the line for a problem, given why it no longer counts, or else an empty string. */
+  private void report(News news, String past) {
     HealthProblem problem = news.incident().problem();
     lines.add(
         "New: "
             + HealthRow.of(problem, health.now()).sentence(names)
             + errors(news.incident())
-            + (vanished ? " (since retried or cleaned up)" : "")
+            + (past.isEmpty() ? "" : " (%s), which no longer counts".formatted(past))
             + (news.times() > 1
                 ? " (the latest of %d with this reason)".formatted(news.times())
                 : "")
             + HealthCheck.afterRateLimit(problem, waits).map("; "::concat).orElse(""));
-    if (vanished) {
+    if (!past.isEmpty()) {
       pastCommands.add(example(news.incident()).command());
       return;
     }
-    named.addAll(current(problem, names).places());
+    named.addAll(current(news.incident(), names).places());
     if (problem.kind() == Kind.AGENT) {
       newAgents.add(problem);
+    } else if (problem.kind() == Kind.STORE || problem.topic().equals(HealthProblem.QUIET)) {
+      otherCommands.add("diagnose" + ScopeOption.of(problem.scope()));
     } else {
       diagnoses.add(diagnose(problem.id(), problem.scope()));
     }
+  }
+
+  private boolean wasReported(String place) {
+    Known earlier = before.get(place);
+    return earlier != null && !earlier.message().isEmpty();
   }
 
   private String errors(Incident incident) {
@@ -310,87 +318,14 @@ final class ChangesCheck {
     Map<String, Known> places = new HashMap<>(known.all());
     places.replaceAll(
         (place, it) ->
-            unnamed.contains(place) && !named.contains(place)
-                ? new Known(
-                    it.severity(),
-                    it.agents(),
-                    it.causes(),
-                    it.told(),
-                    it.seen(),
-                    it.ended(),
-                    it.relapsed(),
-                    "")
-                : it);
+            unnamed.contains(place) && !named.contains(place) ? it.withoutMessage() : it);
     return places;
-  }
-
-  private void reportEnds(Diagnoses diagnosis, Roster agents, boolean complete) {
-    for (AgentEntry agent : agents.agents()) {
-      String place = place(Kind.AGENT, agent.name().label());
-      fates.put(place, agent.canceled() ? " (canceled)" : "");
-      agentNames.put(place, agent.name().asAgent());
-    }
-    Set<String> undecided = new HashSet<>();
-    Set<String> failed = new HashSet<>();
-    Set<Scope> failedScopes = new HashSet<>();
-    for (WaitDiagnosis each : diagnosis.points()) {
-      SyncStatus point = each.status();
-      String place = place(Kind.SYNC_POINT, each.point().name().label());
-      fates.put(place, fate(each.point()));
-      boolean collected = each.point().gather().map(GatherStatus::collected).orElse(true);
-      if ((point.state() != SyncState.COMPLETED || !collected) && !each.point().calledOff()) {
-        // Agents may meet there again, but have not yet.
-        undecided.add(place);
-      }
-      if (each.point().countsAs(SyncState.ERROR)) {
-        // The failure of a wait does not resolve its findings.
-        failed.add(place);
-        failedScopes.add(each.point().scope());
-      }
-    }
-    for (AgentTrouble agent : diagnosis.agents()) {
-      // Nor does it resolve the trouble of an agent, although the wait is now reported instead.
-      if (agent.concern() != AgentTrouble.Concern.NONE || failedScopes.contains(agent.worksIn())) {
-        String place = place(Kind.AGENT, agent.name().label());
-        undecided.add(place);
-        undecided.add(place + TOPIC + HealthProblem.QUIET);
-      }
-    }
-    known.keep(
-        place ->
-            undecided.contains(place)
-                || failed.contains(subject(place))
-                || (!complete && mayBeHidden(place)),
-        health.now());
-    known.finish(health.now()).forEach(this::end);
-  }
-
-  /** One damaged file must not keep the problems of all later runs in the state for good. */
-  private boolean mayBeHidden(String place) {
-    Known earlier = before.get(place);
-    return isGone(place)
-        && earlier != null
-        && earlier.told().plus(ReportedReasons.LONGEST_DOUBT).isAfter(health.now());
   }
 
   private void unreadable(String place, String reason, String sentence) {
     if (known.add(ProblemPlaces.unreadable(place, reason), health.now())) {
       lines.add("New: " + sentence);
       otherCommands.add("doctor");
-    }
-  }
-
-  /** What a cleanup has removed has not been resolved, and is no news. */
-  private void end(String place, Known problem) {
-    // A program that was running has not been cleaned up, but has ended.
-    boolean wasRunning = place.endsWith(TOPIC + HealthProblem.QUIET);
-    if (!problem.message().isEmpty() && (wasRunning || !isGone(place))) {
-      lines.add(
-          "Resolved: "
-              + shownSubject(place)
-              + TOPIC
-              + problem.message()
-              + fates.getOrDefault(place, ""));
     }
   }
 
@@ -415,7 +350,7 @@ final class ChangesCheck {
     }
     call.answers().requireReader();
     try {
-      call.answers().printLines(mail);
+      call.answers().printMail(mail);
     } catch (OutputException e) {
       // The problems have not been reported, so they must not be remembered as if they had.
       throw new CommandException(ExitCode.STORE, "cannot write the output: " + e.reason());
@@ -438,36 +373,5 @@ final class ChangesCheck {
 
   private static String diagnose(String what, Scope scope) {
     return "diagnose " + what + ScopeOption.of(scope);
-  }
-
-  /** Returns whether a sync point or an agent is no longer in the store. */
-  private boolean isGone(String place) {
-    return Stream.of(Kind.values()).anyMatch(kind -> place.startsWith(place(kind, "")))
-        && !fates.containsKey(subject(place));
-  }
-
-  private String fate(WaitStatus wait) {
-    if (wait.calledOff()) {
-      return " (" + wait.standing().name().toLowerCase(Locale.ROOT) + ")";
-    }
-    SyncStatus point = wait.status();
-    String when = point.endedAt().map(end -> " " + TimeText.ago(end, health.now())).orElse("");
-    return point.outcome().map(outcome -> " (%s%s)".formatted(wait.word(), when)).orElse("");
-  }
-
-  /** The program of a job may be gone by now, so only its place says whose it was. */
-  private String shownSubject(String place) {
-    String subject = subject(place);
-    String program = place(Kind.AGENT, Programs.AGENT + " ");
-    if (subject.startsWith(program)) {
-      return ShownNames.PROGRAM + " " + subject.substring(program.length());
-    }
-    Text agent = agentNames.get(subject);
-    return agent == null ? subject : place(Kind.AGENT, names.show(agent).toString());
-  }
-
-  private static String subject(String place) {
-    int topic = place.indexOf(TOPIC);
-    return topic < 0 ? place : place.substring(0, topic);
   }
 }

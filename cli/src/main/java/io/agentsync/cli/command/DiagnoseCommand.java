@@ -16,7 +16,6 @@ import io.agentsync.cli.live.ProgressReader;
 import io.agentsync.cli.render.DiagnosesReport;
 import io.agentsync.cli.render.DiagnosisReport;
 import io.agentsync.cli.render.ProgressMark;
-import io.agentsync.cli.render.QuietPrograms;
 import io.agentsync.cli.render.SyncPointOrder;
 import io.agentsync.cli.render.UnreadableReport;
 import io.agentsync.model.Problem;
@@ -55,7 +54,8 @@ import picocli.CommandLine.ParseResult;
         a large gather.
 
         Exits with 1 if a sync point, or the generation that you named, is unhealthy. Without an
-        ID, it also does so if an agent has failed its job or run outside any wait.
+        ID, it also does so if an agent is deadlocked, or has failed its job or run outside any
+        wait. It always does if agents cannot write to the store.
         """)
 final class DiagnoseCommand extends Subcommand<ExitCode> {
 
@@ -114,10 +114,16 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
       ProgressMark progress =
           new ProgressReader(synchronizer.admin().reports(), call.now())
               .ofDiagnoses(List.of(diagnosis));
+      Optional<String> unwritable = synchronizer.admin().writeObstacle();
       call.answers()
           .print(
               new DiagnosisReport(
-                  synchronizer.location(), call.now(), diagnosis, progress, call.verbose()));
+                  synchronizer.location(),
+                  call.now(),
+                  diagnosis,
+                  progress,
+                  call.verbose(),
+                  unwritable));
       if (earlier) {
         call.messages()
             .printNote(
@@ -131,7 +137,7 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
       return fixed(
           List.of(diagnosis.point()),
           diagnosis.explanations(),
-          diagnosis.healthy() ? ExitCode.DONE : ExitCode.FINDINGS);
+          diagnosis.healthy() && unwritable.isEmpty() ? ExitCode.DONE : ExitCode.FINDINGS);
     } catch (UnreadableSyncPointException e) {
       call.answers().print(new UnreadableReport(synchronizer.location(), syncId, e.problems()));
       return ExitCode.STORE;
@@ -162,14 +168,15 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
             brief ? ownProblems(found) : found.explanations(),
             HealthCheck.failedAgents(found),
             HealthCheck.unhealthyAgents(found),
-            call.forPeople() ? new QuietPrograms(found.quiet(), now) : QuietPrograms.NONE,
+            found.standstill(),
+            reports.health().verdict(HealthCheck.ofDiagnosis(now), found.toSurvey()),
             all ? Integer.MAX_VALUE : 1,
             inOrder,
             found.problems(),
             new ProgressReader(reports, call.now()).ofDiagnoses(inOrder),
             call.verbose());
     call.answers().print(report);
-    if (inOrder.isEmpty() && report.healthy() && report.quiet().isEmpty()) {
+    if (report.isEmpty()) {
       call.messages().printNote(new EmptyReport(call, synchronizer).noSyncPoints());
     }
     Set<Problem> problems = new LinkedHashSet<>();
@@ -181,7 +188,7 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
         : fixed(
             found.waits(),
             found.explanations(),
-            report.healthy() ? ExitCode.DONE : ExitCode.FINDINGS);
+            report.passes() ? ExitCode.DONE : ExitCode.FINDINGS);
   }
 
   /** Leaves out what only follows from the failure of a program, which is shown itself. */

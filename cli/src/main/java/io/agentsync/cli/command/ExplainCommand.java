@@ -1,6 +1,7 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.admin.HealthCheck;
 import io.agentsync.admin.Reports;
 import io.agentsync.cli.html.TimelinePage;
 import io.agentsync.cli.html.WaterfallPage;
@@ -20,6 +21,7 @@ import io.agentsync.model.StoryLine;
 import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.FanOutStage;
+import io.agentsync.model.report.Health;
 import io.agentsync.model.report.JobOutcome;
 import io.agentsync.model.report.JobStory;
 import io.agentsync.model.report.JobStory.Member;
@@ -158,7 +160,12 @@ final class ExplainCommand extends Subcommand<ExitCode> {
           one -> call.store().ask(synchronizer, one, () -> synchronizer.admin().story(one)));
       Reports reports = synchronizer.admin().reports().inOnePass();
       WaitHistory timeline = reports.timeline(syncId);
-      Survey survey = reports.survey().forPeople();
+      Survey survey =
+          (syncId.isEmpty() ? reports.surveyWithAgents() : reports.survey()).forPeople();
+      Optional<Health> health =
+          syncId.isEmpty()
+              ? Optional.of(reports.health().verdict(HealthCheck.usual(call.now()), survey))
+              : Optional.empty();
       List<Explanation> open =
           Explanation.stillRelevant(survey.explanations(), survey.points()).stream()
               .filter(
@@ -183,7 +190,8 @@ final class ExplainCommand extends Subcommand<ExitCode> {
                       agents,
                       StatsCommand.roles(synchronizer, timeline.statistics()),
                       progress,
-                      gathers)
+                      gathers,
+                      health)
                   .text());
       return call.messages().printProblems(timeline.statistics().problems());
     }

@@ -111,7 +111,7 @@ final class ListCommand extends Subcommand<ExitCode> {
                 "Showing %d of %d sync points because of --limit"
                     .formatted(shown.size(), matching.size()));
       }
-      return new ListFooter(call, list, HealthCheck.deadAgents(survey))
+      return new ListFooter(call, list, HealthCheck.deadAgents(survey), survey.standstill())
           .print(
               survey.points().isEmpty()
                   ? new EmptyReport(call, synchronizer).noSyncPoints()

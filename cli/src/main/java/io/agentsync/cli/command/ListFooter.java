@@ -10,6 +10,8 @@ import io.agentsync.model.SyncState;
 import io.agentsync.model.report.AgentTrouble;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.report.Standstill;
+import io.agentsync.model.report.Standstill.StuckAgent;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
@@ -25,7 +27,8 @@ import java.util.stream.Collectors;
  *
  * @param dead the dead agents that the output does not show otherwise
  */
-record ListFooter(Invocation call, ListReport list, List<AgentTrouble> dead) {
+record ListFooter(
+    Invocation call, ListReport list, List<AgentTrouble> dead, Standstill standstill) {
 
   /** Prints the footer, including each unreadable item from the list or {@code further} once. */
   ExitCode print(CharSequence ifEmpty, List<Problem> further) {
@@ -37,6 +40,7 @@ record ListFooter(Invocation call, ListReport list, List<AgentTrouble> dead) {
           .ifPresent(this::hint);
     }
     noteDeaths();
+    noteStandstill();
     Set<Problem> problems = new LinkedHashSet<>(list.problems());
     problems.addAll(further);
     return call.messages().printProblems(problems);
@@ -56,6 +60,25 @@ record ListFooter(Invocation call, ListReport list, List<AgentTrouble> dead) {
           .printNote(
               Text.format(
                   "%s %s dead. To see what to do: %s",
+                  Phrases.count(number, "agent"),
+                  number == 1 ? "is" : "are",
+                  call.command(call.scope(), "diagnose")));
+    }
+  }
+
+  private void noteStandstill() {
+    standstill
+        .unwritable()
+        .ifPresent(it -> call.messages().printNote("The store cannot be written: " + it + "."));
+    long number =
+        standstill.besides(list.causes()).agents().stream()
+            .filter(StuckAgent::isDeadlocked)
+            .count();
+    if (number > 0) {
+      call.messages()
+          .printNote(
+              Text.format(
+                  "%s %s deadlocked. To see what to do: %s",
                   Phrases.count(number, "agent"),
                   number == 1 ? "is" : "are",
                   call.command(call.scope(), "diagnose")));

@@ -47,7 +47,8 @@ final class OverviewCommand extends Subcommand<ExitCode> {
   public ExitCode call() {
     try (AgentSynchronizer synchronizer = call.store().openForReport()) {
       Reports reports = synchronizer.admin().reports().inOnePass();
-      Survey survey = call.forReader(reports.survey());
+      Survey survey =
+          call.forReader(call.forPeople() ? reports.surveyWithAgents() : reports.survey());
       Instant now = call.now();
       List<WaitStatus> points =
           SyncPointOrder.PROBLEMS.sort(survey.points(), survey.explanations(), now);
@@ -70,10 +71,11 @@ final class OverviewCommand extends Subcommand<ExitCode> {
               reports.agents(),
               survey.explanations(),
               Optional.empty(),
+              false,
               points,
               call);
       call.answers().print(new OverviewReport(stats, list, progress));
-      return new ListFooter(call, list, List.of())
+      return new ListFooter(call, list, List.of(), survey.standstill())
           .print(new EmptyReport(call, synchronizer).noSyncPoints(), stats.problems());
     }
   }

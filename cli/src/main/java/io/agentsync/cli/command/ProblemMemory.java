@@ -106,7 +106,7 @@ final class ProblemMemory implements AutoCloseable {
   private static CommandException unusable(String reason) {
     return new CommandException(
         ExitCode.STORE,
-        "--changes cannot save its state: %s. Set XDG_STATE_HOME to a writable directory."
+        "--changes cannot save its state: %s. Set XDG_STATE_HOME to a writable directory that persists from one check to the next, such as a volume of a container."
             .formatted(reason));
   }
 

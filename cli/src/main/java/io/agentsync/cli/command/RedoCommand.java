@@ -10,6 +10,7 @@ import io.agentsync.cli.render.RedoSummary;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Names;
 import io.agentsync.model.report.RedoReport;
+import io.agentsync.model.text.SafeText;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -67,7 +68,12 @@ final class RedoCommand extends Subcommand<ExitCode> {
 
   private RedoReport redo(JobAdmin job) {
     try {
-      return job.redo(stage, workers, dryRun);
+      RedoReport report = job.redo(stage, workers, dryRun);
+      // Without a UTF-8 locale, as under cron, the tool prints names with escapes.
+      List<String> unescaped = workers.stream().map(SafeText::unescape).toList();
+      boolean unknown =
+          report.refusal().filter(it -> it.kind() == RedoReport.Kind.UNKNOWN).isPresent();
+      return unknown && !unescaped.equals(workers) ? job.redo(stage, unescaped, dryRun) : report;
     } catch (InvalidRequestException e) {
       throw ReopenCommand.refusal(job, e);
     }

@@ -20,10 +20,12 @@ import io.agentsync.cli.stats.StatsReport;
 import io.agentsync.cli.text.ScopeOption;
 import io.agentsync.cli.text.TextEscaper;
 import io.agentsync.model.AgentSyncException;
+import io.agentsync.model.Names;
 import io.agentsync.model.Problem;
 import io.agentsync.model.SyncStatistics;
 import io.agentsync.model.report.Diagnoses;
 import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.Health;
 import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.JobSummary;
 import io.agentsync.model.report.Roster;
@@ -41,6 +43,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -77,7 +80,7 @@ final class StatsCommand extends Subcommand<Object> {
       paramLabel = "DURATION",
       converter = DurationConverter.class,
       description =
-          "Report a wait, or a program's silence between stages, that has lasted DURATION as a warning. Implies --check.")
+          "Warn when a wait has lasted DURATION, a step is that much overdue, or a team or a job's program has been quiet for that long. Implies --check.")
   Optional<Duration> warnAfter = Optional.empty();
 
   @Option(
@@ -97,6 +100,14 @@ final class StatsCommand extends Subcommand<Object> {
   Optional<Duration> forgetAfter = Optional.empty();
 
   @Option(
+      names = "--require-alive",
+      paramLabel = "AGENT",
+      split = ",",
+      description =
+          "Report an error if one of these agents is not alive, unless it has stopped cleanly less than a minute ago. Implies --check.")
+  Set<String> required = new TreeSet<>();
+
+  @Option(
       names = "--changes",
       description =
           "Print only the problems that have appeared or been resolved since the last check"
@@ -111,33 +122,33 @@ final class StatsCommand extends Subcommand<Object> {
   /** Returns an {@link ExitCode}, or an integer for the Nagios format, which has its own codes. */
   @Override
   public Object call() {
+    Names.requireAll("agent ID", required);
     if (changes) {
-      return ChangesCheck.run(call, health(), forgetAfter.orElse(HealthCheck.FORGET_AFTER));
+      return ChangesCheck.run(call, health());
     }
     if (call.format() == Format.NAGIOS) {
       return nagios();
     }
     boolean checks =
-        check || warnAfter.isPresent() || failAfter.isPresent() || forgetAfter.isPresent();
-    try (AgentSynchronizer synchronizer =
-        checks ? call.store().openExactly() : call.store().openForReport()) {
+        check
+            || warnAfter.isPresent()
+            || failAfter.isPresent()
+            || forgetAfter.isPresent()
+            || !required.isEmpty();
+    try (AgentSynchronizer synchronizer = checks ? openForCheck() : call.store().openForReport()) {
       Reports reports = synchronizer.admin().reports().inOnePass();
       Optional<Diagnoses> diagnosis =
-          checks ? Optional.of(call.forReader(reports.diagnoseAll())) : Optional.empty();
+          checks || call.format() == Format.PROMETHEUS
+              ? Optional.of(call.forReader(reports.diagnoseAll()))
+              : Optional.empty();
       Roster agents = diagnosis.map(Diagnoses::roster).orElseGet(reports::agents);
-      Optional<List<HealthProblem>> checked = diagnosis.map(found -> unhealthy(reports, found));
-      List<Explanation> causes;
-      List<WaitStatus> points;
-      if (diagnosis.isPresent()) {
-        causes = diagnosis.get().explanations();
-        points = diagnosis.get().waits();
-      } else {
-        Survey survey = reports.survey();
-        causes = survey.explanations();
-        points = survey.points();
-      }
-      StatsReport report = report(synchronizer, reports, agents, causes, checked, points, call);
-      List<HealthProblem> unhealthy = checked.orElse(List.of());
+      Optional<Health> verdict = diagnosis.map(found -> verdict(synchronizer, reports, found));
+      Survey survey = diagnosis.map(Diagnoses::toSurvey).orElseGet(reports::survey);
+      List<WaitStatus> points = survey.points();
+      StatsReport report =
+          report(
+              synchronizer, reports, agents, survey.explanations(), verdict, checks, points, call);
+      List<HealthProblem> unhealthy = report.unhealthy().orElse(List.of());
       if (checks && call.quiet() && call.forPeople()) {
         printUnhealthy(synchronizer.location(), unhealthy, points);
       } else {
@@ -151,23 +162,41 @@ final class StatsCommand extends Subcommand<Object> {
     }
   }
 
-  private List<HealthProblem> unhealthy(Reports reports, Diagnoses diagnosis) {
-    return reports
-        .health()
-        .current(
-            health().incidents(diagnosis), diagnosis, forgetAfter.orElse(HealthCheck.FORGET_AFTER));
+  /** If agents should be running, a missing store is a problem to report, and not an error. */
+  private AgentSynchronizer openForCheck() {
+    return required.isEmpty() || call.scope().isJob()
+        ? call.store().openExactly()
+        : call.store().openEvenIfMissing();
+  }
+
+  private Health verdict(AgentSynchronizer synchronizer, Reports reports, Diagnoses diagnosis) {
+    try {
+      new EmptyReport(call, synchronizer).requireStore(diagnosis);
+    } catch (CommandException missing) {
+      if (required.isEmpty()) {
+        throw missing;
+      }
+      return HealthCheck.ofMissingStore(
+          synchronizer.location(), String.valueOf(missing.getMessage()));
+    }
+    return reports.health().verdict(health(), diagnosis.toSurvey());
   }
 
   private HealthCheck health() {
-    return new HealthCheck(warnAfter, failAfter, call.now());
+    return HealthCheck.usual(call.now())
+        .withLimits(warnAfter, failAfter)
+        .forgettingAfter(forgetAfter.orElse(HealthCheck.FORGET_AFTER))
+        .requiring(required);
   }
 
   private void printUnhealthy(
       String store, List<HealthProblem> unhealthy, List<WaitStatus> points) {
     List<String> steps = new ArrayList<>(AgentAlarms.commands(unhealthy, call.scope()));
-    if (unhealthy.stream().anyMatch(it -> it.kind() == HealthProblem.Kind.SYNC_POINT)
+    if (unhealthy.stream().anyMatch(it -> it.kind() != HealthProblem.Kind.AGENT)
         && !AgentAlarms.areMany(unhealthy)) {
-      steps.add(0, "diagnose" + ScopeOption.of(call.scope()));
+      String diagnose = "diagnose" + ScopeOption.of(call.scope());
+      steps.remove(diagnose);
+      steps.add(0, diagnose);
     }
     List<String> advice =
         unhealthy.stream()
@@ -192,12 +221,15 @@ final class StatsCommand extends Subcommand<Object> {
 
   private int nagios() {
     NagiosLine line;
-    try (AgentSynchronizer synchronizer = call.store().openExactly()) {
+    try (AgentSynchronizer synchronizer = openForCheck()) {
       Reports reports = synchronizer.admin().reports().inOnePass();
       Diagnoses diagnosis = reports.diagnoseAll();
       line =
           diagnosis.problems().isEmpty()
-              ? NagiosLine.of(unhealthy(reports, diagnosis), diagnosis.explanations(), call.now())
+              ? NagiosLine.of(
+                  verdict(synchronizer, reports, diagnosis).problems(),
+                  diagnosis.explanations(),
+                  call.now())
               : NagiosLine.unknown(diagnosis.problems().get(0).path() + " cannot be read");
     } catch (AgentSyncException | CommandException e) {
       line = NagiosLine.unknown(String.valueOf(e.getMessage()));
@@ -217,7 +249,8 @@ final class StatsCommand extends Subcommand<Object> {
       Reports reports,
       Roster agents,
       List<Explanation> causes,
-      Optional<List<HealthProblem>> unhealthy,
+      Optional<Health> verdict,
+      boolean checks,
       List<WaitStatus> points,
       Invocation call) {
     WaitHistory history = reports.statistics();
@@ -237,9 +270,10 @@ final class StatsCommand extends Subcommand<Object> {
             : ProgressMark.NONE,
         Explanation.stillRelevant(causes, points),
         List.copyOf(problems),
-        unhealthy,
+        verdict,
+        checks,
         points,
-        call.forPeople() && !(unhealthy.isPresent() && call.quiet())
+        call.forPeople() && !(checks && call.quiet())
             ? jobs(synchronizer, reports, history)
             : List.of(),
         // The teams of finished jobs are too many to read.

@@ -3,6 +3,7 @@ package io.agentsync.cli.html;
 import io.agentsync.cli.render.AgentRoles;
 import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.cli.render.ShownAgents;
+import io.agentsync.cli.stats.HealthRow;
 import io.agentsync.cli.text.JsonFields;
 import io.agentsync.cli.text.TimeText;
 import io.agentsync.model.FailedGeneration;
@@ -11,6 +12,7 @@ import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatistics;
 import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.Health;
 import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.WaitHistory;
 import io.agentsync.model.report.WaitStatus;
@@ -22,6 +24,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -34,6 +37,7 @@ import java.util.stream.Stream;
  * @param agents the registered agents that the page concerns
  * @param roles the roles by which the agents that arrived last are grouped
  * @param gathers the gathers that the page concerns
+ * @param health the verdict, unless the page is about one sync point
  */
 public record TimelinePage(
     String template,
@@ -44,7 +48,8 @@ public record TimelinePage(
     List<AgentEntry> agents,
     AgentRoles roles,
     ProgressMark progress,
-    List<WaitStatus> gathers) {
+    List<WaitStatus> gathers,
+    Optional<Health> health) {
 
   private static final int PROBLEMS_SHOWN = 3;
 
@@ -69,15 +74,17 @@ public record TimelinePage(
             "{title}",
             Html.of("%s", title),
             "{verdict}",
-            Html.of("%s", verdict()),
+            Html.of(
+                "%s%s",
+                health.map(it -> it.healthy() ? "HEALTHY: " : "UNHEALTHY: ").orElse(""), verdict()),
             "{urgency}",
-            new Html(open.stream().anyMatch(it -> it.cause().urgent()) ? "STUCK" : ""),
+            new Html(urgent() > 0 ? "STUCK" : ""),
             "{range}",
             range(entries),
             "{numbers}",
             numbers(),
             "{problems}",
-            problems(),
+            new Html(otherProblems().markup() + problems().markup()),
             "{causes}",
             new TimelineCauses(open, timeline, roles, entries, names).html(),
             "{gathers}",
@@ -113,9 +120,16 @@ public record TimelinePage(
     return candidates.filter(it -> it.cause().syncIds().contains(times.syncId())).toList();
   }
 
+  /** Counts the problems besides the failed waits, which the page counts separately. */
+  private long urgent() {
+    return health
+        .map(it -> it.problems().stream().filter(problem -> problem.failedAt().isEmpty()).count())
+        .orElseGet(() -> open.stream().filter(it -> it.cause().urgent()).count());
+  }
+
   private String verdict() {
     SyncStatistics all = timeline.statistics();
-    long urgent = open.stream().filter(it -> it.cause().urgent()).count();
+    long urgent = urgent();
     List<String> parts = new ArrayList<>();
     if (urgent > 0) {
       parts.add(urgent + (urgent == 1 ? " problem needs" : " problems need") + " attention now");
@@ -172,6 +186,17 @@ public record TimelinePage(
     return Html.each(
         numbers.entrySet(),
         number -> Html.of("<div><b>%s</b>%s</div>", number.getValue(), number.getKey()));
+  }
+
+  private Html otherProblems() {
+    return Html.section(
+        "Problems of the store and the agents",
+        "No cause of a wait describes these.",
+        Html.folded(
+            health.map(Health::besidesCauses).orElse(List.of()),
+            PROBLEMS_SHOWN,
+            "problem",
+            it -> Html.of("<p>%s</p>", HealthRow.of(it, now).sentence(names()))));
   }
 
   private Html problems() {

@@ -62,6 +62,19 @@ public final class AnswerWriter {
     write(lines.stream().map(style()::shown).toList());
   }
 
+  /**
+   * Like {@link #printLines}, but in UTF-8 if there is neither a terminal nor a locale, as under
+   * cron.
+   */
+  public void printMail(List<? extends CharSequence> lines) {
+    if (console.outIsTerminal() || !console.charset().equals(StandardCharsets.US_ASCII)) {
+      printLines(lines);
+    } else {
+      TextStyle style = new TextStyle(false, true, OptionalInt.empty());
+      write(Pieces.ofLines(lines.stream().map(style::shown).toList()), StandardCharsets.UTF_8);
+    }
+  }
+
   /** Makes a closed pipe end the subcommand, because it has no purpose without its reader. */
   public void requireReader() {
     readerRequired = true;

@@ -1,6 +1,7 @@
 package io.agentsync.cli.invocation;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.model.report.Diagnoses;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.Text;
 import java.nio.file.Files;
@@ -26,6 +27,20 @@ public record EmptyReport(Invocation call, AgentSynchronizer synchronizer) {
     return call.storeLocation().given() && !synchronizer.registry().storeExists()
         ? Optional.of(call.store().noStore(synchronizer))
         : Optional.empty();
+  }
+
+  /** Fails in that case, unless a script has written journals there by hand, without a store. */
+  public void requireStore(Diagnoses found) {
+    if (found.points().isEmpty()
+        && found.problems().isEmpty()
+        && found.roster().agents().isEmpty()
+        && found.roster().problems().isEmpty()) {
+      noStore()
+          .ifPresent(
+              it -> {
+                throw new CommandException(ExitCode.STORE, it);
+              });
+    }
   }
 
   public CharSequence noSyncPoints() {

@@ -45,6 +45,11 @@ public final class StoreAccess {
     }
   }
 
+  /** Opens a store for reading, which counts as empty if its location does not exist. */
+  public AgentSynchronizer openEvenIfMissing() {
+    return withCache(openOrCreate());
+  }
+
   private AgentSynchronizer withCache(AgentSynchronizer synchronizer) {
     SurveyCache.of(console.environment())
         .ifPresent(cache -> synchronizer.admin().saveSurveys(cache::read, cache::replace));

@@ -1,11 +1,14 @@
 package io.agentsync.cli.live;
 
-import io.agentsync.admin.Reports;
+import io.agentsync.admin.HealthReports;
 import io.agentsync.cli.live.NewProblems.Notice;
 import io.agentsync.cli.monitor.PollResult;
 import io.agentsync.cli.text.ScopeOption;
 import io.agentsync.internal.machine.UserShell;
 import io.agentsync.model.CauseKind;
+import io.agentsync.model.Durations;
+import io.agentsync.model.report.Health;
+import io.agentsync.model.report.Survey;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -14,16 +17,31 @@ import java.io.OutputStream;
 import java.lang.ProcessBuilder.Redirect;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Runs a command once for each new problem that the health check finds. Not thread-safe. */
+/**
+ * Runs a command for each new problem that the health check finds, until it has succeeded once or
+ * the problem is over. Not thread-safe.
+ */
 public final class CauseNotifier {
 
   private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(30);
   private static final UserShell SHELL = UserShell.ofPlatform();
 
+  private static final Duration FIRST_PAUSE = Duration.ofSeconds(5);
+  private static final Duration LONGEST_PAUSE = Duration.ofMinutes(10);
+
+  /** A problem for which the command has yet to succeed, and the pause after its next failure. */
+  private record Pending(Notice notice, Instant noticed, Instant due, Duration pause) {}
+
+  private final Deque<Pending> pending = new ArrayDeque<>();
   private final String command;
   private final String store;
   private final boolean quiet;
@@ -44,17 +62,41 @@ public final class CauseNotifier {
     this.failures = failures;
   }
 
-  /** Checks the store, and runs the command for each problem that is new. */
-  void check(Reports reports, Instant now) {
-    problems.check(reports, now).forEach(this::run);
+  /**
+   * Takes the verdict of a poll, and runs the command for each problem that is new or due again.
+   */
+  void check(HealthReports reports, Survey found, Health verdict, Instant now) {
+    send(problems.check(reports, found, verdict, now), now);
   }
 
-  /** Runs the command if the store has just become unreadable. */
+  /** Does the same for a poll that could not read the store. */
   void failed(PollResult.Failure failure) {
-    problems.failed(failure.problem(), failure.at()).forEach(this::run);
+    send(problems.failed(failure.problem(), failure.at()), failure.at());
   }
 
-  private void run(Notice found) {
+  private void send(List<Notice> news, Instant now) {
+    pending.removeIf(it -> !problems.lasts(it.notice(), it.noticed(), now));
+    news.forEach(it -> pending.add(new Pending(it, now, now, FIRST_PAUSE)));
+    for (int left = pending.size(); left > 0; left--) {
+      Pending next = pending.remove();
+      if (next.due().isAfter(now)) {
+        pending.add(next);
+      } else {
+        run(next.notice()).ifPresent(failure -> retryLater(next, failure, now));
+      }
+    }
+  }
+
+  private void retryLater(Pending failed, String failure, Instant now) {
+    failures.accept(
+        "%s. It will be tried again in %s, unless the problem is over."
+            .formatted(failure, Durations.format(failed.pause())));
+    Duration longer = Collections.min(List.of(failed.pause().multipliedBy(2), LONGEST_PAUSE));
+    pending.add(new Pending(failed.notice(), failed.noticed(), now.plus(failed.pause()), longer));
+  }
+
+  /** Runs the command, and returns how it has failed, if it has. */
+  private Optional<String> run(Notice found) {
     ProcessBuilder shell =
         new ProcessBuilder(
             SHELL.running(SHELL == UserShell.POSIX ? "exec >&2; " + command : command));
@@ -76,15 +118,16 @@ public final class CauseNotifier {
       }
       if (!process.waitFor(COMMAND_TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
         process.destroyForcibly();
-        failures.accept("the --notify command was killed because it ran for more than 30s");
+        return Optional.of("the --notify command was killed because it ran for more than 30s");
       } else if (process.exitValue() != 0) {
-        failures.accept("the --notify command failed with exit code " + process.exitValue());
+        return Optional.of("the --notify command failed with exit code " + process.exitValue());
       }
     } catch (IOException e) {
-      failures.accept("cannot start the --notify command: " + e.getMessage());
+      return Optional.of("cannot start the --notify command: " + e.getMessage());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+    return Optional.empty();
   }
 
   /** Copies the output to stderr, because cmd.exe cannot redirect itself as sh does. */

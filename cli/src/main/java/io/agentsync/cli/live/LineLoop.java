@@ -7,6 +7,7 @@ import io.agentsync.cli.monitor.PollResult;
 import io.agentsync.cli.render.Report;
 import io.agentsync.model.Moment;
 import io.agentsync.model.TimeSource;
+import io.agentsync.model.report.Health;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -41,11 +42,19 @@ public record LineLoop(
         }
         Optional<PollResult> result = polling.next(left);
         if (result.isPresent()) {
+          String before = state.health().orElse(Health.HEALTHY).summary();
           state = state.take(result.get());
           if (forPeople && polls == 0) {
             MonitorNotice.teams(state, result.get().at()).forEach(out);
           }
           (forPeople ? state.shownChanges() : state.changes()).forEach(out);
+          if (forPeople) {
+            state
+                .health()
+                .map(Health::summary)
+                .filter(it -> !it.equals(before))
+                .ifPresent(it -> out.accept(MonitorNotice.verdict(result.get().at(), it)));
+          }
           if (verbose) {
             out.accept(MonitorNotice.polled(state, result.get().at()));
           }

@@ -1,6 +1,7 @@
 package io.agentsync.cli.live;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.admin.HealthCheck;
 import io.agentsync.admin.Reports;
 import io.agentsync.cli.monitor.PollResult;
 import io.agentsync.cli.render.ProgressMark;
@@ -10,6 +11,7 @@ import io.agentsync.model.StoreException;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.AgentPlaces;
+import io.agentsync.model.report.Health;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.Survey;
 import io.agentsync.model.report.WaitDiagnosis;
@@ -55,7 +57,7 @@ public final class StorePoller {
   private PollResult read(Optional<ScopedName> focus) {
     try {
       Reports reports = synchronizer.admin().reports().inOnePass();
-      Survey survey = reports.survey().forPeople();
+      Survey survey = reports.surveyWithAgents().forPeople();
       // Checked after reading: a store that vanishes meanwhile would seem empty.
       boolean exists = synchronizer.admin().locationExists();
       if (existed && !exists) {
@@ -66,8 +68,11 @@ public final class StorePoller {
       List<AgentEntry> agents = agents(reports, survey);
       ProgressMark progress = new ProgressReader(reports, time.now().wall()).ofAgents(agents);
       Instant now = time.now().wall();
-      notifier.ifPresent(it -> it.check(reports, now));
-      return new PollResult.Snapshot(now, survey, agents, progress, diagnosis);
+      Health health = reports.health().verdict(HealthCheck.usual(now), survey);
+      notifier.ifPresent(it -> it.check(reports.health(), survey, health, now));
+      boolean unused = survey.points().isEmpty() && agents.isEmpty() && health.healthy();
+      return new PollResult.Snapshot(
+          now, survey, agents, progress, diagnosis, Optional.of(health).filter(any -> !unused));
     } catch (StoreException e) {
       return new PollResult.Failure(time.now().wall(), new Problem(e.place(), e.reason()));
     } catch (AgentSyncException e) {

@@ -7,7 +7,6 @@ import io.agentsync.cli.live.ProgressReader;
 import io.agentsync.cli.render.DiagnosesReport;
 import io.agentsync.cli.render.DiagnosisReport;
 import io.agentsync.cli.render.ListReport;
-import io.agentsync.cli.render.QuietPrograms;
 import io.agentsync.cli.render.RegistryReport;
 import io.agentsync.cli.render.RepairSummary;
 import io.agentsync.cli.render.Report;
@@ -240,16 +239,29 @@ final class AgentTools {
     Diagnoses found =
         synchronizer.admin().reports().diagnoseAll(each -> each.status().open() || !each.healthy());
     List<WaitDiagnosis> stuck = found.points();
+    Diagnoses shown =
+        new Diagnoses(
+            stuck,
+            CheckIns.optional(found.explanations()),
+            found.problems(),
+            found.agents(),
+            found.roster(),
+            found.standstill());
     return text(
         "No sync point is open, and none has failed.",
         found.problems(),
         new DiagnosesReport(
             synchronizer.location(),
             now(),
-            CheckIns.optional(found.explanations()),
+            shown.explanations(),
             HealthCheck.failedAgents(found),
             HealthCheck.unhealthyAgents(found),
-            QuietPrograms.NONE,
+            found.standstill(),
+            synchronizer
+                .admin()
+                .reports()
+                .health()
+                .verdict(HealthCheck.ofDiagnosis(now()), shown.toSurvey()),
             MOST_CAUSES,
             stuck,
             found.problems(),

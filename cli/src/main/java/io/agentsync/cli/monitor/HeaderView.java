@@ -19,8 +19,11 @@ import io.agentsync.cli.text.Tone;
 import io.agentsync.model.Cause;
 import io.agentsync.model.Problem;
 import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.Health;
+import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Text;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -30,7 +33,7 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The top of every page: store, time, teams, counts and problems.
+ * The top of every page: verdict, store, time, teams, counts and problems.
  *
  * @param matching how many sync points match the filter
  */
@@ -88,6 +91,13 @@ record HeaderView(
   private String title() {
     String clock = clock(now) + (size.columns() < 40 ? "" : " UTC");
     ScreenRow row = new ScreenRow(size, style).put(Tone.STRONG, NAME);
+    String verdict =
+        size.columns() < MIN_COLUMNS_FOR_MODES
+            ? ""
+            : state.health().map(Health::summary).orElse("");
+    if (!verdict.isEmpty()) {
+      row.gap(2).put(state.health().orElseThrow().healthy() ? Tone.GOOD : Tone.BAD, verdict);
+    }
     int room = row.room() - clock.length() - 4;
     if (room >= 8) {
       row.gap(2).put(Tone.PLAIN, ScreenRow.cutFront(style.shown(state.store()), room, style));
@@ -241,6 +251,18 @@ record HeaderView(
       lines.add(problemLine("cannot read the store: " + problem.reason() + old));
       return lines;
     }
+    // The rows below show the other problems of agents and waits.
+    state.health().stream()
+        .flatMap(it -> it.besidesCauses().stream())
+        .filter(
+            it -> it.kind() == HealthProblem.Kind.STORE || it.topic().equals(HealthProblem.STUCK))
+        .limit(PROBLEMS_SHOWN)
+        .map(
+            it ->
+                it.kind() == HealthProblem.Kind.STORE
+                    ? it.message()
+                    : Text.of(it.name(), ": ", it.message()))
+        .forEach(it -> lines.add(problemLine(style.named(it))));
     List<Problem> problems = state.problems();
     int most = size.rows() < 10 ? 1 : PROBLEMS_SHOWN;
     for (int i = 0; i < Math.min(most, problems.size()); i++) {

@@ -37,6 +37,11 @@ public record MonitorNotice(Instant at, String event, String message, JsonFields
             .toList();
   }
 
+  /** Returns the line that tells people that the verdict has changed. */
+  public static MonitorNotice verdict(Instant at, String summary) {
+    return new MonitorNotice(at, "health", summary, new JsonFields());
+  }
+
   /** Returns the line after each read: all changes so far have been printed. */
   public static MonitorNotice polled(MonitorState state, Instant at) {
     Optional<StateCounts> counts =

@@ -4,6 +4,7 @@ import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.model.Problem;
 import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.Health;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.report.WaitStatus;
@@ -68,7 +69,8 @@ public record MonitorState(
                         snapshot.survey(),
                         snapshot.agents(),
                         snapshot.progress(),
-                        later.diagnosis())),
+                        later.diagnosis(),
+                        snapshot.health())),
             failed,
             changes,
             log)
@@ -88,6 +90,11 @@ public record MonitorState(
   /** Returns the changes of the newest result as people see them. */
   public List<StoreChange> shownChanges() {
     return ShownChanges.of(changes, points());
+  }
+
+  /** Returns the verdict, unless the store is empty, or cannot be read now. */
+  public Optional<Health> health() {
+    return seen.filter(any -> failed.isEmpty()).flatMap(PollResult.Snapshot::health);
   }
 
   /** Returns the registered agents. */

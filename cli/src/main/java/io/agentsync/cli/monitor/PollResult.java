@@ -3,6 +3,7 @@ package io.agentsync.cli.monitor;
 import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.model.Problem;
 import io.agentsync.model.report.AgentEntry;
+import io.agentsync.model.report.Health;
 import io.agentsync.model.report.Survey;
 import io.agentsync.model.report.WaitDiagnosis;
 import java.time.Instant;
@@ -20,14 +21,26 @@ public sealed interface PollResult {
    * @param agents the registered agents
    * @param progress what those agents are doing
    * @param diagnosis of the selected sync point, while its details are shown
+   * @param health the verdict; empty while the store is empty, as one in the wrong place is
    */
   record Snapshot(
       Instant at,
       Survey survey,
       List<AgentEntry> agents,
       ProgressMark progress,
-      Optional<WaitDiagnosis> diagnosis)
+      Optional<WaitDiagnosis> diagnosis,
+      Optional<Health> health)
       implements PollResult {
+
+    /** Creates a snapshot without a verdict. */
+    public Snapshot(
+        Instant at,
+        Survey survey,
+        List<AgentEntry> agents,
+        ProgressMark progress,
+        Optional<WaitDiagnosis> diagnosis) {
+      this(at, survey, agents, progress, diagnosis, Optional.empty());
+    }
 
     /** Creates a snapshot without the progress of agents. */
     public Snapshot(

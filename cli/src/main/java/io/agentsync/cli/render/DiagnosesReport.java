@@ -9,7 +9,11 @@ import io.agentsync.model.Problem;
 import io.agentsync.model.report.AgentTrouble;
 import io.agentsync.model.report.DeadPrograms;
 import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.Health;
+import io.agentsync.model.report.HealthProblem;
+import io.agentsync.model.report.HealthProblem.Kind;
 import io.agentsync.model.report.ShownNames;
+import io.agentsync.model.report.Standstill;
 import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Programs;
@@ -17,7 +21,6 @@ import io.agentsync.model.text.Text;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -27,7 +30,7 @@ import java.util.stream.Stream;
  * @param causes why agents are waiting, or why their waits failed, the worst first
  * @param failedAgents the agents that have failed their job or run, and that no cause names
  * @param unhealthyAgents the other agents that have died, failed or stopped responding, and that no
- *     cause names; they hold up no wait, so they do not count for {@link #healthy}
+ *     cause names
  * @param most how many causes the text shows in full
  * @param problems what kept further sync points from being diagnosed
  * @param verbose whether to show whole stacks
@@ -38,7 +41,8 @@ public record DiagnosesReport(
     List<Explanation> causes,
     List<AgentTrouble> failedAgents,
     List<AgentTrouble> unhealthyAgents,
-    QuietPrograms quiet,
+    Standstill standstill,
+    Health health,
     int most,
     List<WaitDiagnosis> diagnoses,
     List<Problem> problems,
@@ -50,6 +54,7 @@ public record DiagnosesReport(
   public DiagnosesReport {
     DeadPrograms dead = new DeadPrograms(diagnoses.stream().map(WaitDiagnosis::point).toList());
     List<Explanation> shown = causes;
+    standstill = standstill.besides(causes);
     failedAgents =
         failedAgents.stream()
             .filter(
@@ -62,15 +67,14 @@ public record DiagnosesReport(
 
   @Override
   public List<String> table(TextStyle ofTerminal) {
-    if (diagnoses.isEmpty()
-        && failedAgents.isEmpty()
-        && unhealthyAgents.isEmpty()
-        && quiet.isEmpty()) {
+    if (isEmpty()) {
       return List.of();
     }
+    StandstillLines quiet = new StandstillLines(standstill, now);
     List<WaitStatus> points = diagnoses.stream().map(WaitDiagnosis::point).toList();
     TextStyle style = ofTerminal.naming(ShownNames.of(points));
     List<String> lines = style.pageOf(store);
+    lines.addAll(StandstillLines.ofStore(standstill.unwritable(), style));
     lines.addAll(new TeamLines(points, causes, now).paragraph(style));
     CauseSections sections = new CauseSections(causes, points, now, style);
     ShortScopes scopes = ShortScopes.of(points, style);
@@ -91,11 +95,7 @@ public record DiagnosesReport(
       lines.add("");
     }
     lines.addAll(agents().table(Math.max(most, BusyStore.EXAMPLES), now, style));
-    // An agent's error often follows from a cause that is shown above, but its death does not.
-    boolean healthy = healthy();
-    UnhealthyAgentLines unhealthy =
-        new UnhealthyAgentLines(
-            store, unhealthyAgents.stream().filter(it -> healthy || it.died()).toList());
+    UnhealthyAgentLines unhealthy = new UnhealthyAgentLines(store, unhealthyAgents);
     lines.addAll(unhealthy.table(Math.max(most, BusyStore.EXAMPLES), now, style));
     lines.addAll(
         DeadTeams.lines(
@@ -118,13 +118,19 @@ public record DiagnosesReport(
       lines.addAll(paragraphs);
       lines.add("");
     }
-    Optional<String> besidesWaits =
-        unhealthyAgents.isEmpty() ? quiet.verdict() : Optional.of(unhealthy.verdict());
-    lines.addAll(
-        style.wrap(
-            healthy && besidesWaits.isPresent()
-                ? style.paint(Tone.BAD, besidesWaits.get())
-                : style.paint(verdict().tone(), verdict().sentence() + alreadyOver(manyRuns))));
+    Verdict verdict = Verdict.of(Explanation.causes(causes), diagnoses).counting(health);
+    String last = verdict.sentence() + alreadyOver(manyRuns);
+    Tone tone = verdict.tone();
+    boolean healthy = waitsAreHealthy();
+    if (healthy && !unhealthyAgents.isEmpty() && !verdict.healthy()) {
+      last += ". " + unhealthy.verdict();
+    } else if (healthy && !verdict.healthy()) {
+      last += quiet.programs().verdict().map(". "::concat).orElse("");
+    } else if (verdict.healthy() && !quiet.isEmpty()) {
+      last = verdict.waiting() ? last : quiet.note();
+      tone = Tone.WAITING;
+    }
+    lines.addAll(style.wrap(style.paint(tone, last)));
     return lines;
   }
 
@@ -148,9 +154,25 @@ public record DiagnosesReport(
         .put("problems", ModelFields.json(problems));
   }
 
-  /** Returns whether every sync point is healthy, and no agent has failed its job or run. */
-  public boolean healthy() {
-    return verdict().healthy();
+  public boolean isEmpty() {
+    return diagnoses.isEmpty()
+        && health.problems().isEmpty()
+        && new StandstillLines(standstill, now).isEmpty();
+  }
+
+  /**
+   * Returns whether the exit code is 0. For scripts that rely on it, that includes a store whose
+   * only problems are agents that have ended without failing a wait or a job, and quiet programs.
+   */
+  public boolean passes() {
+    return waitsAreHealthy()
+        && health.problems().stream()
+            .noneMatch(it -> it.kind() == Kind.STORE || it.topic().equals(HealthProblem.STUCK));
+  }
+
+  private boolean waitsAreHealthy() {
+    return health.problems().stream()
+        .noneMatch(it -> it.kind() == Kind.SYNC_POINT || it.fails().isPresent());
   }
 
   private Map<String, ErrorDetail> detailsOf(Explanation found) {
@@ -168,26 +190,18 @@ public record DiagnosesReport(
   /** Old failures count until they are cleaned up, although a health check may ignore them. */
   private String alreadyOver(boolean manyRuns) {
     long over =
-        failedAgents.size()
-            + causes.stream().filter(it -> it.cause().over() && it.cause().urgent()).count();
+        health.problems().stream()
+            .filter(it -> it.fails().isPresent() || it.failedAt().isPresent())
+            .count();
     if (over == 0) {
       return "";
     }
-    if (over == verdict().errors() + verdict().warnings()) {
-      return quiet.isEmpty()
+    if (over == health.errors() + health.warnings()) {
+      return new StandstillLines(standstill, now).isEmpty()
           ? " (already over; nothing is known to be stuck now)"
           : " (already over)";
     }
     return manyRuns ? " (" + over + " already over)" : "";
-  }
-
-  private Verdict verdict() {
-    Verdict waits = Verdict.of(Explanation.causes(causes), diagnoses);
-    return new Verdict(
-        waits.errors() + failedAgents.size(),
-        waits.warnings(),
-        waits.waiting() || !quiet.isEmpty(),
-        waits.stopped());
   }
 
   private FailedAgentLines agents() {

@@ -10,15 +10,27 @@ import io.agentsync.model.report.WaitDiagnosis;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The diagnosis of one sync point. The last line is the verdict.
  *
  * @param verbose whether to show whole stacks, and every worker of a gather
+ * @param unwritable why agents cannot write to the store
  */
 public record DiagnosisReport(
-    String store, Instant now, WaitDiagnosis diagnosis, ProgressMark progress, boolean verbose)
+    String store,
+    Instant now,
+    WaitDiagnosis diagnosis,
+    ProgressMark progress,
+    boolean verbose,
+    Optional<String> unwritable)
     implements Report {
+
+  public DiagnosisReport(
+      String store, Instant now, WaitDiagnosis diagnosis, ProgressMark progress, boolean verbose) {
+    this(store, now, diagnosis, progress, verbose, Optional.empty());
+  }
 
   public DiagnosisReport {
     progress = progress.in(diagnosis.point().scope());
@@ -27,11 +39,15 @@ public record DiagnosisReport(
   @Override
   public List<String> table(TextStyle style) {
     List<String> lines = style.pageOf(store);
+    lines.addAll(StandstillLines.ofStore(unwritable, style));
     lines.addAll(
         new TeamLines(List.of(diagnosis.point()), diagnosis.explanations(), now).paragraph(style));
     lines.addAll(DiagnosisText.lines(this, style));
     lines.add("");
-    Verdict verdict = Verdict.of(diagnosis.causes(), List.of(diagnosis));
+    Verdict verdict =
+        unwritable.isPresent()
+            ? new Verdict(1, 0, false)
+            : Verdict.of(diagnosis.causes(), List.of(diagnosis));
     lines.addAll(style.wrap(style.paint(verdict.tone(), verdict.sentence())));
     return lines;
   }

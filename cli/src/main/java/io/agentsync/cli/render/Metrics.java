@@ -16,6 +16,7 @@ import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.AgentFigures;
 import io.agentsync.model.report.AgentPlaces;
 import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.Health;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Scope;
@@ -103,6 +104,15 @@ public final class Metrics {
               it ->
                   it.calledOff() ? 0 : new GatherPhrases(it.gather().orElseThrow()).failedOrLost());
     }
+    return this;
+  }
+
+  public Metrics withVerdict(Optional<Health> verdict) {
+    verdict.ifPresent(
+        it ->
+            gauge("problems", "Number of problems that the health check finds, by severity.")
+                .sample(it.warnings(), "severity", "warning")
+                .sample(it.errors(), "severity", "error"));
     return this;
   }
 

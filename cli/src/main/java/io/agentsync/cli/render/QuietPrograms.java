@@ -11,20 +11,14 @@ import java.util.List;
 import java.util.Optional;
 
 /** Shows the programs that make no progress between their stages. */
-public record QuietPrograms(List<QuietProgram> programs, Instant now) {
-
-  public static final QuietPrograms NONE = new QuietPrograms(List.of(), Instant.EPOCH);
+record QuietPrograms(List<QuietProgram> programs, Instant now) {
 
   private static final int MOST = 3;
 
   /** Puts those first that are holding up another run. */
-  public QuietPrograms {
+  QuietPrograms {
     programs =
         programs.stream().sorted(Comparator.comparing(it -> !it.holdsUpNextRun(now))).toList();
-  }
-
-  public boolean isEmpty() {
-    return programs.isEmpty();
   }
 
   /** Returns the last line for a store whose waits have no problem, if a run is held up. */

@@ -5,6 +5,7 @@ import io.agentsync.model.Cause;
 import io.agentsync.model.Finding;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Severity;
+import io.agentsync.model.report.Health;
 import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Phrases;
@@ -52,6 +53,11 @@ record Verdict(long errors, long warnings, boolean waiting, List<WaitStatus> sto
         current.stream()
             .anyMatch(cause -> stopped.stream().noneMatch(it -> cause.concerns(it.status()))),
         stopped);
+  }
+
+  /** Returns the verdict of the health check, with what this one knows of the waits. */
+  Verdict counting(Health health) {
+    return new Verdict(health.errors(), health.warnings(), waiting, stopped);
   }
 
   boolean healthy() {

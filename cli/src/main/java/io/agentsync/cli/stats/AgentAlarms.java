@@ -41,7 +41,7 @@ public final class AgentAlarms {
    * The story of a run may miss an agent that none of its waits names, but its diagnosis cannot.
    */
   public static String command(HealthProblem agent, Scope checked) {
-    if (agent.topic().equals(HealthProblem.QUIET)) {
+    if (!agent.topic().isEmpty()) {
       return "diagnose" + ScopeOption.of(agent.scope());
     }
     return agent

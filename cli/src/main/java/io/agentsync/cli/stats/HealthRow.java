@@ -54,7 +54,7 @@ public record HealthRow(Kind kind, Text id, Scope scope, Text reason, boolean pr
   }
 
   private String noun() {
-    return kind == Kind.AGENT ? "agent" : "sync point";
+    return kind.noun();
   }
 
   String plain() {
@@ -70,6 +70,6 @@ public record HealthRow(Kind kind, Text id, Scope scope, Text reason, boolean pr
   }
 
   private String label() {
-    return kind == Kind.AGENT ? "agent" : "syncPoint";
+    return kind == Kind.SYNC_POINT ? "syncPoint" : kind.noun();
   }
 }

@@ -15,6 +15,7 @@ import io.agentsync.cli.text.Tone;
 import io.agentsync.model.Problem;
 import io.agentsync.model.report.Crashes;
 import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.Health;
 import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.JobSummary;
 import io.agentsync.model.report.Roster;
@@ -35,7 +36,8 @@ import java.util.Optional;
  * @param progress the progress of the agents, which only the metrics show
  * @param causes why agents are waiting, or why their waits failed
  * @param problems what could not be read
- * @param unhealthy unhealthy sync points and agents; empty if health was not checked
+ * @param health the verdict, if the check or the metrics need it
+ * @param checked whether the user has asked for the check
  * @param points the sync points and gathers that have not been cleaned up
  * @param jobs all jobs, which only the table shows
  * @param crashes the crashes of the members of teams, which fail no wait
@@ -50,12 +52,22 @@ public record StatsReport(
     ProgressMark progress,
     List<Explanation> causes,
     List<Problem> problems,
-    Optional<List<HealthProblem>> unhealthy,
+    Optional<Health> health,
+    boolean checked,
     List<WaitStatus> points,
     List<JobSummary> jobs,
     List<Crashes> crashes,
     boolean verbose)
     implements Report {
+
+  /** Returns what is unhealthy; empty if the user has not asked for the check. */
+  public Optional<List<HealthProblem>> unhealthy() {
+    return verdict().map(Health::problems);
+  }
+
+  private Optional<Health> verdict() {
+    return health.filter(any -> checked);
+  }
 
   @Override
   public List<String> table(TextStyle style) {
@@ -88,7 +100,7 @@ public record StatsReport(
       lines.addAll(lines.isEmpty() ? List.of() : List.of(""));
       lines.addAll(allFigures(ofJobs ? List.of() : dead, style));
     }
-    unhealthy.ifPresent(found -> lines.addAll(verdict(found, style)));
+    verdict().ifPresent(found -> lines.addAll(verdict(found, style)));
     return lines;
   }
 
@@ -113,7 +125,8 @@ public record StatsReport(
     lines.addAll(new AgentNumbers(agents).plain());
     lines.addAll(new MemberCrashes(crashes).plain());
     lines.addAll(storeNumbers().plain());
-    unhealthy.ifPresent(found -> found.forEach(each -> lines.add(HealthRow.of(each, now).plain())));
+    unhealthy()
+        .ifPresent(found -> found.forEach(each -> lines.add(HealthRow.of(each, now).plain())));
     return lines;
   }
 
@@ -130,8 +143,9 @@ public record StatsReport(
             agents.stats(),
             causes,
             problems,
-            unhealthy.map(List::size),
+            unhealthy().map(List::size),
             now)
+        .withVerdict(health)
         .withAgents(generations.agents(), agents.agents(), progress)
         .withGathers(gathers());
   }
@@ -142,11 +156,11 @@ public record StatsReport(
         .put("agents", new AgentNumbers(agents).json())
         .all(new MemberCrashes(crashes).json())
         .put("storeHealth", storeNumbers().json())
-        .put("healthy", unhealthy.map(List::isEmpty))
+        .put("healthy", verdict().map(Health::healthy))
         .put(
             "unhealthy",
-            unhealthy.map(
-                found -> found.stream().map(each -> HealthRow.of(each, now).json()).toList()))
+            unhealthy()
+                .map(found -> found.stream().map(each -> HealthRow.of(each, now).json()).toList()))
         .put("problems", ModelFields.json(problems));
   }
 
@@ -176,11 +190,15 @@ public record StatsReport(
     return new StoreNumbers(generations.statistics().store(), problems);
   }
 
-  private List<String> verdict(List<HealthProblem> found, TextStyle style) {
+  private List<String> verdict(Health verdict, TextStyle style) {
+    List<HealthProblem> found = verdict.problems();
     List<String> lines = new ArrayList<>();
     lines.add("");
     if (found.isEmpty()) {
-      lines.add(style.paint(Tone.GOOD, "HEALTHY"));
+      lines.add(
+          verdict.healthy()
+              ? style.paint(Tone.GOOD, "HEALTHY")
+              : style.paint(Tone.BAD, "UNHEALTHY: part of the store cannot be read"));
       return lines;
     }
     Table table = new Table("UNHEALTHY", "ID", "REASON");

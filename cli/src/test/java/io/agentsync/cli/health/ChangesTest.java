@@ -103,6 +103,9 @@ class ChangesTest {
       points.timedOut("deploy");
       check();
       tool.run("cleanup", "-q", "--state", "error");
+      assertThat(check().out())
+          .contains("No longer counts: sync point deploy")
+          .doesNotContain("Resolved");
       assertThat(check()).isEqualTo(NOTHING);
     }
   }

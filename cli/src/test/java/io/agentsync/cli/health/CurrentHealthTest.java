@@ -158,14 +158,17 @@ class CurrentHealthTest {
 
   @ParameterizedTest
   @EnumSource
-  void agingAndCleanupsSendNothing(Unit unit) throws Exception {
+  void agingSendsOneAllClear_andACleanupThenNothing(Unit unit) throws Exception {
     service.next(unit).fails("HTTP 429");
     service.next(unit).succeeds();
     service.next(unit).isNeverLed();
     service.next(unit).isAbandoned();
     mail();
     service.after(Duration.ofHours(25));
-    assertThat(mail()).isEmpty();
+    assertThat(mail())
+        .containsOnlyOnce("Resolved: ")
+        .contains("a later run has succeeded")
+        .hasLineCount(2);
     assertThat(service.run(CLEANUP).code()).isZero();
     assertThat(mail()).isEmpty();
   }

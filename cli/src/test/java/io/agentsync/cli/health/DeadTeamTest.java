@@ -78,7 +78,8 @@ class DeadTeamTest {
     Tool.Ran ran = run("diagnose");
 
     assertThat(ran.out()).contains("a is dead", "b is dead");
-    assertThat(ran.lastLine()).isEqualTo("No wait has a problem, but 2 agents are dead");
+    assertThat(ran.lastLine())
+        .isEqualTo("UNHEALTHY: 2 errors. No wait has a problem, but 2 agents are dead");
     assertThat(ran.code()).isZero();
   }
 

@@ -3,10 +3,14 @@ package io.agentsync.cli.live;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.admin.HealthCheck;
+import io.agentsync.admin.Reports;
 import io.agentsync.cli.live.NewProblems.Notice;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Problem;
+import io.agentsync.model.report.Health;
+import io.agentsync.model.report.Survey;
 import io.agentsync.model.text.Scope;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,7 +31,7 @@ class NewProblemsTest {
   private static final Scope JOB = Scope.ofJob("j");
 
   @TempDir Path directory;
-  private final Instant now = Instant.now();
+  private Instant now = Instant.now();
   private final NewProblems problems = new NewProblems();
   private AgentSynchronizer store;
 
@@ -42,7 +46,10 @@ class NewProblemsTest {
   }
 
   private List<Notice> poll() {
-    return problems.check(store.admin().reports().inOnePass(), now);
+    Reports reports = store.admin().reports().inOnePass();
+    Survey found = reports.surveyWithAgents().forPeople();
+    Health verdict = reports.health().verdict(HealthCheck.usual(now), found);
+    return problems.check(reports.health(), found, verdict, now);
   }
 
   private void fail(Scope job, String agent) {
@@ -64,7 +71,14 @@ class NewProblemsTest {
     String message = "agent w (job j): reported status ERROR: no key";
     assertThat(poll())
         .containsExactly(
-            new Notice(JOB, message, Optional.of(CauseKind.FAILED), Set.of("w"), Set.of(), ""));
+            new Notice(
+                JOB,
+                message,
+                Optional.of(CauseKind.FAILED),
+                Set.of("w"),
+                Set.of(),
+                "",
+                "agent w (job j)"));
     assertThat(poll()).isEmpty();
   }
 
@@ -117,6 +131,7 @@ class NewProblemsTest {
     Instant later = now.plus(Duration.ofHours(1));
     assertThat(problems.failed(new Problem("db", "refused"), now)).hasSize(1);
     assertThat(problems.failed(new Problem("db", "timed out"), later)).isEmpty();
-    assertThat(problems.check(store.admin().reports(), later)).isEmpty();
+    now = later;
+    assertThat(poll()).isEmpty();
   }
 }

@@ -209,7 +209,9 @@ class MonitorTest {
     try (TestStore points = new TestStore(directory)) {
       points.timedOut("late");
       assertThat(run("--count", "1", "--notify", "exit 7").err())
-          .isEqualTo("sync-diag: the --notify command failed with exit code 7\n");
+          .startsWith(
+              "sync-diag: the --notify command failed with exit code 7. It will be tried again")
+          .hasLineCount(1);
     }
   }
 }

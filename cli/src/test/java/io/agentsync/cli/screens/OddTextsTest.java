@@ -87,6 +87,7 @@ class OddTextsTest {
       Set.of(
           "--agent",
           "--with",
+          "--require-alive",
           "--from",
           "--deliver-to",
           "exec --payload",

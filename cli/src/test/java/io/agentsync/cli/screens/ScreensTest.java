@@ -3,6 +3,7 @@ package io.agentsync.cli.screens;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.admin.HealthCheck;
 import io.agentsync.cli.live.ProgressReader;
 import io.agentsync.cli.monitor.MonitorState;
 import io.agentsync.cli.monitor.MonitorView;
@@ -12,7 +13,6 @@ import io.agentsync.cli.monitor.ViewControls;
 import io.agentsync.cli.render.DiagnosesReport;
 import io.agentsync.cli.render.ListReport;
 import io.agentsync.cli.render.ProgressMark;
-import io.agentsync.cli.render.QuietPrograms;
 import io.agentsync.cli.render.RegistryReport;
 import io.agentsync.cli.render.Report;
 import io.agentsync.cli.render.SyncPointOrder;
@@ -21,6 +21,7 @@ import io.agentsync.cli.testing.ShortPath;
 import io.agentsync.cli.text.TextStyle;
 import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.Diagnoses;
+import io.agentsync.model.report.Standstill;
 import io.agentsync.model.report.Survey;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -56,7 +57,18 @@ class ScreensTest {
       ProgressMark progress =
           new ProgressReader(store.admin().reports(), ScreenStore.NOW).ofAgents(agents);
       PollResult.Snapshot seen =
-          new PollResult.Snapshot(ScreenStore.NOW, survey, agents, progress, Optional.empty());
+          new PollResult.Snapshot(
+              ScreenStore.NOW,
+              survey,
+              agents,
+              progress,
+              Optional.empty(),
+              Optional.of(
+                  store
+                      .admin()
+                      .reports()
+                      .health()
+                      .verdict(HealthCheck.ofDiagnosis(ScreenStore.NOW), diagnosis.toSurvey())));
       for (ScreenSize size : List.of(size(40, 10), size(80, 24), size(120, 40), size(200, 60))) {
         OptionalInt width = OptionalInt.of(size.columns());
         check(points, size, "", new TextStyle(false, true, width), seen, diagnosis);
@@ -93,7 +105,8 @@ class ScreensTest {
             diagnosis.explanations(),
             List.of(),
             List.of(),
-            QuietPrograms.NONE,
+            Standstill.NONE,
+            seen.health().orElseThrow(),
             1,
             diagnosis.points(),
             List.of(),

@@ -146,7 +146,8 @@ class TimelineTest {
     points.timedOut("old").waiting("p");
 
     assertThat(page(tool))
-        .contains("verdict STUCK\">1 problem needs attention now; 1 of 2 generations failed")
+        .contains(
+            "verdict STUCK\">UNHEALTHY: 1 problem needs attention now; 1 of 2 generations failed")
         .containsSubsequence("<h2>Sync points", "<b>p</b>", "<b>old</b>")
         .containsPattern("class='MISSING'[^>]*p#1: b is missing")
         .contains(

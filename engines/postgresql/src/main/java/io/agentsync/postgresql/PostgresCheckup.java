@@ -5,6 +5,7 @@ import io.agentsync.model.StoreException;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * The checks that {@code sync-diag doctor} runs on a PostgreSQL store. They create nothing in the
@@ -46,8 +47,26 @@ record PostgresCheckup(Database database, Schema schema) {
       FROM pg_stat_activity
       """;
 
+  /** Hosting services use this setting to stop all writes once a database has filled its disk. */
+  private static final String READ_ONLY_FOR_ALL =
+      """
+      SELECT setting = 'on' AND source IN ('database', 'configuration file', 'command line', 'global')
+        AND NOT pg_is_in_recovery()
+        AND NOT EXISTS (SELECT FROM pg_db_role_setting, unnest(setconfig) it
+                        WHERE setrole <> 0 AND it ~* '^default_transaction_read_only=(off|false|no|0)$')
+      FROM pg_settings WHERE name = 'default_transaction_read_only'
+      """;
+
   private static final String RUN_SCRIPT =
       "have the owner of the tables (or of the database, if there are no tables yet) run the script that sync-diag doctor --sql prints";
+
+  /** Costs a request only on a connection that is read-only itself. */
+  Optional<String> readOnlyForAll() {
+    return database.call(it -> it.isReadOnly() && it.is(READ_ONLY_FOR_ALL))
+        ? Optional.of(
+            "the database is read-only for every role. Check its disk, and turn default_transaction_read_only off, so that agents can write")
+        : Optional.empty();
+  }
 
   List<Check> run() {
     Check server =

@@ -2,6 +2,7 @@ package io.agentsync.postgresql;
 
 import io.agentsync.internal.engine.NamePruningStore;
 import io.agentsync.internal.engine.ReplacingStore;
+import io.agentsync.internal.engine.WriteObstacles;
 import io.agentsync.journal.Contents;
 import io.agentsync.journal.Journal;
 import io.agentsync.journal.JournalName;
@@ -36,7 +37,8 @@ import java.util.stream.IntStream;
  * A store in one PostgreSQL schema. All stores that a process opens at the same location share two
  * connections.
  */
-final class PostgresStore implements JournalStore, NamePruningStore, ReplacingStore, StoreCheckup {
+final class PostgresStore
+    implements JournalStore, NamePruningStore, ReplacingStore, StoreCheckup, WriteObstacles {
 
   private static final Map<DatabaseLocation, Shared> OPEN = new HashMap<>();
 
@@ -334,6 +336,11 @@ final class PostgresStore implements JournalStore, NamePruningStore, ReplacingSt
   @Override
   public JournalStore withShortTimeout() {
     return new PostgresStore(shared, true);
+  }
+
+  @Override
+  public Optional<String> writeObstacle() {
+    return new PostgresCheckup(shared.database, shared.schema).readOnlyForAll();
   }
 
   @Override

@@ -70,8 +70,7 @@ final class NightlyJob {
   /** Cleans up, and returns whether that has trimmed the job. */
   static boolean trim(AgentSynchronizer operator) {
     CleanupReport report = operator.cleanup(TRIM);
-    // If the server restarts during a cleanup, the report may name the whole store as a problem.
-    if (!report.problems().stream().allMatch(it -> it.path().equals(operator.location()))) {
+    if (!report.problems().isEmpty()) {
       throw new AssertionError("The cleanup has found problems: " + report.problems());
     }
     return report.removed().stream().anyMatch(it -> TrimmedJobs.jobOf(it).isPresent());

@@ -224,7 +224,8 @@ public final class FailedWaits {
                 .max(Comparator.naturalOrder()),
             true);
     return Explanation.of(cause, words, own.scope(), remedies, own.key() + syncIds)
-        .withGist(own.gist());
+        .withGist(own.gist())
+        .withStop(own.stoppedAt());
   }
 
   /** Explains a timeout from its journal alone, when there was no time to read anything else. */
@@ -310,6 +311,7 @@ public final class FailedWaits {
             text.scope(),
             List.of(text.advice()),
             text.cause().identity(text.severity()))
-        .withGist(text.cause().reason().gist());
+        .withGist(text.cause().reason().gist())
+        .withStop(text.cause().reason().cleanStop());
   }
 }

@@ -492,8 +492,23 @@ public final class RootCauses {
     return waits;
   }
 
+  /** A member of a team that has only just stopped cleanly is probably part of a deployment. */
+  private boolean isRestarting(Root root) {
+    Facts at = point(root.where().syncId());
+    return root.cause().afterRestart() == AfterRestart.REJOINS
+        && root.cause()
+            .reason()
+            .cleanStop()
+            .map(it -> it.plus(Explanation.TIME_TO_RESTART))
+            .filter(at.now()::isBefore)
+            .isPresent();
+  }
+
   /** Raises the severity of a cause if one of its waits is running out of time. */
   private Root byDeadlines(Root root) {
+    if (isRestarting(root)) {
+      return new Root(root.where(), root.cause(), Severity.INFO);
+    }
 
     List<Facts> waits = root.where().syncIds().stream().map(this::point).toList();
     if (waits.stream().anyMatch(it -> it.overdue() || it.late())) {
@@ -548,7 +563,8 @@ public final class RootCauses {
                 text.scope(),
                 new Remedies(this::point).of(text, where),
                 root.cause().identity(root.severity()))
-            .withGist(root.cause().reason().gist());
+            .withGist(root.cause().reason().gist())
+            .withStop(root.cause().reason().cleanStop());
     return root.cause().is(Trait.SECONDARY) && !cause.urgent() ? found.asSecondary() : found;
   }
 

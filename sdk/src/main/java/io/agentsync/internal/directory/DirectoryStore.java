@@ -5,6 +5,7 @@ import io.agentsync.internal.engine.RecordFormats;
 import io.agentsync.internal.engine.RecordFormats.Origin;
 import io.agentsync.internal.engine.ReplacingStore;
 import io.agentsync.internal.engine.SharedDirectory;
+import io.agentsync.internal.engine.WriteObstacles;
 import io.agentsync.internal.machine.FileSemantics;
 import io.agentsync.journal.Contents;
 import io.agentsync.journal.Journal;
@@ -61,7 +62,12 @@ import org.slf4j.LoggerFactory;
  * SocketNotifier}). {@link DirectoryLayout} defines the paths.
  */
 final class DirectoryStore
-    implements JournalStore, NamePruningStore, ReplacingStore, StoreCheckup, SharedDirectory {
+    implements JournalStore,
+        NamePruningStore,
+        ReplacingStore,
+        StoreCheckup,
+        SharedDirectory,
+        WriteObstacles {
 
   /** With this many journals, checking them in parallel is worth the overhead. */
   private static final int MANY = 1_000;
@@ -578,6 +584,11 @@ final class DirectoryStore
   public List<String> leftovers(Duration age) {
     return new Leftovers(layout, own)
         .olderThan(age).stream().map(file -> layout.root().relativize(file).toString()).toList();
+  }
+
+  @Override
+  public Optional<String> writeObstacle() {
+    return new DirectoryCheckup(layout, own).fullDisk();
   }
 
   @Override

@@ -495,6 +495,13 @@ public final class AgentFacts implements Facts.Registry {
         .map(latest -> new Crashes(new ScopedName(id, scope), times.size(), latest));
   }
 
+  /** Returns an agent with all its registrations, including those in the history. */
+  public Optional<JobAgent> latest(String id) {
+    Optional<AgentInfo> info = agent(id);
+    List<Stint> stints = history(id).stints();
+    return stints.isEmpty() ? Optional.empty() : Optional.of(new JobAgent(id, scope, stints, info));
+  }
+
   int deathsInARow(String id) {
     Optional<AgentInfo> now = agent(id);
     return Stint.deathsInARow(history(id).stints(), now);

@@ -10,6 +10,7 @@ import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.Space;
+import io.agentsync.model.AgentActivity;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Problem;
 import io.agentsync.model.RegistrySurvey;
@@ -191,6 +192,17 @@ public final class Registries {
                       .map(it -> ActivityJournals.in(it.scope()).journal(it.id()))
                       .toList());
             });
+  }
+
+  /** Returns the activities of agents that have been read, without reading the agents again. */
+  public Map<ScopedName, AgentActivity> activities(List<ScopedName> agents) {
+    store.prefetch(
+        agents.stream().map(it -> ActivityJournals.in(it.scope()).journal(it.id())).toList());
+    Map<ScopedName, AgentActivity> found = new HashMap<>();
+    for (ScopedName agent : agents) {
+      in(agent.scope()).activity(agent.id()).ifPresent(it -> found.put(agent, it));
+    }
+    return found;
   }
 
   Optional<AgentInfo> agent(JournalName name) {

@@ -1,18 +1,29 @@
 package io.agentsync.internal.evidence;
 
 import io.agentsync.internal.diagnosis.facts.Facts;
+import io.agentsync.internal.follow.PhaseMarks;
+import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.registry.Assignment;
 import io.agentsync.internal.syncpoint.Barrier;
 import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.syncpoint.PhaseAttempt;
+import io.agentsync.internal.syncpoint.SyncRecord;
+import io.agentsync.internal.view.StoreView;
+import io.agentsync.internal.view.SyncSpaces;
+import io.agentsync.journal.Space;
 import io.agentsync.model.Liveness;
+import io.agentsync.model.StoreException;
+import io.agentsync.model.StoreUnreachableException;
 import io.agentsync.model.report.PhaseStatus;
 import io.agentsync.model.report.Team;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Scope;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** The teams among the sync points of one scope (SP-23). */
 public final class Teams {
@@ -32,6 +43,42 @@ public final class Teams {
         byPhases.put(phases, running ? team : team.stopped());
       }
     }
+  }
+
+  /**
+   * Returns the teams whose phases a cleanup has all removed, as it does if a team hangs for long.
+   */
+  public static List<Team> cleanedUp(StoreView store, Scope scope, List<WaitStatus> waits) {
+    Space space = SyncSpaces.syncPoints(scope);
+    Map<String, PhaseStatus> removed = new HashMap<>();
+    try {
+      Set<String> phases = new HashSet<>(PhaseMarks.in(store, space));
+      waits.stream()
+          .filter(it -> it.scope().equals(scope))
+          .forEach(
+              it -> {
+                phases.remove(it.status().syncId());
+                it.team().ifPresent(team -> team.phases().forEach(phases::remove));
+              });
+      StoreView batch = store.prefetch(phases.stream().map(space::journal).toList());
+      for (String id : phases) {
+        if (SyncPointJournals.KIND.expectedHead(batch, space.journal(id))
+            instanceof SyncRecord.Head head) {
+          removed.put(id, PhaseAttempt.statusAt(head));
+        }
+      }
+    } catch (StoreUnreachableException e) {
+      throw e;
+    } catch (StoreException e) {
+      // The statistics and doctor report a damaged tombstone.
+      return List.of();
+    }
+    return removed.values().stream()
+        .map(PhaseStatus::phases)
+        .filter(it -> !it.isEmpty())
+        .distinct()
+        .map(it -> Team.of(scope, it, removed))
+        .toList();
   }
 
   private static List<String> phasesAt(Subject subject) {

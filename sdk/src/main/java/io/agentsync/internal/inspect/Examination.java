@@ -5,17 +5,22 @@ import io.agentsync.internal.evidence.Diagnoser;
 import io.agentsync.internal.evidence.Registries;
 import io.agentsync.internal.evidence.Subject;
 import io.agentsync.internal.evidence.Surroundings;
+import io.agentsync.internal.evidence.Teams;
 import io.agentsync.internal.evidence.WaitEvidence;
 import io.agentsync.internal.inspect.SubjectReader.InSpace;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.Space;
+import io.agentsync.model.AgentActivity;
 import io.agentsync.model.Cause;
 import io.agentsync.model.Problem;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.Roster;
+import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.report.Team;
+import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Scope;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -93,6 +98,16 @@ public final class Examination {
   /** Returns the registered agents, without reading any registry a second time. */
   public Roster roster() {
     return agents.roster(jobs.registries(), former, jobs::isCanceled);
+  }
+
+  /** Returns the activities of some agents of the {@link #roster}. */
+  public Map<ScopedName, AgentActivity> activities(List<ScopedName> names) {
+    return agents.activities(names);
+  }
+
+  /** Returns the teams of a run, or of no run, that have no phase among the given waits. */
+  public List<Team> cleanedUpTeams(Scope scope, List<WaitStatus> waits) {
+    return Teams.cleanedUp(store, scope, waits);
   }
 
   /** Returns the agents that all runs share, which are read now unless a space has needed them. */

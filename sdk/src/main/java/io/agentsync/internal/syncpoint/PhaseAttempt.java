@@ -260,7 +260,7 @@ public final class PhaseAttempt {
   }
 
   /** Returns what a journal without generations says about the team. */
-  static PhaseStatus statusAt(Head head) {
+  public static PhaseStatus statusAt(Head head) {
     PhaseState state = head.phase();
     return new PhaseStatus(
         state.phases(),

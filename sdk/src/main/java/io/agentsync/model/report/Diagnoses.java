@@ -6,6 +6,7 @@ import io.agentsync.model.Problem;
 import io.agentsync.model.StoreDiagnosis;
 import io.agentsync.model.SyncDiagnosis;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The diagnoses of all barriers and gathers of a run or a store.
@@ -13,7 +14,6 @@ import java.util.List;
  * @param explanations the causes, the worst first
  * @param agents the agents that have failed, died or stopped responding
  * @param roster all registered agents
- * @param quiet the programs that make no progress between their stages
  */
 public record Diagnoses(
     List<WaitDiagnosis> points,
@@ -21,7 +21,7 @@ public record Diagnoses(
     List<Problem> problems,
     List<AgentTrouble> agents,
     Roster roster,
-    List<QuietProgram> quiet) {
+    Standstill standstill) {
 
   public List<Cause> causes() {
     return Explanation.causes(explanations);
@@ -29,6 +29,18 @@ public record Diagnoses(
 
   public List<WaitStatus> waits() {
     return points.stream().map(WaitDiagnosis::point).toList();
+  }
+
+  /** Returns the part that the health check judges. */
+  public Survey toSurvey() {
+    return new Survey(
+        Optional.empty(),
+        waits(),
+        explanations,
+        problems,
+        agents,
+        points.stream().filter(WaitDiagnosis::hasFurtherWarning).toList(),
+        standstill);
   }
 
   public StoreDiagnosis toStoreDiagnosis() {
@@ -45,6 +57,6 @@ public record Diagnoses(
         problems,
         new DeadPrograms(waits).inAgents(agents),
         roster,
-        quiet);
+        standstill);
   }
 }

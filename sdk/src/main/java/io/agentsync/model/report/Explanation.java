@@ -6,6 +6,8 @@ import io.agentsync.model.Remedy;
 import io.agentsync.model.text.CauseTraits;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.Text;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -19,6 +21,7 @@ import java.util.stream.Collectors;
  * @param key an opaque value that is equal if the same cause is found again
  * @param secondary whether it is likely to follow from another cause
  * @param gist the error or exit code, which {@link SameReason} compares
+ * @param stoppedAt when its agent has stopped, if the cause is only that it has stopped cleanly
  */
 public record Explanation(
     Cause cause,
@@ -27,7 +30,22 @@ public record Explanation(
     List<Advice> advice,
     String key,
     boolean secondary,
-    String gist) {
+    String gist,
+    Optional<Instant> stoppedAt) {
+
+  /** An agent that has stopped cleanly within this time may only be restarting. */
+  public static final Duration TIME_TO_RESTART = Duration.ofMinutes(1);
+
+  public Explanation(
+      Cause cause,
+      CauseWords words,
+      Scope scope,
+      List<Advice> advice,
+      String key,
+      boolean secondary,
+      String gist) {
+    this(cause, words, scope, advice, key, secondary, gist, Optional.empty());
+  }
 
   public Explanation {
     advice = List.copyOf(advice);
@@ -74,7 +92,8 @@ public record Explanation(
         advice,
         key,
         secondary,
-        gist);
+        gist,
+        stoppedAt);
   }
 
   public Explanation withoutCommands() {
@@ -88,7 +107,11 @@ public record Explanation(
   }
 
   public Explanation withGist(String other) {
-    return new Explanation(cause, words, scope, advice, key, secondary, other);
+    return new Explanation(cause, words, scope, advice, key, secondary, other, stoppedAt);
+  }
+
+  public Explanation withStop(Optional<Instant> at) {
+    return new Explanation(cause, words, scope, advice, key, secondary, gist, at);
   }
 
   /** Returns whether this is a failure that is over. A gather can fail in any state (G-15). */
@@ -97,7 +120,7 @@ public record Explanation(
   }
 
   public Explanation asSecondary() {
-    return new Explanation(cause, words, scope, advice, key, true, gist);
+    return new Explanation(cause, words, scope, advice, key, true, gist, stoppedAt);
   }
 
   /** Returns whether the cause affects a wait. */

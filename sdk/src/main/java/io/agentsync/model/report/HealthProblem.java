@@ -6,11 +6,12 @@ import io.agentsync.model.text.Programs;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.Text;
 import java.time.Instant;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
 /**
- * One sync point or agent that is not healthy.
+ * One sync point or agent that is not healthy, or the store itself.
  *
  * @param severity {@code WARNING} or {@code ERROR}
  * @param topic distinguishes the problems that one sync point or agent can have at the same time;
@@ -32,13 +33,22 @@ public record HealthProblem(
     String reason,
     Optional<Scope> fails) {
 
-  /** The topic of a {@link QuietProgram}. It is part of a state file's format. */
+  /** The topic of a quiet program or team. It is part of a state file's format. */
   public static final String QUIET = "quiet";
+
+  /** The topic of an agent that is deadlocked, or whose step is overdue. */
+  public static final String STUCK = "stuck";
 
   /** What is unhealthy. */
   public enum Kind {
     SYNC_POINT,
-    AGENT
+    AGENT,
+    /** The ID is the location of the store. */
+    STORE;
+
+    public String noun() {
+      return name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    }
   }
 
   public Optional<Cause> cause() {
@@ -66,6 +76,6 @@ public record HealthProblem(
     if (kind == Kind.AGENT && Programs.standsForProgram(id)) {
       return Text.of("the program of job " + scope.run().orElse("-"));
     }
-    return Text.of(kind == Kind.AGENT ? "agent " : "sync point ", name());
+    return Text.of(kind.noun(), " ", name());
   }
 }

@@ -18,6 +18,7 @@ import java.util.TreeSet;
  *     before. A failure is no news if one of its signs has been reported.
  * @param endedAt when it happened, if it is over
  * @param errors further errors by agent, which the problem's message does not show
+ * @param culprits the agents that are causing it now; empty if it is over
  */
 public record Incident(
     HealthProblem problem,
@@ -25,7 +26,32 @@ public record Incident(
     Set<String> marks,
     Set<String> signs,
     Optional<Instant> endedAt,
-    Map<String, String> errors) {
+    Map<String, String> errors,
+    List<Culprit> culprits) {
+
+  /**
+   * An agent that is causing a problem. Unlike the words of the problem, this stays the same for as
+   * long as it lasts.
+   *
+   * @param error the key of its error ({@link SameReason}), or an empty string
+   */
+  public record Culprit(ScopedName name, Condition condition, String error) {}
+
+  /** What is known of an agent that is causing a problem. */
+  public enum Condition {
+    /** It has died or failed. */
+    CRASHED,
+    /** It is running, and makes no progress. */
+    STUCK,
+    /** It is late or absent for any other reason. */
+    MISSING
+  }
+
+  /** Returns whether agents are standing still now, although none is known to have crashed. */
+  public boolean isStandstill() {
+    return endedAt.isEmpty()
+        && culprits.stream().noneMatch(it -> it.condition() == Condition.CRASHED);
+  }
 
   /** Returns a key that is equal if the same thing goes wrong at the same ID in another run. */
   public String reason() {

@@ -13,20 +13,24 @@ import java.util.Optional;
  *
  * @param explanations the causes, the worst first
  * @param agents the agents that are in trouble, if the survey has looked for them
+ * @param remarked the diagnoses that have a warning besides their causes, if it has looked for
+ *     those
  */
 public record Survey(
     Optional<String> run,
     List<WaitStatus> points,
     List<Explanation> explanations,
     List<Problem> problems,
-    List<AgentTrouble> agents) {
+    List<AgentTrouble> agents,
+    List<WaitDiagnosis> remarked,
+    Standstill standstill) {
 
   public Survey(
       Optional<String> run,
       List<WaitStatus> points,
       List<Explanation> explanations,
       List<Problem> problems) {
-    this(run, points, explanations, problems, List.of());
+    this(run, points, explanations, problems, List.of(), List.of(), Standstill.NONE);
   }
 
   public List<Cause> causes() {
@@ -45,6 +49,8 @@ public record Survey(
         points,
         Explanation.forPeople(explanations, points),
         problems,
-        new DeadPrograms(points).inAgents(agents));
+        new DeadPrograms(points).inAgents(agents),
+        remarked.stream().map(it -> it.explanations().isEmpty() ? it : it.forPeople()).toList(),
+        standstill);
   }
 }

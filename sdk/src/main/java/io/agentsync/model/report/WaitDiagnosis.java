@@ -5,6 +5,7 @@ import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.Finding;
 import io.agentsync.model.Participant;
 import io.agentsync.model.Problem;
+import io.agentsync.model.Severity;
 import io.agentsync.model.SyncDiagnosis;
 import io.agentsync.model.SyncStatus;
 import java.util.List;
@@ -58,6 +59,11 @@ public record WaitDiagnosis(
 
   public SyncDiagnosis toSyncDiagnosis() {
     return new SyncDiagnosis(status(), participants, causes(), findings(), problems);
+  }
+
+  /** Returns whether a finding needs attention that none of the causes covers. */
+  public boolean hasFurtherWarning() {
+    return unexplained.stream().anyMatch(it -> it.severity() != Severity.INFO);
   }
 
   public boolean healthy() {

@@ -13,6 +13,8 @@ public final class SafeText {
   private static final Pattern REGION_FLAG =
       Pattern.compile("\\x{1f3f4}[\\x{e0030}-\\x{e0039}\\x{e0061}-\\x{e007a}]{3,6}\\x{e007f}");
 
+  private static final Pattern ESCAPE = Pattern.compile("\\\\u(\\p{XDigit}{4})");
+
   private SafeText() {}
 
   /** Escapes control, direction and invisible characters, but not the parts of emoji and words. */
@@ -23,6 +25,14 @@ public final class SafeText {
   /** Escapes everything but printable ASCII. */
   public static String ascii(String text) {
     return escape(text, c -> c < ' ' || c > '~');
+  }
+
+  /** Reverses the escapes, for a name that someone has copied from the output. */
+  public static String unescape(String shown) {
+    return ESCAPE
+        .matcher(shown)
+        .replaceAll(
+            it -> Matcher.quoteReplacement(Character.toString(Integer.parseInt(it.group(1), 16))));
   }
 
   private static String escape(String text, IntPredicate wanted) {

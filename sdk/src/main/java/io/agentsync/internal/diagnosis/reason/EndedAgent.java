@@ -273,6 +273,11 @@ public sealed interface EndedAgent extends Reason {
     }
 
     @Override
+    public Optional<Instant> cleanStop() {
+      return sign.at();
+    }
+
+    @Override
     public Traits traits() {
       return Traits.of(
           CauseKind.LEFT, Repairs.CONTINUE_WITHOUT, Trait.NOT_RUNNING, Trait.EXPLAINS_LOSS);

@@ -2,7 +2,9 @@ package io.agentsync.internal.diagnosis.reason;
 
 import io.agentsync.internal.diagnosis.reason.Traits.Trait;
 import io.agentsync.model.CauseKind;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Why an agent is missing, or why a wait has failed. There is one record for each real cause, and
@@ -40,6 +42,11 @@ public sealed interface Reason
   /** Returns what tells reasons of one kind apart, even if they come from different runs. */
   default String gist() {
     return work().error().orElse("");
+  }
+
+  /** Returns when the agent has stopped, if nothing worse than a clean stop has happened. */
+  default Optional<Instant> cleanStop() {
+    return Optional.empty();
   }
 
   default LastSign sign() {

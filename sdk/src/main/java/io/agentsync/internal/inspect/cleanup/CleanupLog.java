@@ -41,20 +41,20 @@ final class CleanupLog {
     skipped.add(Item.ofJob(Kind.SYNC_POINT, job, reason));
   }
 
-  /**
-   * Runs a step whose failure need not stop the others. An outage would fail them all, one by one.
-   */
+  /** Runs a step whose failure need not stop the others. */
   void attempt(Runnable step) {
     try {
       step.run();
-    } catch (StoreUnreachableException e) {
-      throw e;
     } catch (StoreException e) {
       unreadJournal(e);
     }
   }
 
+  /** Notes a problem, but throws an outage, which would fail all other steps too, one by one. */
   void problem(StoreException e) {
+    if (e instanceof StoreUnreachableException) {
+      throw e;
+    }
     problems.add(new Problem(e.place(), e.reason()));
   }
 

@@ -20,6 +20,7 @@ import io.agentsync.model.report.Diagnoses;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.QuietProgram;
 import io.agentsync.model.report.Roster;
+import io.agentsync.model.report.Standstill;
 import io.agentsync.model.report.Survey;
 import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.report.WaitStatus;
@@ -27,8 +28,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Surveys or diagnoses all waits of a run, a job or a whole store in one pass. */
 public final class StoreSurveyor {
@@ -36,6 +40,7 @@ public final class StoreSurveyor {
   private final TimeSource time;
   private final Audience audience;
   private final SubjectReader subjects;
+  private final Supplier<Optional<String>> writeObstacle;
 
   /** The results of both a survey and a diagnosis, whose causes are not yet worded for a reader. */
   public record Everything(
@@ -48,6 +53,16 @@ public final class StoreSurveyor {
 
   /** Creates a surveyor that shares what an inspector remembers of the store. */
   public StoreSurveyor(TimeSource time, Audience audience, StoreInspector inspector) {
+    this(time, audience, inspector, Optional::empty);
+  }
+
+  /** Creates a surveyor that also finds out whether agents can write to the store. */
+  public StoreSurveyor(
+      TimeSource time,
+      Audience audience,
+      StoreInspector inspector,
+      Supplier<Optional<String>> writeObstacle) {
+    this.writeObstacle = writeObstacle;
     this.time = time;
     this.audience = audience;
     this.subjects = inspector.subjects();
@@ -58,22 +73,42 @@ public final class StoreSurveyor {
     return survey(jobs, false);
   }
 
-  /** Returns the same with the agents that are in trouble. */
+  /** Returns the same with all else that the health check judges. */
   public Survey surveyWithAgents(JobIndex jobs) {
     return survey(jobs, true);
   }
 
   private Survey survey(JobIndex jobs, boolean withAgents) {
     List<WaitStatus> found = new ArrayList<>();
+    List<WaitDiagnosis> remarked = new ArrayList<>();
+    List<Problem> damage = new ArrayList<>();
     Pass pass = new Pass(jobs, false, withAgents);
     pass.run(
-        read -> found.addAll(describeEach(read, pass.problems)), job -> found.addAll(job.waits()));
+        read -> {
+          found.addAll(describeEach(read, damage));
+          if (withAgents) {
+            diagnoseEach(read, StoreSurveyor::mayHaveFindings).stream()
+                .filter(WaitDiagnosis::hasFurtherWarning)
+                .forEach(remarked::add);
+          }
+        },
+        job -> found.addAll(job.waits()));
     return new Survey(
         jobs.covered().run(),
         found,
         worstFirst(pass.causes),
-        pass.problems,
-        withAgents ? pass.troubledAgents() : List.of());
+        Stream.concat(pass.problems.stream(), damage.stream()).toList(),
+        withAgents ? pass.troubledAgents() : List.of(),
+        remarked,
+        withAgents ? pass.standstill(found) : Standstill.NONE);
+  }
+
+  /** Spares a survey the diagnoses of the waits that have ended without anything unusual. */
+  private static boolean mayHaveFindings(Subject subject) {
+    return subject
+        .newest()
+        .filter(it -> it.open() || !it.mismatches().isEmpty() || it.hasRepeatedArrivals())
+        .isPresent();
   }
 
   /**
@@ -85,11 +120,12 @@ public final class StoreSurveyor {
     List<WaitDiagnosis> found = new ArrayList<>();
     Consumer<List<WaitDiagnosis>> keep = all -> all.stream().filter(wanted).forEach(found::add);
     Pass pass = new Pass(jobs, true, true);
-    List<QuietProgram> quiet = new ArrayList<>();
+    List<WaitStatus> unsettled = new ArrayList<>();
     pass.run(
         read -> {
-          keep.accept(diagnoseEach(read));
-          read.diagnoser().quietProgram(SyncSpaces.scopeOf(read.space())).ifPresent(quiet::add);
+          List<WaitDiagnosis> each = diagnoseEach(read, any -> true);
+          each.forEach(it -> unsettled.add(it.point()));
+          keep.accept(each);
         },
         job -> keep.accept(job.diagnoses()));
     return new Diagnoses(
@@ -98,7 +134,7 @@ public final class StoreSurveyor {
         pass.problems,
         pass.troubledAgents(),
         pass.examination.roster(),
-        quiet);
+        pass.standstill(unsettled));
   }
 
   /** Surveys and diagnoses one job. */
@@ -109,7 +145,7 @@ public final class StoreSurveyor {
     pass.run(
         read -> {
           waits.addAll(describeEach(read, pass.problems));
-          diagnoses.addAll(diagnoseEach(read));
+          diagnoses.addAll(diagnoseEach(read, any -> true));
         },
         settled -> {});
     return new Everything(
@@ -126,7 +162,7 @@ public final class StoreSurveyor {
     return read.subjects().stream().map(it -> read.diagnoser().describe(it, audience)).toList();
   }
 
-  private List<WaitDiagnosis> diagnoseEach(Examined read) {
+  private List<WaitDiagnosis> diagnoseEach(Examined read, Predicate<Subject> wanted) {
     Map<String, List<Explanation>> byPoint = new HashMap<>();
     for (Explanation each : read.causes()) {
       for (String id : each.cause().syncIds()) {
@@ -134,7 +170,7 @@ public final class StoreSurveyor {
       }
     }
     List<WaitDiagnosis> found = new ArrayList<>();
-    for (Subject subject : read.subjects()) {
+    for (Subject subject : read.subjects().stream().filter(wanted).toList()) {
       List<Explanation> own = byPoint.getOrDefault(subject.name().id(), List.of());
       found.add(read.diagnoser().diagnose(subject, own, false, audience));
     }
@@ -150,6 +186,7 @@ public final class StoreSurveyor {
     private final List<Space> spaces;
     private final TroubledAgents agents;
     private final boolean withAgents;
+    private final List<QuietProgram> quiet = new ArrayList<>();
     private int next;
 
     /** Prepares a pass, given whether the sync points are diagnosed themselves. */
@@ -179,6 +216,7 @@ public final class StoreSurveyor {
             each.accept(read);
             if (withAgents) {
               agents.add(read);
+              read.diagnoser().quietProgram(SyncSpaces.scopeOf(read.space())).ifPresent(quiet::add);
             }
             next++;
             passSettled(eachSettled);
@@ -196,6 +234,19 @@ public final class StoreSurveyor {
         agents.addKnown(troubles.agents());
         each.accept(job);
       }
+    }
+
+    Standstill standstill(List<WaitStatus> waits) {
+      Roster roster = examination.roster();
+      StandstillFinder finder =
+          new StandstillFinder(examination, roster, jobs.covered(), waits, time.now().wall());
+      List<Problem> unreadable =
+          Stream.concat(problems.stream(), roster.problems().stream())
+              .filter(it -> !it.unused())
+              .distinct()
+              .toList();
+      return new Standstill(
+          writeObstacle.get(), unreadable, finder.agents(), finder.teams(), quiet);
     }
 
     List<AgentTrouble> troubledAgents() {

@@ -242,6 +242,8 @@ final class TroubledAgents {
               .map("threw "::concat)
               .orElse("reported status ERROR" + action.map(": "::concat).orElse(""));
     }
+    // The exceptions of this library have several lines.
+    String line = message.replaceAll("\\s*\\R\\s*", " ");
     Liveness liveness = agent.info().map(AgentInfo::liveness).orElse(Liveness.DEAD);
     return new AgentTrouble(
         agent.name(),
@@ -252,8 +254,8 @@ final class TroubledAgents {
         ending instanceof Ending.Died,
         agent.deathsInARow(),
         error.isPresent() || ending.isFailure() ? Severity.ERROR : Severity.WARNING,
-        message,
-        error.flatMap(it -> it.detail().errorLine()).filter(line -> !message.contains(line)),
+        line,
+        error.flatMap(it -> it.detail().errorLine()).filter(it -> !message.contains(it)),
         error.isEmpty()
             ? liveness.name()
             : SameReason.ofError(thrown.or(() -> action).orElse(""), agent.scope()),

@@ -110,11 +110,23 @@ public final class VanishedFailures {
               new Diagnoser(List.of(), agents.in(name.space()), id -> List.of(), time.now());
           generations.forEach(it -> explain(diagnoser, name, it).ifPresent(found::add));
         });
+    found.removeIf(VanishedFailures::wasRestart);
     // The attempts at one round of a phase are one failure.
     Set<List<?>> waits = new HashSet<>();
     current.stream().filter(it -> it.countsAs(SyncState.ERROR)).forEach(it -> waits.add(keyOf(it)));
     found.removeIf(it -> it.point().phase().isPresent() && !waits.add(keyOf(it.point())));
     return found;
+  }
+
+  /** A team just keeps waiting if an attempt fails during a deployment. */
+  private static boolean wasRestart(Found failure) {
+    Instant failed = failure.explanation().cause().since().orElse(Instant.MAX);
+    return failure.point().phase().isPresent()
+        && failure
+            .explanation()
+            .stoppedAt()
+            .filter(it -> it.plus(Explanation.TIME_TO_RESTART).isAfter(failed))
+            .isPresent();
   }
 
   private static List<?> keyOf(WaitStatus wait) {

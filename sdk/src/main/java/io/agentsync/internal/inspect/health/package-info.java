@@ -4,6 +4,8 @@
  * <ul>
  *   <li>{@code StoreSurveyor} goes through all waits, and {@code TroubledAgents} adds the agents
  *       that have failed, with the judge's verdict on each.
+ *   <li>{@code StandstillFinder} finds the agents and teams that make no progress while nobody is
+ *       waiting, and {@code RequiredAgents} the agents that should be running.
  *   <li>{@code LaterSuccesses} shows which failures are out of date, and {@code VanishedFailures}
  *       finds those that have come and gone between two checks.
  * </ul>

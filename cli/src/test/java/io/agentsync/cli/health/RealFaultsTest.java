@@ -1,0 +1,154 @@
+package io.agentsync.cli.health;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.agentsync.Agent;
+import io.agentsync.AgentSynchronizer;
+import io.agentsync.cli.Main;
+import io.agentsync.cli.testing.LocalPostgres;
+import io.agentsync.cli.testing.ReleasedBuild;
+import io.agentsync.cli.testing.SituationMaker;
+import io.agentsync.cli.testing.TestStore;
+import io.agentsync.cli.testing.Tool;
+import io.agentsync.cli.testing.Tool.Ran;
+import java.net.URI;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.locks.ReentrantLock;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The faults that {@code health-situations.txt} only imitates, and the state file of a release. */
+@Tag("ci")
+@Timeout(120)
+class RealFaultsTest {
+
+  @TempDir Path directory;
+
+  private String output(List<String> command) throws Exception {
+    ProcessBuilder builder =
+        new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true);
+    builder.environment().put("XDG_STATE_HOME", directory.toString());
+    Process process = builder.start();
+    String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+    process.waitFor();
+    return output;
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void aFullDiskIsCritical_butAReadOnlyMountIsNot() throws Exception {
+    String script =
+        """
+        mkdir disk view && mount -t tmpfs -o size=4m none disk || exit
+        echo mounted
+        "$@" --store disk/store arrive p --agent a --with a -q
+        mount --bind disk view && mount -o remount,ro,bind view
+        "$@" --store view/store stats -o nagios
+        cat /dev/zero >disk/other 2>/dev/null
+        "$@" --store view/store stats -o nagios
+        """;
+    List<String> command = new ArrayList<>(List.of("unshare", "-rm", "sh", "-c", script, "sh"));
+    command.addAll(Tool.java(Main.class.getName()));
+
+    String output = output(command);
+
+    assumeTrue(output.contains("mounted"), "needs a mount namespace");
+    assertThat(output)
+        .containsSubsequence("AGENT-SYNC OK", "AGENT-SYNC CRITICAL", "the disk is full");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"DATABASE %s, 2", "ROLE CURRENT_USER IN DATABASE %s, 0"})
+  void aDatabaseThatIsReadOnlyIsCritical_unlessThatIsOnlyTheCheckersRole(String target, int code)
+      throws Exception {
+    LocalPostgres.run(
+        location -> {
+          Tool tool = Tool.in(Map.of("AGENT_SYNC_STORE", location));
+          assertThat(tool.run("arrive", "p", "--agent", "a", "--with", "a").code()).isZero();
+          URI uri = URI.create(location);
+          String url =
+              "jdbc:postgresql://%s:%d%s".formatted(uri.getHost(), uri.getPort(), uri.getPath());
+          try (Connection connection = DriverManager.getConnection(url, uri.getUserInfo(), "");
+              Statement sql = connection.createStatement()) {
+            sql.execute(
+                "ALTER %s SET default_transaction_read_only = on"
+                    .formatted(target.formatted(uri.getPath().substring(1))));
+          }
+
+          Ran ran = tool.run("stats", "-o", "nagios");
+
+          assertThat(ran.code()).as(ran.out()).isEqualTo(code);
+        });
+  }
+
+  @Test
+  void aDeadlockOfRealThreadsIsFound() throws Exception {
+    List<ReentrantLock> locks = List.of(new ReentrantLock(), new ReentrantLock());
+    CountDownLatch holding = new CountDownLatch(2);
+    List<Thread> threads = new ArrayList<>();
+    try (AgentSynchronizer sync = AgentSynchronizer.open(directory)) {
+      for (int first : List.of(0, 1)) {
+        threads.add(
+            new Thread(
+                () -> {
+                  try (Agent me = sync.agent("agent" + first).join()) {
+                    locks.get(first).lockInterruptibly();
+                    holding.countDown();
+                    holding.await();
+                    locks.get(1 - first).lockInterruptibly();
+                  } catch (InterruptedException expected) {
+                    // The test is over.
+                  }
+                }));
+      }
+      threads.forEach(Thread::start);
+
+      SituationMaker.until(
+          "the check fails", () -> Tool.on(directory).run("stats", "--check").code() == 1);
+
+      assertThat(Tool.on(directory).run("stats", "-o", "nagios").out())
+          .contains("CRITICAL", "deadlocked");
+    } finally {
+      threads.forEach(Thread::interrupt);
+    }
+  }
+
+  @Test
+  @Timeout(900)
+  @EnabledOnOs(OS.LINUX)
+  void theStateFileOfTheLastReleaseRepeatsNoMail(@TempDir Path scratch) throws Exception {
+    String store = directory.resolve("store").toString();
+    Tool tool = Tool.in(Map.of("AGENT_SYNC_STORE", store, "XDG_STATE_HOME", directory.toString()));
+    for (String agent : List.of("awaited", "alone")) {
+      var unused = tool.run("exec", agent, "--", "sh", "-c", "echo broken >&2; kill -9 $$");
+    }
+    var unused = tool.run("step", "fetch", "--job", "j", "--", "false");
+    try (TestStore points = new TestStore(Path.of(store))) {
+      points.timedOut("failed");
+      unused = tool.run("arrive", "open", "--agent", "a", "--with", "awaited", "--timeout", "1h");
+      String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+      String jar = ReleasedBuild.jar("1b16d44b", scratch).toString();
+      assertThat(output(List.of(java, "-jar", jar, "--store", store, "stats", "--changes")))
+          .contains("New: sync point open", "New: sync point failed", "New: agent alone", "fetch");
+
+      for (int i = 0; i < 2; i++) {
+        assertThat(tool.run("stats", "--changes")).isEqualTo(new Ran(1, "", ""));
+      }
+    }
+  }
+}

@@ -1,0 +1,225 @@
+package io.agentsync.cli.health;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.agentsync.SyncJob;
+import io.agentsync.admin.HealthReports;
+import io.agentsync.cli.live.PolledMonitor;
+import io.agentsync.cli.testing.AnswerSchema;
+import io.agentsync.cli.testing.Tool;
+import io.agentsync.cli.testing.Tool.Ran;
+import io.agentsync.model.ManualTime;
+import io.agentsync.model.text.SafeText;
+import io.agentsync.model.text.ShellWord;
+import java.io.ByteArrayOutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What the outputs say about a problem. {@code health-situations.txt} pins whether they say it. */
+@Tag("ci")
+@Timeout(60)
+@DisabledOnOs(OS.WINDOWS)
+class VerdictTest {
+
+  @TempDir Path directory;
+  private final ManualTime time = new ManualTime();
+  private Site site;
+
+  @BeforeEach
+  void open() {
+    time.setWall(Instant.now().truncatedTo(ChronoUnit.MILLIS));
+    site = new Site(directory, time);
+  }
+
+  @AfterEach
+  void close() throws Exception {
+    site.close();
+  }
+
+  private void play(String steps, Duration later) throws Exception {
+    for (String step : steps.split("; ", -1)) {
+      site.play(step);
+    }
+    time.advance(later);
+    site.catchUp();
+  }
+
+  private Ran run(String line) {
+    return site.checker.run(line.split(" ", -1));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          indexer stops | indexer | is not running: it stopped or was deregistered 2h
+          indexer dies | indexer | is not running: it died, and was last seen 2h
+          indexer throws no-quota | indexer | is not running: it failed 2h ago: no-quota
+          indexer progresses | indexr | no record of it; did you mean "indexer"?
+          """)
+  void aRequiredAgentSaysHowItHasEnded(String end, String required, String message)
+      throws Exception {
+    play("indexer starts; " + end, Duration.ofHours(2));
+
+    assertThat(run("stats -o nagios --require-alive " + required).out()).contains(message);
+  }
+
+  @Test
+  void anInvalidNameOfARequiredAgentIsAUsageError() {
+    assertThat(run("stats --require-alive a,../b").code()).isEqualTo(2);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"stats --check, 4", "stats -o nagios, 3", "stats -o prometheus, 4"})
+  void aDirectoryWithoutAStoreIsNotHealthy(String line, int code) {
+    Ran ran = Tool.on(directory).run(line.split(" ", -1));
+
+    assertThat(ran.code()).isEqualTo(code);
+    assertThat(ran.out() + ran.err()).contains("no store at").doesNotContain("timestamp");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"diagnose", "diagnose publish"})
+  void aStoreThatCannotBeWrittenIsTheFirstCause(String line) throws Exception {
+    play("all starts; work; crawler arrives; disk full", Duration.ofMinutes(1));
+
+    Ran ran = run(line);
+
+    assertThat(ran.out())
+        .containsPattern("^Store: \\S+\\s+! The store cannot be written: the disk is full");
+    assertThat(ran.code()).isOne();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"explain -o html", "list", "stats --check --json", "diagnose", "monitor --count 1"})
+  void aDeadlockShowsWithoutAWait(String line) throws Exception {
+    play("indexer starts; indexer deadlocks", Duration.ofMinutes(1));
+
+    Ran ran = run(line);
+
+    assertThat(ran.out() + ran.err()).containsAnyOf("is deadlocked", "UNHEALTHY: 1 error");
+  }
+
+  @Test
+  void jsonNamesAProblemOfTheStore() throws Exception {
+    play("indexer starts; disk full", Duration.ofMinutes(1));
+
+    var json = run("stats --check --json").json();
+
+    new AnswerSchema("stats").assertDescribes(json);
+    assertThat(json.at("/unhealthy/0/kind").asString()).isEqualTo("store");
+  }
+
+  @Test
+  void theDetailsOfAServiceShowTheSameProblems() throws Exception {
+    play("indexer starts; indexer deadlocks; cleaner starts; cleaner dies", Duration.ofMinutes(1));
+
+    assertThat(HealthReports.details(site.operator.admin(), Duration.ofDays(1)).causes())
+        .map(it -> it.split(":", -1)[0])
+        .containsExactlyInAnyOrder("agent indexer", "agent cleaner");
+  }
+
+  @Test
+  void theCommandInTheMailAboutAQuietTeamShowsIt() throws Exception {
+    play("all starts; work", Duration.ofHours(1));
+
+    String command = run("stats --changes --warn-after 10m").lastLine();
+
+    assertThat(run(command.substring(command.indexOf("--store"))).out())
+        .contains("has been quiet for 1h");
+  }
+
+  @Test
+  void aMailWithoutALocaleIsReadable() throws Exception {
+    play("indexer starts; indexer throws Übersicht.txt\nmissing", Duration.ofMinutes(1));
+    ByteArrayOutputStream mail = new ByteArrayOutputStream();
+
+    var unused = site.checker.writing(US_ASCII).runInto(mail, "stats", "--changes");
+
+    assertThat(mail.toString(UTF_8)).contains("Übersicht.txt missing");
+  }
+
+  @Test
+  void redoAcceptsANameAsItIsPrintedWithoutALocale() throws Exception {
+    try (SyncJob job = site.operator.job("j")) {
+      job.resume(
+          lead ->
+              job.fanOut("pages", List.of("Übersicht.txt", "b"), String.class, (me, it) -> it)
+                  .within(Duration.ofMinutes(1))
+                  .await());
+    }
+
+    Ran ran = site.tool.run("redo", "pages", SafeText.ascii("Übersicht.txt"), "--job", "j");
+
+    assertThat(ran.code()).as(ran.err()).isZero();
+  }
+
+  /** Returns a monitor whose command fails until the file "up" exists, and has failed once. */
+  private PolledMonitor failingMonitor() throws Exception {
+    String command =
+        "cd %s && echo >>tries && [ -e up ] && echo \"$CAUSE\" >>inbox"
+            .formatted(ShellWord.of(directory.toString()));
+    PolledMonitor monitor = new PolledMonitor(site.operator, time, command);
+    play("indexer starts; indexer dies", Duration.ZERO);
+    var unused = monitor.poll();
+    return monitor;
+  }
+
+  private void poll(PolledMonitor monitor, int seconds) {
+    for (int i = 0; i < seconds; i++) {
+      time.advance(Duration.ofSeconds(1));
+      var unused = monitor.poll();
+    }
+  }
+
+  @Test
+  void aFailedNotificationIsTriedAgainWithGrowingPauses() throws Exception {
+    PolledMonitor monitor = failingMonitor();
+
+    poll(monitor, 35);
+
+    assertThat(monitor.failures())
+        .map(it -> it.replaceAll(".* again in (\\w+).*", "$1"))
+        .containsExactly("5s", "10s", "20s", "40s");
+  }
+
+  @Test
+  void aFailedNotificationArrivesOnce_whenItsCommandWorksAgain() throws Exception {
+    PolledMonitor monitor = failingMonitor();
+    Files.createFile(directory.resolve("up"));
+
+    poll(monitor, 20);
+
+    assertThat(Files.readAllLines(directory.resolve("inbox")))
+        .singleElement()
+        .asString()
+        .contains("indexer");
+  }
+
+  @Test
+  void aFailedNotificationIsDropped_onceItsProblemIsOver() throws Exception {
+    PolledMonitor monitor = failingMonitor();
+    play("indexer starts", Duration.ZERO);
+
+    poll(monitor, 10);
+
+    assertThat(Files.readAllLines(directory.resolve("tries"))).hasSize(1);
+  }
+}

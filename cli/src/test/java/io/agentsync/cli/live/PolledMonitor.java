@@ -1,0 +1,33 @@
+package io.agentsync.cli.live;
+
+import io.agentsync.AgentSynchronizer;
+import io.agentsync.cli.monitor.PollResult;
+import io.agentsync.model.TimeSource;
+import io.agentsync.model.report.Health;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** A monitor with {@code --notify}, which polls when a test tells it to. */
+public final class PolledMonitor {
+
+  private final StorePoller poller;
+  private final List<String> failures = new ArrayList<>();
+
+  public PolledMonitor(AgentSynchronizer sync, TimeSource time, String command) {
+    CauseNotifier notifier = new CauseNotifier(command, sync.location(), true, failures::add);
+    poller = new StorePoller(sync, any -> sync, time, Optional.of(notifier));
+  }
+
+  /** Polls, and returns the verdict in the headline, or an empty string. */
+  public String poll() {
+    return poller.poll(Optional.empty()) instanceof PollResult.Snapshot seen
+        ? seen.health().map(Health::summary).orElse("")
+        : "";
+  }
+
+  /** Returns what the monitor has said about failures of the command. */
+  public List<String> failures() {
+    return failures;
+  }
+}

@@ -1,0 +1,126 @@
+package io.agentsync.cli.testing;
+
+import io.agentsync.internal.codec.AgentRecordCodec;
+import io.agentsync.internal.registry.SignsOfLife.CellHeartbeat;
+import io.agentsync.journal.Engines;
+import io.agentsync.journal.Journal;
+import io.agentsync.journal.JournalEngine;
+import io.agentsync.journal.JournalStore;
+import io.agentsync.journal.JournalStore.Session;
+import io.agentsync.model.Durability;
+import io.agentsync.model.Moment;
+import io.agentsync.model.StoreException;
+import java.io.IOException;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Opens a directory under a location of its own, and so with a session of its own, as another
+ * process would. A test can make that client's writes fail, and sends its heartbeats, whose own
+ * timer runs in real time.
+ */
+public final class SwitchedEngine implements JournalEngine {
+
+  private static final Set<String> WRITES =
+      Set.of("create", "append", "appendAndRead", "appendUnconfirmed", "remove", "deleteJournals");
+  private static final Map<String, Client> CLIENTS = new ConcurrentHashMap<>();
+
+  private static final Map<String, Session> SESSIONS = new ConcurrentHashMap<>();
+  private static final AtomicLong BEATS = new AtomicLong();
+
+  private record Client(Path directory, BooleanSupplier cutOff, BooleanSupplier diskFull) {}
+
+  /**
+   * Returns a location for one client.
+   *
+   * @param cutOff whether only this client cannot write
+   * @param diskFull whether no client can
+   */
+  public static String location(Path directory, BooleanSupplier cutOff, BooleanSupplier diskFull) {
+    String location = "switched://" + UUID.randomUUID();
+    CLIENTS.put(location, new Client(directory, cutOff, diskFull));
+    return location;
+  }
+
+  /** Writes the heartbeat of a client's only agent. */
+  public static void beat(String location, String agent, Moment at, Optional<String> waitsAt) {
+    CellHeartbeat beat = new CellHeartbeat(BEATS.incrementAndGet(), agent, at, waitsAt);
+    byte[] cell = AgentRecordCodec.encode(beat, Session.MAX_NOTE_BYTES);
+    Objects.requireNonNull(SESSIONS.get(location)).note(new TreeMap<>(Map.of(0, cell)));
+  }
+
+  private static boolean isHeartbeat(Method method, Object @Nullable [] arguments) {
+    return method.getName().equals("note")
+        && arguments != null
+        && arguments[0] instanceof Map<?, ?> cells
+        && cells.containsKey(0);
+  }
+
+  @Override
+  public String scheme() {
+    return "switched";
+  }
+
+  @Override
+  public JournalStore open(String location, Durability durability) {
+    Client client = Objects.requireNonNull(CLIENTS.get(location));
+    JournalStore store = Engines.open(client.directory().toString(), durability);
+    return (JournalStore) wrap(store, store.getClass().getInterfaces(), location, client);
+  }
+
+  private static Object wrap(Object target, Class<?>[] types, String location, Client client) {
+    return Proxy.newProxyInstance(
+        SwitchedEngine.class.getClassLoader(),
+        types,
+        (proxy, method, arguments) ->
+            switch (method.getName()) {
+              case "location" -> location;
+              case "withShortTimeout" -> proxy;
+              case "writeObstacle" ->
+                  Optional.of("the disk is full").filter(any -> client.diskFull().getAsBoolean());
+              default -> call(target, method, arguments, location, client);
+            });
+  }
+
+  private static @Nullable Object call(
+      Object target, Method method, Object @Nullable [] arguments, String location, Client client)
+      throws Throwable {
+    if (isHeartbeat(method, arguments)) {
+      return null;
+    }
+    if (WRITES.contains(method.getName())
+        && (client.cutOff().getAsBoolean() || client.diskFull().getAsBoolean())) {
+      throw new StoreException(location, "cannot be written", new IOException("switched off"));
+    }
+    try {
+      return wrapped(method.invoke(target, arguments), location, client);
+    } catch (InvocationTargetException e) {
+      throw e.getCause();
+    }
+  }
+
+  private static @Nullable Object wrapped(@Nullable Object result, String location, Client client) {
+    if (result instanceof Session session) {
+      SESSIONS.put(location, session);
+      return wrap(session, new Class<?>[] {Session.class}, location, client);
+    }
+    if (result instanceof Journal) {
+      return wrap(result, new Class<?>[] {Journal.class}, location, client);
+    }
+    return result instanceof Optional<?> found
+        ? found.map(it -> wrapped(it, location, client))
+        : result;
+  }
+}

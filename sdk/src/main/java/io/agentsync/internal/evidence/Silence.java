@@ -1,0 +1,65 @@
+package io.agentsync.internal.evidence;
+
+import io.agentsync.model.AgentActivity;
+import io.agentsync.model.AgentInfo;
+import io.agentsync.model.ProcessEvidence;
+import io.agentsync.model.ThreadEvidence;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** The rule by which a job's program or a team is quiet. */
+public record Silence(Instant now) {
+
+  /** A shorter pause is ordinary, and may end before the agents have even been sampled. */
+  private static final Duration SHORTEST = Duration.ofSeconds(10);
+
+  /**
+   * Returns since when nothing has happened, or empty if something is happening.
+   *
+   * @param running the agents that are running; not empty
+   * @param changes when the waits of these agents last changed
+   */
+  public Optional<Instant> since(
+      List<AgentInfo> running,
+      Function<String, Optional<AgentActivity>> activities,
+      List<Instant> changes) {
+    List<Instant> signs = new ArrayList<>(changes);
+    for (AgentInfo agent : running) {
+      AgentActivity activity = activities.apply(agent.agentId()).orElse(null);
+      if (activity == null || isWaiting(agent) || isRecent(activity.lastProgress())) {
+        return Optional.empty();
+      }
+      signs.add(activity.lastProgress());
+      announcedEnd(activity).ifPresent(signs::add);
+    }
+    return Optional.of(Collections.max(signs)).filter(it -> !isRecent(it));
+  }
+
+  private boolean isRecent(Instant sign) {
+    return sign.plus(SHORTEST).isAfter(now);
+  }
+
+  /** Returns whether an agent has said that it is waiting for a person or for other agents. */
+  public static boolean isWaiting(AgentInfo agent) {
+    return agent.needs().isPresent() || agent.waitingAt().isPresent();
+  }
+
+  /** Returns when an agent has said that its step would end. */
+  public static Optional<Instant> announcedEnd(AgentActivity activity) {
+    return activity.step().flatMap(step -> step.expected().map(step.since()::plus));
+  }
+
+  /** Returns what the samples show an agent doing, as a lowercase clause. */
+  public static Optional<String> evidence(AgentActivity activity) {
+    return Stream.concat(
+            activity.thread().map(ThreadEvidence::describe).stream(),
+            activity.processes().map(ProcessEvidence::describe).stream())
+        .reduce((thread, processes) -> thread + "; " + processes);
+  }
+}

@@ -1,0 +1,113 @@
+package io.agentsync.internal.inspect.health;
+
+import io.agentsync.internal.evidence.AgentFacts;
+import io.agentsync.internal.evidence.Registries;
+import io.agentsync.internal.registry.AgentFailure;
+import io.agentsync.internal.registry.Ending;
+import io.agentsync.internal.registry.JobAgent;
+import io.agentsync.internal.syncpoint.CauseFacts;
+import io.agentsync.internal.view.StoreView;
+import io.agentsync.internal.view.SyncSpaces;
+import io.agentsync.model.AgentInfo;
+import io.agentsync.model.Liveness;
+import io.agentsync.model.NearNames;
+import io.agentsync.model.TimeSource;
+import io.agentsync.model.report.MissingService;
+import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Scope;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Says what has become of the agents that should be running. */
+public record RequiredAgents(StoreView store, TimeSource time, Scope scope) {
+
+  /** More clean exits than this within {@link #RECENT} are no deployment. */
+  private static final int MOST_EXITS = 4;
+
+  private static final Duration RECENT = Duration.ofMinutes(10);
+
+  public List<MissingService> missing(Set<String> required) {
+    if (required.isEmpty()) {
+      return List.of();
+    }
+    Registries registries = new Registries(store, time);
+    registries.prefetch(required.stream().map(it -> ScopedName.ofAgent(it, scope)).toList());
+    AgentFacts agents = registries.in(SyncSpaces.syncPoints(scope));
+    List<MissingService> missing = new ArrayList<>();
+    for (String id : required) {
+      Liveness liveness = agents.agent(id).map(AgentInfo::liveness).orElse(Liveness.DEAD);
+      long exits = agents.latest(id).map(this::recentExits).orElse(0L);
+      if (exits > MOST_EXITS) {
+        String words =
+            "keeps exiting: it has stopped %d times in the last %s"
+                .formatted(exits, Phrases.time(RECENT));
+        missing.add(
+            new MissingService(ScopedName.ofAgent(id, scope), Optional.empty(), false, words));
+      } else if (liveness != Liveness.ALIVE && liveness != Liveness.LATE) {
+        missing.add(
+            agents.latest(id).map(this::ended).orElseGet(() -> unknown(id, agents, required)));
+      }
+    }
+    return missing;
+  }
+
+  private long recentExits(JobAgent agent) {
+    Instant since = time.now().wall().minus(RECENT);
+    return agent.stints().stream()
+        .filter(it -> it.hasFinished() && it.lastSign(Optional.empty()).isAfter(since))
+        .count();
+  }
+
+  private MissingService unknown(String id, AgentFacts agents, Set<String> required) {
+    List<String> others = agents.names().stream().filter(it -> !required.contains(it)).toList();
+    return new MissingService(
+        ScopedName.ofAgent(id, scope),
+        Optional.empty(),
+        false,
+        "is not running, and the store has no record of it"
+            + NearNames.question(NearNames.of(id, others)));
+  }
+
+  private MissingService ended(JobAgent agent) {
+    ScopedName name = ScopedName.ofAgent(agent.name(), scope);
+    Ending ending = agent.ending();
+    if (ending instanceof Ending.Running) {
+      AgentInfo info = agent.info().orElseThrow();
+      String words = "is not known to be running: it was last seen %s ago (%s)";
+      return new MissingService(
+          name, Optional.empty(), false, words.formatted(ago(info.lastSeen()), info.liveness()));
+    }
+    String ago = ago(agent.lastSign());
+    if (ending instanceof Ending.Finished) {
+      String words = "is not running: it stopped or was deregistered %s ago";
+      return new MissingService(name, Optional.of(agent.lastSign()), false, words.formatted(ago));
+    }
+    String how =
+        error(ending)
+            .map(it -> "failed %s ago: %s".formatted(ago, CauseFacts.line(it)))
+            .orElse("died, and was last seen %s ago".formatted(ago));
+    return new MissingService(name, Optional.empty(), true, "is not running: it " + how);
+  }
+
+  private static Optional<String> error(Ending ending) {
+    if (ending instanceof Ending.Failed failed) {
+      return failed
+          .thrown()
+          .map(AgentFailure::error)
+          .or(failed::action)
+          .or(() -> Optional.of("ERROR"));
+    }
+    return ending instanceof Ending.PassedOn it
+        ? Optional.of(it.thrown().error())
+        : Optional.empty();
+  }
+
+  private String ago(Instant then) {
+    return Phrases.since(then, time.now().wall());
+  }
+}

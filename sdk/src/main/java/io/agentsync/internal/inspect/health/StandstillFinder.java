@@ -1,0 +1,148 @@
+package io.agentsync.internal.inspect.health;
+
+import io.agentsync.internal.evidence.Silence;
+import io.agentsync.internal.inspect.Examination;
+import io.agentsync.internal.syncpoint.CauseFacts;
+import io.agentsync.model.AgentActivity;
+import io.agentsync.model.AgentActivity.Step;
+import io.agentsync.model.AgentInfo;
+import io.agentsync.model.AgentStatus;
+import io.agentsync.model.Liveness;
+import io.agentsync.model.Names;
+import io.agentsync.model.ThreadEvidence;
+import io.agentsync.model.report.AgentEntry;
+import io.agentsync.model.report.Roster;
+import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.report.Standstill.QuietTeam;
+import io.agentsync.model.report.Standstill.StuckAgent;
+import io.agentsync.model.report.Team;
+import io.agentsync.model.report.WaitStatus;
+import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Scope;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * Finds the running agents and the teams that make no progress while nobody is waiting for them. An
+ * instance serves one report.
+ */
+final class StandstillFinder {
+
+  private final Instant now;
+  private final List<AgentEntry> running;
+  private final Map<ScopedName, AgentActivity> activities;
+  private final List<WaitStatus> waits;
+  private final List<Team> teams;
+
+  StandstillFinder(
+      Examination read, Roster roster, Scope covered, List<WaitStatus> waits, Instant now) {
+    this.now = now;
+    this.waits = waits;
+    this.running =
+        roster.agents().stream()
+            .filter(it -> covered.run().isEmpty() || covered.equals(it.worksIn()))
+            .filter(StandstillFinder::isRunning)
+            .toList();
+    this.activities = read.activities(running.stream().map(AgentEntry::name).toList());
+    this.teams = new ArrayList<>(Team.among(waits));
+    running.stream()
+        .map(AgentEntry::worksIn)
+        .filter(it -> !it.isJob())
+        .distinct()
+        .forEach(scope -> teams.addAll(read.cleanedUpTeams(scope, waits)));
+  }
+
+  private static boolean isRunning(AgentEntry agent) {
+    return !agent.canceled()
+        && agent.info().liveness() != Liveness.DEAD
+        && agent.info().status() != AgentStatus.INACTIVE;
+  }
+
+  List<StuckAgent> agents() {
+    List<StuckAgent> stuck = new ArrayList<>();
+    for (AgentEntry agent : running) {
+      AgentActivity activity = activities.get(agent.name());
+      if (activity != null) {
+        deadlocked(agent, activity).or(() -> overdue(agent, activity)).ifPresent(stuck::add);
+      }
+    }
+    return stuck;
+  }
+
+  private static Optional<StuckAgent> deadlocked(AgentEntry agent, AgentActivity activity) {
+    return activity
+        .thread()
+        .filter(it -> it.state() == ThreadEvidence.State.DEADLOCKED)
+        .map(it -> new StuckAgent(agent.name(), agent.worksIn(), Optional.empty(), it.describe()));
+  }
+
+  private Optional<StuckAgent> overdue(AgentEntry agent, AgentActivity activity) {
+    Instant end = Silence.announcedEnd(activity).orElse(now);
+    if (!end.isBefore(now) || Silence.isWaiting(agent.info())) {
+      return Optional.empty();
+    }
+    Step step = activity.step().orElseThrow();
+    if (hasArrivedSince(step.since(), agent)) {
+      return Optional.empty();
+    }
+    String message =
+        "has overrun the %s that it announced for \"%s\" by %s%s"
+            .formatted(
+                Phrases.time(step.expected().orElseThrow()),
+                CauseFacts.line(step.action()),
+                Phrases.since(end, now),
+                Silence.evidence(activity).map("; "::concat).orElse(""));
+    return Optional.of(new StuckAgent(agent.name(), agent.worksIn(), Optional.of(end), message));
+  }
+
+  /** An arrival ends a step, but a busy agent records it only at the sync point. */
+  private boolean hasArrivedSince(Instant time, AgentEntry agent) {
+    String id = agent.info().agentId();
+    return waits.stream()
+            .filter(it -> ScopedName.ofAgent(id, it.scope()).equals(agent.name()))
+            .map(WaitStatus::status)
+            .filter(it -> it.arrived().contains(id))
+            .anyMatch(it -> it.endedAt().orElse(now).isAfter(time))
+        || Team.ofMember(agent.name(), teams)
+            .filter(it -> !it.leftOut().contains(id))
+            .flatMap(Team::phaseBegan)
+            .filter(time::isBefore)
+            .isPresent();
+  }
+
+  /** A member that is also in a subset counts for its whole team only. */
+  List<QuietTeam> teams() {
+    Map<Team, List<AgentEntry>> members = new LinkedHashMap<>();
+    for (AgentEntry agent : running) {
+      Team.ofMember(agent.name(), teams)
+          .filter(it -> it.scope().equals(agent.worksIn()) && it.waitingSince().isEmpty())
+          .ifPresent(it -> members.computeIfAbsent(it, any -> new ArrayList<>()).add(agent));
+    }
+    List<QuietTeam> quiet = new ArrayList<>();
+    members.forEach((team, its) -> quiet(team, its).ifPresent(quiet::add));
+    return quiet;
+  }
+
+  private Optional<QuietTeam> quiet(Team team, List<AgentEntry> members) {
+    Function<String, Optional<AgentActivity>> activity =
+        id -> Optional.ofNullable(activities.get(ScopedName.ofAgent(id, team.scope())));
+    List<AgentInfo> infos = members.stream().map(AgentEntry::info).toList();
+    Set<String> names = Names.sorted(infos.stream().map(AgentInfo::agentId).toList());
+    String first = names.iterator().next();
+    return new Silence(now)
+        .since(infos, activity, team.phaseBegan().stream().toList())
+        .map(
+            since ->
+                new QuietTeam(
+                    team,
+                    names,
+                    since,
+                    activity.apply(first).flatMap(Silence::evidence).map((first + ": ")::concat)));
+  }
+}

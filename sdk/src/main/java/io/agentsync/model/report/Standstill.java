@@ -1,0 +1,72 @@
+package io.agentsync.model.report;
+
+import io.agentsync.model.Problem;
+import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Scope;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * What keeps agents from making progress although no wait shows it, because nobody is waiting.
+ *
+ * @param unwritable why no agent can write to the store, as a lowercase clause
+ * @param unreadable the journals and folders that cannot be read
+ */
+public record Standstill(
+    Optional<String> unwritable,
+    List<Problem> unreadable,
+    List<StuckAgent> agents,
+    List<QuietTeam> teams,
+    List<QuietProgram> programs) {
+
+  public static final Standstill NONE =
+      new Standstill(Optional.empty(), List.of(), List.of(), List.of(), List.of());
+
+  /** Leaves out the agents that one of some open waits is missing, whose causes describe them. */
+  public Standstill besides(List<Explanation> causes) {
+    Set<ScopedName> named = new HashSet<>();
+    causes.stream()
+        .filter(it -> !it.cause().over())
+        .forEach(
+            it -> it.cause().agents().forEach(id -> named.add(ScopedName.ofAgent(id, it.scope()))));
+    List<StuckAgent> others = agents.stream().filter(it -> !named.contains(it.name())).toList();
+    return new Standstill(unwritable, unreadable, others, teams, programs);
+  }
+
+  /**
+   * A running agent that is deadlocked, or has overrun the time that it announced for a step.
+   *
+   * @param overdueSince when the announced time ended; empty for a deadlock
+   * @param message the words that follow its name
+   */
+  public record StuckAgent(
+      ScopedName name, Scope worksIn, Optional<Instant> overdueSince, String message) {
+
+    public boolean isDeadlocked() {
+      return overdueSince.isEmpty();
+    }
+  }
+
+  /**
+   * A team in which no member is waiting or making progress. That alone is not a problem, since the
+   * team may rightly be idle.
+   *
+   * @param running its members that are running
+   * @param evidence what the samples show one of them doing, as a lowercase clause
+   */
+  public record QuietTeam(
+      Team team, Set<String> running, Instant since, Optional<String> evidence) {
+
+    public String message(Instant now) {
+      return "the team of %s has been quiet for %s in round %d, and no member is waiting%s"
+          .formatted(
+              Phrases.some(team.members()),
+              Phrases.since(since, now),
+              team.round(),
+              evidence.map("; "::concat).orElse(""));
+    }
+  }
+}
