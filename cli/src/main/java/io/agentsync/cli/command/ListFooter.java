@@ -55,15 +55,7 @@ record ListFooter(
             .filter(it -> it.run().isPresent())
             .collect(Collectors.toSet());
     long number = dead.stream().filter(it -> !explained.contains(it.worksIn())).count();
-    if (number > 0) {
-      call.messages()
-          .printNote(
-              Text.format(
-                  "%s %s dead. To see what to do: %s",
-                  Phrases.count(number, "agent"),
-                  number == 1 ? "is" : "are",
-                  call.command(call.scope(), "diagnose")));
-    }
+    noteAgents(number, "dead");
   }
 
   private void noteStandstill() {
@@ -74,13 +66,18 @@ record ListFooter(
         standstill.besides(list.causes()).agents().stream()
             .filter(StuckAgent::isDeadlocked)
             .count();
+    noteAgents(number, "deadlocked");
+  }
+
+  private void noteAgents(long number, String state) {
     if (number > 0) {
       call.messages()
           .printNote(
               Text.format(
-                  "%s %s deadlocked. To see what to do: %s",
+                  "%s %s %s. To see what to do: %s",
                   Phrases.count(number, "agent"),
                   number == 1 ? "is" : "are",
+                  state,
                   call.command(call.scope(), "diagnose")));
     }
   }
