@@ -20,7 +20,7 @@ import io.agentsync.model.report.HealthProblem.Kind;
 import io.agentsync.model.report.Incident;
 import io.agentsync.model.report.Incident.Culprit;
 import io.agentsync.model.report.LeftBehind;
-import io.agentsync.model.report.MissingService;
+import io.agentsync.model.report.MissingRequiredAgent;
 import io.agentsync.model.report.QuietProgram;
 import io.agentsync.model.report.Remark;
 import io.agentsync.model.report.SameReason;
@@ -103,7 +103,7 @@ public record HealthCheck(
   }
 
   /** Judges the facts. Failures of any age count, because this knows nothing of later runs. */
-  Health judge(String location, Survey found, List<MissingService> missing) {
+  Health judge(String location, Survey found, List<MissingRequiredAgent> missing) {
     List<Incident> incidents = new ArrayList<>();
     List<Incident> muted = new ArrayList<>();
     addWaits(found, incidents, muted);
@@ -115,7 +115,7 @@ public record HealthCheck(
 
     Map<ScopedName, Severity> named = new HashMap<>();
     incidents.forEach(it -> namesAnAgentFirst(it, named));
-    for (MissingService agent : missing) {
+    for (MissingRequiredAgent agent : missing) {
       Incident incident = Incidents.ofMissing(agent);
       if (hasJustStopped(agent.stoppedAt())) {
         muted.add(incident);
@@ -167,7 +167,7 @@ public record HealthCheck(
   }
 
   /** Leaves out the agents whose trouble another problem describes better. */
-  private List<AgentTrouble> agentsBesides(Survey found, List<MissingService> missing) {
+  private List<AgentTrouble> agentsBesides(Survey found, List<MissingRequiredAgent> missing) {
     List<AgentTrouble> agents = new ArrayList<>(found.agents());
     for (QuietProgram program : found.standstill().programs()) {
       if (severity(program) != Severity.INFO) {
@@ -176,7 +176,7 @@ public record HealthCheck(
       }
     }
     Set<ScopedName> required =
-        missing.stream().map(MissingService::name).collect(Collectors.toSet());
+        missing.stream().map(MissingRequiredAgent::name).collect(Collectors.toSet());
     agents.removeIf(it -> it.concern() == Concern.UNHEALTHY && required.contains(it.name()));
     return agents;
   }

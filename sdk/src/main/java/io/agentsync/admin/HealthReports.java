@@ -19,7 +19,7 @@ import io.agentsync.model.report.Health;
 import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.HealthProblem.Kind;
 import io.agentsync.model.report.Incident;
-import io.agentsync.model.report.MissingService;
+import io.agentsync.model.report.MissingRequiredAgent;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.Survey;
@@ -140,7 +140,8 @@ public final class HealthReports {
    */
   public Health verdict(HealthCheck check, Survey found) {
     StoreView store = jobs.get().view();
-    List<MissingService> missing = new RequiredAgents(store, time, scope).missing(check.required());
+    List<MissingRequiredAgent> missing =
+        new RequiredAgents(store, time, scope).missing(check.required());
     Health all = check.judge(store.location(), found, missing);
     if (all.incidents().stream().noneMatch(it -> isOld(it, check))) {
       return all;

@@ -11,7 +11,7 @@ import io.agentsync.model.report.HealthProblem.Kind;
 import io.agentsync.model.report.Incident;
 import io.agentsync.model.report.Incident.Condition;
 import io.agentsync.model.report.Incident.Culprit;
-import io.agentsync.model.report.MissingService;
+import io.agentsync.model.report.MissingRequiredAgent;
 import io.agentsync.model.report.PhaseStatus;
 import io.agentsync.model.report.QuietProgram;
 import io.agentsync.model.report.SameReason;
@@ -126,7 +126,7 @@ final class Incidents {
     return ongoing(Kind.STORE, store, Scope.NONE, Severity.ERROR, "", message, List.of());
   }
 
-  static Incident ofMissing(MissingService agent) {
+  static Incident ofMissing(MissingRequiredAgent agent) {
     List<Culprit> culprits =
         List.of(
             new Culprit(agent.name(), agent.crashed() ? Condition.CRASHED : Condition.MISSING, ""));

@@ -54,6 +54,15 @@ public final class ProblemPlaces {
         place, Set.of(place), Severity.ERROR, Set.of(), List.of(), Optional.empty(), reason);
   }
 
+  /** Returns the key of the silence of a program, or of the team at a phase. */
+  public static String quiet(String place) {
+    return place + TOPIC + HealthProblem.QUIET;
+  }
+
+  public static boolean isQuiet(String place) {
+    return place.endsWith(quiet(""));
+  }
+
   /** Returns the key of a sync point or agent. */
   public static String place(Kind kind, String name) {
     return kind.noun() + " " + name;

@@ -7,6 +7,7 @@ import static io.agentsync.admin.ProblemPlaces.place;
 import io.agentsync.admin.KnownProblems;
 import io.agentsync.admin.KnownProblems.Current;
 import io.agentsync.admin.KnownProblems.Known;
+import io.agentsync.admin.ProblemPlaces;
 import io.agentsync.admin.ReportedReasons;
 import io.agentsync.cli.text.TimeText;
 import io.agentsync.model.GatherStatus;
@@ -16,7 +17,6 @@ import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.AgentTrouble;
 import io.agentsync.model.report.Diagnoses;
 import io.agentsync.model.report.Health;
-import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.HealthProblem.Kind;
 import io.agentsync.model.report.Incident;
 import io.agentsync.model.report.PhaseStatus;
@@ -117,14 +117,14 @@ final class ProblemEnds {
             || failedScopes.contains(agent.worksIn()))) {
       String place = place(Kind.AGENT, agent.name().label());
       undecided.add(place);
-      undecided.add(place + TOPIC + HealthProblem.QUIET);
+      undecided.add(ProblemPlaces.quiet(place));
     }
   }
 
   /** A restart interrupts the silence of a team, but only a completed phase ends it. */
   private void noteTeam(Team team) {
     String phase = new ScopedName(team.phase(), team.scope()).label();
-    String place = place(Kind.SYNC_POINT, phase) + TOPIC + HealthProblem.QUIET;
+    String place = ProblemPlaces.quiet(place(Kind.SYNC_POINT, phase));
     Known earlier = before.get(place);
     if (earlier != null
         && team.running()
@@ -155,7 +155,7 @@ final class ProblemEnds {
   private String line(String place, Known problem) {
     String what = shownSubject(place) + TOPIC + problem.message();
     // A program that was running has not been cleaned up, but has ended.
-    if (place.endsWith(TOPIC + HealthProblem.QUIET) || !isGone(place)) {
+    if (ProblemPlaces.isQuiet(place) || !isGone(place)) {
       return "Resolved: " + what + fates.getOrDefault(place, "");
     }
     boolean agent = place.startsWith(place(Kind.AGENT, ""));

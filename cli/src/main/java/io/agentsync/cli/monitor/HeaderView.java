@@ -254,8 +254,7 @@ record HeaderView(
     // The rows below show the other problems of agents and waits.
     state.health().stream()
         .flatMap(it -> it.besidesCauses().stream())
-        .filter(
-            it -> it.kind() == HealthProblem.Kind.STORE || it.topic().equals(HealthProblem.STUCK))
+        .filter(HealthProblem::blocksWithoutWait)
         .limit(PROBLEMS_SHOWN)
         .map(
             it ->

@@ -166,8 +166,7 @@ public record DiagnosesReport(
    */
   public boolean passes() {
     return waitsAreHealthy()
-        && health.problems().stream()
-            .noneMatch(it -> it.kind() == Kind.STORE || it.topic().equals(HealthProblem.STUCK));
+        && health.problems().stream().noneMatch(HealthProblem::blocksWithoutWait);
   }
 
   private boolean waitsAreHealthy() {

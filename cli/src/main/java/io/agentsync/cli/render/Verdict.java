@@ -8,7 +8,6 @@ import io.agentsync.model.Severity;
 import io.agentsync.model.report.Health;
 import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.report.WaitStatus;
-import io.agentsync.model.text.Phrases;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -71,7 +70,7 @@ record Verdict(long errors, long warnings, boolean waiting, List<WaitStatus> sto
   /** Returns the verdict, such as {@code UNHEALTHY: 2 errors, 1 warning}. */
   String sentence() {
     if (!healthy()) {
-      return word() + ": " + Phrases.counts(errors, "error", warnings, "warning");
+      return Health.summary(errors, warnings);
     }
     // A hung agent can look just like a slow one, so an open wait is never called healthy.
     if (waiting) {

@@ -40,9 +40,13 @@ public record Health(
 
   /** Returns {@code HEALTHY}, or words such as {@code UNHEALTHY: 2 errors, 1 warning}. */
   public String summary() {
-    return healthy()
+    return summary(errors(), warnings());
+  }
+
+  public static String summary(long errors, long warnings) {
+    return errors == 0 && warnings == 0
         ? "HEALTHY"
-        : "UNHEALTHY: " + Phrases.counts(errors(), "error", warnings(), "warning");
+        : "UNHEALTHY: " + Phrases.counts(errors, "error", warnings, "warning");
   }
 
   /** Returns the problems that no cause of a wait describes. */

@@ -51,6 +51,11 @@ public record HealthProblem(
     }
   }
 
+  /** Returns whether agents are blocked by the store, a deadlock or an overdue step. */
+  public boolean blocksWithoutWait() {
+    return kind == Kind.STORE || topic.equals(STUCK);
+  }
+
   public Optional<Cause> cause() {
     return explanation.map(Explanation::cause);
   }

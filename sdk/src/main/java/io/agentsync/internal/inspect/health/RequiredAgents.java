@@ -12,7 +12,7 @@ import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.NearNames;
 import io.agentsync.model.TimeSource;
-import io.agentsync.model.report.MissingService;
+import io.agentsync.model.report.MissingRequiredAgent;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
@@ -31,14 +31,14 @@ public record RequiredAgents(StoreView store, TimeSource time, Scope scope) {
 
   private static final Duration RECENT = Duration.ofMinutes(10);
 
-  public List<MissingService> missing(Set<String> required) {
+  public List<MissingRequiredAgent> missing(Set<String> required) {
     if (required.isEmpty()) {
       return List.of();
     }
     Registries registries = new Registries(store, time);
     registries.prefetch(required.stream().map(it -> ScopedName.ofAgent(it, scope)).toList());
     AgentFacts agents = registries.in(SyncSpaces.syncPoints(scope));
-    List<MissingService> missing = new ArrayList<>();
+    List<MissingRequiredAgent> missing = new ArrayList<>();
     for (String id : required) {
       Liveness liveness = agents.agent(id).map(AgentInfo::liveness).orElse(Liveness.DEAD);
       long exits = agents.latest(id).map(this::recentExits).orElse(0L);
@@ -47,7 +47,8 @@ public record RequiredAgents(StoreView store, TimeSource time, Scope scope) {
             "keeps exiting: it has stopped %d times in the last %s"
                 .formatted(exits, Phrases.time(RECENT));
         missing.add(
-            new MissingService(ScopedName.ofAgent(id, scope), Optional.empty(), false, words));
+            new MissingRequiredAgent(
+                ScopedName.ofAgent(id, scope), Optional.empty(), false, words));
       } else if (liveness != Liveness.ALIVE && liveness != Liveness.LATE) {
         missing.add(
             agents.latest(id).map(this::ended).orElseGet(() -> unknown(id, agents, required)));
@@ -63,9 +64,9 @@ public record RequiredAgents(StoreView store, TimeSource time, Scope scope) {
         .count();
   }
 
-  private MissingService unknown(String id, AgentFacts agents, Set<String> required) {
+  private MissingRequiredAgent unknown(String id, AgentFacts agents, Set<String> required) {
     List<String> others = agents.names().stream().filter(it -> !required.contains(it)).toList();
-    return new MissingService(
+    return new MissingRequiredAgent(
         ScopedName.ofAgent(id, scope),
         Optional.empty(),
         false,
@@ -73,25 +74,26 @@ public record RequiredAgents(StoreView store, TimeSource time, Scope scope) {
             + NearNames.question(NearNames.of(id, others)));
   }
 
-  private MissingService ended(JobAgent agent) {
+  private MissingRequiredAgent ended(JobAgent agent) {
     ScopedName name = ScopedName.ofAgent(agent.name(), scope);
     Ending ending = agent.ending();
     if (ending instanceof Ending.Running) {
       AgentInfo info = agent.info().orElseThrow();
       String words = "is not known to be running: it was last seen %s ago (%s)";
-      return new MissingService(
+      return new MissingRequiredAgent(
           name, Optional.empty(), false, words.formatted(ago(info.lastSeen()), info.liveness()));
     }
     String ago = ago(agent.lastSign());
     if (ending instanceof Ending.Finished) {
       String words = "is not running: it stopped or was deregistered %s ago";
-      return new MissingService(name, Optional.of(agent.lastSign()), false, words.formatted(ago));
+      return new MissingRequiredAgent(
+          name, Optional.of(agent.lastSign()), false, words.formatted(ago));
     }
     String how =
         error(ending)
             .map(it -> "failed %s ago: %s".formatted(ago, CauseFacts.line(it)))
             .orElse("died, and was last seen %s ago".formatted(ago));
-    return new MissingService(name, Optional.empty(), true, "is not running: it " + how);
+    return new MissingRequiredAgent(name, Optional.empty(), true, "is not running: it " + how);
   }
 
   private static Optional<String> error(Ending ending) {
