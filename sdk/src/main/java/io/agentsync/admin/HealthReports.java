@@ -198,9 +198,8 @@ public final class HealthReports {
         .besides(waits, problems).stream()
             .map(
                 it ->
-                    Incidents.ofWaits(
-                        HealthCheck.ofCause(it.explanation(), Severity.ERROR),
-                        Map.of(it.point().name(), it.point())))
+                    Incidents.ofVanished(
+                        HealthCheck.ofCause(it.explanation(), Severity.ERROR), it.point()))
             .toList();
   }
 }

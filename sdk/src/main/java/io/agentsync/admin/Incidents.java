@@ -65,6 +65,21 @@ final class Incidents {
         problem, problem.scope(), marks, signs(problem, waits), endedAt, errors, culprits);
   }
 
+  /** A failed attempt at a phase keeps its culprits, which may have been reported elsewhere. */
+  static Incident ofVanished(HealthProblem problem, WaitStatus wait) {
+    Incident it = ofWaits(problem, Map.of(wait.name(), wait));
+    return wait.phase().isEmpty()
+        ? it
+        : new Incident(
+            problem,
+            it.run(),
+            it.marks(),
+            it.signs(),
+            it.endedAt(),
+            it.errors(),
+            culprits(problem));
+  }
+
   private static boolean isRetried(WaitStatus wait) {
     return wait.team().filter(Team::running).isPresent()
         && wait.phase().flatMap(PhaseStatus::waitingSince).isPresent();

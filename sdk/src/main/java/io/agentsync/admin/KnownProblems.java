@@ -233,7 +233,7 @@ public final class KnownProblems {
   }
 
   /** Returns whether each agent of a problem has been reported for the same thing elsewhere. */
-  private boolean areKnown(Current problem) {
+  public boolean areKnown(Current problem) {
     return !problem.culprits().isEmpty()
         && problem.culprits().stream()
             .allMatch(

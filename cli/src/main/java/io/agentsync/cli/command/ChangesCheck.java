@@ -240,6 +240,7 @@ final class ChangesCheck {
     for (Incident each : vanished) {
       // A first check does not go through the past of a sync point that is used again and again.
       if (reasons.isNewFailure(each)
+          && !known.areKnown(current(each, names))
           && (state.isPresent() || (knowsNoPlace && each.run().run().isPresent()))) {
         fresh.add(each);
       }

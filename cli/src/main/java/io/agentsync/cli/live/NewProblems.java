@@ -91,7 +91,9 @@ final class NewProblems {
       }
     }
     for (Incident each : vanished) {
-      if (failures.isNewFailure(each) && last != null) {
+      if (failures.isNewFailure(each)
+          && last != null
+          && !known.areKnown(ProblemPlaces.current(each, names))) {
         notices.add(of(each.problem().explanation().orElseThrow(), names, ""));
       }
     }

@@ -88,12 +88,16 @@ final class Site implements AutoCloseable {
         .build();
   }
 
-  /** Plays one step other than the passing of time. */
+  /** Plays one step in which no check runs. */
   void play(String step) throws Exception {
     time.advance(Duration.ofMillis(100));
     List<String> words = List.of(step.split(" ", -1));
     switch (words.get(0)) {
       case "work" -> work();
+      case "unwatched" -> {
+        time.advance(Durations.parse(words.get(1)).orElseThrow());
+        catchUp();
+      }
       case "disk" -> diskFull = words.get(1).equals("full");
       case "job" -> runJob(words.get(1), words.get(2));
       case "cleanup-begins" ->

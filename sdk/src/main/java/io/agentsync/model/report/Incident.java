@@ -18,7 +18,7 @@ import java.util.TreeSet;
  *     before. A failure is no news if one of its signs has been reported.
  * @param endedAt when it happened, if it is over
  * @param errors further errors by agent, which the problem's message does not show
- * @param culprits the agents that are causing it now; empty if it is over
+ * @param culprits the agents that are causing it; empty if it is over, except for a phase
  */
 public record Incident(
     HealthProblem problem,
