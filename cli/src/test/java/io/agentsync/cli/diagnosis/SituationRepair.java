@@ -9,6 +9,8 @@ import io.agentsync.model.Remedy;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.Explanation;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -149,7 +151,10 @@ final class SituationRepair {
             .toList();
     if (!cause.get("severity").asString().equals("INFO")) {
       String told = "";
-      for (String line : maker.mail()) {
+      // An agent that has only just stopped may be restarting, and is not mailed yet.
+      Duration grace =
+          situation.kind().equals("LEFT") ? Explanation.TIME_TO_RESTART : Duration.ZERO;
+      for (String line : maker.mail(grace)) {
         told += line.startsWith("What to do: ") ? PastedCommand.run(line, shell).out() : "";
       }
       assertThat(commands).as("what the mail leads to: %s", told).allMatch(told::contains);

@@ -19,6 +19,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,6 +32,8 @@ import org.junit.jupiter.api.io.TempDir;
 class NinetyDaysTest {
   /** Days 45 and 90 are at the same point of this cycle. */
   private static final int CYCLE = 9;
+
+  private static final Pattern END = Pattern.compile("^(Resolved|No longer counts): ");
 
   @TempDir private Path directory;
 
@@ -113,22 +116,22 @@ class NinetyDaysTest {
     String cleanup = cronLine("cleanup");
     List<Long> sizes = new ArrayList<>();
     List<Long> states = new ArrayList<>();
+    int yesterdays = 0;
     try (ResearchService service = new ResearchService(store, directory)) {
       for (int day = 1; day <= 90; day++) {
         List<String> failures = work(service, day);
         service.after(Duration.ofMinutes(10));
         Tool.Ran mail = service.run(check);
         assertThat(mail.err()).as("day %d", day).isEmpty();
-        if (failures.isEmpty()) {
-          assertThat(mail).as("day %d", day).isEqualTo(new Tool.Ran(0, "", ""));
-        } else {
-          // The other two lines name the store and the next step.
-          assertThat(mail.out())
-              .as("day %d", day)
-              .contains(failures)
-              .hasLineCount(failures.size() + 2);
-        }
-
+        List<String> news = mail.lines().stream().filter(it -> it.startsWith("New: ")).toList();
+        long ends = mail.lines().stream().filter(END.asPredicate()).count();
+        assertThat(news).as("day %d: %s", day, mail).hasSameSizeAs(failures);
+        assertThat(failures).allMatch(String.join("\n", news)::contains);
+        assertThat(ends).as("the all-clears of day %d: %s", day, mail).isEqualTo(yesterdays);
+        assertThat(mail.out().isEmpty())
+            .as("day %d: %s", day, mail)
+            .isEqualTo(news.size() + ends == 0);
+        yesterdays = news.size();
         service.after(Duration.ofDays(1).minusMinutes(10));
         engine.ageHistoryByADay();
         assertThat(service.run(cleanup)).as("night %d", day).isEqualTo(new Tool.Ran(0, "", ""));

@@ -74,7 +74,7 @@ class MonitorProcessesTest {
                 + " --monitor-duration 1 -q");
     assertThat(ran.code()).isZero();
     assertThat(ran.err()).isEmpty();
-    assertThat(ran.lines()).hasSize(7);
+    assertThat(ran.lines()).hasSize(8).last().asString().endsWith("UNHEALTHY: 1 error");
   }
 
   @Test

@@ -218,9 +218,15 @@ public final class SituationMaker implements AutoCloseable {
 
   /** Returns the mail that cron would send if it had never run before. */
   public List<String> mail() throws IOException {
+    return mail(Duration.ZERO);
+  }
+
+  /** Returns the lines that cron would mail some time from now. */
+  public List<String> mail(Duration later) throws IOException {
     Path state = Files.createTempDirectory(store.getParent(), "state");
-    return Tool.in(Map.of("AGENT_SYNC_STORE", store.toString(), "XDG_STATE_HOME", state.toString()))
-        .by(clock)
+    Tool cron =
+        Tool.in(Map.of("AGENT_SYNC_STORE", store.toString(), "XDG_STATE_HOME", state.toString()));
+    return (later.isZero() ? cron.by(clock) : cron.at(clock.now().wallAfter(later)))
         .run("stats", "--check", "--changes")
         .lines();
   }
