@@ -8,6 +8,7 @@ import io.agentsync.cli.text.TextStyle;
 import io.agentsync.internal.machine.UserShell;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
@@ -119,9 +120,10 @@ public final class AnswerWriter {
   }
 
   private void send(Pieces text, Charset charset, boolean mayPage) {
-    if (options.outfile.isPresent()) {
-      OutputFile.replace(console.directory().resolve(options.outfile.get()), text, charset);
-    } else if (!mayPage || !paged(text, charset)) {
+    Path file = options.outfile.map(console.directory()::resolve).orElse(null);
+    if (file != null && !OutputFile.isStandardOutput(file)) {
+      OutputFile.replace(file, text, charset);
+    } else if (file != null || !mayPage || !paged(text, charset)) {
       inChunks(text, chunk -> console.write(chunk, charset));
     }
   }

@@ -2,25 +2,45 @@ package io.agentsync.cli.invocation;
 
 import io.agentsync.cli.text.Pieces;
 import java.io.BufferedOutputStream;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
 import java.nio.charset.Charset;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFileAttributes;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
 
-/** Replaces a file atomically, so that readers see either the old content or the new content. */
+/**
+ * Replaces a file atomically, so that readers see either the old content or the new content. The
+ * file keeps its mode, and its owner and group if this user may set them.
+ */
 public final class OutputFile {
+
+  private static final int MOST_LINKS = 40;
+
+  /** An operation on files. */
+  public interface Step {
+    void run() throws IOException;
+  }
 
   private interface Content {
     void writeTo(Consumer<byte[]> out);
@@ -34,24 +54,45 @@ public final class OutputFile {
    * @throws CommandException if it cannot be written; the old file stays
    */
   public static void replace(Path file, List<byte[]> content) {
-    replace(file, content::forEach);
+    replace(file, content::forEach, () -> {});
   }
 
   /** Like the other form. The old file also stays if producing the text fails. */
   public static void replace(Path file, Pieces text, Charset charset) {
-    replace(file, out -> text.writeTo(piece -> out.accept(piece.getBytes(charset))));
+    replace(file, text, charset, () -> {});
   }
 
-  private static void replace(Path file, Content content) {
+  /** Like the other form, with a step to take when the new content is ready to be renamed. */
+  public static void replace(Path file, Pieces text, Charset charset, Step beforeRenaming) {
+    replace(file, out -> text.writeTo(it -> out.accept(it.getBytes(charset))), beforeRenaming);
+  }
+
+  private static void replace(Path file, Content content, Step beforeRenaming) {
     try {
-      if (Files.exists(file) && !Files.isRegularFile(file)) {
+      Path target = followLinks(file);
+      if (isDescriptor(target)) {
+        writeToDescriptor(target, content);
+      } else if (Files.exists(target) && !Files.isRegularFile(target)) {
         // A device or a pipe cannot be replaced.
-        write(file, content, StandardOpenOption.WRITE);
+        try (OutputStream out = Files.newOutputStream(target, StandardOpenOption.WRITE)) {
+          write(out, content);
+        }
       } else {
-        replaceResolved(resolved(file), content);
+        replaceTarget(target, content, beforeRenaming);
       }
     } catch (IOException e) {
       throw new CommandException(ExitCode.STORE, "cannot write %s: %s".formatted(file, reason(e)));
+    }
+  }
+
+  /** Returns whether a path is a name for this process's standard output, as /dev/stdout is. */
+  static boolean isStandardOutput(Path file) {
+    try {
+      Path target = followLinks(file);
+      return isDescriptor(target) && target.endsWith("1");
+    } catch (IOException e) {
+      // Writing to it reports the error.
+      return false;
     }
   }
 
@@ -70,20 +111,76 @@ public final class OutputFile {
     return said == null ? "the file system gave no reason" : said;
   }
 
-  private static void replaceResolved(Path file, Content content) throws IOException {
+  private static void replaceTarget(Path file, Content content, Step beforeRenaming)
+      throws IOException {
     // The whole name may already be as long as a name can be.
     String name = String.valueOf(file.getFileName()).replaceFirst("(?s)^(.{50}).+", "$1");
     Path next = file.resolveSibling("." + name + "." + ProcessHandle.current().pid());
     try {
-      write(next, content);
+      // A killed process with the same ID may have left this file, with another mode.
+      Files.deleteIfExists(next);
+      try (FileChannel out = createLike(file, next)) {
+        write(Channels.newOutputStream(out), content);
+        // Otherwise a power cut could leave an empty file, which would look like a user's edit.
+        out.force(false);
+      }
+      beforeRenaming.run();
       Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     } finally {
       Files.deleteIfExists(next);
     }
   }
 
-  private static void write(Path file, Content content, OpenOption... options) throws IOException {
-    try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file, options))) {
+  /** Creates a file that is at no time open to more users than the one that it will replace. */
+  private static FileChannel createLike(Path old, Path next) throws IOException {
+    Set<OpenOption> options = Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+    PosixFileAttributes wanted;
+    try {
+      wanted = Files.readAttributes(old, PosixFileAttributes.class);
+    } catch (NoSuchFileException | UnsupportedOperationException e) {
+      return FileChannel.open(next, options);
+    }
+    FileChannel channel =
+        FileChannel.open(
+            next,
+            options,
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+    PosixFileAttributeView view =
+        Files.getFileAttributeView(next, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS);
+    ifAllowed(() -> view.setGroup(wanted.group()));
+    ifAllowed(() -> view.setPermissions(wanted.permissions()));
+    ifAllowed(() -> view.setOwner(wanted.owner()));
+    return channel;
+  }
+
+  private static void ifAllowed(Step change) {
+    try {
+      change.run();
+    } catch (IOException e) {
+      // Only root can give a file away, and some file systems have no owners or modes.
+    }
+  }
+
+  /** Replacing or reopening the file behind a descriptor would erase what is already in it. */
+  private static void writeToDescriptor(Path descriptor, Content content) throws IOException {
+    if (descriptor.endsWith("2")) {
+      write(new FileOutputStream(FileDescriptor.err), content);
+      return;
+    }
+    // If the caller has not opened this descriptor, it may be one of Java's own files.
+    if (!Files.exists(descriptor)
+        || !Files.getPosixFilePermissions(descriptor, LinkOption.NOFOLLOW_LINKS)
+            .contains(PosixFilePermission.OWNER_WRITE)) {
+      throw new FileSystemException(null, null, "it is not open for writing");
+    }
+    try (OutputStream out = Files.newOutputStream(descriptor, StandardOpenOption.APPEND)) {
+      write(out, content);
+    }
+  }
+
+  private static void write(OutputStream file, Content content) throws IOException {
+    OutputStream out = new BufferedOutputStream(file);
+    try {
       content.writeTo(
           piece -> {
             try {
@@ -95,15 +192,27 @@ public final class OutputFile {
     } catch (UncheckedIOException e) {
       throw Objects.requireNonNull(e.getCause());
     }
+    out.flush();
   }
 
-  /** Follows links, so that they stay. */
-  private static Path resolved(Path file) {
+  /** Follows links, so that they stay, up to a file that need not exist, or to a descriptor. */
+  private static Path followLinks(Path file) throws IOException {
+    Path path = file.toAbsolutePath();
+    for (int links = 0; Files.isSymbolicLink(path) && !isDescriptor(path); links++) {
+      if (links == MOST_LINKS) {
+        throw new FileSystemException(null, null, "its links form a loop");
+      }
+      path = path.resolveSibling(Files.readSymbolicLink(path));
+    }
+    return path;
+  }
+
+  private static boolean isDescriptor(Path path) {
+    Path directory = path.getParent();
     try {
-      return file.toRealPath();
+      return directory != null && Files.isSameFile(directory, Path.of("/dev/fd"));
     } catch (IOException e) {
-      // It does not exist yet.
-      return file.toAbsolutePath();
+      return false;
     }
   }
 }

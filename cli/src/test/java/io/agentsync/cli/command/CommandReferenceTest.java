@@ -23,7 +23,7 @@ class CommandReferenceTest {
   /** What the help writes as plain text, but Markdown should show as code. */
   private static final Pattern CODE =
       Pattern.compile(
-          "`[^`]+`|(?<![\\w-])(?:-o (?:json|html|nagios)|--?[a-z][a-z-]*|\\$[A-Z_]+|~/[\\w./-]*\\w"
+          "`[^`]+`|(?<![\\w-])(?:-o (?:jsonl?|html|nagios)|--?[a-z][a-z-]*|\\$[A-Z_]+|~/[\\w./-]*\\w"
               + "|ID#N|@FILE|TERM=dumb|-(?= ))");
 
   private static final String INTRODUCTION =

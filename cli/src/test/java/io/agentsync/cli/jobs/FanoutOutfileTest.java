@@ -2,6 +2,7 @@ package io.agentsync.cli.jobs;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.cli.testing.Tool.Ran;
@@ -10,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -19,6 +21,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code fanout --outfile}, with inputs that are separated by commas here. */
 @DisabledOnOs(OS.WINDOWS)
@@ -126,9 +129,65 @@ class FanoutOutfileTest {
   void aResultThatWasEditedIsKept() throws IOException {
     run("de/{}", "a", ECHO);
     write("de/a", "edited");
-    assertThat(run("de/{}", "a", ECHO).err()).contains("a.bak");
-    assertThat(file("de/a")).hasContent("a");
+
+    assertThat(run("de/{}", "a", "echo new").err()).contains("a.bak");
+
+    assertThat(file("de/a")).hasContent("new");
     assertThat(file("de/a.bak")).hasContent("edited");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"{.}", "{/}", "{#}", "{1}", "{}/{/.}"})
+  void anotherPlaceholderIsRefused(String other) {
+    Ran ran = run("de/" + other + ".txt", "a", "touch ran");
+
+    assertThat(ran.err()).containsPattern("use --outfile 'de/.*\\{}.txt'");
+    assertThat(ran.code()).isEqualTo(2);
+    assertThat(directory).isEmptyDirectory();
+  }
+
+  @Test
+  void theUsualPlaceholderIsRefused_ifAnotherOneWasChosen() {
+    assertThat(run("de/{}", "a", ECHO, "-I", "@@").err()).contains("use --outfile de/@@");
+  }
+
+  @Test
+  void aPlaceholderInAResultsDirectoryIsRefused() {
+    assertThat(run("all", "a", ECHO, "--results-dir", "de/{}").err()).contains("--outfile 'de/{}'");
+    assertThat(directory).isEmptyDirectory();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"de/{}, de/a, rw-------", "all, all, rw-rw-rw-", "all, all, r--r-----"})
+  void aReplacedFileKeepsItsMode(String outfile, String name, String mode) throws IOException {
+    Files.setPosixFilePermissions(write(name, "old"), PosixFilePermissions.fromString(mode));
+
+    run(outfile, "a", "echo new");
+
+    assertThat(file(name)).hasContent("new");
+    assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file(name))))
+        .isEqualTo(mode);
+  }
+
+  @Test
+  void aReplacedFileKeepsItsOwner() throws IOException {
+    assumeTrue(Files.getAttribute(directory, "unix:uid").equals(0), "needs root");
+    Files.setAttribute(write("all", "old"), "unix:uid", 1234);
+    Files.setAttribute(file("all"), "unix:gid", 5678);
+
+    run("all", "a", "echo new");
+
+    assertThat(Files.readAttributes(file("all"), "unix:uid,gid"))
+        .isEqualTo(Map.of("uid", 1234, "gid", 5678));
+  }
+
+  @Test
+  void aLinkToAMissingFileStays() throws IOException {
+    Files.createSymbolicLink(file("all"), Path.of("target"));
+
+    run("all", "a", "echo new");
+
+    assertThat(file("target")).hasContent("new");
   }
 
   @Test

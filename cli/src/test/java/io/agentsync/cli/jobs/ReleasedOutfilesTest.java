@@ -99,4 +99,13 @@ class ReleasedOutfilesTest {
   private Path tree() {
     return directory.resolve("tree");
   }
+
+  @Test
+  void aCorrectionOfAFileOfTheReleaseStays() throws Exception {
+    Path file = Files.writeString(tree().resolve("de/pages/index.md"), "corrected");
+
+    var unused = rerun(RecordedStore.inDirectory(RELEASE, directory));
+
+    assertThat(file).hasContent("corrected");
+  }
 }

@@ -242,7 +242,7 @@ class TextResultsTest {
     saveInJob("one", "1");
     usersFile("a.json", "2");
     run("wait f --job one --results-dir out");
-    assertThat(directory.resolve("out/a.json.bak")).hasContent("2");
+    assertThat(directory.resolve("out/a.json")).hasContent("2");
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.agentsync.cli.command.agent;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -19,6 +20,8 @@ record CommandTemplate(List<String> words, String placeholder) {
   private static final Pattern OF_PARALLEL =
       Pattern.compile(
           "(?<!\\$)\\{(?:\\d*(?:\\.|//?|/\\.)|#|%|=.+=)\\}|(?<![^\\s\"'/=])\\{\\d+\\}|^::::?\\+?$");
+
+  private static final Pattern IN_A_PATH = Pattern.compile("\\{\\d*\\}|" + OF_PARALLEL.pattern());
 
   /** Returns the words with an input in place of each placeholder. */
   List<String> with(String input) {
@@ -43,6 +46,21 @@ record CommandTemplate(List<String> words, String placeholder) {
         .flatMap(it -> OF_PARALLEL.matcher(it).results())
         .map(MatchResult::group)
         .findFirst();
+  }
+
+  /** Returns the first placeholder in a path that is not this command's own. */
+  Optional<String> otherPlaceholderIn(String path) {
+    return IN_A_PATH
+        .matcher(path)
+        .results()
+        .map(MatchResult::group)
+        .filter(it -> !it.equals(placeholder))
+        .findFirst();
+  }
+
+  /** Returns a path with this command's placeholder instead of any other. */
+  String withOwnPlaceholder(String path) {
+    return IN_A_PATH.matcher(path).replaceAll(Matcher.quoteReplacement(placeholder));
   }
 
   /** Returns whether the program is the same for all inputs. */

@@ -12,6 +12,7 @@ import io.agentsync.internal.command.CommandBatch;
 import io.agentsync.model.Names;
 import io.agentsync.model.Timeouts;
 import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.ShellWord;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -46,8 +47,9 @@ import picocli.CommandLine.Parameters;
         printed as they arrive, and each line has the position of its input.
 
         With {} in --outfile, as in --outfile 'de/{}', each result is written to its own path, even if
-        the batch fails, and a batch that succeeds prints the paths. Directories are created, nothing is
-        deleted, and a file that `fanout` did not write is renamed to NAME.bak.
+        the batch fails, and a batch that succeeds prints the paths. Directories are created, and nothing is
+        deleted. A file that you have edited stays until its result changes. It is then renamed to
+        NAME.bak, like any file that `fanout` did not write.
 
         To continue after a failure, Ctrl-C or a crash, run the same command again. It needs no
         `resume`. Only new, changed and failed inputs run. An input is recognized by its final arguments
@@ -138,7 +140,7 @@ public final class FanoutCommand extends Subcommand<Integer> {
       names = "--results-dir",
       paramLabel = "DIR",
       description =
-          "Write each result to DIR/INPUT.txt, and print the paths instead of the results. Outdated results are deleted. Any other file that is in the way is renamed to NAME.bak.")
+          "Write each result to DIR/INPUT.txt, and print the paths instead of the results. Outdated results are deleted. Other files are kept as with --outfile.")
   Optional<Path> resultsDir = Optional.empty();
 
   public FanoutCommand(Invocation call) {
@@ -203,8 +205,29 @@ public final class FanoutCommand extends Subcommand<Integer> {
     if (placeholder.filter(String::isEmpty).isPresent()) {
       throw CommandException.usage("-I needs a text that is not empty, such as -I @@");
     }
+    requireUsablePaths();
     if (dryRun && !call.forPeople() && call.format() != Format.PLAIN) {
       throw CommandException.usage("--dry-run prints shell commands; remove -o or --json");
+    }
+  }
+
+  /** A placeholder that is not replaced would silently become part of a file's name. */
+  private void requireUsablePaths() {
+    String own = template().placeholder();
+    String file = call.outfile().map(Path::toString).orElse("");
+    String directory = resultsDir.map(Path::toString).orElse("");
+    boolean confirmed = placeholder.isPresent() && file.contains(own);
+    String stray = confirmed ? null : template().otherPlaceholderIn(file).orElse(null);
+    if (stray != null) {
+      throw CommandException.usage(
+          "fanout replaces only %s, and not the %s in --outfile. For a file for each input, use --outfile %s. No command was run."
+              .formatted(own, stray, ShellWord.of(template().withOwnPlaceholder(file))));
+    }
+    if (template().otherPlaceholderIn(directory).isPresent()
+        || directory.contains(CommandTemplate.DEFAULT_PLACEHOLDER)) {
+      throw CommandException.usage(
+          "--results-dir takes no placeholder. For a path for each input, use --outfile %s. No command was run."
+              .formatted(ShellWord.of(template().withOwnPlaceholder(directory))));
     }
   }
 

@@ -3,6 +3,7 @@ package io.agentsync.cli.command.agent;
 import io.agentsync.cli.command.agent.OutfilePaths.Target;
 import io.agentsync.cli.command.agent.OutfilePaths.Unusable;
 import io.agentsync.cli.command.agent.ResultFiles.Content;
+import io.agentsync.cli.command.agent.ResultFiles.Found;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
@@ -16,7 +17,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,8 +28,8 @@ import java.util.stream.Collectors;
 
 /**
  * Writes each result of a batch to the path that {@code --outfile} gives it. A hidden index in the
- * template's directory has the checksums of the files that were written, by any batch, so that all
- * other files are kept as backups.
+ * template's directory has the checksums of the files that were written, by any batch, so that no
+ * other file is lost.
  */
 final class OutfileTemplate implements BatchFiles {
 
@@ -72,12 +72,12 @@ final class OutfileTemplate implements BatchFiles {
     try {
       // Links and files may have changed while the commands were running.
       List<Target> targets = paths.of(inputs);
-      Map<Path, Content> results = new LinkedHashMap<>();
+      Map<Target, Content> results = new LinkedHashMap<>();
       List<String> shown = new ArrayList<>();
       for (int at = 0; at < report.inputs().size(); at++) {
         Object result = report.gather().outcome().payloads().get(report.inputs().get(at).worker());
         if (result != null) {
-          results.put(targets.get(at).real(), Content.of(result));
+          results.put(targets.get(at), Content.of(result));
           shown.add(targets.get(at).shown().toString());
         }
       }
@@ -112,37 +112,42 @@ final class OutfileTemplate implements BatchFiles {
         problem + ". The results are stored, so the next run does not repeat them.");
   }
 
-  private void replace(Path directory, Map<Path, Content> results, Set<Path> reserved)
+  private void replace(Path directory, Map<Target, Content> results, Set<Path> reserved)
       throws IOException {
     Path indexFile = directory.resolve(OutfilePaths.INDEX);
-    Map<String, Set<String>> index = readIndex(indexFile);
-    Map<String, Set<String>> afterwards = new HashMap<>();
-    Map<Path, Content> changed = new LinkedHashMap<>();
+    Map<String, Set<String>> before = readIndex(indexFile);
+    Map<String, Set<String>> meanwhile = new TreeMap<>(before);
+    Map<String, Set<String>> afterwards = new TreeMap<>(before);
+    Map<Target, Found> toWrite = new LinkedHashMap<>();
+    List<Path> edited = new ArrayList<>();
     results.forEach(
-        (file, content) -> {
-          // A user's file that already holds the result stays the user's.
-          if (!ResultFiles.hasChecksum(file, content.checksum())) {
-            changed.put(file, content);
-            String key = key(directory, file);
-            index.computeIfAbsent(key, any -> new TreeSet<>()).add(content.checksum());
-            afterwards.put(key, Set.of(content.checksum()));
+        (target, content) -> {
+          String key = key(directory, target.real());
+          Set<String> written = new TreeSet<>(before.getOrDefault(key, Set.of()));
+          Found found = Found.at(target.real(), content, written);
+          afterwards.put(key, Set.of(found.mark(content, written)));
+          if (found.needsWriting()) {
+            toWrite.put(target, found);
+            written.addAll(List.of(content.checksum(), ResultFiles.UNFINISHED));
+            meanwhile.put(key, written);
+          } else if (found == Found.EDITED) {
+            edited.add(target.shown());
           }
         });
-    if (changed.isEmpty()) {
-      return;
+    if (!toWrite.isEmpty()) {
+      // With this index, a retry recognizes every file even if this call stops halfway.
+      writeIndex(indexFile, meanwhile);
     }
-    // With this index, a retry recognizes every file even if this call stops halfway.
-    writeIndex(indexFile, index);
-    for (Map.Entry<Path, Content> each : changed.entrySet()) {
-      Path file = each.getKey();
+    for (Map.Entry<Target, Found> each : toWrite.entrySet()) {
+      Path file = each.getKey().real();
       Files.createDirectories(Objects.requireNonNull(file.getParent()));
-      if (ResultFiles.isForeign(file, index.getOrDefault(key(directory, file), Set.of()))) {
-        ResultFiles.moveAside(call, file, reserved);
-      }
-      each.getValue().writeTo(file);
+      Content content = Objects.requireNonNull(results.get(each.getKey()));
+      ResultFiles.write(call, file, content, each.getValue(), reserved);
     }
-    index.putAll(afterwards);
-    writeIndex(indexFile, index);
+    if (!afterwards.equals(meanwhile)) {
+      writeIndex(indexFile, afterwards);
+    }
+    ResultFiles.noteEdited(call, edited);
   }
 
   /** The encoding keeps tabs and line breaks out of the index. */

@@ -7,6 +7,7 @@ import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.OutputFile;
 import io.agentsync.cli.text.Pieces;
 import io.agentsync.cli.text.ResultText;
+import io.agentsync.model.text.FreeText;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.FileChannel;
@@ -37,6 +38,9 @@ final class ResultFiles {
   /** More than any result takes, even if every character is escaped. A larger file is not read. */
   private static final int LARGEST_RESULT = 128 * 1024 * 1024;
 
+  /** Stands beside the checksums in an index until the file is known to have been written. */
+  static final String UNFINISHED = "unfinished";
+
   /** What a result's file holds. It is read from the store on each use. */
   record Content(Pieces text, boolean isJson, String checksum) {
 
@@ -58,9 +62,54 @@ final class ResultFiles {
           });
       return encodable[0] ? new Content(text, isJson, hex(sum)) : null;
     }
+  }
 
-    void writeTo(Path file) {
-      OutputFile.replace(file, text, StandardCharsets.UTF_8);
+  /** What is at the path of a result. */
+  enum Found {
+    /** Nothing, or an earlier result that was written there. */
+    REPLACEABLE,
+    /** This result, as it was written there. */
+    CURRENT,
+    /** A user's file that holds this result. It stays the user's, so it is never deleted. */
+    EQUAL,
+    /** A file that was changed after this result had been written there. It stays, as with make. */
+    EDITED,
+    /** Any other file, which is kept as a backup. */
+    FOREIGN;
+
+    /**
+     * Looks at a path.
+     *
+     * @param written the checksums that an index has for it
+     */
+    static Found at(Path file, Content result, Collection<String> written) {
+      if (!Files.isRegularFile(file)) {
+        return REPLACEABLE;
+      }
+      String actual = checksumOf(file);
+      if (actual.equals(result.checksum())) {
+        return written.contains(actual) ? CURRENT : EQUAL;
+      } else if (!actual.isEmpty() && written.contains(actual)) {
+        return REPLACEABLE;
+      }
+      Set<String> known = Set.copyOf(written);
+      return known.equals(Set.of(result.checksum())) || known.equals(Set.of(equalMark(result)))
+          ? EDITED
+          : FOREIGN;
+    }
+
+    boolean needsWriting() {
+      return this == REPLACEABLE || this == FOREIGN;
+    }
+
+    /** Returns what the index is to have for the path, once all results are in place. */
+    String mark(Content result, Collection<String> written) {
+      boolean usersOwn = this == EQUAL || (this == EDITED && !written.contains(result.checksum()));
+      return usersOwn ? equalMark(result) : result.checksum();
+    }
+
+    private static String equalMark(Content result) {
+      return "=" + result.checksum();
     }
   }
 
@@ -121,43 +170,79 @@ final class ResultFiles {
   }
 
   /**
-   * Renames a file, or the target of a link, and returns the path that is now free.
+   * Writes a result, and keeps a foreign file as a backup.
    *
    * @param reserved the paths that the backup must not take, because results go there
    */
-  static Path moveAside(Invocation call, Path file, Set<Path> reserved) throws IOException {
-    Path real = file.toRealPath();
+  static void write(Invocation call, Path file, Content result, Found found, Set<Path> reserved) {
+    OutputFile.replace(
+        file,
+        result.text(),
+        StandardCharsets.UTF_8,
+        () -> {
+          if (found == Found.FOREIGN && Files.exists(file)) {
+            Path real = file.toRealPath();
+            call.messages()
+                .printError(
+                    "warning: %s was written or changed by another program, so it was renamed to %s to make room for the result."
+                        .formatted(real, backUp(real, reserved)));
+          }
+        });
+  }
+
+  private static Path backUp(Path file, Set<Path> reserved) throws IOException {
     for (int number = 1; ; number++) {
-      Path backup = real.resolveSibling(real.getFileName() + ".bak" + (number == 1 ? "" : number));
-      if (reserved.contains(backup)) {
-        continue;
-      }
+      Path backup = file.resolveSibling(file.getFileName() + ".bak" + (number == 1 ? "" : number));
       try {
-        Files.move(real, backup);
-        call.messages()
-            .printError(
-                "warning: %s was written or changed by another program, so it was renamed to %s to make room for the result."
-                    .formatted(real, backup));
-        return real;
+        if (!reserved.contains(backup)) {
+          return linkOrMove(file, backup);
+        }
       } catch (FileAlreadyExistsException taken) {
-        // An earlier backup is never replaced.
+        // An earlier backup is never replaced. A killed run may have made this very one.
+        if (!Files.isSymbolicLink(backup) && Files.isSameFile(file, backup)) {
+          return backup;
+        }
       }
     }
   }
 
-  /** Returns whether a path is taken by a file that is none of the results written there. */
-  static boolean isForeign(Path file, Collection<String> written) {
-    return Files.isRegularFile(file) && written.stream().noneMatch(it -> hasChecksum(file, it));
+  /** With a link, a kill cannot leave the path empty, which would lose the file's mode. */
+  private static Path linkOrMove(Path file, Path backup) throws IOException {
+    try {
+      return Files.createLink(backup, file);
+    } catch (IOException | UnsupportedOperationException e) {
+      return Files.move(file, backup);
+    }
+  }
+
+  /** Says in one line that edited files have stayed. */
+  static void noteEdited(Invocation call, List<Path> files) {
+    if (!files.isEmpty() && !call.quiet() && !call.isInQuietResume()) {
+      String first = FreeText.displayName(files.get(0).toString());
+      call.messages()
+          .printError(
+              "kept %s. Deleting a file brings its stored result back."
+                  .formatted(
+                      files.size() == 1
+                          ? "1 edited file, " + first
+                          : "%d edited files, such as %s".formatted(files.size(), first)));
+    }
   }
 
   static boolean hasChecksum(Path file, String checksum) {
-    try {
-      return Files.isRegularFile(file)
-          && Files.size(file) <= LARGEST_RESULT
-          && checksum(file).equals(checksum);
+    return !checksum.isEmpty() && Files.isRegularFile(file) && checksumOf(file).equals(checksum);
+  }
+
+  /** Returns an empty string for a file that cannot be shown to be a result. */
+  private static String checksumOf(Path file) {
+    try (CheckedInputStream in = new CheckedInputStream(Files.newInputStream(file), new CRC32())) {
+      if (Files.size(file) > LARGEST_RESULT) {
+        return "";
+      }
+      in.transferTo(OutputStream.nullOutputStream());
+      return hex(in.getChecksum());
     } catch (IOException e) {
-      // A file that cannot be read cannot be shown to be a result.
-      return false;
+      return "";
     }
   }
 
@@ -170,13 +255,6 @@ final class ResultFiles {
     CRC32 sum = new CRC32();
     sum.update(bytes);
     return hex(sum);
-  }
-
-  private static String checksum(Path file) throws IOException {
-    try (CheckedInputStream in = new CheckedInputStream(Files.newInputStream(file), new CRC32())) {
-      in.transferTo(OutputStream.nullOutputStream());
-      return hex(in.getChecksum());
-    }
   }
 
   private static String hex(Checksum sum) {

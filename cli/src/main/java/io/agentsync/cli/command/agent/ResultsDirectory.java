@@ -3,6 +3,7 @@ package io.agentsync.cli.command.agent;
 import static io.agentsync.cli.command.agent.ResultFiles.folded;
 
 import io.agentsync.cli.command.agent.ResultFiles.Content;
+import io.agentsync.cli.command.agent.ResultFiles.Found;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
@@ -39,7 +40,7 @@ import java.util.stream.Stream;
 final class ResultsDirectory {
 
   static final String HELP =
-      "Write each result to DIR/WORKER.txt if it is text, and otherwise to DIR/WORKER.json. Results that an earlier job saved there are deleted. Any other file that is in the way is renamed to NAME.bak.";
+      "Write each result to DIR/WORKER.txt if it is text, and otherwise to DIR/WORKER.json. Results that an earlier job saved there are deleted. A file that you have edited stays until its result changes, and is then renamed to NAME.bak, like any other file that is in the way.";
 
   private static final String INDEX = ".agent-sync-results";
 
@@ -173,28 +174,30 @@ final class ResultsDirectory {
     Map<String, String> names = new HashMap<>();
     results.forEach(it -> names.put(folded(it.file()), it.file()));
     Set<Saved> index = new LinkedHashSet<>();
-    List<Result> toWrite = new ArrayList<>();
-    Set<String> foreign = new HashSet<>();
+    Set<Saved> meanwhile = new LinkedHashSet<>(earlier);
+    Map<Result, Found> toWrite = new LinkedHashMap<>();
+    List<Path> edited = new ArrayList<>();
     for (Result result : results) {
-      if (isForeign(result.file(), earlierByName.getOrDefault(folded(result.file()), List.of()))) {
-        // A user's file that already holds the result stays the user's, so it is never deleted.
-        if (hasChecksum(result.file(), result.checksum())) {
-          continue;
-        }
-        foreign.add(result.file());
+      List<String> written =
+          earlierByName.getOrDefault(folded(result.file()), List.of()).stream()
+              .map(Saved::checksum)
+              .toList();
+      Found found = Found.at(directory.resolve(result.file()), result.content(), written);
+      index.add(new Saved(result.file(), found.mark(result.content(), written), job, gather));
+      if (found.needsWriting()) {
+        toWrite.put(result, found);
+        meanwhile.add(new Saved(result.file(), result.checksum(), job, gather));
+        meanwhile.add(new Saved(result.file(), ResultFiles.UNFINISHED, job, gather));
+      } else if (found == Found.EDITED) {
+        edited.add(given.resolve(result.file()));
       }
-      toWrite.add(result);
-      index.add(new Saved(result.file(), result.checksum(), job, gather));
     }
     // With this index, a retry recognizes every file even if this call stops halfway.
-    writeIndex(Stream.concat(earlier.stream(), index.stream()).distinct().toList());
-    for (Result result : toWrite) {
-      Path file = directory.resolve(result.file());
-      result
-          .content()
-          .writeTo(
-              foreign.contains(result.file()) ? ResultFiles.moveAside(call, file, Set.of()) : file);
-    }
+    writeIndex(meanwhile);
+    toWrite.forEach(
+        (it, found) ->
+            ResultFiles.write(call, directory.resolve(it.file()), it.content(), found, Set.of()));
+    ResultFiles.noteEdited(call, edited);
     Set<String> outdated = new TreeSet<>(ownNames);
     int deleted = 0;
     for (Saved old : earlier) {
@@ -225,11 +228,6 @@ final class ResultsDirectory {
                     .printError(
                         "warning: %s is not a result of this gather. It was not deleted, because another program wrote it."
                             .formatted(given.resolve(file))));
-  }
-
-  private boolean isForeign(String name, List<Saved> earlier) {
-    return ResultFiles.isForeign(
-        directory.resolve(name), earlier.stream().map(Saved::checksum).toList());
   }
 
   private void writeIndex(Collection<Saved> entries) {

@@ -1,0 +1,129 @@
+package io.agentsync.cli.jobs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.agentsync.cli.testing.Tool;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** {@code --outfile} in a process of its own, with redirections and kills. */
+@Tag("ci")
+@EnabledOnOs(OS.LINUX)
+@Timeout(300)
+class OutfileProcessesTest {
+
+  private static final int KILLED = 137;
+
+  private static final String[] BATCH = {
+    "fanout", "f", "--job=j", "--outfile=de/{}", "sh", "-c", "echo $0 of $(cat \"$1\")", "{}"
+  };
+
+  @TempDir Path directory;
+
+  /** Runs a script in which "$@" is the tool. */
+  private int shell(Path in, String script, String... arguments) throws Exception {
+    List<String> command = new ArrayList<>(List.of("sh", "-c", script, "sh"));
+    command.addAll(Tool.command(in.resolve("store"), arguments));
+    return new ProcessBuilder(command)
+        .directory(in.toFile())
+        .redirectErrorStream(true)
+        .redirectOutput(in.resolve("output").toFile())
+        .start()
+        .waitFor();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"/dev/stdout >>log", "/dev/stderr 2>>log", "/dev/fd/7 7>>log"})
+  void aDescriptorKeepsWhatIsInItsFile(String redirection) throws Exception {
+    Files.writeString(directory.resolve("log"), "before\n");
+
+    shell(
+        directory, "echo a | \"$@\" --outfile " + redirection + " echo", "fanout", "f", "--job=j");
+
+    assertThat(directory.resolve("log")).hasContent("before\na\n");
+  }
+
+  @Test
+  void aDescriptorThatIsOnlyOpenForReadingIsRefused() throws Exception {
+    Files.writeString(directory.resolve("input"), "mine");
+
+    shell(directory, "echo a | \"$@\" --outfile /dev/fd/7 echo 7<input", "fanout", "f", "--job=j");
+
+    assertThat(directory.resolve("input")).hasContent("mine");
+    assertThat(directory.resolve("output")).content().contains("is not open for writing");
+  }
+
+  /** A write becomes visible only through one of these calls. */
+  @ParameterizedTest
+  @ValueSource(strings = {"/^rename", "/^link"})
+  void aKillAtEachWriteLosesNoCorrection(String calls) throws Exception {
+    assumeTrue(shell(directory, "strace -o /dev/null true") == 0, "needs strace");
+    int kills = 0;
+    for (int number = 1; ; number++) {
+      Path tree = treeWithCorrections(number);
+      String script =
+          "printf 'a\\nb\\nc\\n' | strace -f -o /dev/null -e trace=%1$s -e inject=%1$s:signal=KILL:when=%2$d \"$@\""
+              .formatted(calls, number);
+
+      int code = shell(tree, script, batch(tree));
+      if (code != KILLED) {
+        assertThat(code).as(Files.readString(tree.resolve("output"))).isZero();
+        break;
+      }
+      kills++;
+      run(tree, batch(tree));
+
+      assertThat(tree.resolve("de").toFile().list((in, name) -> !name.startsWith(".")))
+          .containsExactlyInAnyOrder("a", "b", "b.bak", "c");
+      assertThat(tree.resolve("de/a")).hasContent("my a");
+      assertThat(tree.resolve("de/b.bak")).hasContent("my b");
+      assertThat(tree.resolve("de/b")).hasContent("b of today");
+      assertThat(tree.resolve("de/c")).hasContent("c of today");
+      assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(tree.resolve("de/b"))))
+          .isEqualTo("rw-------");
+    }
+    assertThat(kills).isPositive();
+  }
+
+  /** The files a and b have been corrected, and b and c are about to get new results. */
+  private Path treeWithCorrections(int number) throws IOException {
+    Path tree = Files.createDirectory(directory.resolve("tree" + number));
+    Files.writeString(tree.resolve("day"), "yesterday");
+    run(tree, batch(tree));
+    Files.writeString(tree.resolve("de/a"), "my a");
+    Files.setPosixFilePermissions(
+        Files.writeString(tree.resolve("de/b"), "my b"),
+        PosixFilePermissions.fromString("rw-------"));
+    Files.writeString(tree.resolve("day"), "today");
+    run(tree, "redo", "f", "b", "c", "--job=j");
+    return tree;
+  }
+
+  private static String[] batch(Path tree) {
+    return Tool.plus(BATCH, tree.resolve("day").toString());
+  }
+
+  private static void run(Path tree, String... arguments) {
+    Tool.Ran ran =
+        Tool.on(tree.resolve("store"))
+            .inDirectory(tree)
+            .reading(
+                new ByteArrayInputStream("a\nb\nc\n".getBytes(StandardCharsets.UTF_8)), arguments);
+    assertThat(ran.code()).as(ran.err()).isZero();
+  }
+}
