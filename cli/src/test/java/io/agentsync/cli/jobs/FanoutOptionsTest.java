@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.cli.testing.Tool.Ran;
+import io.agentsync.model.text.Programs;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -108,6 +110,26 @@ class FanoutOptionsTest {
       default -> {}
     }
     return state == State.EDITED || state == State.IN_THE_HISTORY ? "a\nc\nlarge\n" : inputs;
+  }
+
+  @Test
+  void aDryRunEscapesOnlyControlCharacters() {
+    assertThat(reading("a\n", "fanout", "f", "--dry-run", "llm", "Be 100% brief.\nUse JSON.").out())
+        .isEqualTo("llm \"$(printf %b 'Be 100% brief.\\nUse JSON.')\" a </dev/null\n");
+  }
+
+  @Test
+  void aDryRunUnderResumeSaysThatLaterStagesAreReal() {
+    Map<String, String> environment = new HashMap<>(tool().environment());
+    Programs.export(environment, "j", Instant.now());
+
+    Ran ran =
+        Tool.in(environment)
+            .reading(
+                new ByteArrayInputStream(new byte[] {'a'}), "fanout", "f", "--dry-run", "echo");
+
+    assertThat(ran.err())
+        .containsIgnoringWhitespaces("later stages of this script will run for real");
   }
 
   @Test

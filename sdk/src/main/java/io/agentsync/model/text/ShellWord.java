@@ -1,5 +1,6 @@
 package io.agentsync.model.text;
 
+import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -42,10 +43,8 @@ public final class ShellWord {
       return word;
     }
     return word.chars().noneMatch(Character::isISOControl)
-        ? "'" + word.replace("'", "'\\''") + "'"
-        : word.chars()
-            .mapToObj(ShellWord::octal)
-            .collect(Collectors.joining("", "\"$(printf '", "')\""));
+        ? inSingleQuotes(word)
+        : escaped(word, Character::isISOControl);
   }
 
   /**
@@ -67,12 +66,30 @@ public final class ShellWord {
                   .mapToObj(c -> c <= 0x7f ? Character.toString(c) : utf8(c, "%%%02X"))
                   .collect(Collectors.joining("", "file:///", "")));
     }
-    StringBuilder escaped = new StringBuilder("\"$(printf '");
-    word.codePoints().forEach(c -> escaped.append(c <= 0x7f ? octal(c) : utf8(c, "\\%03o")));
-    return escaped.append("')\"").toString();
+    return escaped(word, c -> c > 0x7f || Character.isISOControl(c));
+  }
+
+  private static String inSingleQuotes(String text) {
+    return "'" + text.replace("'", "'\\''") + "'";
+  }
+
+  private static String escaped(String word, IntPredicate hidden) {
+    StringBuilder text = new StringBuilder();
+    for (int c : word.codePoints().toArray()) {
+      switch (c) {
+        case '\\' -> text.append("\\\\");
+        case '\n' -> text.append("\\n");
+        case '\t' -> text.append("\\t");
+        default -> text.append(hidden.test(c) ? utf8(c, "\\0%03o") : Character.toString(c));
+      }
+    }
+    return "\"$(printf %b " + inSingleQuotes(text.toString()) + ")\"";
   }
 
   private static String utf8(int c, String byteFormat) {
+    if (c <= 0x7f) {
+      return byteFormat.formatted(c);
+    }
     int following = c < 0x800 ? 1 : c < 0x10000 ? 2 : 3;
     StringBuilder bytes =
         new StringBuilder(
@@ -81,10 +98,5 @@ public final class ShellWord {
       bytes.append(byteFormat.formatted(0x80 | ((c >> (6 * i)) & 0x3f)));
     }
     return bytes.toString();
-  }
-
-  private static String octal(int c) {
-    boolean itself = Character.isLetterOrDigit(c) || c > 0x7f || c == '/';
-    return itself ? Character.toString((char) c) : "\\%03o".formatted(c);
   }
 }

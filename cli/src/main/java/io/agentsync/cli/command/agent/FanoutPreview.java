@@ -35,6 +35,12 @@ record FanoutPreview(Invocation call, FanoutRun.Settings settings, List<FanoutIn
                     preview.stored(),
                     preview.toRun().size(),
                     preview.blocked().map(FanoutPreview::why).orElse("")));
+    if (call.resumedSince().isPresent()) {
+      call.messages()
+          .printWrapped(
+              "sync-diag: only %s is a dry run. Any later stages of this script will run for real, and may get this list of commands as their input. To preview a batch safely, run its line by itself, with --job %s."
+                  .formatted(settings.id(), ShellWord.of(call.jobFor("fanout"))));
+    }
   }
 
   private static String why(BatchPreview.Block block) {
@@ -48,8 +54,9 @@ record FanoutPreview(Invocation call, FanoutRun.Settings settings, List<FanoutIn
   private static String forShell(FanoutInput input) {
     String command =
         input.words().stream().map(FanoutPreview::quoted).collect(Collectors.joining(" "));
+    // Without a redirection, a command in a piped script would read the rest of the script.
     return input.stdin().equals(FanoutInput.NO_INPUT)
-        ? command
+        ? command + " </dev/null"
         : command + " < " + quoted(input.text());
   }
 
