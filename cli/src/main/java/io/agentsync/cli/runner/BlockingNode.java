@@ -25,7 +25,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * and {@code process.exit} drops that queue.
  *
  * <p>A command whose output is captured finds a wrapper first on its {@code PATH}, which starts the
- * real Node with a preload. Both files stay in the user's cache. A process that cannot read them
+ * next Node with a preload. Both files stay in the user's cache. A process that cannot read them
  * simply finds the real Node, whereas a preload in {@code NODE_OPTIONS} would crash it. For a Node
  * that bypasses the wrapper, see {@link CutCheck}. This class is thread-safe.
  */
@@ -40,15 +40,32 @@ final class BlockingNode {
       }
       """;
 
-  /** Under Node's permission model, reading the preload would be denied. */
+  /**
+   * Starts the next Node after the wrapper's own directory, or the original one if that directory
+   * is not on the PATH. The preload is left out under Node's permission model, which would deny
+   * reading it, and if it is already there. The wrapper then leaves the PATH, because a version
+   * manager's shim that searches the PATH would otherwise come back forever.
+   */
   private static final String WRAPPER =
       """
       #!%1$s
       # Written by sync-diag, so that process.exit cannot cut the output of a command.
-      case " $* $NODE_OPTIONS " in
-        *" --permission "* | *" --experimental-permission "*) exec %2$s "$@" ;;
+      agent_sync_node=%2$s
+      agent_sync_path=:$PATH:
+      case $agent_sync_path in *:%4$s:*)
+        agent_sync_after=${agent_sync_path#*:%4$s:}
+        agent_sync_path=${agent_sync_path%%%%:%4$s:*}:$agent_sync_after
+        agent_sync_after=${agent_sync_after%%:}
+        agent_sync_node=$(PATH=${agent_sync_after:-/dev/null}; command -v node) ||
+          { echo 'node: command not found' >&2; exit 127; }
       esac
-      exec %2$s %3$s "$@"
+      case " $* $NODE_OPTIONS " in
+      *" --permission "* | *" --experimental-permission "* | *" "%3$s" "*)
+        agent_sync_path=${agent_sync_path#:}
+        PATH=${agent_sync_path%%:}
+        exec "$agent_sync_node" "$@"
+      esac
+      exec "$agent_sync_node" %3$s "$@"
       """;
 
   /**
@@ -113,7 +130,10 @@ final class BlockingNode {
       write(
           wrapper,
           WRAPPER.formatted(
-              SHELL, ShellWord.of(node.toString()), ShellWord.of("--require=" + preload)),
+              SHELL,
+              ShellWord.of(node.toString()),
+              ShellWord.of("--require=" + preload),
+              ShellWord.of(directory.toString())),
           "rwxr-xr-x");
       return Optional.of(wrapper).filter(Files::isExecutable);
     } catch (IOException | InvalidPathException | UnsupportedOperationException e) {
@@ -121,7 +141,7 @@ final class BlockingNode {
     }
   }
 
-  /** Another wrapper, such as a version manager's, may search the PATH and come back to ours. */
+  /** A version manager's shim, or the wrapper of an enclosing command, is left as it is. */
   private static boolean isRealNode(Path node) throws IOException {
     try (InputStream in = Files.newInputStream(node)) {
       return in.read() != '#' && node.toRealPath().toFile().getName().startsWith(NODE);

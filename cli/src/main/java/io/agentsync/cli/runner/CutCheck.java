@@ -10,8 +10,8 @@ import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * Notices an output that may have been cut, because its writer does not wait for a full pipe. That
@@ -30,6 +30,13 @@ final class CutCheck {
   private static final Pattern BY_NAME = Pattern.compile("\\b(node|npx)\\b");
   private static final Pattern OTHER_PATH =
       Pattern.compile("\\b(PATH=|nvm\\b|env\\s+-i)|-permission\\s");
+  private static final Pattern INTERPRETER =
+      Pattern.compile("(ba|da|k|z)?sh|python[\\d.]*|perl|ruby");
+
+  /** A program that starts another one, or an option, a variable or a time limit. */
+  private static final Pattern LEADS_TO_PROGRAM =
+      Pattern.compile("(?s)(.*/)?(env|timeout|nice|nohup|stdbuf)|-.+|[A-Z_]+=\\S*|[\\d.]+[smhd]?");
+
   private static final int LONGEST_SCRIPT = 64 * 1024;
 
   /**
@@ -40,7 +47,7 @@ final class CutCheck {
   record Writer(long pid, BooleanSupplier mayBeNode) {
 
     static Writer of(Process process, List<String> command, BlockingNode node) {
-      return new Writer(process.pid(), () -> mayBypass(command, node));
+      return new Writer(process.pid(), () -> mayBypass(command, node::isWrapper, node::isOnPath));
     }
   }
 
@@ -84,17 +91,39 @@ final class CutCheck {
   }
 
   /**
-   * Returns whether a command, or a script that it names, appears to start Node in a way that
-   * bypasses the wrapper. This reads files, so ask only if the answer matters.
+   * Returns whether a command appears to start Node in a way that bypasses the wrapper. It looks at
+   * the program and at an interpreter's script, but not at their arguments, which may be inputs.
+   * This reads files, so ask only if the answer matters.
    */
-  private static boolean mayBypass(List<String> command, BlockingNode node) {
-    String text =
-        command.stream()
-            .filter(word -> !node.isWrapper(word))
-            .map(word -> word + "\n" + script(word))
-            .collect(Collectors.joining(" "));
+  static boolean mayBypass(
+      List<String> command, Predicate<String> wrapper, BooleanSupplier wrapperOnPath) {
+    StringBuilder text = new StringBuilder();
+    boolean interpreted = false;
+    String previous = "";
+    for (String word : command) {
+      boolean isWrapper = wrapper.test(word);
+      text.append(isWrapper ? "node" : word).append(' ');
+      String name = word.substring(word.lastIndexOf('/') + 1);
+      if (!interpreted && INTERPRETER.matcher(name).matches()) {
+        interpreted = true;
+      } else if (!LEADS_TO_PROGRAM.matcher(word).matches()
+          && !(interpreted && previous.matches("[-+][a-z]*o"))) {
+        text.append(isWrapper ? String.join(" ", optionsAfter(word, command)) : script(word));
+        break;
+      }
+      previous = word;
+    }
+    text.append(' ');
     return BY_PATH.matcher(text).find()
-        || (BY_NAME.matcher(text).find() && (!node.isOnPath() || OTHER_PATH.matcher(text).find()));
+        || (BY_NAME.matcher(text).find()
+            && (!wrapperOnPath.getAsBoolean() || OTHER_PATH.matcher(text).find()));
+  }
+
+  private static List<String> optionsAfter(String program, List<String> command) {
+    return command.stream()
+        .skip(command.indexOf(program) + 1L)
+        .takeWhile(it -> it.startsWith("-"))
+        .toList();
   }
 
   private static String script(String word) {

@@ -3,6 +3,7 @@ package io.agentsync.cli.agents;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.cli.testing.Checkout;
 import io.agentsync.cli.testing.Installed;
 import io.agentsync.cli.testing.NeedsProc;
 import io.agentsync.cli.testing.Tool;
@@ -197,6 +198,24 @@ class OutputSizesTest {
 
     assertThat(ran.json().get("results").valueStream().map(it -> it.asString().length()))
         .allMatch(length -> length == 2048 * KIB + 1);
+  }
+
+  /** A shim may also search the PATH, as the second one does, and must not loop. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "echo 42",
+        "PATH=$(echo \"$PATH\" | sed \"s#:${0%/node}##\"); exec node \"$@\"",
+        "exec \"$(IFS=:; for d in $PATH; do [ -x \"$d/node\" -a \"$d/node\" != \"$0\" ] && echo \"$d/node\"; done | head -1)\" \"$@\""
+      })
+  void aCommandGetsTheNodeThatItHasPutOnItsPath(String shim) throws IOException {
+    Installed.assumeInstalled("node");
+    Path chosen = Files.createDirectory(directory.resolve("chosen"));
+    Checkout.makeExecutable(
+        Files.writeString(chosen.resolve("node"), "#!/bin/sh\nprintf 'chosen '\n" + shim));
+    String use = "PATH=${PATH%%:*}:$0:${PATH#*:}; node -p 42";
+
+    assertThat(stored(Way.STEP, "sh", "-c", use, chosen.toString())).matches("(chosen )+42\n");
   }
 
   @Test
