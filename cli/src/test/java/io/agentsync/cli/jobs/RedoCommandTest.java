@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.cli.testing.Tool.Ran;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,6 +17,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code redo} in the job j, whose commands write their names into a file. */
@@ -47,6 +50,31 @@ class RedoCommandTest {
     exec("a", "a");
     exec("b", "b");
     assertThat(run("gather g --agent lead --from a,b").code()).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          guide/a.md        | 0 | will repeat ./guide/a.md
+          ./guide//a.md     | 0 | will repeat ./guide/a.md
+          ./b.md            | 0 | will repeat b.md
+          c.md              | 2 | Choose among
+          /srv/guide/a.md   | 3 | Did you mean ./guide/a.md?
+          a.md              | 3 | Did you mean ./guide/a.md?
+          giude/a.md        | 3 | Did you mean ./guide/a.md?
+          """)
+  void anInputIsFoundByAnEqualPath(String typed, int code, String said) {
+    String store = directory.resolve("store").toString();
+    byte[] inputs = "./guide/a.md\nb.md\n./c.md\n././c.md\n".getBytes(StandardCharsets.UTF_8);
+    Tool.in(Map.of("AGENT_SYNC_STORE", store, "AGENT_SYNC_JOB", "j"))
+        .reading(new ByteArrayInputStream(inputs), "fanout", "f", "echo");
+
+    Ran ran = run("redo f", typed);
+
+    assertThat(ran.out() + ran.err()).contains(said);
+    assertThat(ran.code()).isEqualTo(code);
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.agentsync.model.text;
 
+import io.agentsync.model.NearNames;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -7,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -102,9 +104,35 @@ public final class WorkerLabels {
         shown.keySet().stream()
             .filter(it -> of(it).equals(typed) || display.equals(displayNames.get(it)))
             .toList();
-    return exact.isEmpty()
-        ? shown.keySet().stream().filter(it -> hasLabel(it, typed)).toList()
-        : exact;
+    if (!exact.isEmpty()) {
+      return exact;
+    }
+    List<String> labeled = shown.keySet().stream().filter(it -> hasLabel(it, typed)).toList();
+    return labeled.isEmpty() ? withPath(asPath(display)::equals) : labeled;
+  }
+
+  /** Returns the workers whose inputs are nearest to a text that matches none. */
+  public List<String> nearest(String typed) {
+    String path = asPath(typed);
+    List<String> sameEnd = withPath(it -> it.endsWith("/" + path) || path.endsWith("/" + it));
+    if (!sameEnd.isEmpty()) {
+      return sameEnd;
+    }
+    List<String> near =
+        NearNames.of(path, shown.keySet().stream().map(it -> asPath(plain(it))).toList());
+    return near.isEmpty() ? List.of() : withPath(near.get(0)::equals);
+  }
+
+  private List<String> withPath(Predicate<String> wanted) {
+    return shown.keySet().stream().filter(it -> wanted.test(asPath(plain(it)))).toList();
+  }
+
+  /** Returns the same text for {@code ./a//b} and {@code a/b}. */
+  private static String asPath(String input) {
+    return input
+        .replaceAll("/(\\.?/)+", "/")
+        .replaceFirst("^\\./", "")
+        .replaceFirst("(?<=.)/$", "");
   }
 
   private boolean hasLabel(String worker, String typed) {

@@ -162,6 +162,17 @@ public final class JobRedoing {
                   begun.size() == 1 ? "1 input begins" : begun.size() + " inputs begin",
                   list(begun)));
     }
+    List<String> nearest = labels.nearest(typed);
+    if (!nearest.isEmpty()) {
+      return refused(
+          Kind.UNKNOWN,
+          "%s in job %s has no worker \"%s\". Did you mean %s?"
+              .formatted(
+                  stage,
+                  reopening.job(),
+                  typed,
+                  (nearest.size() > 1 ? "one of " : "") + list(nearest)));
+    }
     return refused(
         Kind.UNKNOWN,
         "%s in job %s has no worker \"%s\". %s"
