@@ -210,6 +210,9 @@ public final class BatchFailures {
         .anyMatch(ExitCodes::isFailureToStart)) {
       return "Check that the program is spelled correctly, is executable and is on the PATH. Then run the batch again.";
     }
+    if (failed.stream().map(Failed::message).anyMatch(RateLimits::isSpentQuota)) {
+      return "An error says that a quota or credit is used up. Raise it, or wait until it is renewed. Then run the same command again.";
+    }
     long limited = failed.stream().map(Failed::message).filter(RateLimits::isReportedIn).count();
     return limited > 1 && run.atATime() > 1
         ? "The service is limiting requests. Run the same command again with fewer at a time, such as -P %d."

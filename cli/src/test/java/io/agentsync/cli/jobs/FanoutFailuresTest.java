@@ -65,6 +65,18 @@ class FanoutFailuresTest {
   }
 
   @Test
+  void aSpentQuotaHasToBeRaisedBeforeARetry() {
+    assertThat(batch(2, "echo 'Error 429: You exceeded your current quota' >&2; exit 1").err())
+        .contains("Raise it, or wait until it is renewed");
+  }
+
+  @Test
+  void anErrorThatOnlyMentionsADayIsNoQuota() {
+    assertThat(batch(2, "echo 'no column: visits per day' >&2; exit 1").err())
+        .contains("To retry, run the same command again");
+  }
+
+  @Test
   void job06_failFastStartsNothingAfterAFailure() throws IOException {
     Ran ran = batch(6, FAILS_FOR_2_AND_4, "-P1", "--fail-fast");
     assertThat(calls()).isEqualTo("12");

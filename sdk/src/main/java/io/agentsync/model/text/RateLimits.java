@@ -63,6 +63,8 @@ public final class RateLimits {
           "per[ _-]?(?:min|sec)|\\b[rt]pm\\b|concurren|(?:retry|try again) (?:in|after) [\\d.]+ ?m?s",
           Pattern.CASE_INSENSITIVE);
 
+  private static final Pattern LIMIT = Pattern.compile("(?i)quota|limit|credit|\\b429\\b");
+
   private RateLimits() {}
 
   /**
@@ -71,6 +73,14 @@ public final class RateLimits {
    */
   public static boolean isReportedIn(String message) {
     return RATE_LIMIT.matcher(message).find() && !isExhausted(message);
+  }
+
+  /**
+   * Returns whether an error message reports a spent quota, credit or balance, or a daily limit.
+   */
+  public static boolean isSpentQuota(String message) {
+    return isExhausted(message)
+        && (NO_FUNDS.matcher(message).find() || LIMIT.matcher(message).find());
   }
 
   private static boolean isExhausted(String message) {
