@@ -131,7 +131,11 @@ class ReportScheduler {
       for (int i = 0; i < values.length; i++) {
         statement.setObject(i + 1, values[i]);
       }
-      return statement.executeUpdate() > 0;
+      boolean changed = statement.executeUpdate() > 0;
+      if (!connection.getAutoCommit()) {
+        connection.commit();
+      }
+      return changed;
     }
   }
 }

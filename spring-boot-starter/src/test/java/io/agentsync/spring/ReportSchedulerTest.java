@@ -92,6 +92,18 @@ class ReportSchedulerTest {
   }
 
   @Test
+  void aRequestIsKeptWithoutAutoCommit() throws Exception {
+    JdbcDataSource manual = new JdbcDataSource();
+    manual.setURL("jdbc:h2:" + directory.resolve("requests") + ";AUTOCOMMIT=OFF");
+    ReportScheduler replica = replica(manual, NOTHING);
+
+    replica.submit(ID, QUESTION);
+    replica.runOpenRequests();
+
+    assertThat(column("answer")).isEqualTo(ANSWER);
+  }
+
+  @Test
   void afterAKill_onlyTheMissingCallsAreRepeated() throws Exception {
     scheduler.submit(ID, QUESTION);
     try (ApplicationProcess first = startProcess("--hang-in=wind")) {
