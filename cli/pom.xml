@@ -164,6 +164,27 @@
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
           <execution>
+            <!-- Records the commit for the version option. In an archive, Git has already filled it in. -->
+            <id>commit</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <property name="commit.file" value="io/agentsync/cli/help/commit.txt"/>
+                <loadfile property="commit.archived" srcFile="${project.basedir}/src/main/resources/${commit.file}"/>
+                <exec executable="git" dir="${project.basedir}/.." outputproperty="commit.described" errorproperty="commit.error" resultproperty="commit.status" failifexecutionfails="false">
+                  <arg line="--git-dir=.git describe --always --dirty --abbrev=40 --exclude=*"/>
+                </exec>
+                <condition property="commit.known" value="${commit.described}" else="${commit.archived}">
+                  <equals arg1="${commit.status}" arg2="0"/>
+                </condition>
+                <echo file="${project.build.outputDirectory}/${commit.file}" message="${commit.known}"/>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
             <id>picocli-classes</id>
             <phase>prepare-package</phase>
             <goals>

@@ -262,7 +262,7 @@ class UsageTest {
   void versionNamesToolAndJava() {
     Ran ran = Tool.in(Map.of()).run("-V");
     assertThat(ran.code()).isZero();
-    assertThat(ran.lines()).hasSize(2);
+    assertThat(ran.lines().stream().filter(it -> !it.startsWith("Commit "))).hasSize(2);
     assertThat(ran.lines().get(0)).startsWith("sync-diag ");
     assertThat(ran.lines().get(1)).isEqualTo("Java " + System.getProperty("java.version"));
   }
