@@ -1,54 +1,164 @@
 package io.agentsync.cli.manual;
 
 import static io.agentsync.cli.testing.Installed.assumeInstalled;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.agentsync.cli.testing.Page;
 import io.agentsync.cli.testing.ReadersShell;
 import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** Runs the shell guide's script for a table on what a spreadsheet really exports. */
+/**
+ * Runs {@code examples/table.py} on what spreadsheets export. In the tables here, "/" ends a row,
+ * "~" is a line break in a cell, "→" is a tab, and "^" is a byte-order mark.
+ */
 @Tag("ci")
 @Timeout(120)
 class TableRecipeTest {
 
-  @TempDir Path directory;
+  private Path directory;
+  private ReadersShell shell;
+
+  @BeforeEach
+  void open(@TempDir Path temporary) throws IOException {
+    assumeInstalled("python3");
+    directory = temporary;
+    shell = new ReadersShell(directory);
+    Files.writeString(directory.resolve("calls"), "");
+    shell.run("cd ..");
+  }
+
+  @AfterEach
+  void close() {
+    if (shell != null) {
+      shell.close();
+    }
+  }
+
+  private static byte[] bytes(String table, Charset charset) {
+    return table
+        .replace("/", "\r\n")
+        .replace('~', '\n')
+        .replace('→', '\t')
+        .replace('^', '\uFEFF')
+        .getBytes(charset);
+  }
+
+  /** Returns the messages and the exit code. */
+  private String label(byte[] table, String options, String script) throws IOException {
+    Files.write(directory.resolve("in.csv"), table);
+    shell.save("model.sh", "printf '%s\\n' \"$1\" >>calls; " + script);
+    return shell.run(
+        "python3 home/examples/table.py in.csv --store store --job j -P1 %s -- sh model.sh >out.csv; echo $?"
+            .formatted(options));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          UTF-8        | id,text/1,"Grüße, 5 €"/2,"a~b"/                | id,text,answer/1,"Grüße, 5 €",ok/2,"a~b",ok/
+          UTF-8        | ^id;text/1;Grüße, 5 €/2;"a~b"/                 | ^id;text;answer/1;Grüße, 5 €;ok/2;"a~b";ok/
+          UTF-16LE     | ^id→text/1→Grüße, 5 €/2→"a~b"/                 | ^id→text→answer/1→Grüße, 5 €→ok/2→"a~b"→ok/
+          UTF-16BE     | id;text/1;Grüße, 5 €/2;"a~b"                   | id;text;answer/1;Grüße, 5 €;ok/2;"a~b";ok/
+          windows-1252 | sep=;/id;text/1;Grüße, 5 €/2;"a~b"/            | sep=;/id;text;answer/1;Grüße, 5 €;ok/2;"a~b";ok/
+          UTF-8        | Tickets, May;/;/id;text/1;Grüße, 5 €/2;"a~b"/  | Tickets, May;/;/id;text;answer/1;Grüße, 5 €;ok/2;"a~b";ok/
+          UTF-8        | Tickets/id,text/1,"Grüße, 5 €"//,/2,"a~b"/     | Tickets/id,text,answer/1,"Grüße, 5 €",ok//,/2,"a~b",ok/
+          """)
+  void everyFormMakesTheSameCalls_andIsKept(Charset charset, String table, String labeled)
+      throws IOException {
+    assertThat(label(bytes(table, charset), "", "echo ok")).isEqualTo("0\n");
+
+    assertThat(Files.readAllLines(directory.resolve("calls")))
+        .containsExactly(
+            "{\"id\": \"1\", \"text\": \"Grüße, 5 €\"}", "{\"id\": \"2\", \"text\": \"a\\nb\"}");
+    assertThat(directory.resolve("out.csv")).hasBinaryContent(bytes(labeled, charset));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          text/"Down, again"/     | {"text": "Down, again"}            | text,answer/"Down, again",ok/
+          text/Down, again/       | {"text": "Down, again"}            | text;answer/Down, again;ok/
+          a,a,answer/1,2,3/       | {"a": "1", "a (2)": "2", "answer": "3"} | a,a,answer,answer (2)/1,2,3,ok/
+          id,text,note/1,hello/   | {"id": "1", "text": "hello", "note": ""} | id,text,note,answer/1,hello,,ok/
+          """)
+  void theCommandSeesEveryCell(String table, String call, String labeled) throws IOException {
+    label(bytes(table, UTF_8), "", "echo ok");
+
+    assertThat(directory.resolve("calls")).hasContent(call);
+    assertThat(directory.resolve("out.csv")).hasBinaryContent(bytes(labeled, UTF_8));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          a,b;c/1,2;3/                | Both commas and semicolons
+          price/1,50/2,50/            | The header may be in row 1 or in row 2
+          name/Doe,John/Roe,Jane/     | The header may be in row 1 or in row 2
+          Doe, John/Roe, Jane/        | one cell or several
+          Tickets//text/Down/Thanks/  | may be a title or the header
+          id,text/1,Down, again/      | Row 2 has more cells
+          id;text/1;"Down/2;Thanks/   | Row 2 is not valid CSV
+          Who,,What/id,name,text/     | has no name
+          /                           | is empty
+          """)
+  void anAmbiguousTableMakesNoCall(String table, String why) throws IOException {
+    assertThat(label(bytes(table, UTF_8), "", "echo ok")).contains(why).endsWith("\n2\n");
+    assertThat(directory.resolve("calls")).isEmptyFile();
+  }
 
   @Test
-  void everyRowGetsItsOwnAnswer() throws IOException {
-    assumeInstalled("python3");
-    try (ReadersShell shell = new ReadersShell(directory)) {
-      shell.save("table.py", Page.of("docs/shell.md").blocks("python").get(0).text());
-      shell.save(
-          "ask.py",
-          """
-          import json, sys
-          row = json.loads(sys.argv[1])
-          if row["text"] != "quiet":
-              print(row["id"] + ":" + row["text"].upper())
-          """);
-      shell.save(
-          "export.csv",
-          "\uFEFFid,text\r\n9,\"a, \"\"b\"\"\"\r\n\r\n10,\"x\r\ny\"\r\n3,quiet\r\n2,é\r\n2,é\r\n");
+  void mixedEncodingsMakeNoCall() throws IOException {
+    byte[] table = {'a', '\n', (byte) 0xc3, (byte) 0xbc, '\n', (byte) 0xfc, '\n'};
 
-      assertThat(
-              shell.run(
-                  "python3 table.py export.csv --store store --job j -- python3 ask.py 2>log"))
-          .isEqualTo(
-              String.join(
-                  "\r\n",
-                  "id,text,answer",
-                  "9,\"a, \"\"b\"\"\",\"9:A, \"\"B\"\"\"",
-                  "10,\"x\r\ny\",\"10:X\r\nY\"",
-                  "3,quiet,",
-                  "2,é,2:É",
-                  "2,é,2:É",
-                  ""));
-    }
+    assertThat(label(table, "", "echo ok")).contains("Save it as CSV UTF-8");
+    assertThat(directory.resolve("calls")).isEmptyFile();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      value = {"=1+1 | '=1+1", "@a | '@a", "- a | '- a", "-1.5 | -1.5"})
+  void anAnswerIsNeverAFormula(String answer, String cell) throws IOException {
+    label(bytes("id/1/", UTF_8), "", "echo '" + answer + "'");
+
+    assertThat(directory.resolve("out.csv")).hasContent("id,answer\n1," + cell);
+  }
+
+  @Test
+  void anAnswerThatTheEncodingLacksIsNotLost() throws IOException {
+    assertThat(label(bytes("é/1/", Charset.forName("windows-1252")), "", "echo 好"))
+        .contains("the table is in UTF-8");
+    assertThat(directory.resolve("out.csv")).hasBinaryContent(bytes("^é,answer/1,好/", UTF_8));
+  }
+
+  @Test
+  void withAtLeast_aFailedRowHasNoAnswer() throws IOException {
+    label(bytes("id/1/2/", UTF_8), "--at-least 1", "case $1 in *1*) exit 1; esac; echo ok");
+
+    assertThat(directory.resolve("out.csv")).hasContent("id,answer\n1,\n2,ok");
+  }
+
+  @Test
+  void aDryRunMakesNoCall() throws IOException {
+    assertThat(label(bytes("id/1/2/", UTF_8), "--dry-run", "echo ok")).contains("2 would run");
+    assertThat(directory.resolve("calls")).isEmptyFile();
   }
 }

@@ -29,6 +29,9 @@ public final class ReadersShell implements AutoCloseable {
     output = directory.resolve("output");
     workingDirectory = home;
     Checkout.in(home).putJarInPlace();
+    Files.copy(
+        Page.ROOT.resolve("examples/table.py"),
+        Files.createDirectories(home.resolve("examples")).resolve("table.py"));
     Path lib = Files.createDirectories(home.resolve(".local/lib/sync-diag/lib"));
     Checkout.putJar(lib.resolve("sync-diag.jar"));
 
