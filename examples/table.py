@@ -24,8 +24,9 @@ def decode(data):
     elif data[:2] == b"\xfe\xff" or data[:1] == b"\0":
         encoding = "utf-16-be"
     else:
-        leniently = data.decode("utf-8", "ignore")
-        encoding = "cp1252" if leniently.isascii() and not data.isascii() else "utf-8"
+        # A few pairs of Windows-1252, such as ß“, happen to be valid UTF-8.
+        others = re.sub("[\0-\x7f]", "", data.decode("utf-8", "replace"))
+        encoding = "cp1252" if 2 * others.count("\ufffd") > len(others) and others[0] != "\ufeff" else "utf-8"
     try:
         text = data.decode(encoding)
         if not re.search("[\0-\x08]", text):
@@ -54,7 +55,8 @@ class Reading:
         # In a title or a sentence, a space follows each comma.
         headers = [at for at in split if any(cell[:1] not in " " for cell in self.rows[at][1:])] or split * stated
         self.first = filled[0] if filled else 0
-        self.splits = bool(headers) and (stated or headers[0] == self.first or 2 * len(split) >= len(filled) - 1)
+        most = 2 * sum(len(self.rows[at]) > 1 for at in filled) >= len(filled) - 1
+        self.splits = bool(headers) and (stated or most or headers[0] == self.first)
         self.top = headers[0] if self.splits else self.first
         self.header = self.rows[self.top] if filled else []
         self.body = [at for at in filled if at > self.top]
@@ -67,6 +69,9 @@ class Reading:
         if self.top > self.first and not self.is_below_a_title(names):
             return (f"The header may be in row {self.first + 1} or in row {self.top + 1}. Put a blank row below a title,"
                     " remove any spaces after separators, or put quotes around the cells of a single column.")
+        if self.body[1:] and self.body[0] > self.top + 1 and self.body[1] == self.body[0] + 1 and (
+                len(names) == 1 or names[0].endswith(":") or self.is_header_of(self.rows[self.body[0]], self.body[1:])):
+            return f"Row {self.top + 1} may be a title or the header. Delete the title, or the blank row below the header."
         for at in self.body:
             if width(self.rows[at]) > len(self.header):
                 return (f"Row {at + 1} has more cells than the header in row {self.top + 1}. Put quotes around any cell"
@@ -74,15 +79,19 @@ class Reading:
             if any(cell.strip() and not name for name, cell in zip(names[1:], self.rows[at][1:])):
                 return f"A column has no name in row {self.top + 1}. Name it, or delete the rows above the header."
 
+    def is_header_of(self, row, body):
+        """Returns whether a row has a word above a column of numbers or dates."""
+        return any(re.search(r"[^\W\d]", name) and all(re.fullmatch(r"\d[-\d.,:/ ]*", "".join(self.rows[at][column:column + 1]))
+                                                       for at in body) for column, name in enumerate(row))
+
     def is_below_a_title(self, names):
         above = self.rows[self.top - 1]
         if NUMBER.fullmatch(names[0]) or not width(above):
             return not NUMBER.fullmatch(names[0])
         if not self.body or all(map(NUMBER.fullmatch, names[1:])):
             return False
-        numbered = self.even and any(all(re.search(r"\d", self.rows[at][column]) for at in self.body)
-                                     for column, name in enumerate(names) if not re.search(r"\d", name))
-        return self.stated or self.separator == "\t" or above[-1] == "" or numbered or (self.even and len(names) > 2)
+        alone = self.top == self.first + 1
+        return self.is_header_of(names, self.body) or (alone and (self.stated or self.separator == "\t" or above[-1] == ""))
 
 
 def read(text, stated):
@@ -97,8 +106,6 @@ def read(text, stated):
         if any(width(it.header) > 1 for it in readings):
             refuse(f"The first row may be one cell or several. {NAME_IT}")
         best = min(readings, key=lambda it: (bool(it.problem()), -len(it.header)))
-        if best.body[1:] and best.body[0] > best.top + 1 and best.body[1] == best.body[0] + 1:
-            refuse(f"Row {best.top + 1} may be a title or the header. Delete the title, or the blank row below the header.")
     if best.problem():
         refuse(best.problem())
     return best

@@ -131,7 +131,7 @@ public final class OutputFile {
     }
   }
 
-  /** Creates a file that is at no time open to more users than the one that it will replace. */
+  /** Creates a private file, and gives it the access of the old one before its first byte. */
   private static FileChannel createLike(Path old, Path next) throws IOException {
     Set<OpenOption> options = Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
     PosixFileAttributes wanted;

@@ -33,9 +33,9 @@ final class CutCheck {
   private static final Pattern INTERPRETER =
       Pattern.compile("(ba|da|k|z)?sh|python[\\d.]*|perl|ruby");
 
-  /** A program that starts another one, or an option, a variable or a time limit. */
-  private static final Pattern LEADS_TO_PROGRAM =
-      Pattern.compile("(?s)(.*/)?(env|timeout|nice|nohup|stdbuf)|-.+|[A-Z_]+=\\S*|[\\d.]+[smhd]?");
+  /** A program whose first executable argument is another program. */
+  private static final Pattern LAUNCHER =
+      Pattern.compile("env|timeout|time|nice|ionice|nohup|setsid|stdbuf|flock|sudo");
 
   private static final int LONGEST_SCRIPT = 64 * 1024;
 
@@ -97,17 +97,23 @@ final class CutCheck {
    */
   static boolean mayBypass(
       List<String> command, Predicate<String> wrapper, BooleanSupplier wrapperOnPath) {
+    if (command.stream().anyMatch(word -> !wrapper.test(word) && isNodeByPath(word))) {
+      return true;
+    }
     StringBuilder text = new StringBuilder();
+    boolean launched = false;
     boolean interpreted = false;
     String previous = "";
     for (String word : command) {
       boolean isWrapper = wrapper.test(word);
       text.append(isWrapper ? "node" : word).append(' ');
       String name = word.substring(word.lastIndexOf('/') + 1);
+      boolean isOption = word.startsWith("-") || previous.matches("[-+][a-z]*o");
       if (!interpreted && INTERPRETER.matcher(name).matches()) {
         interpreted = true;
-      } else if (!LEADS_TO_PROGRAM.matcher(word).matches()
-          && !(interpreted && previous.matches("[-+][a-z]*o"))) {
+      } else if (!interpreted && (LAUNCHER.matcher(name).matches() || word.matches("[A-Z_]+=.*"))) {
+        launched = true;
+      } else if (interpreted ? !isOption : !launched || ProgramSearch.find(word).isPresent()) {
         text.append(isWrapper ? String.join(" ", optionsAfter(word, command)) : script(word));
         break;
       }
@@ -117,6 +123,10 @@ final class CutCheck {
     return BY_PATH.matcher(text).find()
         || (BY_NAME.matcher(text).find()
             && (!wrapperOnPath.getAsBoolean() || OTHER_PATH.matcher(text).find()));
+  }
+
+  private static boolean isNodeByPath(String word) {
+    return word.endsWith("/node") && ProgramSearch.find(word).isPresent();
   }
 
   private static List<String> optionsAfter(String program, List<String> command) {

@@ -128,6 +128,17 @@ class EditedResultsTest {
     assertThat(file("de/a.txt")).hasContent("corrected");
   }
 
+  @ParameterizedTest
+  @EnumSource
+  void aCorrectionSurvivesARunWithoutItsInput(Destination to) throws IOException {
+    correct(to);
+
+    run(to, "b c", "other");
+    run(to, "a b", "unused");
+
+    assertThat(file("de/a.txt")).hasContent("corrected");
+  }
+
   /** The files may have been checked out of a repository that lacks the index. */
   @ParameterizedTest
   @EnumSource

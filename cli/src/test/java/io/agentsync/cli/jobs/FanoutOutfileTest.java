@@ -137,7 +137,7 @@ class FanoutOutfileTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"{.}", "{/}", "{#}", "{1}", "{}/{/.}"})
+  @ValueSource(strings = {"{.}", "{/}", "{#}", "{1}", "{name}", "{}/{/.}"})
   void anotherPlaceholderIsRefused(String other) {
     Ran ran = run("de/" + other + ".txt", "a", "touch ran");
 

@@ -100,6 +100,22 @@ class OutfileProcessesTest {
     assertThat(kills).isPositive();
   }
 
+  @Test
+  void anEditWhileTheOtherResultsAreWrittenIsKept() throws Exception {
+    assumeTrue(shell(directory, "strace -o /dev/null true") == 0, "needs strace");
+    Path tree = treeWithCorrections(0);
+    // The batch pauses after it has made the backup of b, and has yet to write c.
+    String script =
+        """
+        (until [ -e de/b.bak ]; do sleep 0.05; done; echo my c >de/c) &
+        printf 'a\\nb\\nc\\n' | strace -f -o /dev/null -P de/b.bak -P "$PWD/de/b.bak" -e trace=/^link -e inject=/^link:delay_exit=2s "$@"
+        """;
+
+    assertThat(shell(tree, script, batch(tree))).isZero();
+
+    assertThat(tree.resolve("de/c.bak")).hasContent("my c");
+  }
+
   /** The files a and b have been corrected, and b and c are about to get new results. */
   private Path treeWithCorrections(int number) throws IOException {
     Path tree = Files.createDirectory(directory.resolve("tree" + number));

@@ -116,11 +116,24 @@ class TableRecipeTest {
           id,text/1,Down, again/      | Row 2 has more cells
           id;text/1;"Down/2;Thanks/   | Row 2 is not valid CSV
           Who,,What/id,name,text/     | has no name
+          Day,Monday//id,text/1,a/    | may be a title or the header
+          T,/Exported:,x/,/a,b/c,d/   | may be a title or the header
+          T/a;b/Why?;/How?;/When?;/   | The header may be in row 1 or in row 2
+          a/Main St,A,IL/Elm 5,B,MA/  | The header may be in row 1 or in row 2
+          q,/Why?,/How?,x/When?,y/    | The header may be in row 1 or in row 3
+          sep=;/text/foo/bar;baz/x/   | The header may be in row 1 or in row 3
           /                           | is empty
           """)
   void anAmbiguousTableMakesNoCall(String table, String why) throws IOException {
     assertThat(label(bytes(table, UTF_8), "", "echo ok")).contains(why).endsWith("\n2\n");
     assertThat(directory.resolve("calls")).isEmptyFile();
+  }
+
+  @Test
+  void windows1252ThatIsPartlyValidUtf8IsRead() throws IOException {
+    label(bytes("text/„Gruß“ für Sie/", Charset.forName("windows-1252")), "", "echo ok");
+
+    assertThat(directory.resolve("calls")).hasContent("{\"text\": \"„Gruß“ für Sie\"}");
   }
 
   @Test

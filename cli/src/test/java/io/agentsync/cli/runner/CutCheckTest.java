@@ -24,6 +24,9 @@ class CutCheckTest {
           timeout 2m env A=b python3 -u FILE | true
           sh -c /usr/bin/node                | true
           env -i node app.js                 | true
+          timeout -s KILL 60 sh FILE         | true
+          flock lock sh FILE                 | true
+          sh checked.sh NODE app.js          | true
           cat FILE                           | false
           timeout 2m cat FILE                | false
           llm github.com/nodejs/node         | false
@@ -33,7 +36,14 @@ class CutCheckTest {
   void onlyTheProgramAndItsScriptCount(String command, boolean bypasses, @TempDir Path directory)
       throws IOException {
     Path file = Files.writeString(directory.resolve("file"), "/usr/bin/node app.js\n");
-    List<String> words = List.of(command.replace("FILE", file.toString()).split(" ", -1));
+    Path node = Files.createFile(directory.resolve("node"));
+    assertThat(node.toFile().setExecutable(true)).isTrue();
+    List<String> words =
+        List.of(
+            command
+                .replace("FILE", file.toString())
+                .replace("NODE", node.toString())
+                .split(" ", -1));
 
     assertThat(CutCheck.mayBypass(words, word -> false, () -> true)).isEqualTo(bypasses);
   }

@@ -21,7 +21,8 @@ record CommandTemplate(List<String> words, String placeholder) {
       Pattern.compile(
           "(?<!\\$)\\{(?:\\d*(?:\\.|//?|/\\.)|#|%|=.+=)\\}|(?<![^\\s\"'/=])\\{\\d+\\}|^::::?\\+?$");
 
-  private static final Pattern IN_A_PATH = Pattern.compile("\\{\\d*\\}|" + OF_PARALLEL.pattern());
+  private static final Pattern IN_A_PATH =
+      Pattern.compile("\\{(?:\\d*|[a-z_]+)\\}|" + OF_PARALLEL.pattern());
 
   /** Returns the words with an input in place of each placeholder. */
   List<String> with(String input) {

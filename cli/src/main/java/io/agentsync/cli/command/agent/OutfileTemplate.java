@@ -118,7 +118,7 @@ final class OutfileTemplate implements BatchFiles {
     Map<String, Set<String>> before = readIndex(indexFile);
     Map<String, Set<String>> meanwhile = new TreeMap<>(before);
     Map<String, Set<String>> afterwards = new TreeMap<>(before);
-    Map<Target, Found> toWrite = new LinkedHashMap<>();
+    Map<Target, Set<String>> toWrite = new LinkedHashMap<>();
     List<Path> edited = new ArrayList<>();
     results.forEach(
         (target, content) -> {
@@ -127,7 +127,7 @@ final class OutfileTemplate implements BatchFiles {
           Found found = Found.at(target.real(), content, written);
           afterwards.put(key, Set.of(found.mark(content, written)));
           if (found.needsWriting()) {
-            toWrite.put(target, found);
+            toWrite.put(target, written);
             written.addAll(List.of(content.checksum(), ResultFiles.UNFINISHED));
             meanwhile.put(key, written);
           } else if (found == Found.EDITED) {
@@ -138,7 +138,7 @@ final class OutfileTemplate implements BatchFiles {
       // With this index, a retry recognizes every file even if this call stops halfway.
       writeIndex(indexFile, meanwhile);
     }
-    for (Map.Entry<Target, Found> each : toWrite.entrySet()) {
+    for (Map.Entry<Target, Set<String>> each : toWrite.entrySet()) {
       Path file = each.getKey().real();
       Files.createDirectories(Objects.requireNonNull(file.getParent()));
       Content content = Objects.requireNonNull(results.get(each.getKey()));

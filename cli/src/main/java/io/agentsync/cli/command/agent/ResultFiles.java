@@ -172,15 +172,19 @@ final class ResultFiles {
   /**
    * Writes a result, and keeps a foreign file as a backup.
    *
+   * @param written the checksums that the index has for this path
    * @param reserved the paths that the backup must not take, because results go there
    */
-  static void write(Invocation call, Path file, Content result, Found found, Set<Path> reserved) {
+  static void write(
+      Invocation call, Path file, Content result, Collection<String> written, Set<Path> reserved) {
     OutputFile.replace(
         file,
         result.text(),
         StandardCharsets.UTF_8,
         () -> {
-          if (found == Found.FOREIGN && Files.exists(file)) {
+          // The user may have edited the file while the other results were being written.
+          Found found = Found.at(file, result, written);
+          if (found == Found.FOREIGN || found == Found.EDITED) {
             Path real = file.toRealPath();
             call.messages()
                 .printError(

@@ -175,7 +175,7 @@ final class ResultsDirectory {
     results.forEach(it -> names.put(folded(it.file()), it.file()));
     Set<Saved> index = new LinkedHashSet<>();
     Set<Saved> meanwhile = new LinkedHashSet<>(earlier);
-    Map<Result, Found> toWrite = new LinkedHashMap<>();
+    Map<Result, List<String>> toWrite = new LinkedHashMap<>();
     List<Path> edited = new ArrayList<>();
     for (Result result : results) {
       List<String> written =
@@ -185,7 +185,7 @@ final class ResultsDirectory {
       Found found = Found.at(directory.resolve(result.file()), result.content(), written);
       index.add(new Saved(result.file(), found.mark(result.content(), written), job, gather));
       if (found.needsWriting()) {
-        toWrite.put(result, found);
+        toWrite.put(result, written);
         meanwhile.add(new Saved(result.file(), result.checksum(), job, gather));
         meanwhile.add(new Saved(result.file(), ResultFiles.UNFINISHED, job, gather));
       } else if (found == Found.EDITED) {
@@ -195,11 +195,13 @@ final class ResultsDirectory {
     // With this index, a retry recognizes every file even if this call stops halfway.
     writeIndex(meanwhile);
     toWrite.forEach(
-        (it, found) ->
-            ResultFiles.write(call, directory.resolve(it.file()), it.content(), found, Set.of()));
+        (it, written) ->
+            ResultFiles.write(call, directory.resolve(it.file()), it.content(), written, Set.of()));
     ResultFiles.noteEdited(call, edited);
     Set<String> outdated = new TreeSet<>(ownNames);
     int deleted = 0;
+    // If such a file gets its result again, it has to be recognized as an edit of that result.
+    List<Saved> editedLeftovers = new ArrayList<>();
     for (Saved old : earlier) {
       if (old.job().equals(job) && !old.gather().equals(gather) && !ownNames.contains(old.file())) {
         index.add(old);
@@ -207,11 +209,13 @@ final class ResultsDirectory {
         if (hasChecksum(old.file(), old.checksum())
             && Files.deleteIfExists(directory.resolve(old.file()))) {
           deleted++;
+        } else if (Files.exists(directory.resolve(old.file()))) {
+          editedLeftovers.add(old);
         }
         outdated.add(old.file());
       }
     }
-    writeIndex(index);
+    writeIndex(Stream.concat(index.stream(), editedLeftovers.stream()).toList());
     if (deleted > 0 && !call.quiet() && !call.isInQuietResume()) {
       call.messages()
           .printError(
