@@ -1,5 +1,6 @@
 package io.agentsync.internal.barrier;
 
+import io.agentsync.internal.follow.KeptRounds;
 import io.agentsync.internal.session.ArrivalLog.Call;
 import io.agentsync.internal.synchronizer.ScopeContext;
 import io.agentsync.internal.syncpoint.DeclareOperation;
@@ -9,6 +10,7 @@ import io.agentsync.internal.syncpoint.Spec;
 import io.agentsync.internal.syncpoint.WithdrawOperation;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
+import io.agentsync.model.Arguments;
 import io.agentsync.model.Names;
 import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncResult;
@@ -68,7 +70,7 @@ public final class Barriers {
             syncId,
             agent,
             () -> {
-              JournalName point = context.point(syncId);
+              JournalName point = pointFor(syncId, options);
               Optional<Spec> expected = specs.ofArrival(agent, agents, options);
               return context.session().arrive(point, agent, expected, options).inRun(context.run());
             });
@@ -147,7 +149,7 @@ public final class Barriers {
       String syncId, String agent, SyncOptions options, Supplier<Optional<Spec>> spec) {
     Supplier<CompletableFuture<SyncResult>> call =
         () -> {
-          JournalName point = context.point(syncId);
+          JournalName point = pointFor(syncId, options);
           Optional<Spec> expected = spec.get();
           return context.session().join(context.handle(), point, agent, expected, options);
         };
@@ -164,7 +166,7 @@ public final class Barriers {
       throws InterruptedException {
     Call<SyncResult, InterruptedException> call =
         () -> {
-          JournalName point = context.point(syncId);
+          JournalName point = pointFor(syncId, options);
           Optional<Spec> expected = spec.get();
           return context
               .session()
@@ -174,6 +176,20 @@ public final class Barriers {
     return context
         .waits()
         .blocking(syncId, agent, () -> context.arrivals().meet(syncId, agent, call));
+  }
+
+  /** Returns the sync point of an arrival, ready for the round that the arrival states. */
+  private JournalName pointFor(String syncId, SyncOptions options) {
+    JournalName point = context.point(syncId);
+    int round = Arguments.require("options", options).round().orElse(0);
+    if (round >= KeptRounds.FIRST_KEPT && context.run().isPresent() && !context.scope().isJob()) {
+      // A cleanup leaves the tombstone of a sync point that this process is still using.
+      boolean inUse = context.session().workers.all().containsKey(point);
+      if (round == KeptRounds.FIRST_KEPT || !inUse) {
+        KeptRounds.prepare(context.store(), point, round, point.space().in(context.location()));
+      }
+    }
+    return point;
   }
 
   private Optional<Spec> expecting(String agent, Set<String> agents, SyncOptions options) {

@@ -32,7 +32,7 @@ public final class StoreFormats implements RecordFormats {
     RESULT,
     JOB,
     PHASE,
-    PHASE_RESULT,
+    SAVED_FROM_WAIT,
     QUESTION
   }
 
@@ -66,8 +66,8 @@ public final class StoreFormats implements RecordFormats {
       return Optional.of(Format.JOB);
     } else if (PhaseMarks.uses(space)) {
       return Optional.of(Format.PHASE);
-    } else if (PhaseResults.uses(space)) {
-      return Optional.of(Format.PHASE_RESULT);
+    } else if (PhaseResults.uses(space) || KeptRounds.uses(space)) {
+      return Optional.of(Format.SAVED_FROM_WAIT);
     }
     return space.equals(Statement.QUESTION.space())
         ? Optional.of(Format.QUESTION)
@@ -107,7 +107,7 @@ public final class StoreFormats implements RecordFormats {
   private static boolean isRecord(Format format, byte[] line) {
     try {
       return switch (format) {
-        case WAIT, PHASE_RESULT -> SyncPointJournals.WITHOUT_PAYLOADS.decode(line) != null;
+        case WAIT, SAVED_FROM_WAIT -> SyncPointJournals.WITHOUT_PAYLOADS.decode(line) != null;
         case AGENT -> AgentJournals.KIND.decode(line) != null;
         case RESULT -> ResultPartCodec.decode(line) != null;
         case JOB -> JobRecordCodec.decode(line) != null;

@@ -39,9 +39,7 @@ public record NamedRound(long round, long received) implements Lookback {
   public Past past(SyncPoint point, JoinRequest request) {
     long completed = point.completed();
     if (round > completed + 1) {
-      throw new InvalidRequestException(
-          "Round %d of \"%s\" in %s cannot start, because round %d has not completed. Specify round %d, or omit the round to use the next one."
-              .formatted(round, request.syncId(), request.store(), completed + 1, completed + 1));
+      throw refusal(round, completed, request.syncId(), request.store());
     }
     List<EndedGeneration> missed = new ArrayList<>();
     // The next round is the usual one, and must not cost as much as the whole journal.
@@ -57,10 +55,20 @@ public record NamedRound(long round, long received) implements Lookback {
       }
     }
     if (round <= completed) {
-      throw new InvalidRequestException(
-          "Round %d of \"%s\" in %s is no longer in the history, which is limited to 30 days and 64 MiB. Specify round %d, or omit the round to use the next one."
-              .formatted(round, request.syncId(), request.store(), completed + 1));
+      throw refusal(round, completed, request.syncId(), request.store());
     }
     return new Past(Optional.empty(), missed);
+  }
+
+  /** Returns the error for a round that is neither the next one nor in the history. */
+  public static InvalidRequestException refusal(
+      long round, long completed, String syncId, String store) {
+    String why =
+        round > completed
+            ? "cannot start, because round %d has not completed".formatted(completed + 1)
+            : "is no longer in the history, which is limited to 30 days and 64 MiB";
+    return new InvalidRequestException(
+        "Round %d of \"%s\" in %s %s. Specify round %d, or omit the round to use the next one."
+            .formatted(round, syncId, store, why, completed + 1));
   }
 }

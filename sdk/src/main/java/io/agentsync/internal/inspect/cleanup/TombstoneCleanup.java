@@ -3,6 +3,7 @@ package io.agentsync.internal.inspect.cleanup;
 import io.agentsync.internal.engine.SharedDirectory;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.JournalKind;
+import io.agentsync.internal.follow.KeptRounds;
 import io.agentsync.internal.follow.PhaseMarks;
 import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.inspect.cleanup.TombstoneNeeds.Pass;
@@ -55,6 +56,7 @@ record TombstoneCleanup(JournalStore store, Set<Space> spaces, CleanupLog log) {
     for (List<JournalName> group :
         StoreView.of(store)
             .groups(unneeded(view, pass, view::archived), StoreCleanup.DELETED_AT_ONCE)) {
+      KeptRounds.save(store, view, group);
       store.deleteTombstones(group);
       for (JournalName name : group) {
         log.removed(Kind.LEFTOVER, "tombstone " + name.id(), "no running process needs it");
