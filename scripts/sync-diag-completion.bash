@@ -24,6 +24,7 @@ _sync_diag_options() {
     list) echo "--agent --color --help --job --json --limit --no-input --outfile --output --quiet --run --sort --state --store --verbose --version" ;;
     mcp) echo "--color --help --job --json --no-input --outfile --output --quiet --run --store --verbose --version" ;;
     monitor) echo "--color --count --help --interval --job --json --monitor-duration --no-input --notify --outfile --output --quiet --run --store --verbose --version" ;;
+    phases) echo "--agent --color --help --job --json --no-input --outfile --output --quiet --run --stdout --store --timeout --until --verbose --version --with" ;;
     redo) echo "--color --dry-run --help --job --json --no-input --outfile --output --quiet --run --store --verbose --version" ;;
     register) echo "--capability --color --help --job --json --meta --no-input --outfile --output --quiet --role --run --store --verbose --version" ;;
     registry) echo "--capability --color --help --job --json --liveness --no-input --outfile --output --quiet --run --stale-after --status --store --verbose --version" ;;
@@ -90,6 +91,7 @@ _sync_diag_values() {
     --text-file) echo "?" ;;
     --timeout) echo "?" ;;
     --uncollected-older-than) echo "?" ;;
+    --until) echo "?" ;;
     --warn-after) echo "?" ;;
     --with) echo "?" ;;
     -I) echo "?" ;;
@@ -142,13 +144,13 @@ _sync_diag() {
       --store=* | --job=* | --run=*) place+=("${words[i]}") ;;
     esac
     [[ ${words[i]} != -* ]] || option=${words[i]}
-    [[ -z $subcommand && " abort arrive cancel cleanup deliver deregister diagnose doctor excuse exec explain extend fanout force gather heartbeat help jobs list mcp monitor redo register registry reopen resume setup stats status step sync wait withdraw " == *" ${words[i]#--} "* ]] && subcommand=${words[i]#--}
+    [[ -z $subcommand && " abort arrive cancel cleanup deliver deregister diagnose doctor excuse exec explain extend fanout force gather heartbeat help jobs list mcp monitor phases redo register registry reopen resume setup stats status step sync wait withdraw " == *" ${words[i]#--} "* ]] && subcommand=${words[i]#--}
   done
   case $cur in
     --*=*)
       prev=${cur%%=*}
       cur=${cur#*=}
-      [[ -z $subcommand && " abort arrive cancel cleanup deliver deregister diagnose doctor excuse exec explain extend fanout force gather heartbeat help jobs list mcp monitor redo register registry reopen resume setup stats status step sync wait withdraw " == *" ${prev#--} "* ]] && subcommand=${prev#--}
+      [[ -z $subcommand && " abort arrive cancel cleanup deliver deregister diagnose doctor excuse exec explain extend fanout force gather heartbeat help jobs list mcp monitor phases redo register registry reopen resume setup stats status step sync wait withdraw " == *" ${prev#--} "* ]] && subcommand=${prev#--}
       ;;
   esac
   local values
@@ -167,7 +169,7 @@ _sync_diag() {
   elif [[ $cur == -* ]]; then
     _sync_diag_offer "$(_sync_diag_options "$subcommand")" "$cur"
   elif [[ -z $subcommand ]]; then
-    _sync_diag_offer "abort arrive cancel cleanup deliver deregister diagnose doctor excuse exec explain extend fanout force gather heartbeat help jobs list mcp monitor redo register registry reopen resume setup stats status step sync wait withdraw" "$cur"
+    _sync_diag_offer "abort arrive cancel cleanup deliver deregister diagnose doctor excuse exec explain extend fanout force gather heartbeat help jobs list mcp monitor phases redo register registry reopen resume setup stats status step sync wait withdraw" "$cur"
   elif [[ " abort arrive deliver diagnose excuse explain extend fanout force gather reopen step sync wait " == *" $subcommand "* && ${prev#--} == "$subcommand" ]]; then
     _sync_diag_offer "$("${words[0]}" "${place[@]}" __complete 2>/dev/null)" "$cur"
   fi

@@ -33,12 +33,17 @@ public final class Main {
   /** Not an exit code: asks for the arguments to be parsed again with all subcommands. */
   private static final int NEEDS_ALL_SUBCOMMANDS = -1;
 
-  /** exec, step and fanout rely on signals, and the hook that setup installs is a shell script. */
+  /**
+   * The subcommands that run a command rely on signals, and the hook that setup installs is a shell
+   * script.
+   */
   private static final Map<String, String> NEED_POSIX_SHELL =
       Map.of(
           "exec",
           "exec is not available on Windows. Run the command directly and let it call sync-diag"
               + " sync or sync-diag deliver, or run all agents in WSL.",
+          "phases",
+          "phases is not available on Windows. Use Phases in Java, or run the member in WSL.",
           "step",
           "step is not available on Windows. Use SyncJob.step in Java, or run the script in WSL.",
           "fanout",

@@ -3,7 +3,6 @@ package io.agentsync.admin;
 import io.agentsync.internal.command.CommandBatch;
 import io.agentsync.internal.command.StageRerun;
 import io.agentsync.internal.diagnosis.text.GatherWarnings;
-import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.JobJournals;
 import io.agentsync.internal.follow.ResultValues;
 import io.agentsync.internal.inspect.jobs.JobCanceling;
@@ -280,15 +279,6 @@ public final class JobAdmin {
    */
   public StopWatcher watch(Optional<String> gatherId, Consumer<Stop> listener) {
     return records.watch(gatherId, listener);
-  }
-
-  /** Samples the command of a worker that this process holds, until the command has ended. */
-  public SampledCommand sample(String worker, Process command) {
-    return new SampledCommand(
-        context.handle(),
-        context.timeForReaders(),
-        AgentJournals.of(Scope.ofJob(id), worker),
-        command);
   }
 
   /** Returns the outcome of one attempt of a gather; empty if that attempt is open or unknown. */

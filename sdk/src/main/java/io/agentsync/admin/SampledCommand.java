@@ -12,7 +12,9 @@ import io.agentsync.model.TimeSource;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Records what the command of a fan-out's worker is doing, so that a diagnosis can show it. */
+/**
+ * Records what the command of an agent of this process is doing, so that a diagnosis can show it.
+ */
 public final class SampledCommand {
 
   private final StoreHandle handle;

@@ -5,6 +5,7 @@ import io.agentsync.internal.codec.RejectionText;
 import io.agentsync.internal.delivery.Courier;
 import io.agentsync.internal.engine.WriteObstacles;
 import io.agentsync.internal.follow.ActivityReader;
+import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.AgentReader;
 import io.agentsync.internal.follow.JobJournals;
 import io.agentsync.internal.follow.ResultValues;
@@ -498,6 +499,16 @@ public final class StoreAdmin {
    */
   public <T> T tellingCauses(String syncId, Consumer<Explanation> listener, Supplier<T> waiting) {
     return handle.tellingCauses(point(syncId), listener, waiting);
+  }
+
+  /**
+   * Samples the command of an agent that this process holds, until the command has ended. The
+   * agent's own thread only waits for its commands, and is no longer sampled.
+   */
+  public SampledCommand sample(String agent, Process command) {
+    JournalName journal = AgentJournals.of(context.scope(), agent);
+    handle.present().ifPresent(it -> it.agents().activity().stopSampling(journal));
+    return new SampledCommand(handle, context.timeForReaders(), journal, command);
   }
 
   /**

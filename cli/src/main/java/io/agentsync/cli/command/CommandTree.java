@@ -5,6 +5,7 @@ import io.agentsync.cli.command.agent.DeliverCommand;
 import io.agentsync.cli.command.agent.ExecCommand;
 import io.agentsync.cli.command.agent.FanoutCommand;
 import io.agentsync.cli.command.agent.GatherCommand;
+import io.agentsync.cli.command.agent.PhasesCommand;
 import io.agentsync.cli.command.agent.RegistrationCommand;
 import io.agentsync.cli.command.agent.StepCommand;
 import io.agentsync.cli.command.agent.SyncCommand;
@@ -37,7 +38,7 @@ public final class CommandTree {
   static final List<String> SUBCOMMANDS = allSubcommands();
 
   /** The subcommands whose arguments are a name, and then a command to run. */
-  public static final List<String> RUN_A_COMMAND = List.of("exec", "step", "fanout");
+  public static final List<String> RUN_A_COMMAND = List.of("exec", "phases", "step", "fanout");
 
   private CommandTree() {}
 
@@ -110,6 +111,7 @@ public final class CommandTree {
       case "diagnose" -> new DiagnoseCommand(call);
       case "explain" -> new ExplainCommand(call);
       case "sync" -> new SyncCommand(call);
+      case "phases" -> new PhasesCommand(call);
       case "arrive" -> new ArriveCommand(call);
       case "wait" -> new WaitCommand(call);
       case "withdraw" -> new WithdrawCommand(call);

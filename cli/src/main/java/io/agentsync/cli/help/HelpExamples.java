@@ -135,6 +135,8 @@ final class HelpExamples {
       sync-diag exec w1 --job j1 --deliver-to findings --stdout -- ./work
       Deliver the JSON file that a worker writes
       sync-diag exec w2 --job j1 --deliver-to findings --payload @w2.json -- ./work
+      As the member writer, run ./work in each phase, for five rounds
+      sync-diag phases draft,review --job j1 --agent writer --with editor --until 'test $AGENT_SYNC_ROUND -gt 5' -- ./work
       Start the server, as an MCP client does
       sync-diag mcp
       Preview the changes

@@ -5,7 +5,7 @@ import picocli.CommandLine;
 
 /** The subcommands for users, grouped by purpose, in the order of the help. */
 public enum SubcommandGroup {
-  MEETING("Meeting", List.of("sync", "exec", "arrive", "wait", "withdraw")),
+  MEETING("Meeting", List.of("sync", "exec", "phases", "arrive", "wait", "withdraw")),
   INVESTIGATING(
       "Investigating",
       List.of("list", "diagnose", "monitor", "registry", "stats", "explain", "jobs")),

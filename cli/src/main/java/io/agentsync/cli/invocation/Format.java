@@ -30,7 +30,7 @@ public enum Format {
       case "stats" -> EnumSet.of(TABLE, PLAIN, JSON, PROMETHEUS, NAGIOS);
       case "explain" -> EnumSet.of(TABLE, PLAIN, JSON, JSONL, HTML);
       // These print another command's output, a protocol, or text that is meant only for people.
-      case "exec", "step", "mcp", "setup" -> EnumSet.of(TABLE);
+      case "exec", "phases", "step", "mcp", "setup" -> EnumSet.of(TABLE);
       default -> EnumSet.of(TABLE, PLAIN, JSON);
     };
   }

@@ -8,6 +8,7 @@ import io.agentsync.model.StoreException;
 import io.agentsync.model.UnknownSyncPointException;
 import io.agentsync.model.text.Scope;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -169,7 +170,16 @@ public final class StoreAccess {
 
   /** Opens the store for an agent, which creates it if necessary. */
   public AgentSynchronizer openOrCreate() {
-    AgentSynchronizer synchronizer = openIn(call.scope());
+    return openOrCreate(builder());
+  }
+
+  /** Like the other form, with the timeout of the agent's waits. */
+  public AgentSynchronizer openOrCreate(Duration timeout) {
+    return openOrCreate(builder().timeout(timeout));
+  }
+
+  private AgentSynchronizer openOrCreate(SynchronizerBuilder builder) {
+    AgentSynchronizer synchronizer = openIn(call.scope(), builder);
     opened = synchronizer;
     if (options.verbose) {
       call.messages().toStderr("sync-diag: using store " + synchronizer.location());
@@ -179,7 +189,10 @@ public final class StoreAccess {
 
   /** Opens one job or run of the store, whichever the user named. */
   public AgentSynchronizer openIn(Scope scope) {
-    SynchronizerBuilder builder = builder();
+    return openIn(scope, builder());
+  }
+
+  private AgentSynchronizer openIn(Scope scope, SynchronizerBuilder builder) {
     scope.run().ifPresent(scope.isJob() ? builder::job : builder::run);
     AgentSynchronizer synchronizer = builder.build();
     synchronizer.admin().readResultsOnDemand();

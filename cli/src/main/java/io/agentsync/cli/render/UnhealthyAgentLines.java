@@ -32,6 +32,9 @@ record UnhealthyAgentLines(String store, List<AgentTrouble> agents) {
           style.wrap(
               style.paint(Tone.BAD, Text.of("! ", agent.name().asAgent(), what))
                   + style.plain(when)));
+      agent
+          .errorLine()
+          .ifPresent(it -> lines.addAll(style.wrap(style.paint(Tone.MUTED, "  " + it))));
     }
     if (agents.size() > most) {
       lines.add("and %d more, which --all shows".formatted(agents.size() - most));

@@ -1,7 +1,7 @@
 package io.agentsync.cli.runner;
 
-import io.agentsync.admin.JobAdmin;
 import io.agentsync.admin.SampledCommand;
+import io.agentsync.admin.StoreAdmin;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
@@ -31,17 +31,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the commands of {@code fanout}, each on the thread of its worker. The fan-out registers the
- * workers and delivers for them, so unlike {@link CommandRun}, this class only starts, captures and
- * stops commands. After a signal, it interrupts the thread that has created it. This class is
- * thread-safe.
+ * Runs the commands of {@code fanout} and {@code phases}, each on the thread of its agent. The SDK
+ * holds those agents and records how they end, so unlike {@link CommandRun}, this class only
+ * starts, captures and stops commands. After a signal, it interrupts the thread that has created
+ * it. This class is thread-safe.
  */
 public final class BatchRunner implements AutoCloseable {
 
   private static final int TIMED_OUT = 124;
+  private static final Duration SIZE_CHECK = Duration.ofSeconds(1);
 
   /**
    * One command.
@@ -52,11 +54,19 @@ public final class BatchRunner implements AutoCloseable {
   public record Command(
       String worker, String name, List<String> words, File stdin, boolean sharesProgram) {}
 
+  /**
+   * What a command may use.
+   *
+   * @param largestOutput in bytes
+   * @param stopsAtLargest whether a command is stopped once it has printed more than that
+   */
+  record Limits(Duration timeout, int largestOutput, boolean stopsAtLargest) {}
+
   private record Started(Process process, boolean programFound) {}
 
   private final Invocation call;
-  private final JobAdmin job;
-  private final Duration timeout;
+  private final StoreAdmin admin;
+  private final Limits limits;
   private final BatchSignals signals;
   private final BlockingNode node;
   private final Path directory;
@@ -82,17 +92,34 @@ public final class BatchRunner implements AutoCloseable {
    *
    * @throws CommandException if no command could be run
    */
-  public BatchRunner(Invocation call, JobAdmin job, Duration timeout) {
+  public BatchRunner(Invocation call, StoreAdmin admin, Duration timeout) {
+    this(call, admin, new Limits(timeout, admin.largestResult(), false), newDirectory(call));
+  }
+
+  /** Like the other form, with a private directory for the pipes. */
+  BatchRunner(Invocation call, StoreAdmin admin, Limits limits, Path directory) {
     this.call = call;
-    this.job = job;
-    this.timeout = timeout;
+    this.admin = admin;
+    this.limits = limits;
     this.node = new BlockingNode(call);
+    this.directory = directory;
     try {
-      this.directory = TemporaryFiles.directory(call);
       this.signals = new BatchSignals();
     } catch (IOException e) {
-      throw new CommandException(ExitCode.STORE, e.getMessage() + ". No command was run.");
+      throw notReady(e);
     }
+  }
+
+  private static Path newDirectory(Invocation call) {
+    try {
+      return TemporaryFiles.directory(call);
+    } catch (IOException e) {
+      throw notReady(e);
+    }
+  }
+
+  static CommandException notReady(IOException cause) {
+    return new CommandException(ExitCode.STORE, cause.getMessage() + ". No command was run.");
   }
 
   private static Thread daemon(Runnable work) {
@@ -108,12 +135,18 @@ public final class BatchRunner implements AutoCloseable {
    * @throws InterruptedException once the command and its descendants have been stopped
    */
   public Object run(Command command) throws CommandFailure, InterruptedException {
+    return run(command, builder -> {}, process -> {});
+  }
+
+  /** Like the other form, with steps to take just before and just after the command starts. */
+  Object run(Command command, Consumer<ProcessBuilder> before, Consumer<Process> after)
+      throws CommandFailure, InterruptedException {
     running.readLock().lockInterruptibly();
     try {
       stopAfterSignal();
       CapturedOutput output = output();
       try {
-        return run(command, output);
+        return run(command, output, before, after);
       } finally {
         idle.add(output);
       }
@@ -135,7 +168,11 @@ public final class BatchRunner implements AutoCloseable {
     return new CapturedOutput(call, readers, directory.resolve("pipe" + pipes.incrementAndGet()));
   }
 
-  private Object run(Command command, CapturedOutput output)
+  private Object run(
+      Command command,
+      CapturedOutput output,
+      Consumer<ProcessBuilder> before,
+      Consumer<Process> after)
       throws IOException, CommandFailure, InterruptedException {
     ProcessBuilder builder =
         new ProcessBuilder(node.wrapped(command.words())).redirectInput(command.stdin());
@@ -145,19 +182,26 @@ public final class BatchRunner implements AutoCloseable {
     tree.mark(builder.environment());
     all.mark(builder.environment());
     Optional.ofNullable(held.get()).ifPresent(HeldOutput::close);
-    held.set(new HeldOutput(call));
+    held.set(new HeldOutput(call, limits.largestOutput()));
+    before.accept(builder);
     Started started = start(builder, output);
     Process process = started.process();
     latest = process;
     try {
-      SampledCommand sampled = job.sample(command.worker(), process);
-      if (!process.waitFor(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
+      after.accept(process);
+      SampledCommand sampled = admin.sample(command.worker(), process);
+      if (!awaitExit(process)) {
         String where = sampled.whereBlocked().map(": "::concat).orElse("");
+        boolean tooLarge = hasPrintedTooMuch();
         stop(tree, process, command.name());
         output.finish();
-        throw failure(
-            WorkerFailure.reported("timed out after " + Durations.format(timeout) + where),
-            output.detail(TIMED_OUT));
+        throw tooLarge
+            ? new CommandFailure(
+                WorkerFailure.reported("printed too much"), UnusableOutput.TOO_LARGE)
+            : failure(
+                WorkerFailure.reported(
+                    "timed out after " + Durations.format(limits.timeout()) + where),
+                output.detail(TIMED_OUT));
       }
       boolean complete = output.finish();
       // A command may answer the signal by exiting with 0, halfway through its output.
@@ -173,6 +217,23 @@ public final class BatchRunner implements AutoCloseable {
       output.finish();
       throw e;
     }
+  }
+
+  /** Returns false if the command has exceeded one of its limits. */
+  private boolean awaitExit(Process process) throws InterruptedException {
+    long began = System.nanoTime();
+    long limit = limits.timeout().toNanos();
+    long step = limits.stopsAtLargest() ? SIZE_CHECK.toNanos() : limit;
+    while (!process.waitFor(step, TimeUnit.NANOSECONDS)) {
+      if (hasPrintedTooMuch() || System.nanoTime() - began >= limit) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private boolean hasPrintedTooMuch() {
+    return limits.stopsAtLargest() && held.get().isTooLarge();
   }
 
   /** Tries without {@code env} first, which takes as long to start as a small command. */
@@ -238,7 +299,10 @@ public final class BatchRunner implements AutoCloseable {
   }
 
   /** Waits for the fan-out's interrupt, because any other end would count as a failure. */
-  private static void awaitInterrupt() throws InterruptedException {
+  private void awaitInterrupt() throws InterruptedException {
+    if (signals.interruptsThisThread()) {
+      throw new InterruptedException();
+    }
     new CountDownLatch(1).await();
   }
 

@@ -54,4 +54,8 @@ final class BatchSignals implements AutoCloseable {
     handlers.close();
     witness.close();
   }
+
+  boolean interruptsThisThread() {
+    return Thread.currentThread().equals(lead);
+  }
 }

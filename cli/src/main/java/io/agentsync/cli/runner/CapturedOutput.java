@@ -33,7 +33,7 @@ final class CapturedOutput implements AutoCloseable {
       throws IOException, InterruptedException {
     this.call = call;
     this.readers = readers;
-    this.printed = new HeldOutput(call);
+    this.printed = new HeldOutput(call, 0);
     Path out = Path.of(stem + ".out");
     Path err = Path.of(stem + ".err");
     ReusablePipe.create(out, err);
@@ -50,11 +50,14 @@ final class CapturedOutput implements AutoCloseable {
     return reading.isDone() && !reading.isCompletedExceptionally();
   }
 
-  /** Starts a command, and begins to read. */
+  /** Starts a command, and begins to read. An inherited standard output counts as empty. */
   Process start(ProcessBuilder command, HeldOutput output, BlockingNode node) throws IOException {
     printed = output;
     errors.clear();
-    Process process = command.redirectOutput(stdout.file()).redirectError(stderr.file()).start();
+    if (!command.redirectOutput().equals(ProcessBuilder.Redirect.INHERIT)) {
+      command.redirectOutput(stdout.file());
+    }
+    Process process = command.redirectError(stderr.file()).start();
     CutCheck check = stdout.check(CutCheck.Writer.of(process, command.command(), node));
     wasCut = CompletableFuture.supplyAsync(() -> readOutput(output, check), readers);
     errorsRead = CompletableFuture.runAsync(this::readErrors, readers);

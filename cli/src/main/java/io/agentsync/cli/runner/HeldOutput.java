@@ -23,9 +23,9 @@ final class HeldOutput implements AutoCloseable {
   private @Nullable Spool spool;
   private @Nullable String writeError;
 
-  HeldOutput(Invocation call) {
+  HeldOutput(Invocation call, int largest) {
     this.call = call;
-    this.largest = call.store().largestResult();
+    this.largest = largest;
   }
 
   synchronized void append(byte[] bytes) {

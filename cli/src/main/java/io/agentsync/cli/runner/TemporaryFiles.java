@@ -24,7 +24,11 @@ public final class TemporaryFiles {
   }
 
   static Path directory(Invocation call) throws IOException {
-    return create(call, folder -> Files.createTempDirectory(folder, "agent-sync-exec-"));
+    return directory(call, "agent-sync-exec-");
+  }
+
+  static Path directory(Invocation call, String prefix) throws IOException {
+    return create(call, folder -> Files.createTempDirectory(folder, prefix));
   }
 
   private static Path create(Invocation call, Creation creation) throws IOException {

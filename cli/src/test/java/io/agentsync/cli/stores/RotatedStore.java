@@ -253,6 +253,7 @@ final class RotatedStore implements AutoCloseable {
     run("reopen --job j --json");
     run("redo g --job j --json");
     run("resume --job j --json");
+    run("phases p,q --job j --agent m --with m --until true true");
     run("step s --job j echo a");
     run("fanout f --job j --files /etc/passwd -- echo a");
     run("cancel --job j --json");

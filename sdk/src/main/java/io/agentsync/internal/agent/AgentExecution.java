@@ -2,6 +2,7 @@ package io.agentsync.internal.agent;
 
 import static io.agentsync.internal.agent.Failures.inSpiteOf;
 
+import io.agentsync.internal.command.CommandFailure;
 import io.agentsync.internal.registry.AgentFailure;
 import io.agentsync.internal.session.AgentLease;
 import io.agentsync.internal.session.StoreErrors;
@@ -259,6 +260,10 @@ public final class AgentExecution {
     if (wasStopped(failure)) {
       held.recordStop();
       held.deregister();
+    } else if (failure instanceof CommandFailure) {
+      // The tool exits next, so this leaves the same record as exec does.
+      AgentFailure exit = Failures.ofBlock(failure, context.run());
+      held.fail(exit.error(), exit.detail());
     } else if (context.scope().isJob()) {
       // A service would otherwise hold the agent forever. The failure stays on record (JOB-7).
       held.deregister(Optional.of(Failures.ofBlock(failure, context.run())));

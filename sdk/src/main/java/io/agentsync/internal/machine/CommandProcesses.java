@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -17,6 +18,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds and stops a command and its descendants (JOB-6). Each process is signaled by itself,
@@ -36,14 +38,37 @@ public final class CommandProcesses {
   private final ProcessProbe probe;
 
   /** The name is unique, rather than the value, so that a nested command has both marks. */
-  private final String mark =
-      "AGENT_SYNC_EXEC_" + Long.toUnsignedString(ThreadLocalRandom.current().nextLong());
+  private final String mark;
 
   /** The processes of the last reading by ID, parents first. */
   private Map<Long, ProcessUsage> members = Map.of();
 
+  /** The earliest {@link ProcessUsage#started} of a marked process, unless that is this one's. */
+  private OptionalLong earliest = OptionalLong.empty();
+
   public CommandProcesses(ProcessProbe probe) {
+    this(probe, Long.toUnsignedString(ThreadLocalRandom.current().nextLong()));
+  }
+
+  /** Creates an instance with an ID by which another process can {@link #adopt} the command. */
+  public CommandProcesses(ProcessProbe probe, String id) {
     this.probe = probe;
+    this.mark = "AGENT_SYNC_EXEC_" + id;
+  }
+
+  /** Finds what another process has started: the given command, and all that has the mark. */
+  public List<ProcessUsage> adopt(OptionalLong command) {
+    earliest = OptionalLong.of(0);
+    probe.refresh();
+    members = new LinkedHashMap<>();
+    command.ifPresent(pid -> probe.usage(pid).ifPresent(it -> members.put(pid, it)));
+    search(null);
+    return List.copyOf(members.values());
+  }
+
+  /** Like {@link #stop}, for the processes that {@link #adopt} has found. */
+  public List<ProcessUsage> stopAdopted(Duration grace) throws InterruptedException {
+    return stop(null, grace);
   }
 
   /** Marks the environment of the command, before it is started. */
@@ -63,10 +88,11 @@ public final class CommandProcesses {
    *
    * @return the processes that could not be stopped
    */
-  public List<ProcessUsage> stop(Process command, Duration grace) throws InterruptedException {
+  public List<ProcessUsage> stop(@Nullable Process command, Duration grace)
+      throws InterruptedException {
     search(command);
     List<ProcessUsage> asked = new ArrayList<>(members.values());
-    if (!members.containsKey(command.pid())) {
+    if (command != null && !members.containsKey(command.pid())) {
       // The system may hide even a child from the probe.
       command.destroy();
     }
@@ -82,18 +108,20 @@ public final class CommandProcesses {
             signal(process, ProcessHandle::destroy);
           }
         });
-    command.destroyForcibly();
+    if (command != null) {
+      command.destroyForcibly();
+    }
     // This searches again in any case, because a reading can miss a process that forks and exits.
     repeat(command, TIME_TO_DIE, process -> signal(process, ProcessHandle::destroyForcibly));
     return List.copyOf(members.values());
   }
 
   /** Applies an action to all processes again and again, until they are gone or the time is up. */
-  private void repeat(Process command, Duration limit, Consumer<ProcessUsage> action)
+  private void repeat(@Nullable Process command, Duration limit, Consumer<ProcessUsage> action)
       throws InterruptedException {
     long began = System.nanoTime();
     search(command);
-    while ((command.isAlive() || !members.isEmpty())
+    while ((isAlive(command) || !members.isEmpty())
         && Duration.ofNanos(System.nanoTime() - began).compareTo(limit) < 0) {
       members.values().forEach(action);
       awaitAnExit(command);
@@ -102,11 +130,13 @@ public final class CommandProcesses {
   }
 
   /** Waits briefly for the end of one process, because the others may be forking meanwhile. */
-  private void awaitAnExit(Process command) throws InterruptedException {
+  private void awaitAnExit(@Nullable Process command) throws InterruptedException {
     Optional<ProcessHandle> first =
         members.keySet().stream().findFirst().flatMap(ProcessHandle::of);
     CompletableFuture<?> exit =
-        command.isAlive() || first.isEmpty() ? command.onExit() : first.get().onExit();
+        command != null && (command.isAlive() || first.isEmpty())
+            ? command.onExit()
+            : first.map(ProcessHandle::onExit).orElseGet(CompletableFuture::new);
     try {
       exit.get(POLL_MILLIS, TimeUnit.MILLISECONDS);
     } catch (TimeoutException | ExecutionException e) {
@@ -114,15 +144,23 @@ public final class CommandProcesses {
     }
   }
 
-  private void search(Process command) {
-    probe.refresh();
-    long earliest = probe.usage(Machine.pid()).map(ProcessUsage::started).orElse(0L);
-    update(command, probe.inheritors(Set.of(mark + "=1"), earliest));
+  private static boolean isAlive(@Nullable Process command) {
+    return command != null && command.isAlive();
   }
 
-  private void update(Process command, List<ProcessUsage> marked) {
+  private void search(@Nullable Process command) {
+    probe.refresh();
+    long since =
+        earliest.orElseGet(() -> probe.usage(Machine.pid()).map(ProcessUsage::started).orElse(0L));
+    update(command, probe.inheritors(Set.of(mark + "=1"), since));
+  }
+
+  private void update(@Nullable Process command, List<ProcessUsage> marked) {
     // Once the command has been reaped, its ID may belong to another process.
-    Optional<ProcessUsage> root = probe.usage(command.pid()).filter(any -> command.isAlive());
+    Optional<ProcessUsage> root =
+        command == null
+            ? Optional.empty()
+            : probe.usage(command.pid()).filter(any -> command.isAlive());
     List<ProcessUsage> known = new ArrayList<>(marked);
     members.values().forEach(earlier -> current(earlier).ifPresent(known::add));
     known.sort(Comparator.comparingLong(ProcessUsage::started));
@@ -134,6 +172,9 @@ public final class CommandProcesses {
             .filter(process -> isDaemon(process) && root.filter(process::isSameProcess).isEmpty())
             .toList();
     found.keySet().removeAll(withDescendants(daemons).keySet());
+    // An adopted command may have started this very process.
+    Optional.ofNullable(found.get(Machine.pid()))
+        .ifPresent(self -> found.keySet().removeAll(withDescendants(List.of(self)).keySet()));
     members = found;
   }
 

@@ -5,6 +5,7 @@ import io.agentsync.internal.registry.AgentProcess;
 import io.agentsync.internal.registry.SignsOfLife.ProcessLife;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -52,21 +53,37 @@ public final class ProcessTable {
 
   /** Returns a text for {@link #isGone} by which others recognize this process. */
   public static Optional<String> identity() {
-    return describe(Machine.pid())
-        .filter(self -> self.started() > 0)
-        .map(self -> SPACE.orElseThrow().text() + self.pid() + " " + self.started());
+    return identity(Machine.pid());
+  }
+
+  /** Like the other form, for any running process. */
+  public static Optional<String> identity(long pid) {
+    return describe(pid)
+        .filter(it -> it.started() > 0)
+        .map(it -> SPACE.orElseThrow().text() + it.pid() + " " + it.started());
   }
 
   /** Returns whether the process of an {@link #identity} ran on this machine, and has ended. */
   public static boolean isGone(String identity) {
+    return pidIf(ProcessLife.GONE, identity).isPresent();
+  }
+
+  /** Returns the ID of the process of an {@link #identity}, if it is running on this machine. */
+  public static OptionalLong running(String identity) {
+    return pidIf(ProcessLife.RUNNING, identity);
+  }
+
+  private static OptionalLong pidIf(ProcessLife wanted, String identity) {
     Space here = SPACE.orElse(null);
     if (here == null) {
-      return false;
+      return OptionalLong.empty();
     }
     Matcher its =
         Pattern.compile(Pattern.quote(here.text()) + "(\\d{1,18}) (\\d{1,18})").matcher(identity);
     return its.matches()
-        && life(Long.parseLong(its.group(1)), Long.parseLong(its.group(2))) == ProcessLife.GONE;
+            && life(Long.parseLong(its.group(1)), Long.parseLong(its.group(2))) == wanted
+        ? OptionalLong.of(Long.parseLong(its.group(1)))
+        : OptionalLong.empty();
   }
 
   /** Returns whether a process is running. */

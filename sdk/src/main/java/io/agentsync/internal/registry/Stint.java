@@ -175,6 +175,15 @@ public record Stint(Instant from, List<Change> changes, Optional<Change> end, bo
         : Optional.empty();
   }
 
+  /** Returns what the agent had said that it was doing before it reported an error. */
+  public Optional<String> actionBeforeError() {
+    return changes.stream()
+        .flatMap(it -> it.registration().stream())
+        .filter(it -> it.status() != AgentStatus.ERROR)
+        .reduce((earlier, later) -> later)
+        .flatMap(Registration::action);
+  }
+
   /** Returns the registration as its last record left it. */
   public Registration last() {
     return changes.get(changes.size() - 1).registration().orElseThrow();

@@ -123,8 +123,7 @@ final class FanoutRun implements CommandBatch {
     Gathered<Object> gathered = null;
     Optional<String> signal;
     try (JobCommands job = synchronizer.admin().job().commands();
-        BatchRunner runner =
-            new BatchRunner(call, synchronizer.admin().job(), settings.timeout())) {
+        BatchRunner runner = new BatchRunner(call, synchronizer.admin(), settings.timeout())) {
       try {
         gathered = await(job, runner);
       } catch (InterruptedException e) {

@@ -1,5 +1,6 @@
 package io.agentsync.internal.inspect.health;
 
+import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.internal.evidence.AgentFacts;
 import io.agentsync.internal.evidence.Subject;
 import io.agentsync.internal.inspect.ArchivedWaits;
@@ -242,6 +243,10 @@ final class TroubledAgents {
               .map("threw "::concat)
               .orElse("reported status ERROR" + action.map(": "::concat).orElse(""));
     }
+    if (action.flatMap(StoredReasons::exitCode).isPresent()) {
+      // Unlike an exception, an exit code does not say where it happened.
+      message += agent.latest().actionBeforeError().map(" (last action: %s)"::formatted).orElse("");
+    }
     // The exceptions of this library have several lines.
     String line = message.replaceAll("\\s*\\R\\s*", " ");
     Liveness liveness = agent.info().map(AgentInfo::liveness).orElse(Liveness.DEAD);
@@ -255,7 +260,7 @@ final class TroubledAgents {
         agent.deathsInARow(),
         error.isPresent() || ending.isFailure() ? Severity.ERROR : Severity.WARNING,
         line,
-        error.flatMap(it -> it.detail().errorLine()).filter(it -> !message.contains(it)),
+        error.flatMap(it -> it.detail().errorLine()).filter(it -> !line.contains(it)),
         error.isEmpty()
             ? liveness.name()
             : SameReason.ofError(thrown.or(() -> action).orElse(""), agent.scope()),

@@ -1,5 +1,6 @@
 package io.agentsync.internal.session.watch;
 
+import io.agentsync.internal.diagnosis.reason.AfterRestart;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.Exited;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.PassedOn;
 import io.agentsync.internal.diagnosis.reason.RootCause;
@@ -440,6 +441,7 @@ final class LostAgentMonitor {
     Optional<CauseFacts> thrown =
         JournalCauses.merged(all.stream().filter(it -> !isPassedOn(it)).toList())
             .or(() -> all.stream().findFirst())
+            .map(cause -> open.asPhase().isPresent() ? cause.with(AfterRestart.REJOINS) : cause)
             .map(cause -> StoredReasons.write(cause.about(cause.agents(), List.of(wait))));
     return new Lost(
         id, open.number(), open.nonce(), gone.keySet(), FreeText.reason(reason), thrown, now);

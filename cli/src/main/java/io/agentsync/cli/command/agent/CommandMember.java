@@ -1,0 +1,190 @@
+package io.agentsync.cli.command.agent;
+
+import io.agentsync.AgentSynchronizer;
+import io.agentsync.Phases;
+import io.agentsync.SynchronizedAgent;
+import io.agentsync.cli.invocation.CommandException;
+import io.agentsync.cli.invocation.ExitCode;
+import io.agentsync.cli.invocation.Invocation;
+import io.agentsync.cli.render.JobAdvice;
+import io.agentsync.cli.runner.MemberRunner;
+import io.agentsync.cli.text.JsonText;
+import io.agentsync.internal.command.CommandFailure;
+import io.agentsync.model.AgentConflictException;
+import io.agentsync.model.AgentSyncException;
+import io.agentsync.model.InvalidRequestException;
+import io.agentsync.model.SyncFailedException;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** The agent of {@code phases}: a member whose work in each phase is to run a command. */
+final class CommandMember extends SynchronizedAgent {
+
+  /**
+   * What the member does.
+   *
+   * @param passesOutput whether the command's standard output is the member's payload
+   */
+  record Settings(
+      Set<String> team,
+      List<String> phases,
+      List<String> command,
+      boolean passesOutput,
+      Optional<String> until) {}
+
+  private final Invocation call;
+  private final AgentSynchronizer synchronizer;
+  private final Settings settings;
+  private final Set<String> lostResults = new HashSet<>();
+  private boolean waitsForName;
+  private Optional<String> signal = Optional.empty();
+  private String position = "";
+
+  CommandMember(Invocation call, AgentSynchronizer synchronizer, String name, Settings settings) {
+    super(name, synchronizer);
+    this.call = call;
+    this.synchronizer = synchronizer;
+    this.settings = settings;
+  }
+
+  /** Executes the member, says how it has ended, and returns the exit code. */
+  int runToEnd() throws Exception {
+    waitForName(this::noteConflict);
+    requireNotCanceled();
+    try {
+      execute();
+      return ExitCode.DONE.code();
+    } catch (CommandFailure e) {
+      call.messages()
+          .printTrouble(
+              List.of(
+                  "%s has failed at %s: %s".formatted(getName(), position, e.getMessage()),
+                  "To repeat this phase, fix the error and run the same command again."));
+      return e.failure().exitCode().orElse(ExitCode.FINDINGS.code());
+    } catch (SyncFailedException e) {
+      requireNotCanceled();
+      throw new CommandException(ExitCode.FINDINGS, String.valueOf(e.getMessage()));
+    } catch (InterruptedException e) {
+      requireNotCanceled();
+      if (!position.isEmpty()) {
+        call.messages()
+            .printNote(
+                "sync-diag: %s was stopped at %s. To continue, run the same command again."
+                    .formatted(getName(), position));
+      }
+      return ExitCode.afterSignal(signal.orElse("INT"));
+    }
+  }
+
+  private void noteConflict(AgentConflictException conflict) {
+    if (!waitsForName) {
+      waitsForName = true;
+      call.messages()
+          .printTrouble(
+              List.of(
+                  "waiting for the name %s to be free".formatted(getName()),
+                  String.valueOf(conflict.getMessage())));
+    }
+  }
+
+  private void requireNotCanceled() {
+    if (call.scope().isJob()) {
+      synchronizer
+          .admin()
+          .job()
+          .cancellation()
+          .ifPresent(
+              it -> {
+                throw new CommandException(ExitCode.FINDINGS, JobAdvice.canceled(it));
+              });
+    }
+  }
+
+  @Override
+  protected boolean validateConfig() {
+    return true;
+  }
+
+  @Override
+  protected String role() {
+    return "";
+  }
+
+  @Override
+  protected Map<String, Object> run() throws CommandFailure, InterruptedException {
+    try (MemberRunner runner = new MemberRunner(call, synchronizer, getName())) {
+      try {
+        Phases phases = joinPhases(settings.team(), settings.phases().toArray(String[]::new));
+        boolean more = true;
+        while (more) {
+          more = runPhase(phases, runner);
+        }
+        return Map.of();
+      } finally {
+        signal = runner.finish();
+      }
+    }
+  }
+
+  /** Works on the current phase, and waits for the team. Returns false if the member is done. */
+  private boolean runPhase(Phases phases, MemberRunner runner)
+      throws CommandFailure, InterruptedException {
+    position = phases.toString();
+    reportDoing(position);
+    MemberRunner.Turn turn =
+        new MemberRunner.Turn(phases.current(), phases.round(), results(phases));
+    boolean beginsRound = phases.current().equals(settings.phases().get(0));
+    if (beginsRound && settings.until().isPresent() && runner.test(settings.until().get(), turn)) {
+      return false;
+    }
+    String output = runner.work(settings.command(), turn, settings.passesOutput());
+    try {
+      if (!call.messages()
+          .tellingCauses(synchronizer, turn.phase(), () -> advance(phases, output))) {
+        throw new InterruptedException();
+      }
+    } catch (InvalidRequestException e) {
+      if (output.isBlank()) {
+        throw e;
+      }
+      // An output can outgrow the limit when it is written as JSON.
+      throw MemberRunner.unusable(String.valueOf(e.getMessage()));
+    }
+    return true;
+  }
+
+  /** Returns false if the thread was interrupted. */
+  private static boolean advance(Phases phases, String output) {
+    try {
+      var unused = output.isBlank() ? phases.advance() : phases.advanceWith(output);
+      return true;
+    } catch (InterruptedException e) {
+      return false;
+    }
+  }
+
+  private String results(Phases phases) {
+    Map<String, Object> all = new LinkedHashMap<>();
+    for (String phase : settings.phases()) {
+      try {
+        phases
+            .resultOf(phase)
+            .filter(it -> !it.payloads().isEmpty())
+            .ifPresent(it -> all.put(phase, it.payloads()));
+      } catch (AgentSyncException lost) {
+        // A team that passes no values must not be held up by a result that it never reads.
+        if (settings.passesOutput() || settings.until().isPresent()) {
+          throw lost;
+        }
+        if (lostResults.add(phase)) {
+          call.messages().printTrouble(List.of("warning: " + lost.getMessage()));
+        }
+      }
+    }
+    return JsonText.write(all) + "\n";
+  }
+}

@@ -1,0 +1,195 @@
+package io.agentsync.cli.agents;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.agentsync.AgentSynchronizer;
+import io.agentsync.Phases;
+import io.agentsync.cli.testing.Tool;
+import io.agentsync.cli.testing.Tool.Ran;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** {@code phases} as the member a, which is a team by itself unless a test says otherwise. */
+@DisabledOnOs(OS.WINDOWS)
+@Timeout(120)
+class PhasesCommandTest {
+
+  private static final String LOG = "echo $AGENT_SYNC_PHASE$AGENT_SYNC_ROUND >>log";
+
+  @TempDir Path directory;
+
+  private Tool tool() {
+    return Tool.in(
+        Map.of(
+            "AGENT_SYNC_STORE", directory.resolve("store").toString(),
+            "TMPDIR", directory.toString()));
+  }
+
+  /** Runs a script in the test's directory, in the phases x and y of some rounds. */
+  private Ran member(int rounds, String script, String... options) {
+    return until("test $AGENT_SYNC_ROUND -gt " + rounds, script, options);
+  }
+
+  private Ran until(String condition, String script, String... options) {
+    String here = "cd '" + directory + "'; ";
+    String[] start = {"phases", "x,y", "--agent=a", "--with=a", "--until", here + condition};
+    return tool().run(Tool.plus(Tool.plus(start, options), "sh", "-c", here + script));
+  }
+
+  private List<String> log() throws IOException {
+    return Files.readAllLines(directory.resolve("log"));
+  }
+
+  @Test
+  void theCommandRunsOnceForEachPhase() throws IOException {
+    assertThat(member(2, LOG)).isEqualTo(new Ran(0, "", ""));
+
+    assertThat(log()).containsExactly("x1", "y1", "x2", "y2");
+  }
+
+  @Test
+  void aRestartRepeatsOnlyThePhaseThatHasFailed() throws IOException {
+    assertThat(member(2, LOG + "; [ $(wc -l <log) != 2 ] || exit 7").code()).isEqualTo(7);
+
+    member(2, LOG);
+
+    assertThat(log()).containsExactly("x1", "y1", "y1", "x2", "y2");
+  }
+
+  @Test
+  void aMemberThatHasEndedDoesNoWorkAfterARestart() throws IOException {
+    member(1, LOG);
+
+    assertThat(member(1, LOG).code()).isZero();
+
+    assertThat(log()).containsExactly("x1", "y1");
+  }
+
+  @Test
+  void theConditionRunsOnlyBeforeAFirstPhase() throws IOException {
+    String condition = "echo until$AGENT_SYNC_ROUND >>log; test $AGENT_SYNC_ROUND = 2";
+    until(condition, "[ $AGENT_SYNC_PHASE = x ]");
+
+    until(condition, "true");
+
+    assertThat(log()).containsExactly("until1", "until2");
+  }
+
+  @Test
+  void aTypoInTheConditionIsAFailure() {
+    Ran ran = until("no-such-test", LOG);
+
+    assertThat(ran.err()).contains("its --until exited with code 127");
+    assertThat(ran.code()).isEqualTo(127);
+    assertThat(directory.resolve("log")).doesNotExist();
+  }
+
+  @Test
+  void theResultsHaveTheLatestPayloads_andNoneForABlankOutput() throws IOException {
+    member(
+        2,
+        "cat \"$AGENT_SYNC_RESULTS\" >>log; [ $AGENT_SYNC_PHASE = y ] || printf '\\303\\274%s' $AGENT_SYNC_ROUND; echo",
+        "--stdout");
+
+    String first = "{\"x\":{\"a\":\"ü1\\n\"}}";
+    assertThat(log()).containsExactly("{}", first, first, first.replace('1', '2'));
+  }
+
+  @Test
+  void theResultsArePrivate_andAreDeletedAtTheEnd() throws IOException {
+    member(1, "ls -l \"$AGENT_SYNC_RESULTS\" >log");
+
+    assertThat(log().get(0)).startsWith("-rw-------");
+    assertThat(directory.toFile().list()).containsExactlyInAnyOrder("log", "store");
+  }
+
+  @Test
+  void aJavaMemberExchangesPayloadsWithACommand() throws Exception {
+    FutureTask<Ran> command =
+        new FutureTask<>(
+            () -> member(1, "cat \"$AGENT_SYNC_RESULTS\" >log; echo hi", "--stdout", "--with=b"));
+    new Thread(null, command, "member", 0, false).start();
+
+    try (AgentSynchronizer sync = AgentSynchronizer.open(directory.resolve("store").toString())) {
+      sync.agent("b")
+          .with("a")
+          .run(
+              me -> {
+                Phases phases = me.joinPhases("x", "y");
+                assertThat(phases.advanceWith(List.of(1, 2)).payload("a", String.class))
+                    .contains("hi\n");
+                phases.advance();
+              });
+    }
+
+    assertThat(command.get().code()).isZero();
+    assertThat(log()).containsExactly("{\"x\":{\"a\":\"hi\\n\",\"b\":[1,2]}}");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          echo Error: no key >&2; exit 7                  | 7 | Error: no key
+          read line; [ $? = 0 ] && exit; echo EOFError >&2; exit 3 | 3 | EOFError
+          printf %0300000d 0                              | 2 | standard output is too large
+          yes                                             | 2 | standard output is too large
+          head -c 100000 /dev/zero; echo x                | 2 | payload of agent a is too large
+          printf '\\377'                                  | 2 | not valid UTF-8
+          """)
+  void diagnoseNamesThePhase_theRound_andTheCause(String script, int code, String cause) {
+    String inY2 = "[ $AGENT_SYNC_PHASE$AGENT_SYNC_ROUND = y2 ] || exit 0; ";
+
+    Ran ran = member(3, inY2 + script, "--stdout");
+
+    assertThat(ran.code()).isEqualTo(code);
+    assertThat(ran.err()).contains("a has failed at y in round 2");
+    assertThat(tool().run("diagnose").out()).contains("y in round 2", cause);
+  }
+
+  @Test
+  void aCanceledJobStopsTheCommand() throws Exception {
+    FutureTask<Ran> member = new FutureTask<>(() -> member(1, LOG + "; sleep 100", "--job=j"));
+    new Thread(null, member, "member", 0, false).start();
+    while (!Files.exists(directory.resolve("log"))) {
+      Thread.sleep(20);
+    }
+
+    tool().run("cancel", "--job=j");
+
+    assertThat(member.get().err()).contains("was canceled");
+    assertThat(member.get().code()).isEqualTo(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          x,x --agent=a --with=b true          | names a phase twice
+          x,,y --agent=a --with=b true         | is not a valid phase
+          x --agent=a true                     | needs --with
+          x --with=b true                      | no agent was specified
+          x --agent=a --with=b --until= true   | --until is empty
+          """)
+  void aUsageErrorLeavesNothingBehind(String arguments, String message) {
+    Ran ran = tool().run(("phases " + arguments).split(" ", -1));
+
+    assertThat(ran.err()).contains(message);
+    assertThat(ran.code()).isEqualTo(2);
+    assertThat(directory).isEmptyDirectory();
+  }
+}
