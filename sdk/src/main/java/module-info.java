@@ -21,6 +21,8 @@ module io.agentsync {
       io.agentsync.cli;
   exports io.agentsync.internal.delivery to
       io.agentsync.cli;
+  exports io.agentsync.internal.rerun to
+      io.agentsync.cli;
   exports io.agentsync.model.report to
       io.agentsync.cli;
   exports io.agentsync.model.text to

@@ -42,7 +42,7 @@ class ArchitectureTest {
   private static final String ADMIN = "io.agentsync.admin";
   private static final DescribedPredicate<JavaClass> OBSERVER = belongToAnyOf(WaitObserver.class);
   private static final String[] MACHINERY = {
-    "delivery", "command", "synchronizer", "barrier", "lead", "agent", "job"
+    "rerun", "delivery", "command", "synchronizer", "barrier", "lead", "agent", "job"
   };
   private static final String MODEL = "io.agentsync.model..";
   private static final String SPI = "io.agentsync.journal";
@@ -148,6 +148,15 @@ class ArchitectureTest {
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage(inRoot(MACHINERY));
+
+  /** The code that runs a user's agents and jobs must not stand on the operator's reports. */
+  @ArchTest
+  static final ArchRule theMachineryDoesNotUseInspect =
+      noClasses()
+          .that()
+          .resideInAnyPackage(inRoot(MACHINERY))
+          .should()
+          .dependOnClassesThat(in(INSPECT));
 
   @ArchTest
   static final ArchRule internalPackagesDoNotUseTheApi =

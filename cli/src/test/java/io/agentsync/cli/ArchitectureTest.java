@@ -18,6 +18,7 @@ import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import io.agentsync.cli.text.JsonText;
+import io.agentsync.internal.rerun.StageRerun;
 import io.agentsync.journal.DatabaseUrl;
 import io.agentsync.journal.Location;
 import java.io.Reader;
@@ -187,6 +188,7 @@ class ArchitectureTest {
                               "io.agentsync.internal.command",
                               "io.agentsync.internal.delivery",
                               "io.agentsync.internal.machine")
+                          .or(type(StageRerun.class))
                           .or(type(Location.class))
                           .or(type(DatabaseUrl.class)))));
 

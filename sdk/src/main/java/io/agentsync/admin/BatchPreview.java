@@ -2,10 +2,10 @@ package io.agentsync.admin;
 
 import io.agentsync.internal.command.CommandBatch.Input;
 import io.agentsync.internal.follow.ResultValues;
-import io.agentsync.internal.job.StoredWorkers;
 import io.agentsync.internal.naming.InputDigest;
 import io.agentsync.internal.naming.StoredNames;
 import io.agentsync.internal.naming.WorkerNames;
+import io.agentsync.internal.rerun.StoredWorkers;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherPlan;
 import io.agentsync.internal.syncpoint.ReopenOperation;

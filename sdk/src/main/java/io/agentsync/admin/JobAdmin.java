@@ -1,22 +1,22 @@
 package io.agentsync.admin;
 
 import io.agentsync.internal.command.CommandBatch;
-import io.agentsync.internal.command.StageRerun;
 import io.agentsync.internal.diagnosis.text.GatherWarnings;
 import io.agentsync.internal.follow.JobJournals;
 import io.agentsync.internal.follow.ResultValues;
 import io.agentsync.internal.inspect.jobs.JobCanceling;
-import io.agentsync.internal.inspect.jobs.JobRedoing;
-import io.agentsync.internal.inspect.jobs.JobReopening;
-import io.agentsync.internal.inspect.jobs.JobStages;
-import io.agentsync.internal.inspect.jobs.LeftoverGathers;
-import io.agentsync.internal.job.JobPreparation;
-import io.agentsync.internal.job.StoredWorkers;
 import io.agentsync.internal.lead.GatherLead;
 import io.agentsync.internal.lead.GatherOwner;
 import io.agentsync.internal.naming.InputDigest;
 import io.agentsync.internal.naming.StoredNames;
 import io.agentsync.internal.naming.WorkerNames;
+import io.agentsync.internal.rerun.JobRedoing;
+import io.agentsync.internal.rerun.JobReopening;
+import io.agentsync.internal.rerun.JobResuming;
+import io.agentsync.internal.rerun.JobStages;
+import io.agentsync.internal.rerun.LeftoverGathers;
+import io.agentsync.internal.rerun.StageRerun;
+import io.agentsync.internal.rerun.StoredWorkers;
 import io.agentsync.internal.synchronizer.JobRecords;
 import io.agentsync.internal.synchronizer.ScopeContext;
 import io.agentsync.internal.syncpoint.GatherPlan;
@@ -55,7 +55,7 @@ public final class JobAdmin {
   private final String id;
   private final JobCanceling canceling;
   private final JobReopening reopening;
-  private final JobPreparation preparation;
+  private final JobResuming resuming;
 
   JobAdmin(ScopeContext context) {
     this.context = context;
@@ -70,7 +70,7 @@ public final class JobAdmin {
             id,
             context.settings().operator());
     this.reopening = records.reopening();
-    this.preparation = new JobPreparation(context);
+    this.resuming = records.resuming();
   }
 
   public String id() {
@@ -159,11 +159,12 @@ public final class JobAdmin {
    * @throws InvalidRequestException if the job is canceled
    */
   public ReopenReport resume() throws InterruptedException {
-    return preparation.resume(false, Optional.empty(), new LeftoverGathers());
+    records.requireNotCanceled("resumed");
+    return resuming.resume(false, Optional.empty(), new LeftoverGathers());
   }
 
   /**
-   * Prepares the gather of a step that the tool runs, as {@link JobPreparation} does for Java.
+   * Prepares the gather of a step that the tool runs, as a fan-out does in Java.
    *
    * @param input the texts that the step's result depends on
    * @param formerInput the texts by which earlier releases identified the same input
@@ -176,7 +177,8 @@ public final class JobAdmin {
       Duration timeout,
       Optional<Instant> runBegan)
       throws InterruptedException {
-    StoredWorkers stored = preparation.workers(Names.require("step ID", gatherId));
+    StoredWorkers stored =
+        resuming.workers(Names.require("step ID", gatherId)).orElse(StoredWorkers.NONE);
     StoredNames.Input only =
         new StoredNames.Input(
             InputDigest.ofTexts(input, formerInput), WorkerNames.label(gatherId, null));
@@ -188,9 +190,9 @@ public final class JobAdmin {
     Set<String> workers = Set.of(worker);
     Optional<Boolean> succeeded = runBegan.flatMap(it -> stored.successSince(it, workers));
     if (succeeded.equals(Optional.of(false))) {
-      preparation.retryStep(gatherId);
+      resuming.retryStep(gatherId);
     }
-    preparation.makeWayFor(gatherId, new GatherPlan(workers, 1, Optional.empty(), timeout));
+    resuming.makeWayFor(gatherId, new GatherPlan(workers, 1, Optional.empty(), timeout));
     return new StepAgents(
         WorkerNames.ofLead(gatherId),
         worker,
@@ -265,7 +267,7 @@ public final class JobAdmin {
 
   /** Returns the results of all workers that have ever succeeded at a gather. */
   public Map<String, Optional<StoredPayload>> results(String gatherId) {
-    return preparation.workers(gatherId).results();
+    return resuming.workers(gatherId).orElse(StoredWorkers.NONE).results();
   }
 
   /** Opens the job for running commands in it. The caller must close the result. */

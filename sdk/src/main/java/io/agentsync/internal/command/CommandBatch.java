@@ -2,6 +2,7 @@ package io.agentsync.internal.command;
 
 import io.agentsync.internal.delivery.DelayedWrites;
 import io.agentsync.internal.naming.WorkerNames;
+import io.agentsync.internal.rerun.StageRerun;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -9,6 +9,7 @@ import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherRecord;
 import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.syncpoint.JournalTranscript;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord;
 import io.agentsync.internal.syncpoint.SyncRecord.Abort;
@@ -244,32 +245,5 @@ public final class JournalExplainer {
             ? GatherExplainer.stillOpen(gather)
             : Text.format("still open, %s missing", listOr("no agent", open.missing()));
     add("open", open.number(), null, now, Explanation.effect(meaning));
-  }
-
-  /**
-   * The lines of one journal of a sync point, in order.
-   *
-   * @param place the path of the journal, as reports show it
-   * @param lines its lines
-   * @param counts whether the journal counts; false if its writer had not seen that the journal
-   *     before it was closed
-   */
-  public record JournalTranscript(String place, List<Line> lines, boolean counts) {
-
-    public JournalTranscript {
-      lines = List.copyOf(lines);
-    }
-
-    /** One line. */
-    public sealed interface Line {}
-
-    /** A record. */
-    public record Written(SyncRecord record) implements Line {}
-
-    /** A line that is not a record, and the reason. */
-    public record Damaged(Problem problem) implements Line {}
-
-    /** What is left of a failed write. */
-    public record Torn(Problem remains) implements Line {}
   }
 }

@@ -1,7 +1,6 @@
 package io.agentsync.internal.history;
 
 import io.agentsync.internal.diagnosis.reason.StoredReasons;
-import io.agentsync.internal.history.JournalExplainer.JournalTranscript;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherRecord;
@@ -13,6 +12,7 @@ import io.agentsync.internal.syncpoint.GatherRecord.Lose;
 import io.agentsync.internal.syncpoint.GatherRecord.Reopen;
 import io.agentsync.internal.syncpoint.GatherRecord.Start;
 import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.syncpoint.JournalTranscript;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord;
 import io.agentsync.internal.syncpoint.SyncRecord.Abort;

@@ -1,6 +1,7 @@
 package io.agentsync.internal.inspect;
 
 import io.agentsync.internal.evidence.Subject;
+import io.agentsync.internal.follow.JournalHistory;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;

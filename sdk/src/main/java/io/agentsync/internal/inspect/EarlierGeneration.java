@@ -5,6 +5,7 @@ import io.agentsync.internal.evidence.Diagnoser;
 import io.agentsync.internal.evidence.Registries;
 import io.agentsync.internal.evidence.Subject;
 import io.agentsync.internal.evidence.Surroundings;
+import io.agentsync.internal.follow.JournalHistory;
 import io.agentsync.internal.follow.JournalReader.Reading;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncPoint;

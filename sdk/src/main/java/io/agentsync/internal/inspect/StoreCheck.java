@@ -3,6 +3,7 @@ package io.agentsync.internal.inspect;
 import io.agentsync.internal.clock.StoreClock;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.JobJournals;
+import io.agentsync.internal.follow.JournalHistory;
 import io.agentsync.internal.follow.JournalReader;
 import io.agentsync.internal.follow.ResultValues;
 import io.agentsync.internal.follow.SyncPointJournals;

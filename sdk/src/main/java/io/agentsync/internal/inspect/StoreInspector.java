@@ -3,6 +3,7 @@ package io.agentsync.internal.inspect;
 import io.agentsync.internal.evidence.Registries;
 import io.agentsync.internal.evidence.Subject;
 import io.agentsync.internal.evidence.Teams;
+import io.agentsync.internal.follow.JournalHistory;
 import io.agentsync.internal.follow.JournalReader.Reading;
 import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.inspect.Examination.Examined;
@@ -192,9 +193,12 @@ public final class StoreInspector {
   public Story story(JournalName point) {
     JobIndex jobs = jobsFor(point);
     List<Space> spaces = List.of(point.space());
-    return history
-        .read(point)
-        .story(point, time.now(), jobs, failures(store.whole(spaces), jobs, spaces))
+    return WaitStory.of(
+            history.read(point),
+            point,
+            time.now(),
+            jobs,
+            failures(store.whole(spaces), jobs, spaces))
         .orElseThrow(() -> unknown(point));
   }
 

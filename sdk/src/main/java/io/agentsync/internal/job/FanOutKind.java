@@ -1,8 +1,9 @@
 package io.agentsync.internal.job;
 
 import io.agentsync.internal.command.CommandBatch;
-import io.agentsync.internal.command.StageRerun;
 import io.agentsync.internal.delivery.DelayedWrites;
+import io.agentsync.internal.rerun.StageRerun;
+import io.agentsync.internal.rerun.StoredWorkers;
 import io.agentsync.model.text.LoggerNames;
 import java.util.List;
 import java.util.Optional;

@@ -2,13 +2,16 @@ package io.agentsync.internal.job;
 
 import io.agentsync.internal.agent.JoinedAgent;
 import io.agentsync.internal.codec.ResultWriter;
-import io.agentsync.internal.command.StageRerun;
 import io.agentsync.internal.follow.ResultValues;
 import io.agentsync.internal.lead.GatherLead;
 import io.agentsync.internal.naming.InputDigest;
 import io.agentsync.internal.naming.StoredNames;
 import io.agentsync.internal.naming.UnreadableInputException;
 import io.agentsync.internal.naming.WorkerNames;
+import io.agentsync.internal.rerun.JobResuming;
+import io.agentsync.internal.rerun.ReusableResults;
+import io.agentsync.internal.rerun.StageRerun;
+import io.agentsync.internal.rerun.StoredWorkers;
 import io.agentsync.internal.synchronizer.ScopeContext;
 import io.agentsync.model.Arguments;
 import io.agentsync.model.Gathered;
@@ -191,8 +194,8 @@ public final class FanOutRunner<T> {
     boolean replaces = kind.alwaysFollowsInputs() || job.isInResume();
     List<StoredNames.Input> named = identified(replaces);
     ScopeContext context = job.context;
-    JobPreparation preparation = new JobPreparation(context);
-    Optional<StoredWorkers> found = preparation.findWorkers(gatherId);
+    JobResuming resuming = context.job().resuming();
+    Optional<StoredWorkers> found = resuming.workers(gatherId);
     StoredWorkers stored = found.orElse(StoredWorkers.NONE);
     ResultWriter writer =
         context
@@ -227,7 +230,7 @@ public final class FanOutRunner<T> {
 
     // A nested fan-out with its parent's ID would wait for itself, so it gets the usual conflict.
     if (replaces && !tasks.isEmpty() && !job.isRunning(gatherId)) {
-      preparation.makeWayFor(gatherId, lead.gatherLead.plan());
+      resuming.makeWayFor(gatherId, lead.gatherLead.plan());
     } else if (found.isEmpty()) {
       lead.foundNoGather();
     }
@@ -267,8 +270,8 @@ public final class FanOutRunner<T> {
   private Map<String, FanOutWork.Task> tasks(
       List<StoredNames.Input> named, StoredWorkers stored, ResultWriter writer, boolean replaces)
       throws InterruptedException {
-    ParsableResults results =
-        new ParsableResults(job.context.scope().inLog(gatherId), type, writer, stored.results());
+    ReusableResults results =
+        new ReusableResults(job.context.scope().inLog(gatherId), type, writer, stored.results());
     StoredNames names =
         new StoredNames(gatherId, stored.planned(), stored.results().keySet(), results::contains);
 

@@ -1,7 +1,8 @@
 package io.agentsync.internal.job;
 
 import io.agentsync.internal.diagnosis.text.GatherWarnings;
-import io.agentsync.internal.synchronizer.ProgramRun;
+import io.agentsync.internal.rerun.ProgramRun;
+import io.agentsync.internal.rerun.StoredWorkers;
 import io.agentsync.internal.synchronizer.ScopeContext;
 import io.agentsync.model.text.LoggerNames;
 import java.time.Instant;
@@ -40,7 +41,7 @@ final class RepeatedSteps {
     if (!stored.hasEndedFor(workers) || !hasFailedInThisRun(stepId, workers, stored)) {
       return false;
     }
-    new JobPreparation(context).retryStep(stepId);
+    context.job().resuming().retryStep(stepId);
     return true;
   }
 

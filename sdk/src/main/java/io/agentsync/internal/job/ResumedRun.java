@@ -6,11 +6,12 @@ import io.agentsync.internal.command.CommandFailure;
 import io.agentsync.internal.command.ProgramCommand;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.naming.WorkerNames;
-import io.agentsync.internal.session.QueuedRun;
+import io.agentsync.internal.rerun.JobResuming;
+import io.agentsync.internal.rerun.ProgramRun;
+import io.agentsync.internal.rerun.QueuedRun;
 import io.agentsync.internal.session.StoreHandle;
 import io.agentsync.internal.session.watch.TakenNames;
 import io.agentsync.internal.synchronizer.JobRecords;
-import io.agentsync.internal.synchronizer.ProgramRun;
 import io.agentsync.internal.synchronizer.ResumedJobs;
 import io.agentsync.internal.synchronizer.ScopeContext;
 import io.agentsync.internal.thread.Threads;
@@ -119,7 +120,7 @@ public final class ResumedRun<T extends @Nullable Object, E extends Exception> {
   private final JobFanOuts fanOuts;
   private final ScopeContext context;
   private final JobRecords job;
-  private final JobPreparation preparation;
+  private final JobResuming resuming;
   private final StoreHandle handle;
   private final Kind kind;
   private final JoinedAgent.Block<T, E> block;
@@ -154,7 +155,7 @@ public final class ResumedRun<T extends @Nullable Object, E extends Exception> {
     this.fanOuts = fanOuts;
     this.context = fanOuts.context;
     this.job = context.job();
-    this.preparation = new JobPreparation(context);
+    this.resuming = context.job().resuming();
     this.handle = context.handle();
     this.kind = kind;
     this.block = block;
@@ -247,9 +248,9 @@ public final class ResumedRun<T extends @Nullable Object, E extends Exception> {
     leaveQueue();
     ProgramRun run = new ProgramRun(context.scope(), ResumedJobs.now(context), kind.keepsPartial());
     // Otherwise, ten duplicates of a failing request would be ten retries.
-    if (!waited || preparation.wasCutShort(holder)) {
-      kind.prepared(
-          context, preparation.resume(run.keepsPartial, kind.onlyGather(), run.leftovers));
+    if (!waited || resuming.wasCutShort(holder)) {
+      context.job().requireNotCanceled("resumed");
+      kind.prepared(context, resuming.resume(run.keepsPartial, kind.onlyGather(), run.leftovers));
     }
     T result;
     try (ResumedJobs.Entered unused = fanOuts.resumed(run)) {

@@ -1,8 +1,9 @@
 package io.agentsync.internal.synchronizer;
 
 import io.agentsync.internal.follow.JobJournals;
-import io.agentsync.internal.inspect.jobs.JobReopening;
-import io.agentsync.internal.inspect.jobs.JobStages;
+import io.agentsync.internal.rerun.JobReopening;
+import io.agentsync.internal.rerun.JobResuming;
+import io.agentsync.internal.rerun.JobStages;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.report.Cancellation;
@@ -60,6 +61,10 @@ public record JobRecords(ScopeContext context) {
    */
   public StopWatcher watch(Optional<String> gatherId, Consumer<Stop> listener) {
     return context.session().jobs().watch(id(), gatherId.map(context.gathers()::journal), listener);
+  }
+
+  public JobResuming resuming() {
+    return new JobResuming(reopening());
   }
 
   public JobReopening reopening() {

@@ -1,5 +1,6 @@
 package io.agentsync.internal.synchronizer;
 
+import io.agentsync.internal.rerun.ProgramRun;
 import io.agentsync.internal.syncpoint.RunMark;
 import io.agentsync.journal.JournalName;
 import java.time.Instant;

@@ -3,6 +3,7 @@ package io.agentsync.internal.synchronizer;
 import io.agentsync.internal.clock.StoreClock;
 import io.agentsync.internal.codec.ResultWriter;
 import io.agentsync.internal.delivery.FailureLog;
+import io.agentsync.internal.rerun.ProgramRun;
 import io.agentsync.internal.session.ArrivalLog;
 import io.agentsync.internal.session.SpecCache;
 import io.agentsync.internal.session.StoreHandle;

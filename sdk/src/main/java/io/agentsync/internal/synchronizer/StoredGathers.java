@@ -5,7 +5,7 @@ import io.agentsync.internal.diagnosis.GatherOutcomes;
 import io.agentsync.internal.evidence.WorkerEvidence;
 import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.follow.SyncPointReader;
-import io.agentsync.internal.inspect.GatherReader;
+import io.agentsync.internal.session.GatherReader;
 import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;

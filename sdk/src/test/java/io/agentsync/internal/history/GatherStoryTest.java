@@ -3,7 +3,6 @@ package io.agentsync.internal.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.internal.codec.SyncRecordCodec;
-import io.agentsync.internal.history.JournalExplainer.JournalTranscript;
 import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.internal.syncpoint.GatherPlan;
 import io.agentsync.internal.syncpoint.GatherRecord.Collect;
@@ -13,6 +12,7 @@ import io.agentsync.internal.syncpoint.GatherRecord.Evidence;
 import io.agentsync.internal.syncpoint.GatherRecord.Lead;
 import io.agentsync.internal.syncpoint.GatherRecord.Lose;
 import io.agentsync.internal.syncpoint.GatherRecord.Start;
+import io.agentsync.internal.syncpoint.JournalTranscript;
 import io.agentsync.internal.syncpoint.StoredFailure;
 import io.agentsync.internal.syncpoint.SyncRecord;
 import io.agentsync.internal.syncpoint.SyncRecord.Head;

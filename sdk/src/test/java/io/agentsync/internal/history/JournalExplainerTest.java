@@ -3,7 +3,7 @@ package io.agentsync.internal.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.internal.codec.SyncRecordCodec;
-import io.agentsync.internal.history.JournalExplainer.JournalTranscript;
+import io.agentsync.internal.syncpoint.JournalTranscript;
 import io.agentsync.model.Moment;
 import io.agentsync.model.Problem;
 import io.agentsync.model.StoryLine;

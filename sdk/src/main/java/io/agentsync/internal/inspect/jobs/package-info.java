@@ -1,5 +1,5 @@
 /**
- * Reports on jobs and runs, and cancels and reopens jobs.
+ * Reports on jobs and runs, and cancels jobs.
  *
  * <ul>
  *   <li>{@code JobFactsReader} reads what the judge needs, with the agents from {@code

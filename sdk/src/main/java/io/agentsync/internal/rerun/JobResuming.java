@@ -1,10 +1,11 @@
-package io.agentsync.internal.inspect.jobs;
+package io.agentsync.internal.rerun;
 
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.JobJournals;
 import io.agentsync.internal.follow.JournalReader;
-import io.agentsync.internal.inspect.GatherReader;
+import io.agentsync.internal.follow.ResultValues;
 import io.agentsync.internal.registry.Stint;
+import io.agentsync.internal.session.GatherReader;
 import io.agentsync.internal.syncpoint.DeadlineClock;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherPlan;
@@ -29,7 +30,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Prepares the gathers of a job for a program that is run again (JOB-10). */
+/** Prepares the gathers of a job for their next leads, for Java and the tool alike (JOB-10). */
 public final class JobResuming {
 
   /** The time within which {@code exec} notices the end of a gather and kills its command. */
@@ -54,8 +55,30 @@ public final class JobResuming {
     this.gathers = new GatherReader(store, time, reopening.handle());
   }
 
-  /** Reopens every gather that lacks results by accident, and renews the deadlines of open ones. */
-  public ReopenReport resume(Retry purpose, Optional<String> only, LeftoverGathers leftovers)
+  /**
+   * Reopens every gather that lacks results, unless someone has ended it on purpose, and renews the
+   * deadlines of open ones.
+   *
+   * @param keepsPartial whether to leave the failures that a program has accepted (JOB-12)
+   * @param only the only gather to prepare, which need not exist
+   */
+  public ReopenReport resume(boolean keepsPartial, Optional<String> only, LeftoverGathers leftovers)
+      throws InterruptedException {
+    return resume(keepsPartial ? Retry.KEEPING_PARTIAL : Retry.RESUMED, only, leftovers);
+  }
+
+  /** Gives a step that has failed a new attempt, because its program is calling it again. */
+  public void retryStep(String stepId) throws InterruptedException {
+    resume(Retry.STEP, Optional.of(stepId), new LeftoverGathers());
+  }
+
+  /** Reads the workers of a gather for its next lead, even if the job is in the history. */
+  public Optional<StoredWorkers> workers(String gatherId) {
+    ResultValues values = new ResultValues(store, scope);
+    return gathers.readForLead(name(gatherId), it -> StoredWorkers.of(it, values));
+  }
+
+  private ReopenReport resume(Retry purpose, Optional<String> only, LeftoverGathers leftovers)
       throws InterruptedException {
     if (only.isPresent() && !store.list(SyncSpaces.gathers(scope)).contains(name(only.get()))) {
       return new ReopenReport(reopening.job(), false, List.of());
@@ -91,8 +114,8 @@ public final class JobResuming {
   }
 
   /**
-   * Lets a lead with this plan get its own results. If another lead is waiting at the gather, this
-   * first waits until that lead is gone or the attempt has ended.
+   * Waits until no other lead is waiting at a gather. Then reopens the gather if it has another
+   * plan, or else renews its deadline.
    */
   public void makeWayFor(String gatherId, GatherPlan plan) throws InterruptedException {
     Way way = wayFor(gatherId, plan);

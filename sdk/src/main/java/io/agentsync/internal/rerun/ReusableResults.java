@@ -1,4 +1,4 @@
-package io.agentsync.internal.job;
+package io.agentsync.internal.rerun;
 
 import io.agentsync.internal.codec.RenamedField;
 import io.agentsync.internal.codec.ResultWriter;
@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * Decides which stored results of a fan-out still fit its type, which a deployment may have
  * changed. This class is not thread-safe.
  */
-final class ParsableResults {
+public final class ReusableResults {
 
   private static final Logger LOG = LoggerFactory.getLogger(LoggerNames.FAN_OUT);
 
@@ -34,7 +34,7 @@ final class ParsableResults {
    *
    * @param gather the gather, as a log names it
    */
-  ParsableResults(
+  public ReusableResults(
       String gather,
       ResultType<?> type,
       ResultWriter writer,
@@ -45,13 +45,13 @@ final class ParsableResults {
     this.stored = stored;
   }
 
-  /** Returns whether the result of a worker that has succeeded can be parsed. */
-  boolean contains(String worker) {
+  /** Returns whether the stored result of a worker still fits the type. */
+  public boolean contains(String worker) {
     return type.allowsNoResult() || fits.computeIfAbsent(worker, it -> whyUnfit(it, it).isEmpty());
   }
 
   /** Returns the result of a worker that has succeeded, or null if it has delivered no value. */
-  @Nullable StoredPayload of(String worker) {
+  public @Nullable StoredPayload of(String worker) {
     return stored.getOrDefault(worker, Optional.empty()).orElse(null);
   }
 
@@ -61,7 +61,7 @@ final class ParsableResults {
    * @param worker the worker of one such result
    * @param shown what people call that worker
    */
-  void warnOfRepeating(int count, String worker, String shown) {
+  public void warnOfRepeating(int count, String worker, String shown) {
     LOG.warn(
         "Repeating the work for {} of {} that cannot be read. {}",
         Phrases.count(count, "stored result"),

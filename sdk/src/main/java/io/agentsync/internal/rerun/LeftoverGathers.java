@@ -1,4 +1,4 @@
-package io.agentsync.internal.inspect.jobs;
+package io.agentsync.internal.rerun;
 
 import io.agentsync.internal.syncpoint.Gather;
 import java.util.Map;

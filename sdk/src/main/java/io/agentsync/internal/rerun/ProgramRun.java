@@ -1,6 +1,5 @@
-package io.agentsync.internal.synchronizer;
+package io.agentsync.internal.rerun;
 
-import io.agentsync.internal.inspect.jobs.LeftoverGathers;
 import io.agentsync.internal.session.StoreHandle;
 import io.agentsync.internal.syncpoint.DismissOperation;
 import io.agentsync.internal.syncpoint.Dismissal;
@@ -20,8 +19,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Follows the waits of one run of a job's program, and records what the program has made of those
- * that did not go well (JOB-12). This class is thread-safe.
+ * Follows the waits of one run of a job's program. If the program returns although some have
+ * failed, this records that it has handled or accepted those failures (JOB-12). This class is
+ * thread-safe.
  */
 public final class ProgramRun {
 
@@ -29,7 +29,7 @@ public final class ProgramRun {
 
   private record Wait(JournalName name, long generation) {}
 
-  final Instant began;
+  public final Instant began;
   public final boolean keepsPartial;
   public final LeftoverGathers leftovers = new LeftoverGathers();
 
@@ -49,7 +49,7 @@ public final class ProgramRun {
   }
 
   /** Notes that a lead is coming to a gather, and returns whether it is the first in this run. */
-  synchronized boolean leadsFirst(JournalName gather) {
+  public synchronized boolean leadsFirst(JournalName gather) {
     return led.add(gather);
   }
 

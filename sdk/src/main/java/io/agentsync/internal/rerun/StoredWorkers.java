@@ -1,6 +1,5 @@
-package io.agentsync.internal.job;
+package io.agentsync.internal.rerun;
 
-import io.agentsync.internal.command.StageRerun;
 import io.agentsync.internal.follow.ResultValues;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Gather;
@@ -32,7 +31,7 @@ public record StoredWorkers(
     Optional<StageRerun.Past> past,
     Map<String, Long> lastTried) {
 
-  static final StoredWorkers NONE =
+  public static final StoredWorkers NONE =
       new StoredWorkers(
           Set.of(), Map.of(), Optional.empty(), Optional.empty(), Optional.empty(), Map.of());
 

@@ -1,9 +1,8 @@
-package io.agentsync.internal.inspect;
+package io.agentsync.internal.session;
 
+import io.agentsync.internal.follow.JournalHistory;
 import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.follow.SyncPointReader;
-import io.agentsync.internal.session.StoreHandle;
-import io.agentsync.internal.session.StoreSession;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.internal.syncpoint.SyncPoint;
@@ -19,7 +18,8 @@ import java.util.function.Function;
 
 /**
  * Reads one gather without changing it. If this process is following the gather, only its newest
- * records are read. A function that gets the gather must not return a mutable part of it.
+ * records are read. The session keeps changing the gather, so a function that gets it must copy
+ * what it returns.
  */
 public record GatherReader(JournalStore store, TimeSource time, StoreHandle handle) {
 

@@ -1,4 +1,4 @@
-package io.agentsync.internal.command;
+package io.agentsync.internal.rerun;
 
 import io.agentsync.internal.naming.WorkerNames;
 import io.agentsync.internal.syncpoint.Gather;
@@ -142,7 +142,7 @@ public final class StageRerun {
     return past.failed();
   }
 
-  /** Returns whether the last run is known to have had another {@link CommandBatch#command}. */
+  /** Returns whether the last run is known to have had another command line. */
   public boolean hadAnotherCommand(String job, List<String> command) {
     return past.command()
         .filter(it -> !it.digest().equals(WorkerNames.ofCommand(job, it.worker(), command)))

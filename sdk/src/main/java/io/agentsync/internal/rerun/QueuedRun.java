@@ -1,6 +1,7 @@
-package io.agentsync.internal.session;
+package io.agentsync.internal.rerun;
 
 import io.agentsync.internal.registry.ActivityRecord.Queued;
+import io.agentsync.internal.session.StoreSession;
 import io.agentsync.journal.JournalName;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +24,7 @@ public final class QueuedRun implements AutoCloseable {
     this.session = session;
     this.program = program;
     this.registeredAt = registeredAt;
-    this.since = session.time().now().wall();
+    this.since = session.context.time().now().wall();
     this.caller = session.newOperationId();
   }
 
@@ -43,7 +44,7 @@ public final class QueuedRun implements AutoCloseable {
   }
 
   private boolean write(String sessionId, boolean over) {
-    Instant now = session.time().now().wall();
+    Instant now = session.context.time().now().wall();
     return session
         .activityLog()
         .append(program, new Queued(registeredAt, now, caller, sessionId, since, over));

@@ -1,33 +1,21 @@
-package io.agentsync.internal.inspect;
+package io.agentsync.internal.follow;
 
-import io.agentsync.internal.follow.FoldedJournal;
 import io.agentsync.internal.follow.JournalReader.Reading;
-import io.agentsync.internal.follow.SyncPointJournals;
-import io.agentsync.internal.history.JournalExplainer;
-import io.agentsync.internal.history.JournalExplainer.JournalTranscript;
-import io.agentsync.internal.history.JournalExplainer.JournalTranscript.Damaged;
-import io.agentsync.internal.history.JournalExplainer.JournalTranscript.Line;
-import io.agentsync.internal.history.JournalExplainer.JournalTranscript.Written;
-import io.agentsync.internal.syncpoint.End;
-import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.syncpoint.JournalTranscript;
+import io.agentsync.internal.syncpoint.JournalTranscript.Damaged;
+import io.agentsync.internal.syncpoint.JournalTranscript.Line;
+import io.agentsync.internal.syncpoint.JournalTranscript.Written;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.journal.Entry;
 import io.agentsync.journal.Journal;
 import io.agentsync.journal.JournalName;
-import io.agentsync.model.Moment;
 import io.agentsync.model.Problem;
 import io.agentsync.model.StoreException;
-import io.agentsync.model.SyncStory;
-import io.agentsync.model.report.Story;
-import io.agentsync.model.report.WaitHistory;
-import io.agentsync.model.report.WaitStatus.Standing;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** Reads all journals of a sync point, archived ones included, and writes nothing. */
@@ -40,7 +28,7 @@ public final class JournalHistory {
   private final StoreView store;
 
   /** Creates a reader that leaves out payloads and results. */
-  JournalHistory(StoreView store) {
+  public JournalHistory(StoreView store) {
     this(SyncPointJournals.WITHOUT_PAYLOADS, store);
   }
 
@@ -66,19 +54,19 @@ public final class JournalHistory {
     }
 
     /** Returns the places of the journals without any line. */
-    List<String> empty() {
+    public List<String> empty() {
       return journals.stream()
           .filter(journal -> journal.lines().isEmpty())
           .map(JournalTranscript::place)
           .toList();
     }
 
-    /** Returns the state by the newest journal that has a generation, and those it continues. */
+    /** Returns the state of the newest journal with a generation, joined to those it continues. */
     public Optional<Reading<SyncPoint>> newest() {
       SyncPoint point = new SyncPoint();
       for (int i = journals.size() - 1; i >= 0; i--) {
         if (journals.get(i).counts()) {
-          SyncPoint earlier = fold(journals.get(i).lines());
+          SyncPoint earlier = journals.get(i).state();
           point = point.newest().isEmpty() ? earlier : point.joinedTo(earlier);
         }
         if (point.newest().isPresent() && !point.followsRotation()) {
@@ -92,11 +80,11 @@ public final class JournalHistory {
           : Optional.of(new Reading<>(point, problems, 0));
     }
 
-    /** Returns the state by the journal that has a generation, and those it continues. */
-    Optional<Reading<SyncPoint>> with(long generation) {
+    /** Like {@link #newest}, for the journal that holds the given generation. */
+    public Optional<Reading<SyncPoint>> with(long generation) {
       for (int i = journals.size() - 1; i >= 0; i--) {
         JournalTranscript journal = journals.get(i);
-        if (journal.counts() && fold(journal.lines()).generation(generation).isPresent()) {
+        if (journal.counts() && journal.state().generation(generation).isPresent()) {
           int end = i + 1;
           // A rotation must not hide what happened next, such as the arrival of a latecomer.
           while (end < journals.size() && continues(end)) {
@@ -110,38 +98,7 @@ public final class JournalHistory {
 
     private boolean continues(int index) {
       return journals.get(index).counts()
-          && fold(journals.get(index).lines()).continues(fold(journals.get(index - 1).lines()));
-    }
-
-    /** Explains all that happened; empty if nothing is known. */
-    Optional<Story> story(JournalName name, Moment now, JobIndex jobs, FailureCollector failures) {
-      Set<Long> succeeded = new HashSet<>();
-      for (JournalTranscript journal : journals) {
-        if (journal.counts()) {
-          SyncPoint state = fold(journal.lines());
-          state.generations().stream()
-              .filter(it -> it.end().filter(end -> end.outcome().success()).isPresent())
-              .forEach(it -> succeeded.add(it.number()));
-          failures.accept(name, state);
-        }
-      }
-      List<Story.Line> lines = new ArrayList<>();
-      journals.forEach(journal -> lines.addAll(JournalExplainer.explain(journal, now)));
-      unreadable.forEach(problem -> lines.add(JournalExplainer.unreadable(problem)));
-      Optional<Generation> newest = newest().flatMap(reading -> reading.state().newest());
-      List<WaitHistory.Failed> failed = failures.take();
-      SyncStory story =
-          new SyncStory(
-              name.id(),
-              lines.stream().map(Story.Line::line).toList(),
-              newest.flatMap(Generation::end).map(End::outcome),
-              damaged(),
-              unreadable,
-              failed.stream().map(WaitHistory.Failed::generation).toList());
-      Standing standing = newest.map(it -> jobs.standingOf(name, it)).orElse(Standing.ORDINARY);
-      return lines.isEmpty()
-          ? Optional.empty()
-          : Optional.of(new Story(story, lines, failed, succeeded, standing));
+          && journals.get(index).state().continues(journals.get(index - 1).state());
     }
   }
 
@@ -207,16 +164,6 @@ public final class JournalHistory {
     } catch (StoreException e) {
       unreadable.add(new Problem(e.place(), e.reason()));
     }
-  }
-
-  private static SyncPoint fold(List<Line> lines) {
-    SyncPoint point = new SyncPoint();
-    for (Line line : lines) {
-      if (line instanceof Written written) {
-        point.accept(written.record());
-      }
-    }
-    return point;
   }
 
   /** Collects the lines of one journal. */
