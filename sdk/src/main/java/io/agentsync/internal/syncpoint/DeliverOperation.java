@@ -145,7 +145,7 @@ public record DeliverOperation(
     if (written.isEmpty()
         && record instanceof Deliver delivery
         && delivery.optional()
-        && gather.filter(it -> !it.hasRoomFor(delivery)).isPresent()) {
+        && gather.filter(it -> !it.room.hasRoomFor(delivery)).isPresent()) {
       return new Step.Done<>(receipt(Status.TOO_LARGE, gather));
     }
     if (gather.filter(it -> it.hasCountedSuccess(worker)).isPresent() && content.isEmpty()) {
@@ -174,7 +174,7 @@ public record DeliverOperation(
             .map(it -> it.from().wallAfter(it.after())),
         gather.map(Gather::number).orElse(0L),
         content.isEmpty() && gather.isPresent()
-            ? gather.get().limitsReachedFor(worker, scope.isJob())
+            ? gather.get().room.limitsReachedFor(worker, scope.isJob())
             : Set.of());
   }
 
@@ -210,10 +210,12 @@ public record DeliverOperation(
       return new Deliver(op, worker, Optional.empty(), 0, it.failure(), now);
     }
     ErrorDetail detail =
-        gather.map(Gather::hasRoomForDetail).orElse(true) ? it.detail() : it.detail().brief();
+        gather.map(known -> known.room.hasRoomForDetail()).orElse(true)
+            ? it.detail()
+            : it.detail().brief();
     Deliver record =
         new Deliver(op, worker, it.result(), it.bytes(), it.failure(), now, detail, it.optional());
-    return it.optional() || gather.map(known -> known.hasRoomFor(record)).orElse(true)
+    return it.optional() || gather.map(known -> known.room.hasRoomFor(record)).orElse(true)
         ? record
         : new Deliver(op, worker, Optional.empty(), 0, Optional.of(record.refusal()), now);
   }

@@ -36,7 +36,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -64,19 +63,12 @@ public final class Gather extends Generation {
   /** The number of a gather's first attempt. */
   public static final long NUMBER = 1;
 
-  /**
-   * After this many details in one attempt, writers shorten theirs, because a lead reads them all.
-   */
-  private static final int MOST_FULL_DETAILS = 250;
-
   final Attempts attempts;
 
   private final Workers workers;
-
-  /** The first success of each worker that came after the end, for the next attempt. */
-  private final Map<String, Fate> lateSuccesses = new LinkedHashMap<>();
-
-  private final Map<String, FirstResult> lateResults = new HashMap<>();
+  final ResultRoom room;
+  private final RerunMarks marks = new RerunMarks();
+  private final LateWork late = new LateWork();
 
   /** The receipt for the last delivery of each worker that has not started again since. */
   private Map<String, Status> lastReceipts = new HashMap<>();
@@ -89,25 +81,12 @@ public final class Gather extends Generation {
 
   final Leads leads = new Leads();
   private final Set<String> running = new HashSet<>();
-  private final Set<String> late = new HashSet<>();
-  private final Set<String> lateStarts = new HashSet<>();
-  private final Set<String> failedWhenFull = new HashSet<>();
-
-  /** The failures that a program has accepted, from this and earlier attempts (JOB-12). */
-  private Map<String, StoredFailure> accepted = new HashMap<>();
-
-  /** The workers that {@code redo} has named since a lead last came (JOB-13). */
-  private final Set<String> redone = new HashSet<>();
-
-  private Optional<Moment> redoneAt = Optional.empty();
   private @Nullable LastDelivery last;
   private Optional<Duration> eachWithin = Optional.empty();
   private Optional<Moment> lastWork = Optional.empty();
-  private long bytes;
-  private int details;
+
   private String lastOp;
-  private boolean refused;
-  private boolean begunByRedo;
+
   private boolean inProgram;
   private Optional<Boolean> statedFanOut = Optional.empty();
   private Moment changedAt;
@@ -122,6 +101,7 @@ public final class Gather extends Generation {
     this.changedAt = first.at();
     this.attempts = attempts;
     this.workers = new Workers(attempts.results, number());
+    this.room = new ResultRoom(attempts, workers, number());
     attempts.add(this);
   }
 
@@ -129,7 +109,7 @@ public final class Gather extends Generation {
   static Gather afterTrim(Reopen record, Instant began) {
     Moment first = new Moment(began, Optional.empty(), 0);
     Gather oldest = new Gather(record, new Attempts(record.attempt(), first, new KnownInputs()));
-    oldest.noteRedo(record);
+    oldest.marks.noteRedo(record);
     return oldest;
   }
 
@@ -345,7 +325,7 @@ public final class Gather extends Generation {
   /** Returns whether any worker has succeeded, even late or unexpectedly. */
   public boolean anySuccess() {
     return !firstResults.isEmpty()
-        || !lateResults.isEmpty()
+        || !late.results.isEmpty()
         || attempts.results.in(number()).findAny().isPresent();
   }
 
@@ -371,7 +351,7 @@ public final class Gather extends Generation {
   public Optional<Gather> attemptToRepeat() {
     boolean untouched =
         open()
-            && !begunByRedo
+            && !marks.begunByRedo
             && lastOp.equals(nonce())
             && firstResults.values().stream().noneMatch(FirstResult::cameAgain);
     return untouched ? attempt(number() - 1) : Optional.empty();
@@ -399,19 +379,19 @@ public final class Gather extends Generation {
 
   /** Returns the time of the last {@code redo}, until a lead comes for its results (JOB-13). */
   public Optional<Moment> redoneAt() {
-    return hasBegun() ? Optional.empty() : redoneAt;
+    return hasBegun() ? Optional.empty() : marks.redoneAt;
   }
 
   /** Returns the workers whose results are owed since {@link #redoneAt}. */
   public Set<String> redone() {
-    return hasBegun() ? Set.of() : Collections.unmodifiableSet(redone);
+    return hasBegun() ? Set.of() : Collections.unmodifiableSet(marks.redone);
   }
 
   /** Returns whether a {@code redo} has ended this attempt, in which no worker had failed. */
   public boolean wasCutShortByRedo() {
     return !hasFailedWorker()
         && attempt(number() + 1)
-            .filter(next -> next.begunByRedo && end().orElseThrow().op().equals(next.nonce()))
+            .filter(next -> next.marks.begunByRedo && end().orElseThrow().op().equals(next.nonce()))
             .isPresent();
   }
 
@@ -422,7 +402,7 @@ public final class Gather extends Generation {
 
   /** Returns the failures that a program has accepted, of the workers that have no result. */
   public Map<String, StoredFailure> acceptedFailures() {
-    Map<String, StoredFailure> failures = new HashMap<>(accepted);
+    Map<String, StoredFailure> failures = new HashMap<>(marks.accepted);
     failures.keySet().removeIf(this::hasResultOf);
     return failures;
   }
@@ -444,8 +424,8 @@ public final class Gather extends Generation {
       Map<String, StoredFailure> failures = storedFailures();
       // The gather may have been reopened while the program was finishing.
       for (Gather later : attempts.from(this)) {
-        failures.keySet().removeAll(later.number() == number() ? Set.of() : later.redone);
-        later.accepted.putAll(failures);
+        failures.keySet().removeAll(later.number() == number() ? Set.of() : later.marks.redone);
+        later.marks.accepted.putAll(failures);
       }
     }
   }
@@ -469,7 +449,7 @@ public final class Gather extends Generation {
     Map<String, Optional<StoredPayload>> results = new HashMap<>();
     attempts.results.in(number()).forEach(it -> results.put(it.worker, it.fate.result()));
     workers.ownSuccesses().forEach((worker, fate) -> results.put(worker, fate.result()));
-    lateSuccesses.forEach((worker, fate) -> results.put(worker, fate.result()));
+    late.successes.forEach((worker, fate) -> results.put(worker, fate.result()));
     return results;
   }
 
@@ -522,7 +502,7 @@ public final class Gather extends Generation {
 
   /** Returns the size of the results in the journal, as G-10 counts it. */
   public long resultBytes() {
-    return bytes;
+    return room.bytes;
   }
 
   /** Frees the results, and keeps none from now on. No outcome depends on them. */
@@ -532,7 +512,7 @@ public final class Gather extends Generation {
 
   void forgetOwnResults() {
     workers.forgetResults();
-    lateSuccesses.replaceAll((worker, fate) -> fate.withoutResult());
+    late.successes.replaceAll((worker, fate) -> fate.withoutResult());
   }
 
   /** Returns false after {@link #forgetResults}. */
@@ -606,19 +586,19 @@ public final class Gather extends Generation {
     Set<String> others = new TreeSet<>();
     if (workers.allAccountedFor() && plan().orElseThrow().workers().isEmpty()) {
       others.addAll(workersSeen().keySet());
-      others.addAll(late);
+      others.addAll(late.delivered);
       others.removeIf(workers::hasPlace);
     }
     return others;
   }
 
   Set<String> late() {
-    return new TreeSet<>(late);
+    return new TreeSet<>(late.delivered);
   }
 
   /** Returns whether a worker has delivered after the end. */
   public boolean cameLate(String worker) {
-    return late.contains(worker);
+    return late.delivered.contains(worker);
   }
 
   /**
@@ -646,7 +626,7 @@ public final class Gather extends Generation {
 
   /** Returns whether a worker has succeeded, even late or unexpectedly. */
   public boolean hasResultOf(String worker) {
-    return firstResultOf(worker).isPresent() || lateResults.containsKey(worker);
+    return firstResultOf(worker).isPresent() || late.results.containsKey(worker);
   }
 
   /** Returns whether an agent has been a lead of an earlier attempt, but not of this one. */
@@ -672,7 +652,7 @@ public final class Gather extends Generation {
 
   /** Returns whether an agent is a worker here that has not come again since the end (G-7). */
   boolean tookPart(String worker) {
-    return workers.hasPlace(worker) && !late.contains(worker);
+    return workers.hasPlace(worker) && !late.delivered.contains(worker);
   }
 
   /** Returns whether the last lead ran under {@code resume}, so that a rerun needs no reopening. */
@@ -693,7 +673,7 @@ public final class Gather extends Generation {
   /** Returns the workers whose successes were delivered to this attempt, even late. */
   Set<String> deliveredHere() {
     Set<String> own = new HashSet<>(workers.ownSuccesses().keySet());
-    own.addAll(lateSuccesses.keySet());
+    own.addAll(late.successes.keySet());
     return own;
   }
 
@@ -721,42 +701,9 @@ public final class Gather extends Generation {
     return found;
   }
 
-  boolean hasRoomForDetail() {
-    return details < MOST_FULL_DETAILS;
-  }
-
-  /** Returns whether a result fits into the journal or, if it is only a reference, the attempt. */
-  boolean hasRoomFor(Deliver record) {
-    // Before the plan, it is not known which of the results that were carried over will count.
-    return record.isByReference()
-        ? plan().isEmpty() || record.bytes() <= ResultLimits.ONE_ATTEMPT - workers.placedBytes()
-        : record.bytes() <= ResultLimits.IN_JOURNAL - bytes;
-  }
-
   /** Returns whether this or an earlier attempt has refused a result with the given failure. */
   public boolean hasRefused(StoredFailure refusal) {
-    boolean trimMadeRoom =
-        isTrimmed()
-            && refusal.equals(ResultLimits.JOURNAL_FULL)
-            && bytes <= ResultLimits.IN_JOURNAL - ResultLimits.IN_RECORD;
-    return attempts.hadRefusal(refusal, number()) && !trimMadeRoom;
-  }
-
-  /**
-   * Returns the limits that have refused a result, and would probably refuse a worker's too.
-   * Outside a job, a worker that has failed since may be back with a smaller result.
-   */
-  Set<Limit> limitsReachedFor(String worker, boolean inJob) {
-    Set<Limit> reached = EnumSet.noneOf(Limit.class);
-    if (hasRefused(ResultLimits.JOURNAL_FULL) && (inJob || !failedWhenFull.contains(worker))) {
-      reached.add(Limit.JOURNAL);
-    }
-    if (hasRefused(ResultLimits.ATTEMPT_FULL)
-        && plan().isPresent()
-        && ResultLimits.isNearlyFull(workers.placedBytes())) {
-      reached.add(Limit.ATTEMPT);
-    }
-    return reached;
+    return room.hasRefused(refusal);
   }
 
   /** Returns the receipt that a worker's record would get now, whatever its size. */
@@ -789,7 +736,7 @@ public final class Gather extends Generation {
       noteReturn(record.agent());
       counted(record.op(), record.at(), Optional.empty());
     } else {
-      lateStarts.add(record.agent());
+      late.started.add(record.agent());
     }
   }
 
@@ -801,7 +748,7 @@ public final class Gather extends Generation {
     if (attempts.receipts.containsKey(record.op())) {
       return;
     }
-    boolean fits = hasRoomFor(record);
+    boolean fits = room.hasRoomFor(record);
     if (!fits && record.optional()) {
       // Its writer delivers the result again, by reference (G-17).
       attempts.receipts.put(record.op(), Status.TOO_LARGE);
@@ -813,13 +760,7 @@ public final class Gather extends Generation {
     Optional<StoredFailure> failure = fits ? record.failure() : Optional.of(record.refusal());
     boolean tooLarge =
         receipt == Status.RECORDED && failure.filter(ResultLimits::isRefusal).isPresent();
-    if (tooLarge) {
-      attempts.noteRefusal(record.refusal(), number());
-      refused = true;
-    }
-    if (failure.isPresent() && refused) {
-      failedWhenFull.add(worker);
-    }
+    room.note(record, failure.isPresent(), tooLarge);
     attempts.receipts.put(record.op(), tooLarge ? Status.TOO_LARGE : receipt);
     lastReceipts.put(worker, tooLarge ? Status.TOO_LARGE : receipt);
     Fate fate =
@@ -828,16 +769,12 @@ public final class Gather extends Generation {
             failure.isEmpty() ? record.bytes() : 0,
             failure,
             record.detail());
-    details += record.detail().isEmpty() ? 0 : 1;
+
     if (!open()) {
-      late.add(worker);
-      if (failure.isEmpty() && !workers.hasSucceeded(worker)) {
-        lateSuccesses.putIfAbsent(worker, fate);
-        lateResults.putIfAbsent(worker, FirstResult.of(record));
-      }
+      late.deliver(record, fate, workers.hasSucceeded(worker));
     } else if (workers.hasSucceeded(worker)) {
       noteReturn(worker);
-      bytes += record.optional() ? record.bytes() : 0;
+      room.bytes += record.optional() ? record.bytes() : 0;
       return;
     } else if (failure.isEmpty() || !workers.isExcused(worker)) {
       running.remove(worker);
@@ -854,7 +791,7 @@ public final class Gather extends Generation {
     if (open() && failure.isEmpty()) {
       firstResults.put(worker, FirstResult.of(record));
     }
-    bytes += fits && !record.isByReference() ? record.bytes() : 0;
+    room.bytes += fits && !record.isByReference() ? record.bytes() : 0;
     counted(record.op(), record.at(), Optional.empty());
   }
 
@@ -933,15 +870,8 @@ public final class Gather extends Generation {
     if (record.why() == Reopen.Why.RETRIED) {
       super.dismiss(Dismissal.HANDLED);
     }
-    if (record.why().keepsAccepted()) {
-      next.accepted = accepted;
-      accepted = ownPart(next.accepted);
-      record.dropped().forEach(next.accepted::remove);
-    }
-    next.redone.addAll(redone());
-    next.redoneAt = redoneAt();
-    next.noteRedo(record);
-    next.bytes = bytes;
+    marks.passTo(next.marks, record, hasBegun(), this::ownPart);
+    next.room.bytes = room.bytes;
     return Optional.of(next);
   }
 
@@ -954,10 +884,10 @@ public final class Gather extends Generation {
           }
         });
     Map<String, Fate> successes = workers.ownSuccesses();
-    successes.putAll(lateSuccesses);
+    successes.putAll(late.successes);
     successes.forEach(
         (worker, fate) -> {
-          FirstResult first = lateResults.getOrDefault(worker, firstResults.get(worker));
+          FirstResult first = late.results.getOrDefault(worker, firstResults.get(worker));
           Moment seen = workersSeen.getOrDefault(worker, record.at());
           attempts.results.add(next, worker, fate, Objects.requireNonNull(first), seen, false);
           attempts.noteWorker(worker, next);
@@ -969,8 +899,8 @@ public final class Gather extends Generation {
   Set<String> ownWorkers() {
     Set<String> own = new HashSet<>(plan().map(GatherPlan::workers).orElse(Set.of()));
     own.addAll(workersSeen.keySet());
-    own.addAll(late);
-    own.addAll(lateStarts);
+    own.addAll(late.delivered);
+    own.addAll(late.started);
     return own;
   }
 
@@ -986,14 +916,6 @@ public final class Gather extends Generation {
     return own;
   }
 
-  private void noteRedo(Reopen record) {
-    if (record.why() == Reopen.Why.REDO) {
-      redone.addAll(record.dropped());
-      redoneAt = Optional.of(record.at());
-      begunByRedo = true;
-    }
-  }
-
   /** Takes over a success or an accepted failure from the attempts that were trimmed (JOB-15). */
   void carry(Carry record) {
     Deliver delivery = record.delivery();
@@ -1004,7 +926,7 @@ public final class Gather extends Generation {
     attempts.noteWorker(worker, number());
     record.command().ifPresent(command -> attempts.commands.put(worker, command));
     if (delivery.failure().isPresent()) {
-      accepted.put(worker, delivery.failure().get());
+      marks.accepted.put(worker, delivery.failure().get());
       return;
     }
     Optional<StoredPayload> result = hasResults() ? delivery.payload() : Optional.empty();
@@ -1012,7 +934,7 @@ public final class Gather extends Generation {
     attempts.results.add(
         number(), worker, fate, FirstResult.of(delivery), delivery.at(), record.pinned());
     lastReceipts.put(worker, Status.RECORDED);
-    bytes += delivery.isByReference() ? 0 : delivery.bytes();
+    room.bytes += delivery.isByReference() ? 0 : delivery.bytes();
   }
 
   /** Returns an open copy of this attempt's deliveries, with the plan of a refused lead (JOB-5). */

@@ -87,7 +87,7 @@ public final class TrimmedGather {
 
   private void keep(SyncRecord record) {
     if (record instanceof Deliver it
-        && !before.gather().stream().allMatch(to -> to.hasRoomFor(it))) {
+        && !before.gather().stream().allMatch(to -> to.room.hasRoomFor(it))) {
       // The shorter journal would have room for it, which would change the outcome.
       if (!it.optional()) {
         add(failure(it.op(), it.agent(), it.refusal(), it.at()));

@@ -1,0 +1,54 @@
+package io.agentsync.internal.syncpoint;
+
+import io.agentsync.internal.syncpoint.GatherRecord.Reopen;
+import io.agentsync.model.Moment;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+
+/** What one attempt of a gather knows about the wishes for its next run. */
+final class RerunMarks {
+
+  /** The failures that a program has accepted, from this and earlier attempts (JOB-12). */
+  Map<String, StoredFailure> accepted = new HashMap<>();
+
+  /** The workers that {@code redo} has named since a lead last came (JOB-13). */
+  final Set<String> redone = new HashSet<>();
+
+  Optional<Moment> redoneAt = Optional.empty();
+  boolean begunByRedo;
+
+  /**
+   * Passes the marks on to the attempt that a record begins.
+   *
+   * @param led whether this attempt has had a lead, which has seen to the redone workers
+   * @param ownPart copies the entries of this attempt's workers
+   */
+  void passTo(
+      RerunMarks next,
+      Reopen record,
+      boolean led,
+      UnaryOperator<Map<String, StoredFailure>> ownPart) {
+    if (record.why().keepsAccepted()) {
+      next.accepted = accepted;
+      accepted = ownPart.apply(accepted);
+      record.dropped().forEach(next.accepted::remove);
+    }
+    if (!led) {
+      next.redone.addAll(redone);
+      next.redoneAt = redoneAt;
+    }
+    next.noteRedo(record);
+  }
+
+  void noteRedo(Reopen record) {
+    if (record.why() == Reopen.Why.REDO) {
+      redone.addAll(record.dropped());
+      redoneAt = Optional.of(record.at());
+      begunByRedo = true;
+    }
+  }
+}
