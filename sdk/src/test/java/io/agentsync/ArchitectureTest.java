@@ -227,7 +227,7 @@ class ArchitectureTest {
           .that()
           .resideOutsideOfPackage(CODEC)
           .and()
-          .haveNameNotMatching(".*\\.(StoredReasons|CauseFacts)(\\$.*)?")
+          .haveNameNotMatching(".*\\.(StoredReasons|FactReader|FactWriter|CauseFacts)(\\$.*)?")
           .should()
           .dependOnClassesThat(type(CauseFacts.Fact.class));
 

@@ -57,7 +57,9 @@ record ErrorMessages(Console console, GlobalOptions options, boolean nagios, Mis
     printStack(failure);
     if (failure instanceof CommandException exception) {
       String message = String.valueOf(exception.getMessage());
-      return message.isEmpty() ? exception.code().code() : print(exception.code(), message);
+      return message.isEmpty()
+          ? exception.code().code()
+          : print(exception.code(), message, exception.advice());
     }
     if (failure instanceof AgentSyncException known) {
       return print(code(known), String.valueOf(known.getMessage()));
@@ -98,10 +100,14 @@ record ErrorMessages(Console console, GlobalOptions options, boolean nagios, Mis
   }
 
   int print(ExitCode code, String message) {
+    return print(code, message, Text.EMPTY);
+  }
+
+  private int print(ExitCode code, String message, Text advice) {
     // A location that was not quoted, or lacks --store, is reported as a wrong argument.
     String safe = urls.keepOutOf(message);
     String line = code == ExitCode.USAGE ? Passwords.mask(safe) : safe;
-    Text error = Text.of("sync-diag: ", PlainAdvice.of(line));
+    Text error = Text.of("sync-diag: ", PlainAdvice.of(line), advice);
     if (nagios) {
       NagiosLine unknown = NagiosLine.unknown(line);
       try {

@@ -4,7 +4,6 @@ import io.agentsync.internal.clock.StoreClock;
 import io.agentsync.internal.codec.RejectionText;
 import io.agentsync.internal.delivery.Courier;
 import io.agentsync.internal.engine.WriteObstacles;
-import io.agentsync.internal.follow.ActivityReader;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.AgentReader;
 import io.agentsync.internal.follow.JobJournals;
@@ -34,12 +33,10 @@ import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Space;
 import io.agentsync.journal.StoreCheckup;
-import io.agentsync.model.AgentActivity;
 import io.agentsync.model.Arguments;
 import io.agentsync.model.Check;
 import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.CleanupReport;
-import io.agentsync.model.GatherStatus;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Names;
 import io.agentsync.model.Problem;
@@ -63,18 +60,14 @@ import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.FanOutStage;
 import io.agentsync.model.report.PlainAdvice;
 import io.agentsync.model.report.Progress;
-import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -254,29 +247,6 @@ public final class StoreAdmin {
   }
 
   /**
-   * Returns the progress of the given agents and what they are doing, sorted by ID. Agents that are
-   * not registered or cannot be read are omitted.
-   */
-  public Map<String, AgentActivity> activities(Collection<String> agentIds) {
-    Arguments.requireAll("agentIds", agentIds).forEach(id -> Names.require("agent ID", id));
-    return new ActivityReader(store, time, scope()).readAll(agentIds);
-  }
-
-  /**
-   * Returns the sync point at which each blocked agent is waiting, by agent ID. This covers every
-   * run. Unlike {@link io.agentsync.model.AgentInfo#waitingAt}, it includes an agent for which
-   * another process is waiting, such as a script that has called {@code sync-diag sync}.
-   */
-  public Map<String, String> waitingAgents() {
-    Map<String, String> found = new TreeMap<>();
-    reports
-        .waitingAgents(Set.of(ScopedName.registryOf(scope())))
-        .waiting()
-        .forEach((agent, syncId) -> found.put(agent.id(), syncId));
-    return Collections.unmodifiableMap(found);
-  }
-
-  /**
    * Returns the status of every sync point with the given ID, whether it is in a run, in a current
    * job or in neither.
    *
@@ -434,12 +404,6 @@ public final class StoreAdmin {
         .or(() -> gathers.read(gatherId, attempt))
         .map(gathers::explain)
         .map(it -> new ExplainedGather(it.status(), it.words(), it.explanation()));
-  }
-
-  /** Reads the gather that a status stands for; empty for an ordinary sync point. */
-  public Optional<GatherStatus> gatherOf(SyncStatus status) {
-    Arguments.require("status", status);
-    return inspector.gather(new Space(space.kind(), status.run()).journal(status.syncId()));
   }
 
   /** Diagnoses a sync point. One that has been cleaned up is diagnosed from its history. */

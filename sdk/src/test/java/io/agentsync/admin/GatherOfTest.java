@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.model.GatherStatus;
-import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.WaitStatus;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -55,14 +54,6 @@ class GatherOfTest {
     sync.diagnoseAll();
 
     assertThat(read.gather().orElseThrow().succeeded()).containsExactly("w1");
-  }
-
-  @Test
-  void gatherOfReadsTheStore() {
-    SyncStatus status = sync.getSyncStatus("findings");
-    sync.gathers().deliver("findings", "w2", "second");
-
-    assertThat(sync.admin().gatherOf(status).orElseThrow().succeeded()).containsExactly("w1", "w2");
   }
 
   @Tag("slow")

@@ -18,6 +18,8 @@ import io.agentsync.model.SyncDiagnosis;
 import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.WorkerFailure;
+import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.text.Scope;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -76,7 +78,7 @@ class GatherCausesTest {
     assertThat(found.causes().get(0).blocked()).containsExactly("lead");
     assertThat(found.causes().get(0).waits()).containsExactly("lead is waiting at g for w2");
     assertThat(found.issues()).contains("w2 has not delivered yet; 1 of 2 workers has delivered");
-    assertThat(sync.admin().waitingAgents()).containsOnlyKeys("lead");
+    assertThat(waitingAgents()).containsExactly("lead");
   }
 
   @Test
@@ -261,7 +263,7 @@ class GatherCausesTest {
   void aWorkerThatWaitsForItsLeadIsADeadlock() throws Exception {
     startLead(lead().from("w1"));
     inThread(() -> sync.meet("p", "w1", Set.of("w1", "lead"), options()));
-    until(() -> sync.admin().waitingAgents().containsKey("w1"));
+    until(() -> waitingAgents().contains("w1"));
 
     Cause cause = sync.causes().get(0);
 
@@ -549,5 +551,11 @@ class GatherCausesTest {
     while (!condition.getAsBoolean()) {
       Thread.sleep(5);
     }
+  }
+
+  private List<String> waitingAgents() {
+    return sync.admin().reports().waitingAgents(Set.of(Scope.NONE)).waiting().keySet().stream()
+        .map(ScopedName::id)
+        .toList();
   }
 }

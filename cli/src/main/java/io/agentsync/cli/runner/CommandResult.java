@@ -1,6 +1,7 @@
 package io.agentsync.cli.runner;
 
 import io.agentsync.cli.invocation.CommandException;
+import io.agentsync.model.text.Text;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -19,7 +20,7 @@ public interface CommandResult extends AutoCloseable {
         }
 
         @Override
-        public String redelivery(Redelivery again) {
+        public Text redelivery(Redelivery again) {
           return again.withoutResult();
         }
       };
@@ -59,7 +60,7 @@ public interface CommandResult extends AutoCloseable {
   }
 
   /** Says how to deliver the result later. */
-  String redelivery(Redelivery again);
+  Text redelivery(Redelivery again);
 
   /** Notes that the gather has accepted this result. */
   default void delivered() {}

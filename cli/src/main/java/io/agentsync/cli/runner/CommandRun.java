@@ -15,9 +15,9 @@ import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Liveness;
-import io.agentsync.model.report.PlainAdvice;
 import io.agentsync.model.report.Stop;
 import io.agentsync.model.text.ExitCodes;
+import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.Text;
 import java.io.File;
 import java.io.IOException;
@@ -201,8 +201,10 @@ public final class CommandRun {
           .printError(
               Text.of(
                   spec.name(),
-                  " expects a program and its arguments, not a shell command in one string",
-                  PlainAdvice.of(SuggestedCommand.question(words))));
+                  " expects a program and its arguments, not a shell command in one string; did you mean: ",
+                  Text.syncDiag(
+                      Scope.NONE,
+                      words.stream().map(SuggestedCommand::shown).toArray(String[]::new))));
     }
   }
 

@@ -14,7 +14,6 @@ import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Delivery;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.WorkerFailure;
-import io.agentsync.model.report.PlainAdvice;
 import io.agentsync.model.text.ExitCodes;
 import io.agentsync.model.text.Text;
 import java.io.IOException;
@@ -201,7 +200,7 @@ final class ExecWorker {
           .printError(
               Text.format(
                   "cannot deliver for %s to %s: %s. %s",
-                  label, id, String.valueOf(e.getMessage()), PlainAdvice.of(redelivery(exitCode))));
+                  label, id, String.valueOf(e.getMessage()), redelivery(exitCode)));
       undelivered = true;
       return ExitCode.STORE;
     } finally {
@@ -217,7 +216,7 @@ final class ExecWorker {
   }
 
   /** Never suggests delivering a file that exec itself would refuse, such as a leftover. */
-  private String redelivery(int exitCode) {
+  private Text redelivery(int exitCode) {
     Redelivery again = new Redelivery(call, id, agent);
     if (exitCode != 0) {
       return again.ofFailure(

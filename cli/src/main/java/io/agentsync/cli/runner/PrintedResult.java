@@ -2,6 +2,7 @@ package io.agentsync.cli.runner;
 
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.Invocation;
+import io.agentsync.model.text.Text;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.time.Duration;
@@ -128,7 +129,7 @@ public final class PrintedResult implements CommandResult {
   }
 
   @Override
-  public String redelivery(Redelivery again) {
+  public Text redelivery(Redelivery again) {
     return text.orElseThrow().redelivery(again);
   }
 

@@ -2,47 +2,50 @@ package io.agentsync.cli.runner;
 
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.text.JsonText;
-import io.agentsync.model.text.ShellWord;
+import io.agentsync.model.text.Text;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Gives the command that makes up for a delivery that has failed. */
 public record Redelivery(Invocation call, String id, String worker) {
 
-  public String withoutResult() {
-    return command("");
+  public Text withoutResult() {
+    return command();
   }
 
-  public String ofFailure(String reason) {
-    return command(" --fail=" + ShellWord.of(reason));
+  public Text ofFailure(String reason) {
+    return command("--fail=" + reason);
   }
 
-  public String ofFile(Path file) {
-    return command(" --payload " + ShellWord.of("@" + file.toAbsolutePath()));
+  public Text ofFile(Path file) {
+    return command("--payload", "@" + file.toAbsolutePath());
   }
 
-  public String ofTextFile(Path file) {
-    return command(" --text-file " + ShellWord.of(file.toAbsolutePath().toString()));
+  public Text ofTextFile(Path file) {
+    return command("--text-file", file.toAbsolutePath().toString());
   }
 
-  String ofPipedText() {
-    return command(" --text-file -");
+  Text ofPipedText() {
+    return command("--text-file", "-");
   }
 
   /** Saves a result that is in no file, because a pipe cannot be read a second time. */
-  public String ofUnsaved(Object result) {
+  public Text ofUnsaved(Object result) {
     String json = JsonText.write(result);
     try {
       return ofFile(Files.writeString(TemporaryFiles.forResult(call, ".json"), json));
     } catch (IOException e) {
-      return command(" --payload=" + ShellWord.of(json));
+      return command("--payload=" + json);
     }
   }
 
-  private String command(String content) {
-    return "To deliver it later, run: "
-        + call.command(call.scope(), "deliver", id, "--agent", worker).toString()
-        + content;
+  private Text command(String... content) {
+    List<String> words = new ArrayList<>(List.of("sync-diag", "deliver", id, "--agent", worker));
+    words.addAll(call.scope().arguments());
+    words.addAll(List.of(content));
+    return Text.of("To deliver it later, run: ", call.withStore(Text.command(words)));
   }
 }

@@ -4,6 +4,7 @@ import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.OutputFile;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.StoredPayload;
+import io.agentsync.model.text.Text;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -114,7 +115,7 @@ public final class SpooledText {
   }
 
   /** Says how to deliver the text later. */
-  public String redelivery(Redelivery again) {
+  public Text redelivery(Redelivery again) {
     return writeError.isEmpty() ? again.ofTextFile(file) : again.ofPipedText();
   }
 

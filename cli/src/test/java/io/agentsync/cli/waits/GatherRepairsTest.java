@@ -6,6 +6,8 @@ import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.SyncOptions;
+import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.text.Scope;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -116,18 +118,24 @@ class GatherRepairsTest {
     Future<?> unused =
         threads.submit(
             sync.gathers().gather(id, lead, String.class).from(workers).within(LONG)::awaitOutcome);
-    until(() -> sync.admin().waitingAgents().containsKey(lead));
+    until(() -> waitingAgents().contains(lead));
   }
 
   private void meet(String id, String agent, String other) throws InterruptedException {
     SyncOptions options = SyncOptions.builder().timeout(LONG).lossGrace(LONG).build();
     Future<?> unused = threads.submit(() -> sync.meet(id, agent, Set.of(other), options));
-    until(() -> sync.admin().waitingAgents().containsKey(agent));
+    until(() -> waitingAgents().contains(agent));
   }
 
   private static void until(BooleanSupplier condition) throws InterruptedException {
     while (!condition.getAsBoolean()) {
       Thread.sleep(5);
     }
+  }
+
+  private List<String> waitingAgents() {
+    return sync.admin().reports().waitingAgents(Set.of(Scope.NONE)).waiting().keySet().stream()
+        .map(ScopedName::id)
+        .toList();
   }
 }

@@ -87,7 +87,7 @@ class ReadOnlyAccessTest {
     arriveAndRestrict(restriction);
     writer.gathers().deliver("g", "w", "found");
     assertThat(reader.syncPointIds()).containsExactly("g", "p");
-    assertThat(reader.admin().gatherOf(reader.diagnoseSyncIssues("g").status())).isPresent();
+    assertThat(reader.admin().reports().diagnose("g").point().gather()).isPresent();
     assertThat(reader.awaitSyncPoint("g", Duration.ofMillis(1))).isEmpty();
     FutureTask<SyncResult> waiting = new FutureTask<>(() -> reader.awaitSyncPoint("g"));
     new Thread(waiting).start();

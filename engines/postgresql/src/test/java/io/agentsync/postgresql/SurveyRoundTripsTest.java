@@ -9,6 +9,8 @@ import io.agentsync.model.Check;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.StoreSurvey;
 import io.agentsync.model.SyncStatistics;
+import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.text.Scope;
 import io.agentsync.postgresql.LargeStore.Layout;
 import java.util.EnumMap;
 import java.util.HashSet;
@@ -118,7 +120,8 @@ class SurveyRoundTripsTest {
   @ParameterizedTest
   @EnumSource
   void waitingAgents(Layout layout) {
-    troubled(layout).within(50, sync -> sync.admin().waitingAgents());
+    troubled(layout)
+        .within(50, sync -> sync.admin().reports().waitingAgents(Set.of(Scope.NONE)).waiting());
   }
 
   @Tag("slow")
@@ -153,7 +156,18 @@ class SurveyRoundTripsTest {
   void activities() {
     LargeStore store = troubled(Layout.ONE_SPACE);
 
-    assertThat(store.within(50, it -> it.admin().activities(names("dead-"))).keySet())
+    assertThat(
+            store
+                .within(
+                    50,
+                    it ->
+                        it.admin()
+                            .reports()
+                            .activities(
+                                names("dead-").stream()
+                                    .map(id -> new ScopedName(id, Scope.NONE))
+                                    .toList()))
+                .keySet())
         .hasSize(MANY);
   }
 

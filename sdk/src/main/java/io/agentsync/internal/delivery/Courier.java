@@ -2,15 +2,7 @@ package io.agentsync.internal.delivery;
 
 import io.agentsync.internal.codec.GatherRecordCodec;
 import io.agentsync.internal.codec.ResultWriter;
-import io.agentsync.internal.diagnosis.FailedWaits.Failure;
-import io.agentsync.internal.diagnosis.reason.StoredReasons;
-import io.agentsync.internal.diagnosis.rules.FailedBlockRules;
-import io.agentsync.internal.diagnosis.rules.LastStall;
-import io.agentsync.internal.diagnosis.text.CauseText;
-import io.agentsync.internal.diagnosis.text.EndedAgentText;
 import io.agentsync.internal.diagnosis.text.GatherWarnings;
-import io.agentsync.internal.evidence.PassedOnFailures;
-import io.agentsync.internal.follow.ActivityReader;
 import io.agentsync.internal.follow.AgentReader;
 import io.agentsync.internal.follow.JobJournals;
 import io.agentsync.internal.follow.ResultValueWriter;
@@ -26,7 +18,6 @@ import io.agentsync.internal.session.StoreSession;
 import io.agentsync.internal.syncpoint.DeliverOperation;
 import io.agentsync.internal.syncpoint.DeliverOperation.Content;
 import io.agentsync.internal.syncpoint.DeliverOperation.Receipt;
-import io.agentsync.internal.syncpoint.EvidenceOperation;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherRecord.Task;
 import io.agentsync.internal.syncpoint.ResultLimits;
@@ -38,7 +29,6 @@ import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.Delivery;
-import io.agentsync.model.Durations;
 import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.JournalAlteredException;
@@ -83,7 +73,7 @@ public final class Courier {
       ArrivalLog arrivals,
       JournalName gather) {
 
-    private Optional<SyncStatus> status() {
+    Optional<SyncStatus> status() {
       return new GatherReader(store, time, handle).read(gather).map(it -> it.status().point());
     }
   }
@@ -122,7 +112,17 @@ public final class Courier {
     this.recoveries = notes;
     this.label = worker;
     this.values = new ResultValues(route.store(), scope);
-    this.retries = new DeliveryRetries(route.time(), limit.orElse(RETRY_TIME), new Retried(limit));
+    this.retries =
+        new DeliveryRetries(
+            route.time(),
+            limit.orElse(RETRY_TIME),
+            new RetriedRoute(
+                route,
+                limit,
+                failure ->
+                    notes.accept(
+                        GatherWarnings.ofRetry(
+                            label, verb, id, limit.orElse(RETRY_TIME), limit.isEmpty(), failure))));
   }
 
   /** Returns a courier that retries only for the given time, whatever the deadline. */
@@ -333,7 +333,11 @@ public final class Courier {
   public Delivery fail(StoredFailure given, ErrorDetail detail) {
     WorkerFailure failure = given.failure();
     String message =
-        failure.message() + failure.exitCode().map(code -> afterExit(code, detail)).orElse("");
+        failure.message()
+            + failure
+                .exitCode()
+                .map(code -> new FailureContext(route, worker).afterExit(code, detail))
+                .orElse("");
     WorkerFailure stored =
         new WorkerFailure(
             failure.kind(),
@@ -374,59 +378,9 @@ public final class Courier {
     }
   }
 
-  private String afterExit(int code, ErrorDetail detail) {
-    String context = afterFailedWait(code).or(() -> afterStall(code)).orElse("");
-    // What a command printed need not be why it was stopped, or why it has no result.
-    boolean isReason = context.isEmpty() && code != 0 && !LastStall.isStop(code);
-    return context
-        + detail
-            .errorLine()
-            .map(line -> (isReason ? ": " : EndedAgentText.PRINTED) + line)
-            .orElse("");
-  }
-
   /** Records the cause of the worker's failed wait as the root of the failure that follows. */
   public void passOn(String syncId) {
-    try {
-      ownWaits().at(syncId).ifPresent(this::recordRoot);
-    } catch (StoreException e) {
-      // The exception that is delivered names the cause too.
-    }
-  }
-
-  private Optional<String> afterFailedWait(int code) {
-    try {
-      Optional<Failure> wait = ownWaits().beforeExit(code);
-      // With another code, the command may have handled the failure, and had an error of its own.
-      wait.filter(any -> code == FailedBlockRules.FAILED_WAIT).ifPresent(this::recordRoot);
-      return wait.map(Failure::afterExit);
-    } catch (StoreException e) {
-      // Delivering the failure matters more than explaining it.
-      return Optional.empty();
-    }
-  }
-
-  /** Says where a command was waiting, if it was stopped. */
-  private Optional<String> afterStall(int code) {
-    if (!LastStall.isStop(code)) {
-      return Optional.empty();
-    }
-    return new ActivityReader(route.store().withShortTimeout(), route.time(), scope)
-        .sample(worker)
-        .flatMap(LastStall::describe)
-        .map(CauseText.LAST_SAMPLE::concat);
-  }
-
-  private PassedOnFailures ownWaits() {
-    return new PassedOnFailures(route.store(), route.time(), route.gather().space(), worker);
-  }
-
-  private void recordRoot(Failure wait) {
-    route
-        .handle()
-        .session()
-        .run(
-            route.gather(), new EvidenceOperation(worker, StoredReasons.write(wait.withItsWait())));
+    new FailureContext(route, worker).passOn(syncId);
   }
 
   /** Runs a step that has to come before the delivery, and retries it within the same time. */
@@ -555,62 +509,10 @@ public final class Courier {
         .map(StoredPayload::parse)
         .flatMap(LoneSurrogates::firstIn)
         .or(() -> content.failure().map(StoredFailure::message).flatMap(LoneSurrogates::firstIn))
-        .ifPresent(
-            half ->
-                notes.accept(
-                    "The delivery of %s contains a lone surrogate (U+%04X), which is half of a character such as an emoji. It was stored unchanged, but a strict parser such as jq 1.6 may reject all results of \"%s\". Cut text only between whole characters."
-                        .formatted(label, half, id)));
+        .ifPresent(half -> notes.accept(GatherWarnings.ofLoneSurrogate(label, half, id)));
   }
 
   private Instant now() {
     return route.time().now().wall();
-  }
-
-  private final class Retried implements DeliveryRetries.Target {
-    private final Optional<Duration> limit;
-
-    Retried(Optional<Duration> limit) {
-      this.limit = limit;
-    }
-
-    @Override
-    public void announce(StoreException failure) {
-      notes.accept(
-          "%s cannot %s \"%s\" yet, and is retrying for %s. Cause: %s"
-              .formatted(
-                  label,
-                  verb,
-                  id,
-                  limit
-                      .map(Durations::format)
-                      .orElse(
-                          Durations.format(RETRY_TIME)
-                              + ", or until the gather's deadline if that is later"),
-                  failure.getMessage()));
-    }
-
-    @Override
-    public void probe() {
-      if (route.handle().present().isPresent()) {
-        Optional<byte[]> unused = route.store().withShortTimeout().tombstone(route.gather());
-      }
-    }
-
-    @Override
-    public Optional<Instant> deadline() {
-      if (limit.isPresent()) {
-        return Optional.empty();
-      }
-      try {
-        return route.status().filter(SyncStatus::open).flatMap(SyncStatus::deadline);
-      } catch (StoreException e) {
-        return route.handle().present().flatMap(it -> it.gatherDeadlines().of(route.gather()));
-      }
-    }
-
-    @Override
-    public boolean isClosed() {
-      return route.handle().isClosed();
-    }
   }
 }

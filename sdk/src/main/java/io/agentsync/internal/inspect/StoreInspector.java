@@ -16,7 +16,6 @@ import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.Space;
 import io.agentsync.model.AgentSyncException;
-import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Problem;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.UnknownSyncPointException;
@@ -70,11 +69,6 @@ public final class StoreInspector {
     return statusOf(
         Subject.of(point, reading, time.now())
             .orElseThrow(() -> unknown(point, reading.problems())));
-  }
-
-  /** Returns the gather that a name stands for, even if it has been cleaned up. */
-  public Optional<GatherStatus> gather(JournalName point) {
-    return currentOrArchived(point, reader.read(point)).flatMap(it -> statusOf(it).gather());
   }
 
   /** Returns the newest generation of a sync point as its journal has it. */

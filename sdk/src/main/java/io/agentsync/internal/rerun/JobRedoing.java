@@ -6,6 +6,7 @@ import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.ReopenOperation;
 import io.agentsync.internal.syncpoint.ReopenOperation.Redo;
 import io.agentsync.model.Names;
+import io.agentsync.model.NearNames;
 import io.agentsync.model.report.RedoReport;
 import io.agentsync.model.report.RedoReport.Kind;
 import io.agentsync.model.report.RedoReport.Refusal;
@@ -162,7 +163,7 @@ public final class JobRedoing {
                   begun.size() == 1 ? "1 input begins" : begun.size() + " inputs begin",
                   list(begun)));
     }
-    List<String> nearest = labels.nearest(typed);
+    List<String> nearest = labels.nearest(typed, NearNames::of);
     if (!nearest.isEmpty()) {
       return refused(
           Kind.UNKNOWN,

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -23,6 +25,7 @@ public record Text(List<Part> parts) implements CharSequence {
   public static final Text EMPTY = new Text(List.of());
 
   private static final String TOOL = "sync-diag";
+  private static final Pattern SPECIFIER = Pattern.compile("%(?:([1-9]\\d?)\\$)?[sd]");
 
   /** A piece of a text. Its {@code toString} is its form for programs. */
   public sealed interface Part {}
@@ -103,16 +106,24 @@ public record Text(List<Part> parts) implements CharSequence {
     return new Text(parts);
   }
 
-  /** Like {@link String#formatted}, for {@code %s}, {@code %d} and positions as in {@code %2$s}. */
+  /**
+   * Like {@link String#formatted}, for {@code %s}, {@code %d} and positions as in {@code %2$s}.
+   *
+   * @throws IllegalArgumentException for any other use of {@code %}
+   */
   public static Text format(String template, Object... values) {
     List<Part> parts = new ArrayList<>();
     int from = 0;
     int next = 0;
     for (int at = template.indexOf('%'); at >= 0; at = template.indexOf('%', from)) {
-      boolean numbered = Character.isDigit(template.charAt(at + 1));
+      Matcher specifier = SPECIFIER.matcher(template).region(at, template.length());
+      if (!specifier.lookingAt()) {
+        throw new IllegalArgumentException("Only %s, %d and %1$s are supported: " + template);
+      }
+      String position = specifier.group(1);
       add(parts, template.substring(from, at));
-      add(parts, values[numbered ? template.charAt(at + 1) - '1' : next++]);
-      from = at + (numbered ? "%1$s" : "%s").length();
+      add(parts, values[position == null ? next++ : Integer.parseInt(position) - 1]);
+      from = specifier.end();
     }
     add(parts, template.substring(from));
     return new Text(parts);

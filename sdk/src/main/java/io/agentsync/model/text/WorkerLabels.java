@@ -1,6 +1,5 @@
 package io.agentsync.model.text;
 
-import io.agentsync.model.NearNames;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -8,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -111,15 +111,20 @@ public final class WorkerLabels {
     return labeled.isEmpty() ? withPath(asPath(display)::equals) : labeled;
   }
 
-  /** Returns the workers whose inputs are nearest to a text that matches none. */
-  public List<String> nearest(String typed) {
+  /**
+   * Returns the workers whose inputs are nearest to a text that matches none.
+   *
+   * @param similar returns the candidates that resemble a text, the closest first
+   */
+  public List<String> nearest(
+      String typed, BiFunction<String, List<String>, List<String>> similar) {
     String path = asPath(typed);
     List<String> sameEnd = withPath(it -> it.endsWith("/" + path) || path.endsWith("/" + it));
     if (!sameEnd.isEmpty()) {
       return sameEnd;
     }
     List<String> near =
-        NearNames.of(path, shown.keySet().stream().map(it -> asPath(plain(it))).toList());
+        similar.apply(path, shown.keySet().stream().map(it -> asPath(plain(it))).toList());
     return near.isEmpty() ? List.of() : withPath(near.get(0)::equals);
   }
 

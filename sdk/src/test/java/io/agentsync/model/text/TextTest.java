@@ -1,10 +1,13 @@
 package io.agentsync.model.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TextTest {
   private static final Scope JOB = Scope.ofJob("j");
@@ -18,6 +21,12 @@ class TextTest {
   @Test
   void aFormatCanRepeatAValue() {
     assertThat(Text.format("%2$s, %1$s, %2$s", "a", "b")).hasToString("b, a, b");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"100%", "%%", "%n", "%,d", "%5s", "%.1f", "%1$x"})
+  void aFormatThatWouldBeMisreadIsRefused(String template) {
+    assertThatIllegalArgumentException().isThrownBy(() -> Text.format(template, 1));
   }
 
   @Test

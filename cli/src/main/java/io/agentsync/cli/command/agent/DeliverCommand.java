@@ -16,7 +16,6 @@ import io.agentsync.model.Delivery;
 import io.agentsync.model.StoreBusyException;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.WorkerFailure;
-import io.agentsync.model.report.PlainAdvice;
 import io.agentsync.model.text.Text;
 import java.io.FileInputStream;
 import java.io.IOException;
@@ -151,7 +150,7 @@ public final class DeliverCommand extends Subcommand<ExitCode> {
     return Files.isRegularFile(file) && !file.startsWith("/dev");
   }
 
-  private Delivery handIn(String worker, Optional<Object> result, Supplier<String> redelivery) {
+  private Delivery handIn(String worker, Optional<Object> result, Supplier<Text> redelivery) {
     try (AgentSynchronizer synchronizer = call.store().openOrCreate()) {
       synchronizer.admin().recordArrivalsOf(worker);
       Delivery delivery =
@@ -175,14 +174,12 @@ public final class DeliverCommand extends Subcommand<ExitCode> {
     }
   }
 
-  private Delivery deliver(Courier courier, Optional<Object> result, Supplier<String> redelivery) {
+  private Delivery deliver(Courier courier, Optional<Object> result, Supplier<Text> redelivery) {
     Runnable interrupted =
         () ->
             call.messages()
                 .printError(
-                    Text.of(
-                        "interrupted before the delivery was confirmed. ",
-                        PlainAdvice.of(redelivery.get())));
+                    Text.of("interrupted before the delivery was confirmed. ", redelivery.get()));
     try (ExitNotice unused = new ExitNotice(interrupted)) {
       return failure.isPresent()
           ? courier.fail(WorkerFailure.reported(failure.get()))
@@ -190,11 +187,12 @@ public final class DeliverCommand extends Subcommand<ExitCode> {
     } catch (StoreException e) {
       throw new CommandException(
           e instanceof StoreBusyException ? ExitCode.BUSY : ExitCode.STORE,
-          "%s. %s".formatted(e.getMessage(), redelivery.get()));
+          e.getMessage() + ". ",
+          redelivery.get());
     }
   }
 
-  private String redelivery(Redelivery again, Optional<Object> result) {
+  private Text redelivery(Redelivery again, Optional<Object> result) {
     if (result.isEmpty()) {
       return failure.map(again::ofFailure).orElseGet(again::withoutResult);
     }

@@ -6,6 +6,7 @@ import io.agentsync.cli.invocation.OutputFile;
 import io.agentsync.cli.runner.CommandResult;
 import io.agentsync.cli.runner.Redelivery;
 import io.agentsync.cli.runner.TextSource;
+import io.agentsync.model.text.Text;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -48,7 +49,7 @@ final class ResultFile implements CommandResult {
   }
 
   @Override
-  public String redelivery(Redelivery again) {
+  public Text redelivery(Redelivery again) {
     return syntax == Syntax.TEXT ? again.ofTextFile(path) : again.ofFile(path);
   }
 

@@ -8,8 +8,10 @@ import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.internal.syncpoint.LeadOperation.Answer;
 import io.agentsync.internal.syncpoint.ResultLimits.Limit;
+import io.agentsync.model.Durations;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Names;
+import io.agentsync.model.StoreException;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.Outcomes;
@@ -289,5 +291,23 @@ public final class GatherWarnings {
     return (results.size() == 1 ? "result, from " : "results, from up to ")
         + Phrases.since(Collections.min(results.values()), now)
         + " ago";
+  }
+
+  /** Says that a worker is retrying a write, given what it cannot do, such as "deliver to". */
+  public static String ofRetry(
+      String worker,
+      String verb,
+      String id,
+      Duration time,
+      boolean orDeadline,
+      StoreException cause) {
+    String longer = orDeadline ? ", or until the gather's deadline if that is later" : "";
+    return "%s cannot %s \"%s\" yet, and is retrying for %s%s. Cause: %s"
+        .formatted(worker, verb, id, Durations.format(time), longer, cause.getMessage());
+  }
+
+  public static String ofLoneSurrogate(String worker, int half, String id) {
+    return "The delivery of %s contains a lone surrogate (U+%04X), which is half of a character such as an emoji. It was stored unchanged, but a strict parser such as jq 1.6 may reject all results of \"%s\". Cut text only between whole characters."
+        .formatted(worker, half, id);
   }
 }
