@@ -32,8 +32,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A named participant that waits for other agents at sync points. This is the recommended way to
- * use the library.
+ * A registered agent for code that cannot extend {@link SynchronizedAgent}, which is the
+ * recommended way to write one.
  *
  * <p>A sync point is a named, reusable barrier across processes. Each call to {@link #meet} arrives
  * at one and blocks until the rest of the team has arrived too. Every member of the team runs code
@@ -118,8 +118,9 @@ public final class Agent implements AutoCloseable {
   }
 
   /**
-   * Arrives at a sync point and blocks until the agents named in {@link Builder#with} have arrived
-   * too. This is shorthand for {@code at(syncId).meet()}; see {@link Arrival#meet}.
+   * Like {@link SynchronizedAgent#syncWithAgents(String, Set) syncWithAgents}, but blocks until the
+   * agents named in {@link Builder#with} have arrived too. This is shorthand for {@code
+   * at(syncId).meet()}; see {@link Arrival#meet}.
    *
    * @throws SyncFailedException if the wait fails
    * @throws InterruptedException if the thread is interrupted, which withdraws the arrival
@@ -129,7 +130,8 @@ public final class Agent implements AutoCloseable {
   }
 
   /**
-   * Prepares an arrival with its own team, timeout or payload. The agent does not arrive until you
+   * Prepares an arrival like that of {@link SynchronizedAgent#syncWithAgents(String, Set)
+   * syncWithAgents}, with its own team, timeout or payload. The agent does not arrive until you
    * call {@code meet}, {@code meetAsync}, {@code exchange}, {@code arrive} or {@code fail} on the
    * returned object.
    */
@@ -456,7 +458,8 @@ public final class Agent implements AutoCloseable {
     }
 
     /**
-     * Arrives, blocks until the generation ends, and returns the result if it is a success.
+     * Like {@link SynchronizedAgent#syncWithAgents(String, Set) syncWithAgents}, but blocks until
+     * the generation ends, and returns the result only if it is a success.
      *
      * <p>Deadlock detection assumes that the agent does not arrive at another sync point while this
      * call is blocked. To wait at several sync points at the same time, use {@link #meetAsync}.
@@ -488,8 +491,9 @@ public final class Agent implements AutoCloseable {
     }
 
     /**
-     * Arrives without blocking, and returns a future that completes when the generation ends.
-     * Canceling the future withdraws the arrival.
+     * Like {@link SynchronizedAgent#syncWithAgents(String, Set) syncWithAgents}, arrives without
+     * blocking, and returns a future that completes when the generation ends. Canceling the future
+     * withdraws the arrival.
      *
      * <p>The future completes normally even if the generation fails. To continue only after a
      * success, add {@code thenApply(SyncResult::orThrow)}.
@@ -503,8 +507,9 @@ public final class Agent implements AutoCloseable {
     }
 
     /**
-     * Arrives without waiting, and returns the status of the generation. The arrival stays when the
-     * agent is closed; see {@link AgentSynchronizer#arrive}.
+     * Unlike {@link SynchronizedAgent#syncWithAgents(String, Set) syncWithAgents}, arrives without
+     * waiting, and returns the status of the generation. The arrival stays when the agent is
+     * closed; see {@link AgentSynchronizer#arrive}.
      */
     public SyncStatus arrive() {
       agent.joined.requireOpen();
@@ -513,8 +518,9 @@ public final class Agent implements AutoCloseable {
     }
 
     /**
-     * Arrives with a payload, waits as {@link #meet} does, and returns the payloads by agent name.
-     * The map includes this agent's payload and omits agents that sent none.
+     * Like {@link SynchronizedAgent#syncWithAgents(String, Set) syncWithAgents} with a payload, but
+     * waits as {@link #meet} does, and returns the payloads by agent name. The map includes this
+     * agent's payload and omits agents that sent none.
      *
      * <p>Payloads are stored as JSON. A named module must open the package of the payload class to
      * {@code io.agentsync} and {@code tools.jackson.databind}.

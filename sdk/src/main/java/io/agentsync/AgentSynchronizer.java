@@ -49,33 +49,17 @@ import org.jspecify.annotations.Nullable;
  * which opens with the first arrival and normally ends when all required agents have arrived. It
  * can also end at its deadline, when an agent fails or dies, or through a repair. Either way, all
  * of its agents receive the same outcome, and the next arrival opens the next generation. The
- * {@linkplain io.agentsync package documentation} explains these concepts and compares the three
- * styles of API.
+ * {@linkplain io.agentsync package documentation} explains these concepts, and says which API to
+ * use.
  *
  * <p><b>Creating agents.</b> Open one synchronizer for the application, and pass it to each {@link
- * SynchronizedAgent}. Code that does not extend that class joins as an {@link Agent}:
+ * SynchronizedAgent}. To keep one piece of work apart from others, and to store its results, open a
+ * {@link SyncJob}.
  *
- * <pre>{@code
- * try (AgentSynchronizer sync = AgentSynchronizer.open(Path.of("shared-state"));
- *     Agent builder = sync.agent("builder").with("tester").join()) {
- *   builder.meet("built");
- * }
- * }</pre>
- *
- * <p>To keep one piece of work apart from others, and to store its results, open a {@link SyncJob}.
- *
- * <p><b>Low-level calls.</b> {@link #meet(String, String, Set, SyncOptions) meet} blocks, and
- * {@link #joinOrCreateSyncPoint(String, String, Set, SyncOptions) joinOrCreateSyncPoint} returns a
- * future. Both accept all {@link SyncOptions}. They do not register the agent, and they return a
- * failed generation as a result instead of throwing an exception:
- *
- * <pre>{@code
- * SyncOptions twoOfThree = SyncOptions.builder().quorum(2).timeout(Duration.ofMinutes(5)).build();
- * SyncResult result = sync.meet("vote", "a", Set.of("a", "b", "c"), twoOfThree);
- * if (!result.success()) {
- *   System.err.println(result.outcome() + ", missing: " + result.missing());
- * }
- * }</pre>
+ * <p><b>Low-level calls.</b> {@link #meet(String, String, Set, SyncOptions) meet} and {@link
+ * #joinOrCreateSyncPoint(String, String, Set, SyncOptions) joinOrCreateSyncPoint} do not register
+ * the agent, so the others cannot tell when it has died. They return a failed generation as a
+ * result.
  *
  * <p><b>Diagnosis and repair.</b> Any process can inspect and repair a sync point without
  * participating in it, as {@code sync-diag} does:
@@ -185,7 +169,11 @@ public final class AgentSynchronizer implements AutoCloseable {
     return in(Scope.ofRun(Optional.of(Names.require("run name", name))));
   }
 
-  /** Returns a view in a run or a job. This is only for {@code sync-diag}. */
+  /**
+   * Returns a view in a run or a job. This is only for {@code sync-diag}.
+   *
+   * @hidden
+   */
   @SuppressWarnings("exports")
   public AgentSynchronizer in(Scope scope) {
     return new AgentSynchronizer(this, Arguments.require("scope", scope));
@@ -204,7 +192,11 @@ public final class AgentSynchronizer implements AutoCloseable {
     return context.run();
   }
 
-  /** Returns whether the store's location exists, even if no store has been created there yet. */
+  /**
+   * Returns whether the store's location exists, even if no store has been created there yet.
+   *
+   * @hidden
+   */
   public boolean locationExists() {
     return admin().locationExists();
   }
@@ -227,6 +219,8 @@ public final class AgentSynchronizer implements AutoCloseable {
   /**
    * Returns the operations that {@code sync-diag} uses. Their package is not exported to
    * applications.
+   *
+   * @hidden
    */
   @SuppressWarnings("exports")
   public StoreAdmin admin() {
@@ -277,16 +271,18 @@ public final class AgentSynchronizer implements AutoCloseable {
   }
 
   /**
-   * Arrives at an existing sync point without blocking, and uses the team that it was declared or
-   * last opened with. If there is no such sync point, the future fails with {@link
-   * UnknownSyncPointException}.
+   * Like {@link SynchronizedAgent#syncWithAgents(String, Set) syncWithAgents}, for an unregistered
+   * agent, with the team that an existing sync point was declared or last opened with. If there is
+   * no such sync point, the future fails with {@link UnknownSyncPointException}.
    */
   public CompletableFuture<SyncResult> joinSyncPoint(String syncId, String agent) {
     return joinSyncPoint(syncId, agent, SyncOptions.none());
   }
 
   /**
-   * Like {@link #joinSyncPoint(String, String)}, with options. A quorum in the options is ignored.
+   * Like {@link SynchronizedAgent#syncWithAgents(String, Set) syncWithAgents}, for an unregistered
+   * agent, with options and the team of {@link #joinSyncPoint(String, String)}. A quorum in the
+   * options is ignored.
    */
   public CompletableFuture<SyncResult> joinSyncPoint(
       String syncId, String agent, SyncOptions options) {
@@ -294,8 +290,8 @@ public final class AgentSynchronizer implements AutoCloseable {
   }
 
   /**
-   * Like {@link #joinOrCreateSyncPoint(String, String, Set, SyncOptions)}, with the default
-   * options.
+   * Like {@link SynchronizedAgent#syncWithAgents(String, Set) syncWithAgents}, for an unregistered
+   * agent.
    */
   public CompletableFuture<SyncResult> joinOrCreateSyncPoint(
       String syncId, String agent, Set<String> agents) {
@@ -303,8 +299,8 @@ public final class AgentSynchronizer implements AutoCloseable {
   }
 
   /**
-   * Like {@link #joinOrCreateSyncPoint(String, String, Set, SyncOptions)}, with a timeout as the
-   * only option.
+   * Like {@link SynchronizedAgent#syncWithAgents(String, Set) syncWithAgents}, for an unregistered
+   * agent, with a timeout.
    */
   public CompletableFuture<SyncResult> joinOrCreateSyncPoint(
       String syncId, String agent, Set<String> agents, Duration timeout) {
@@ -313,9 +309,10 @@ public final class AgentSynchronizer implements AutoCloseable {
   }
 
   /**
-   * Arrives at a sync point without blocking, and creates the sync point if necessary. The future
-   * completes when the generation ends, with the same outcome for all agents. It completes normally
-   * even if the generation fails, so check {@link SyncResult#success}.
+   * Like {@link SynchronizedAgent#syncWithAgents(String, Set) syncWithAgents}, for an unregistered
+   * agent: arrives at a sync point without blocking, and creates the sync point if necessary. The
+   * future completes when the generation ends, with the same outcome for all agents. It completes
+   * normally even if the generation fails, so check {@link SyncResult#success}.
    *
    * <p>Each call applies to the first generation whose outcome this agent has not yet received.
    * Generations that completed before the agent's process started are skipped, except in a run,
@@ -360,8 +357,9 @@ public final class AgentSynchronizer implements AutoCloseable {
   }
 
   /**
-   * Arrives at a sync point and blocks until the generation ends. This is the blocking form of
-   * {@link #joinOrCreateSyncPoint(String, String, Set, SyncOptions)}, and it implies {@link
+   * Like {@link SynchronizedAgent#syncWithAgents(String, Set) syncWithAgents}, for an unregistered
+   * agent that blocks until the generation ends. This is the blocking form of {@link
+   * #joinOrCreateSyncPoint(String, String, Set, SyncOptions)}, and it implies {@link
    * SyncOptions.Builder#blocking}. Unlike {@link Agent#meet}, it returns the result even if the
    * generation fails, so check {@link SyncResult#success} or call {@link SyncResult#orThrow}.
    *
@@ -376,8 +374,9 @@ public final class AgentSynchronizer implements AutoCloseable {
   }
 
   /**
-   * Like {@link #meet(String, String, Set, SyncOptions)}, with the team that the sync point was
-   * declared or last opened with. This is the blocking form of {@link #joinSyncPoint}.
+   * Like {@link SynchronizedAgent#syncWithAgents(String, Set) syncWithAgents}, for an unregistered
+   * agent that blocks, with the team that the sync point was declared or last opened with. This is
+   * the blocking form of {@link #joinSyncPoint}.
    *
    * @throws UnknownSyncPointException if there is no such sync point
    */
@@ -386,17 +385,21 @@ public final class AgentSynchronizer implements AutoCloseable {
     return barriers.meetAsDeclared(syncId, agent, options);
   }
 
-  /** Like {@link #meet(String, String, Set, SyncOptions)}, with the default options. */
+  /**
+   * Like {@link SynchronizedAgent#syncWithAgents(String, Set) syncWithAgents}, for an unregistered
+   * agent that blocks, with the default options.
+   */
   public SyncResult meet(String syncId, String agent, Set<String> agents)
       throws InterruptedException {
     return meet(syncId, agent, agents, SyncOptions.none());
   }
 
   /**
-   * Records an arrival and returns without waiting. This suits agents that can only make short
-   * calls. The arrival outlives this process: it stays until the generation ends or you {@linkplain
-   * #withdraw withdraw} it. The default timeout is 30 minutes. Use {@link #awaitSyncPoint(String,
-   * long, Duration)} to get the outcome.
+   * Unlike {@link SynchronizedAgent#syncWithAgents(String, Set) syncWithAgents}, records an arrival
+   * and returns without waiting. This suits agents that can only make short calls. The arrival
+   * outlives this process: it stays until the generation ends or you {@linkplain #withdraw
+   * withdraw} it. The default timeout is 30 minutes. Use {@link #awaitSyncPoint(String, long,
+   * Duration)} to get the outcome.
    *
    * <p>Calls with the same {@link SyncOptions.Builder#after after} option always refer to the same
    * generation, even once it has ended, so they are safe to retry.

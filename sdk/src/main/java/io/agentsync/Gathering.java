@@ -15,7 +15,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 
 /**
- * A lead's wait for the results of its workers, prepared by {@link Agent#gather}.
+ * A lead's wait for the results of workers that something other than {@link SyncJob#fanOut} starts,
+ * prepared by {@link Agent#gather}.
  *
  * <p>A <em>gather</em> is the fan-in after a fan-out. Each worker delivers one result and exits. It
  * does not know the other workers and waits for no one, and it may finish before the lead starts:
@@ -156,6 +157,8 @@ public final class Gathering<T> {
   /**
    * Like {@link #onResult}, with the results as they were written. This is only for {@code
    * sync-diag}.
+   *
+   * @hidden
    */
   @SuppressWarnings("exports")
   public Gathering<T> onStoredResult(BiConsumer<String, Optional<StoredPayload>> callback) {

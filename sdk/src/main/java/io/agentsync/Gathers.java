@@ -27,10 +27,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The low-level calls for gathers, which register no agent. Obtain them from {@link
- * AgentSynchronizer#gathers}. Most programs use {@link Agent.Builder#deliver} and {@link
- * Agent#gather} instead, and {@link Gathering} explains the concept. For a gather that has been
- * {@linkplain SyncJob#reopen() reopened}, these calls apply to the newest attempt.
+ * The low-level calls behind {@link SyncJob#fanOut} and {@link Gathering}, which register no agent.
+ * Obtain them from {@link AgentSynchronizer#gathers}. Most programs use {@link
+ * Agent.Builder#deliver} and {@link Agent#gather} instead, and {@link Gathering} explains the
+ * concept. For a gather that has been {@linkplain SyncJob#reopen() reopened}, these calls apply to
+ * the newest attempt.
  *
  * <p>This class is thread-safe.
  */
@@ -92,7 +93,11 @@ public final class Gathers {
     return supervise(deliveries.courier(gatherId, worker), role, capabilities, command, started);
   }
 
-  /** Like the other forms, with the courier for the start. This is only for {@code sync-diag}. */
+  /**
+   * Like the other forms, with the courier for the start. This is only for {@code sync-diag}.
+   *
+   * @hidden
+   */
   @SuppressWarnings("exports")
   public Process supervise(
       Courier courier,

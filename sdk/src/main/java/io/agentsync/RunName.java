@@ -9,7 +9,11 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.LoggerFactory;
 
-/** Determines the current run from an explicit name or from {@code AGENT_SYNC_RUN}. */
+/**
+ * Determines the current run from an explicit name or from {@code AGENT_SYNC_RUN}.
+ *
+ * @hidden
+ */
 public final class RunName {
 
   /** The environment variable that names the run. */

@@ -72,6 +72,7 @@ public record StoreLocation(String location, boolean given) {
    *
    * @param directory any directory in the repository
    * @return the path, or empty if the directory is not in a repository
+   * @hidden
    */
   public static Optional<Path> ofRepository(Path directory) {
     return GitRepository.commonDirectory(directory).map(common -> common.resolve(NAME));
@@ -83,6 +84,7 @@ public record StoreLocation(String location, boolean given) {
    *
    * @param text text that contains commands such as {@code sync-diag force p}
    * @param found the store that the commands would use without {@code --store}
+   * @hidden
    */
   public String inCommands(String text, StoreLocation found) {
     String here = absolute();
@@ -92,7 +94,11 @@ public record StoreLocation(String location, boolean given) {
             "sync-diag ", "sync-diag --store %s ".formatted(ShellWord.of(Passwords.mask(here))));
   }
 
-  /** Returns whether the location depends on the working directory. */
+  /**
+   * Returns whether the location depends on the working directory.
+   *
+   * @hidden
+   */
   public boolean isRelative() {
     return !PATHS.isAbsolute(location) && !location.contains(":/");
   }

@@ -202,7 +202,10 @@ public abstract class SynchronizedAgent {
     }
   }
 
-  /** Like {@link #syncWithAgents(String, Set, SyncOptions)}, with the default options. */
+  /**
+   * Arrives at a sync point, which is the recommended way to meet other agents once. See {@link
+   * #syncWithAgents(String, Set, SyncOptions)}.
+   */
   public CompletableFuture<SyncResult> syncWithAgents(String syncId, Set<String> agents) {
     return syncWithAgents(syncId, agents, SyncOptions.none());
   }
@@ -228,14 +231,16 @@ public abstract class SynchronizedAgent {
     return call;
   }
 
-  /** Like {@link #meet(String, Set, SyncOptions)}, with the default options. */
+  /**
+   * Like {@link #syncWithAgents(String, Set) syncWithAgents}, but blocks until the generation ends.
+   */
   public SyncResult meet(String syncId, Set<String> agents) throws InterruptedException {
     return meet(syncId, agents, SyncOptions.none());
   }
 
   /**
-   * Arrives at a sync point, blocks until the generation ends, and keeps the result for {@link
-   * #getSyncResult}. Like {@link AgentSynchronizer#meet(String, String, Set, SyncOptions)}, this
+   * Like {@link #syncWithAgents(String, Set) syncWithAgents}, but blocks until the generation ends,
+   * and takes options. Like {@link AgentSynchronizer#meet(String, String, Set, SyncOptions)}, this
    * returns the result even if the generation fails, so check {@link SyncResult#success} or call
    * {@link SyncResult#orThrow}.
    *

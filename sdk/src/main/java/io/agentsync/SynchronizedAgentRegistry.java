@@ -154,7 +154,11 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
     return store.location();
   }
 
-  /** Returns whether the store's location exists, even if no store has been created there yet. */
+  /**
+   * Returns whether the store's location exists, even if no store has been created there yet.
+   *
+   * @hidden
+   */
   public boolean locationExists() {
     return store.locationExists();
   }
@@ -265,6 +269,7 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
    * @param command a process from this registry's {@link #startAgent} that has exited
    * @return whether the agent was handed over
    * @throws AgentConflictException if another process has registered the agent since
+   * @hidden
    */
   public boolean handOver(Process command) {
     return commands.handOver(Arguments.require("command", command));
@@ -273,13 +278,19 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
   /**
    * Stores the standard error of a running command of {@link #startAgent}, and returns whether that
    * succeeded.
+   *
+   * @hidden
    */
   public boolean recordStderr(Process command, ErrorDetail detail) {
     return commands.recordStderr(
         Arguments.require("command", command), Arguments.require("detail", detail));
   }
 
-  /** Says what this platform reveals about the commands of {@link #startAgent}, for people. */
+  /**
+   * Says what this platform reveals about the commands of {@link #startAgent}, for people.
+   *
+   * @hidden
+   */
   public static String processEvidenceAvailable() {
     return ProcessProbe.ofPlatform().provides();
   }
@@ -321,6 +332,7 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
    * @throws AgentConflictException if the name is used by another conversation or process that may
    *     still be running
    * @throws InvalidRequestException if an argument is invalid or too long
+   * @hidden
    */
   public AgentInfo registerConversation(
       String agentId, Optional<String> conversation, String clientName, ProcessHandle client) {
@@ -535,6 +547,7 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
    * becomes {@code ERROR}.
    *
    * @return false if the agent is not registered
+   * @hidden
    */
   public boolean recordExit(String agentId, int exitCode, ErrorDetail detail) {
     Arguments.require("detail", detail);

@@ -229,6 +229,8 @@ public final class SynchronizerBuilder {
   /**
    * Sets the directory in which the search for a Git repository's store starts. The default is the
    * working directory of this process.
+   *
+   * @hidden
    */
   public SynchronizerBuilder workingDirectory(Path value) {
     this.directory = Arguments.require("working directory", value);

@@ -8,14 +8,47 @@
  * ZooKeeper ensemble for several machines.
  *
  * <pre>{@code
- * try (AgentSynchronizer sync = AgentSynchronizer.open(Path.of("shared-state"));
- *     Agent writer = sync.agent("writer").with("critic", "editor").join()) {
- *   // Write the draft here.
- *   writer.meet("drafted"); // Blocks until critic and editor have arrived too.
+ * class Writer extends SynchronizedAgent {
+ *   Writer(AgentSynchronizer sync) {
+ *     super("writer", sync);
+ *   }
+ *
+ *   protected boolean validateConfig() {
+ *     return true;
+ *   }
+ *
+ *   protected Map<String, Object> run() throws Exception {
+ *     // Write the draft here, and then wait until critic and editor have arrived too.
+ *     syncWithAgents("drafted", Set.of("writer", "critic", "editor")).get().orThrow();
+ *     return Map.of();
+ *   }
+ * }
+ *
+ * try (AgentSynchronizer sync = AgentSynchronizer.open(Path.of("shared-state"))) {
+ *   new Writer(sync).execute();
  * }
  * }</pre>
  *
- * <p>The other two agents run the same code, each with its own name and the names of the other two.
+ * <p>The other two agents run the same code, each with its own name.
+ *
+ * <h2 id="styles">Which API to use</h2>
+ *
+ * <ul>
+ *   <li>For <b>one meeting</b>, extend {@link io.agentsync.SynchronizedAgent}, and call {@code
+ *       syncWithAgents}. A script calls {@code sync-diag sync}.
+ *   <li>For a <b>long-lived team</b>, call {@link io.agentsync.SynchronizedAgent#joinPhases}, and
+ *       loop with the {@link io.agentsync.Phases} that it returns. A script runs under {@code
+ *       sync-diag phases}.
+ *   <li>For a <b>job</b>, call {@link io.agentsync.SyncJob#resume}, and put the work into {@code
+ *       fanOut} and {@code step}. A script runs under {@code sync-diag resume}, and calls {@code
+ *       fanout} and {@code step}.
+ * </ul>
+ *
+ * <p>Use an {@link io.agentsync.Agent} if your class cannot extend {@code SynchronizedAgent}. Use
+ * {@code SynchronizedAgent.meet} if you want to block instead of getting a future. Use {@code
+ * AgentSynchronizer.meet} or {@code joinOrCreateSyncPoint} if the caller must not be registered, in
+ * which case the others cannot tell when it has died. Use {@link io.agentsync.Gathering} if
+ * something else starts the workers. All of these work with the same sync points and gathers.
  *
  * <h2 id="generations">Generations</h2>
  *
@@ -50,7 +83,8 @@
  *
  * <h2 id="gathers">Gathers</h2>
  *
- * <p>For fan-out and fan-in, use a <em>gather</em> instead of a sync point. Each worker {@linkplain
+ * <p>Behind each {@linkplain io.agentsync.FanOut fan-out} is a <em>gather</em>, which you can use
+ * yourself if something else starts the workers. Each worker {@linkplain
  * io.agentsync.Agent.Builder#deliver delivers} a result and exits, without knowing the others. A
  * lead {@linkplain io.agentsync.Agent#gather gathers} the results, along with the reason why each
  * other worker has none. {@link io.agentsync.Gathering} has an example.
@@ -67,22 +101,6 @@
  * <p id="runs">A {@linkplain io.agentsync.SynchronizerBuilder#run run} separates and remembers sync
  * points in the same way, but has no agents of its own. It suits long-lived agents that participate
  * in many runs.
- *
- * <h2 id="styles">Which API to use</h2>
- *
- * <ul>
- *   <li>{@link io.agentsync.SynchronizedAgent} is a base class with a life cycle of validation,
- *       setup and cleanup. It registers the agent, so that the others can tell when it has died.
- *   <li>{@link io.agentsync.Agent} registers an agent in the same way, without a base class. Its
- *       {@code meet} throws an exception if the generation fails.
- *   <li>{@link io.agentsync.AgentSynchronizer#meet(String, String, java.util.Set,
- *       io.agentsync.model.SyncOptions) AgentSynchronizer.meet} and its asynchronous form, {@code
- *       joinOrCreateSyncPoint}, are the low-level API. They accept every option, such as a quorum,
- *       but do not register the agent, and they return a failure as a result that you must check.
- * </ul>
- *
- * <p>Agents of all three styles can meet at the same sync point, along with scripts that call
- * {@code sync-diag}.
  *
  * <h2 id="threads">Thread safety and errors</h2>
  *

@@ -15,6 +15,8 @@ import java.util.stream.Stream;
 /**
  * Handles the password in a PostgreSQL location, such as the {@code DATABASE_URL} of a hosting
  * service. {@link Engines} separates the two, so an engine never finds a password in a location.
+ *
+ * @hidden
  */
 public final class DatabaseUrl {
 

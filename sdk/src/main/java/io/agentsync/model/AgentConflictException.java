@@ -56,7 +56,11 @@ public final class AgentConflictException extends AgentSyncException {
             .formatted(agentId, store, holder(process, since)));
   }
 
-  /** Returns this conflict as one between two fan-outs. This is only for the library. */
+  /**
+   * Returns this conflict as one between two fan-outs. This is only for the library.
+   *
+   * @hidden
+   */
   public AgentConflictException ofFanOut(String gatherId, String job) {
     AgentConflictException conflict =
         new AgentConflictException(

@@ -3,7 +3,11 @@ package io.agentsync.model;
 import java.util.Collection;
 import org.jspecify.annotations.Nullable;
 
-/** Null checks for the arguments of public methods. */
+/**
+ * Null checks for the arguments of public methods.
+ *
+ * @hidden
+ */
 public final class Arguments {
 
   private Arguments() {}

@@ -74,6 +74,8 @@ public final class ErrorDetail {
 
   /**
    * Returns a detail as it was read from a store, without masking it. This is only for the library.
+   *
+   * @hidden
    */
   public static ErrorDetail stored(
       String errorLine,

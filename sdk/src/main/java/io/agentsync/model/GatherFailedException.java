@@ -42,7 +42,11 @@ public class GatherFailedException extends SyncFailedException {
     this.gathered = gathered;
   }
 
-  /** Creates an exception that gives the agents other names. This is only for the library. */
+  /**
+   * Creates an exception that gives the agents other names. This is only for the library.
+   *
+   * @hidden
+   */
   @SuppressWarnings("exports")
   public GatherFailedException(
       Gathered<?> gathered, Text advice, GatherWords words, UnaryOperator<Text> names) {

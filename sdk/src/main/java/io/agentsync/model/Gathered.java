@@ -171,13 +171,19 @@ public final class Gathered<T> {
   /**
    * Like the other form, with the workers in the order of a fan-out's inputs. This is only for the
    * library.
+   *
+   * @hidden
    */
   public <U> Gathered<U> as(ResultType<U> type, List<String> inputOrder) {
     return new Gathered<>(result, status, Arguments.require("type", type), warnings, inputOrder)
         .withErrorDetails(errorDetails);
   }
 
-  /** Returns a copy with {@link #errorDetails}. This is only for the library. */
+  /**
+   * Returns a copy with {@link #errorDetails}. This is only for the library.
+   *
+   * @hidden
+   */
   public Gathered<T> withErrorDetails(Map<String, ErrorDetail> details) {
     return new Gathered<>(this, details);
   }

@@ -19,6 +19,7 @@ import java.util.Set;
  * @param endedAt when the generation ended, or empty while it is open
  * @param outcome the outcome, or empty while the generation is open
  * @param due the deadline or the end time, whichever is earlier, or empty if there is neither
+ * @hidden
  */
 public record GenerationTimes(
     String syncId,

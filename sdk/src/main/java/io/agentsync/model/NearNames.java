@@ -6,7 +6,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** Finds likely corrections for a mistyped name. */
+/**
+ * Finds likely corrections for a mistyped name.
+ *
+ * @hidden
+ */
 public final class NearNames {
 
   /** More suggestions than this would make a message hard to read. */

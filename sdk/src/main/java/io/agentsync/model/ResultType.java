@@ -52,7 +52,11 @@ public abstract class ResultType<T> {
     return new ResultType<T>(Arguments.require("type", type), Optional.empty()) {};
   }
 
-  /** Returns the same type, whose results a mapper reads. This is only for the library. */
+  /**
+   * Returns the same type, whose results a mapper reads. This is only for the library.
+   *
+   * @hidden
+   */
   public final ResultType<T> readBy(Optional<ResultMapper> other) {
     return new ResultType<T>(type, other) {};
   }
@@ -90,6 +94,7 @@ public abstract class ResultType<T> {
    *
    * @param what how to refer to the result in an error message
    * @throws AgentSyncException if the result does not match this type
+   * @hidden
    */
   @SuppressWarnings("unchecked") // It is converted to the type that T stands for.
   public final T read(Object stored, String what) {

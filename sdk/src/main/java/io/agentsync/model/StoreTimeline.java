@@ -8,6 +8,7 @@ import java.util.List;
  * @param generations the generations that have arrivals, oldest first. If there are very many, only
  *     the open, failed and newest ones are included.
  * @param statistics the statistics for all generations
+ * @hidden
  */
 public record StoreTimeline(List<GenerationTimes> generations, SyncStatistics statistics) {
 

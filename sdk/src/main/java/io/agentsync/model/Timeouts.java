@@ -3,7 +3,11 @@ package io.agentsync.model;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** Validates timeouts. */
+/**
+ * Validates timeouts.
+ *
+ * @hidden
+ */
 public final class Timeouts {
 
   /** Keeps deadlines far from overflowing the monotonic clock's nanoseconds. */
