@@ -36,12 +36,12 @@
  * <ul>
  *   <li>For <b>one meeting</b>, extend {@link io.agentsync.SynchronizedAgent}, and call {@code
  *       syncWithAgents}. A script calls {@code sync-diag sync}.
- *   <li>For a <b>long-lived team</b>, call {@link io.agentsync.SynchronizedAgent#joinPhases}, and
- *       loop with the {@link io.agentsync.Phases} that it returns. A script runs under {@code
- *       sync-diag phases}.
- *   <li>For a <b>job</b>, call {@link io.agentsync.SyncJob#resume}, and put the work into {@code
- *       fanOut} and {@code step}. A script runs under {@code sync-diag resume}, and calls {@code
- *       fanout} and {@code step}.
+ *   <li>For a <b>long-lived team</b>, call {@link io.agentsync.SynchronizedAgent#joinPhases
+ *       joinPhases}, and loop with the {@link io.agentsync.Phases} that it returns. A script runs
+ *       under {@code sync-diag phases}.
+ *   <li>For a <b>job</b>, call {@link io.agentsync.SyncJob#resume SyncJob.resume}, and put the work
+ *       into {@code fanOut} and {@code step}. A script runs under {@code sync-diag resume}, and
+ *       calls {@code fanout} and {@code step}.
  * </ul>
  *
  * <p>Use an {@link io.agentsync.Agent} if your class cannot extend {@code SynchronizedAgent}. Use
@@ -79,7 +79,7 @@
  * <p>An arrival can carry a <em>payload</em>: a small value that all agents find in their results.
  * Payloads are stored as JSON. Read them as JDK values with {@link
  * io.agentsync.model.SyncResult#payloads}, or as instances of your own class with {@link
- * io.agentsync.Agent.Arrival#exchange}.
+ * io.agentsync.Agent.Arrival#exchange exchange}.
  *
  * <h2 id="gathers">Gathers</h2>
  *

@@ -1,6 +1,6 @@
 package io.agentsync.internal.machine;
 
-import static io.agentsync.Installed.assumeInstalled;
+import static io.agentsync.testing.Installed.assumeInstalled;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.SynchronizedAgentRegistry;

@@ -1,0 +1,209 @@
+package io.agentsync.agents;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.agentsync.SynchronizedAgentRegistry;
+import io.agentsync.model.AgentActivity;
+import io.agentsync.model.ThreadEvidence;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.EnabledForJreRange;
+import org.junit.jupiter.api.condition.JRE;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Agents hang in another JVM, and this one reads from the store what they are doing. */
+@Tag("slow")
+@Timeout(120)
+@DisabledOnOs(OS.WINDOWS)
+class HungAgentsTest {
+
+  private static final String OWN_CODE = "HungAgentsMain\\S+\\(HungAgentsMain.java:\\d+\\)";
+
+  private static FileChannel lockFile;
+  private static Jvm shared;
+
+  @TempDir private Path directory;
+
+  @BeforeAll
+  static void startAgents(@TempDir Path directory) throws IOException {
+    lockFile =
+        FileChannel.open(
+            directory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+    lockFile.lock();
+    shared =
+        new Jvm(
+            directory,
+            "http url socket future queue latch process pipe stdin file sleep poll monitors behind"
+                + " locks trylock return handover pooled-meet pooled-async pooled-return forked-meet",
+            "-Djava.util.concurrent.ForkJoinPool.common.parallelism=2");
+  }
+
+  @AfterAll
+  static void stopAgents() throws Exception {
+    shared.close();
+    lockFile.close();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "http, is waiting for the network in HttpClient.send",
+    "url, is waiting for the network in HttpURLConnection.getInputStream",
+    "socket, is waiting for the network in Socket\\$SocketInputStream.read",
+    "future, is waiting in Future.get",
+    "queue, is waiting in LinkedBlockingQueue.take",
+    "latch, is waiting in CountDownLatch.await",
+    "process, is waiting in Process.waitFor",
+    "file, is waiting for a lock in FileChannel.lock",
+    "sleep, is waiting in Thread.sleep",
+    "poll, is waiting in Thread.sleep",
+    "locks, is deadlocked with thread rival in ReentrantLock.lock",
+    "trylock, is waiting for a lock held by thread rival in ReentrantLock.tryLock"
+  })
+  void namesTheBlockingCallAndItsCaller(String agent, String what) throws Exception {
+    shared.awaitDescription(
+        agent, "its thread %s %s, called from %s".formatted(agent, what, OWN_CODE));
+  }
+
+  /** Java 19 to 23 lock these streams without a monitor, which is how they are recognized. */
+  @ParameterizedTest
+  @CsvSource({"stdin, System.in.read|BufferedReader.readLine", "pipe, \\w+InputStream.read"})
+  void namesTheStreamThatIsBeingRead(String agent, String call) throws Exception {
+    shared.awaitDescription(
+        agent, ".* is waiting in (%s), called from %s".formatted(call, OWN_CODE));
+  }
+
+  @Test
+  void reportsADeadlockOfMonitors() throws Exception {
+    shared.awaitDescription("monitors", ".* is deadlocked with thread reaper in " + OWN_CODE);
+  }
+
+  @Test
+  void reportsAThreadThatWaitsBehindADeadlock() throws Exception {
+    shared.awaitDescription("behind", ".* held by the deadlocked thread monitors in " + OWN_CODE);
+  }
+
+  @Test
+  void reportsAThreadThatHasEnded() throws Exception {
+    shared.awaitDescription("return", "its thread return has ended without closing the agent");
+  }
+
+  @Test
+  void reportsAThreadThatIsBackInItsPool() throws Exception {
+    shared.awaitDescription(
+        "pooled-return", ".* has finished its task without closing the agent.*");
+  }
+
+  @Test
+  void followsTheThreadThatLastCalledTheAgent() throws Exception {
+    shared.awaitDescription("handover", "its thread successor is waiting in Thread.sleep.*");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "pooled-meet, agents",
+    "pooled-async, agents",
+    "forked-meet, ForkJoinPool.commonPool"
+  })
+  void namesThePoolOfAnAgentThatWaitsAtASyncPoint(String agent, String pool) throws Exception {
+    assertThat(shared.await(agent, it -> it.state() == ThreadEvidence.State.AT_SYNC_POINT).pool())
+        .contains(pool);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"-Dall.modules", "--limit-modules=java.base"})
+  void tellsComputingFromTheNetwork_alsoWithoutJavaManagement(String option) throws Exception {
+    try (Jvm jvm = new Jvm(directory, "compute socket", option)) {
+      jvm.awaitDescription("compute", "its thread compute is computing.*");
+      jvm.awaitDescription(
+          "socket", ".* is waiting for the network in .*, called from " + OWN_CODE);
+    }
+  }
+
+  @Test
+  void reportsTimeLostToGarbageCollection() throws Exception {
+    try (Jvm jvm = new Jvm(directory, "gc", "-XX:+UseSerialGC")) {
+      jvm.awaitDescription(
+          "gc",
+          ".*; when last sampled, its JVM was spending \\d+% of its time on garbage collection");
+    }
+  }
+
+  @Test
+  void samplesAgainAfterTheHeapWasFull() throws Exception {
+    try (Jvm jvm = new Jvm(directory, "oom", "-Xmx24m", "-XX:+UseSerialGC")) {
+      jvm.awaitDescription("oom", ".* is waiting in CountDownLatch.await.*");
+    }
+  }
+
+  @Test
+  @EnabledForJreRange(min = JRE.JAVA_21)
+  void readsTheStacksOfVirtualThreads() throws Exception {
+    try (Jvm jvm = new Jvm(directory, "virtual-http virtual-sleep")) {
+      jvm.awaitDescription("virtual-http", "its thread #\\d+ .* network in HttpClient.send.*");
+      jvm.awaitDescription(
+          "virtual-sleep", ".* is waiting in Thread.sleep, called from " + OWN_CODE);
+    }
+  }
+
+  private static final class Jvm implements AutoCloseable {
+    private final Process process;
+    private final Path output;
+    private final SynchronizedAgentRegistry registry;
+
+    Jvm(Path directory, String agents, String... options) throws IOException {
+      List<String> command = new ArrayList<>();
+      command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+      command.addAll(List.of(options));
+      command.addAll(List.of("-cp", System.getProperty("java.class.path")));
+      command.addAll(List.of(HungAgentsMain.class.getName(), directory.toString()));
+      command.addAll(List.of(agents.split(" ")));
+      output = directory.resolve("output");
+      ProcessBuilder builder = new ProcessBuilder(command);
+      builder.environment().remove("AGENT_SYNC_SAMPLING");
+      process = builder.redirectErrorStream(true).redirectOutput(output.toFile()).start();
+      registry = SynchronizedAgentRegistry.open(directory.resolve("store"));
+    }
+
+    void awaitDescription(String agent, String pattern) throws Exception {
+      await(agent, it -> it.describe().matches(pattern));
+    }
+
+    ThreadEvidence await(String agent, Predicate<ThreadEvidence> expected) throws Exception {
+      long end = System.nanoTime() + Duration.ofSeconds(60).toNanos();
+      while (true) {
+        Optional<ThreadEvidence> evidence = registry.activity(agent).flatMap(AgentActivity::thread);
+        if (evidence.filter(expected).isPresent()) {
+          return evidence.get();
+        }
+        assertThat(process.isAlive() && System.nanoTime() - end < 0)
+            .withFailMessage("%s has %s%n%s", agent, evidence, Files.readString(output))
+            .isTrue();
+        Thread.sleep(200);
+      }
+    }
+
+    @Override
+    public void close() {
+      registry.close();
+      process.destroyForcibly().onExit().join();
+    }
+  }
+}

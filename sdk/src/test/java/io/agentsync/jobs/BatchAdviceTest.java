@@ -1,0 +1,83 @@
+package io.agentsync.jobs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.agentsync.Agent;
+import io.agentsync.admin.HealthCheck;
+import io.agentsync.model.Finding;
+import io.agentsync.model.report.Diagnoses;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Executor;
+import org.junit.jupiter.api.Test;
+
+class BatchAdviceTest extends SyncJobTestBase {
+
+  private static final Executor OCCUPIED = task -> {};
+
+  /** Fails "a" for another reason, and the other workers with messages that all differ. */
+  private static String refused(Agent me, String input) throws IOException {
+    throw new IOException(input.equals("a") ? "no sources" : "HTTP 429, request " + input);
+  }
+
+  private List<String> remedies() {
+    return job.synchronizer().admin().reports().diagnose("g").findings().stream()
+        .map(Finding::remedy)
+        .toList();
+  }
+
+  @Test
+  void severalRateLimitsAreAnsweredWithALimitOnTheWorkers() {
+    assertThatThrownBy(fanOut(BatchAdviceTest::refused)::await)
+        .hasMessageContainingAll("at a time", "atATime", "-P", "run the job again")
+        .hasMessageNotContaining("Fix the error");
+  }
+
+  @Test
+  void theDiagnosisGivesTheSameAdvice() throws Exception {
+    var unused = fanOut(BatchAdviceTest::refused).awaitOutcome();
+
+    assertThat(remedies()).isNotEmpty().allMatch(it -> it.contains("atATime"));
+  }
+
+  @Test
+  void theHealthCheckGivesTheSameAdvice() throws Exception {
+    var unused = fanOut(BatchAdviceTest::refused).awaitOutcome();
+    Diagnoses found = job.synchronizer().admin().reports().diagnoseAll();
+
+    assertThat(
+            job.synchronizer()
+                .admin()
+                .reports()
+                .health()
+                .verdict(HealthCheck.usual(time.now().wall()), found.toSurvey())
+                .incidents())
+        .anyMatch(it -> HealthCheck.afterRateLimit(it.problem(), found.waits()).isPresent());
+  }
+
+  @Test
+  void oneRateLimitIsAnOrdinaryError() {
+    assertThatThrownBy(job.fanOut("g", List.of("b"), String.class, BatchAdviceTest::refused)::await)
+        .hasMessageNotContaining("atATime");
+  }
+
+  @Test
+  void aQueueBehindARunningWorkerNeedsNoThreads() throws Exception {
+    var unused = fanOut(this::hang).on(oneThread).within(Duration.ofHours(1)).awaitAsync();
+    started.acquire();
+    time.advance(Duration.ofSeconds(40));
+
+    assertThat(job.synchronizer().causes())
+        .anyMatch(it -> it.message().endsWith("queued"))
+        .noneMatch(it -> it.remedies().toString().contains("executor"));
+  }
+
+  @Test
+  void aQueueOfWhichNothingHasRunPointsAtTheExecutor() {
+    var unused = fanOut(this::echo).on(OCCUPIED).awaitAsync();
+
+    assertThat(remedies()).anyMatch(it -> it.contains("more threads"));
+  }
+}

@@ -1,0 +1,179 @@
+package io.agentsync.jobs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.agentsync.Agent;
+import io.agentsync.Contexts;
+import io.agentsync.Gathers;
+import io.agentsync.admin.HealthCheck;
+import io.agentsync.admin.Reports;
+import io.agentsync.internal.lead.GatherLead;
+import io.agentsync.model.Finding;
+import io.agentsync.model.Gathered;
+import io.agentsync.model.ResultType;
+import io.agentsync.model.Severity;
+import io.agentsync.model.StoryLine;
+import io.agentsync.model.SyncOutcome;
+import io.agentsync.model.report.Incident;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+/** Checks G-16. */
+class RenewedDeadlineTest extends SyncJobTestBase {
+
+  private static final Duration EACH = Duration.ofSeconds(90);
+  private static final Duration WHOLE = Duration.ofMinutes(2);
+
+  private final Gathers gathers = job.synchronizer().gathers();
+
+  private CompletableFuture<Gathered<String>> lead(Duration each) {
+    GatherLead<String> lead =
+        new GatherLead<>(
+            Contexts.of(job.synchronizer()), "g", "lead", ResultType.of(String.class), wait -> {});
+    lead.from(Set.of("a"));
+    lead.withoutCountingQueue(each);
+    return lead.awaitAsync();
+  }
+
+  /** Makes the lead's process take a turn now, instead of within a second. */
+  private void pass(Duration length) {
+    time.advance(length);
+    gathers.start("g", "a");
+  }
+
+  private Duration left() {
+    Instant deadline = status().point().deadline().orElseThrow();
+    return Duration.between(time.now().wall(), deadline);
+  }
+
+  private Reports reports() {
+    return job.synchronizer().admin().reports();
+  }
+
+  private List<StoryLine> extensions() {
+    return job.synchronizer().admin().story("g").lines().stream()
+        .filter(it -> it.what().equals("extend"))
+        .toList();
+  }
+
+  private List<Incident> incidents(Duration warnAfter) {
+    HealthCheck check =
+        HealthCheck.usual(time.now().wall()).withLimits(Optional.of(warnAfter), Optional.empty());
+    return reports().health().verdict(check, reports().diagnoseAll().toSurvey()).incidents();
+  }
+
+  private void runForAnHour() {
+    for (int i = 0; i < 60; i++) {
+      pass(Duration.ofMinutes(1));
+    }
+  }
+
+  @Test
+  void aShortBatchWritesNoRenewal() {
+    var unused = lead(EACH);
+
+    pass(Duration.ofSeconds(59));
+
+    assertThat(left()).isEqualTo(Duration.ofSeconds(61));
+  }
+
+  @Test
+  void theDeadlineIsRenewedAtHalfTime() {
+    var unused = lead(EACH);
+
+    pass(Duration.ofSeconds(60));
+
+    assertThat(left()).isEqualTo(WHOLE);
+  }
+
+  @Test
+  void theGatherOutlastsAJumpOfTheClock() throws Exception {
+    var lead = lead(EACH);
+
+    time.advance(Duration.ofDays(3));
+    gathers.deliver("g", "a", "A");
+
+    assertThat(lead.get().success()).isTrue();
+  }
+
+  @Test
+  void theDeadlineIsRenewedAfterTheMachineWasSuspended() {
+    var unused = lead(EACH);
+
+    time.sleep(Duration.ofHours(8));
+    pass(Duration.ZERO);
+
+    assertThat(left()).isEqualTo(WHOLE);
+  }
+
+  @Test
+  void withoutItsLeadTheGatherTimesOut() {
+    var lead = lead(EACH);
+    runForAnHour();
+    lead.cancel(false);
+
+    time.advance(WHOLE);
+    gathers.deliver("g", "a", "A");
+
+    assertThat(status().point().outcome()).hasValue(SyncOutcome.TIMED_OUT);
+  }
+
+  @Test
+  void aLaterLeadContinuesAnOverdueGatherWithItsOwnTimeout() {
+    lead(EACH).cancel(false);
+    pass(Duration.ofDays(1));
+
+    var unused = lead(Duration.ofSeconds(10));
+
+    assertThat(left()).isEqualTo(Duration.ofSeconds(40));
+  }
+
+  @Test
+  void anOverdueGatherIsNotToldToExtendItsDeadline() {
+    lead(EACH).cancel(false);
+    time.advance(Duration.ofDays(1));
+
+    assertThat(reports().diagnose("g").findings())
+        .extracting(Finding::remedy)
+        .noneMatch(it -> it.contains("extend"));
+  }
+
+  @Test
+  void theStoryShowsOnlyTheFirstRenewal() {
+    var unused = lead(EACH);
+
+    runForAnHour();
+
+    assertThat(extensions()).hasSize(1);
+  }
+
+  @Test
+  void aLongBatchHasNoFindingAboutItsDeadline() {
+    var unused = lead(EACH);
+    runForAnHour();
+
+    Agent unusedWorker = job.agent("a").join();
+
+    assertThat(reports().diagnose("g").findings())
+        .allMatch(it -> it.severity() == Severity.INFO)
+        .extracting(Finding::code)
+        .containsExactly("missing-agents");
+  }
+
+  @Test
+  void aWarningAboutALongWaitCountsFromTheWorkersStart() {
+    var unused = lead(EACH);
+    runForAnHour();
+    Agent unusedWorker = job.agent("a").join();
+    assertThat(incidents(Duration.ofSeconds(20))).isEmpty();
+
+    time.advance(Duration.ofSeconds(20));
+
+    assertThat(incidents(Duration.ofSeconds(20))).hasSize(1);
+  }
+}

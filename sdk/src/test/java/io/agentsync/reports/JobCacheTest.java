@@ -1,0 +1,283 @@
+package io.agentsync.reports;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.agentsync.AgentSynchronizer;
+import io.agentsync.admin.Reports;
+import io.agentsync.admin.StoreAdmin;
+import io.agentsync.journal.JournalName;
+import io.agentsync.journal.JournalStore;
+import io.agentsync.model.CleanupOptions;
+import io.agentsync.model.SyncOptions;
+import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.JobOutcome;
+import io.agentsync.model.report.JobSummary;
+import io.agentsync.model.text.Scope;
+import io.agentsync.testing.JobProcesses;
+import java.io.IOException;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Which jobs the reports read from a store that has enough of them to be cached. */
+@Tag("ci")
+class JobCacheTest {
+
+  private static final int ENOUGH_JOBS = 100;
+  private static final FileTime LONG_AGO = FileTime.fromMillis(0);
+
+  @TempDir Path directory;
+  private JobProcesses jobs;
+
+  /** The job of each journal that has been opened. */
+  private final List<String> read = new ArrayList<>();
+
+  private int scans;
+
+  @BeforeEach
+  void fill() throws Exception {
+    jobs = new JobProcesses(directory);
+    jobs.complete("good");
+    jobs.fail("failed");
+    for (int i = 0; i < ENOUGH_JOBS; i++) {
+      Files.createFile(directory.resolve("jobs/empty-" + i + ".jsonl"));
+    }
+    jobs.time.advance(Duration.ofMinutes(1));
+    age("good");
+    age("failed");
+  }
+
+  @AfterEach
+  void close() {
+    jobs.close();
+  }
+
+  private Path gatherOf(String job) {
+    return directory.resolve("runs").resolve(job).resolve("jobgathers/g.jsonl");
+  }
+
+  /** A file that has just been written has no version. */
+  private void age(String job) throws IOException {
+    Files.setLastModifiedTime(gatherOf(job), LONG_AGO);
+  }
+
+  private StoreAdmin newProcess() {
+    Object recorder =
+        Proxy.newProxyInstance(
+            getClass().getClassLoader(),
+            new Class<?>[] {JournalStore.class},
+            (proxy, method, arguments) -> {
+              note(method.getName(), arguments);
+              try {
+                return method.invoke(jobs.store, arguments);
+              } catch (InvocationTargetException e) {
+                throw e.getCause();
+              }
+            });
+    return jobs.open((JournalStore) recorder, Scope.NONE, call -> {}).admin();
+  }
+
+  private void note(String method, Object[] arguments) {
+    List<?> names =
+        switch (method) {
+          case "open" -> List.of(arguments[0]);
+          case "readAll" -> (List<?>) arguments[0];
+          default -> List.of();
+        };
+    names.forEach(it -> ((JournalName) it).space().run().ifPresent(read::add));
+    scans += method.equals("runVersions") ? 1 : 0;
+  }
+
+  private static List<Object> allReports(StoreAdmin admin) {
+    Reports reports = admin.reports();
+    return List.of(
+        reports.survey(),
+        reports.diagnoseAll(),
+        reports.agents(),
+        reports.timeline(Optional.empty()),
+        admin.jobs().since(Instant.MIN));
+  }
+
+  private static Map<String, JobOutcome> outcomes(StoreAdmin admin) {
+    return admin.jobs().since(Instant.MIN).jobs().stream()
+        .collect(Collectors.toMap(JobSummary::id, JobSummary::outcome));
+  }
+
+  @Test
+  void allReportsOfAProcessReadAFinishedJobOnce() {
+    allReports(newProcess());
+
+    assertThat(read).containsExactlyInAnyOrder("good", "failed");
+  }
+
+  @Test
+  void theReportsOfOnePassCheckTheVersionsOnce() {
+    Reports pass = newProcess().reports().inOnePass();
+
+    pass.diagnoseAll();
+    pass.statistics();
+    pass.agents();
+
+    assertThat(scans).isEqualTo(1);
+  }
+
+  @Test
+  void aJobThatHasJustBeenWrittenIsNotCached() throws IOException {
+    Files.setLastModifiedTime(gatherOf("good"), FileTime.from(Instant.now().plusSeconds(3600)));
+    StoreAdmin admin = newProcess();
+    admin.survey();
+    read.clear();
+
+    admin.survey();
+
+    assertThat(read).containsOnly("good");
+  }
+
+  @Test
+  void aJobWithARegisteredAgentIsNotCached() throws IOException {
+    jobs.in("good").registry().registerAgent("late", "", List.of());
+    Files.setLastModifiedTime(directory.resolve("runs/good/jobagents/late.jsonl"), LONG_AGO);
+    StoreAdmin admin = newProcess();
+    admin.survey();
+    read.clear();
+
+    admin.survey();
+
+    assertThat(read).contains("good").doesNotContain("failed");
+  }
+
+  @Test
+  void aCancellationIsSeenAlthoughItChangesNoJournalOfTheJob() {
+    StoreAdmin admin = newProcess();
+    outcomes(admin);
+
+    jobs.in("failed").admin().job().cancel(Optional.empty(), false);
+
+    assertThat(outcomes(admin)).containsEntry("failed", JobOutcome.CANCELED);
+  }
+
+  @Test
+  void aJobThatMovesToTheHistoryIsNotReadAgain() {
+    StoreAdmin admin = newProcess();
+    outcomes(admin);
+    jobs.in("good").cleanup(CleanupOptions.COMPLETED);
+    read.clear();
+
+    assertThat(admin.jobs().since(Instant.MIN).jobs())
+        .filteredOn(JobSummary::cleanedUp)
+        .extracting(JobSummary::id)
+        .containsExactly("good");
+    assertThat(read).isEmpty();
+  }
+
+  @Test
+  void damageIsReportedEvenIfTheFileKeepsItsLengthAndTime() throws IOException {
+    StoreAdmin admin = newProcess();
+    admin.survey();
+
+    Files.writeString(
+        gatherOf("good"), Files.readString(gatherOf("good")).replace("\"collect\"", "\"collapse"));
+    age("good");
+
+    assertThat(admin.survey().problems()).isNotEmpty();
+  }
+
+  @Test
+  void aRunWithTheNameOfASettledJobIsFound() {
+    StoreAdmin admin = newProcess();
+    admin.survey();
+
+    jobs.outside().inRun("good").arrive("draft", "a", Set.of("a", "b"), SyncOptions.none());
+
+    assertThat(admin.survey().syncPoints()).extracting(SyncStatus::syncId).contains("draft");
+  }
+
+  @Test
+  void aCleanupReadsAJobThatIsCached() {
+    StoreAdmin admin = newProcess();
+    admin.survey();
+    read.clear();
+
+    admin.cleanup(CleanupOptions.COMPLETED);
+
+    assertThat(read).contains("good");
+  }
+
+  @Nested
+  class WithAFile {
+
+    private final Map<String, byte[]> saved = new HashMap<>();
+    private int saves;
+
+    private List<Object> reportsOfNextProcess() {
+      try (AgentSynchronizer process =
+          AgentSynchronizer.builder().store(directory).time(jobs.time).build()) {
+        process
+            .admin()
+            .saveSurveys(
+                name -> saved.getOrDefault(name, new byte[0]),
+                (name, bytes) -> {
+                  saves++;
+                  saved.put(name, bytes);
+                });
+        return allReports(process.admin());
+      }
+    }
+
+    @Test
+    void theNextProcessGetsTheSameReportsAndFindsNothingNewToSave() {
+      List<Object> first = reportsOfNextProcess();
+
+      assertThat(reportsOfNextProcess()).isEqualTo(first);
+      assertThat(saves).isEqualTo(1);
+    }
+
+    @Test
+    void aDamagedFileChangesNoReportAndIsReplaced() {
+      List<Object> expected = reportsOfNextProcess();
+      String name = saved.keySet().iterator().next();
+      byte[] whole = Objects.requireNonNull(saved.get(name));
+      byte[] changed = whole.clone();
+      changed[whole.length / 2]++;
+
+      for (byte[] damaged : List.of(new byte[3], changed, Arrays.copyOf(whole, whole.length - 1))) {
+        saved.put(name, damaged);
+        assertThat(reportsOfNextProcess()).isEqualTo(expected);
+        assertThat(saved.get(name)).isEqualTo(whole);
+      }
+    }
+
+    @Test
+    void aDeletedJobLeavesTheFile() throws IOException {
+      reportsOfNextProcess();
+
+      Files.delete(gatherOf("failed"));
+      Files.delete(directory.resolve("jobs/failed.jsonl"));
+      reportsOfNextProcess();
+
+      assertThat(new String(saved.values().iterator().next(), StandardCharsets.ISO_8859_1))
+          .contains("good")
+          .doesNotContain("no luck");
+    }
+  }
+}

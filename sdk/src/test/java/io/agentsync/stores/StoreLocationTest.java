@@ -1,0 +1,147 @@
+package io.agentsync.stores;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.agentsync.AgentSynchronizer;
+import io.agentsync.StoreLocation;
+import io.agentsync.SynchronizedAgentRegistry;
+import io.agentsync.journal.Location;
+import io.agentsync.model.InvalidRequestException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Where the state is: said, else in the environment, else in the repository, else below the state's
+ * home.
+ */
+class StoreLocationTest {
+
+  private static final Optional<String> NOTHING = Optional.empty();
+  private static final Path NO_REPOSITORY = Path.of("/");
+  private static final Path HOME =
+      Path.of(System.getProperty("user.home"), ".local", "state", "agent-sync");
+
+  @Test
+  void whatWasSaidComesBeforeTheEnvironment() {
+    StoreLocation found =
+        StoreLocation.find(Optional.of("said"), Map.of("AGENT_SYNC_STORE", "v"), NO_REPOSITORY);
+
+    assertThat(found).isEqualTo(new StoreLocation("said", true));
+  }
+
+  @Test
+  void theVariableComesBeforeTheDefault_andCountsAsGiven() {
+    Map<String, String> both = Map.of("AGENT_SYNC_STORE", "v", "XDG_STATE_HOME", "/state");
+
+    assertThat(StoreLocation.find(NOTHING, both, NO_REPOSITORY))
+        .isEqualTo(new StoreLocation("v", true));
+  }
+
+  @Test
+  void theDefaultIsBelowTheHomeOfStates_andIsNotGiven() {
+    assertThat(StoreLocation.find(NOTHING, Map.of("XDG_STATE_HOME", "/state"), NO_REPOSITORY))
+        .isEqualTo(new StoreLocation("/state/agent-sync", false));
+    assertThat(StoreLocation.find(NOTHING, Map.of(), NO_REPOSITORY))
+        .isEqualTo(new StoreLocation(HOME.toString(), false));
+  }
+
+  @Test
+  void theHomeDirectoryIsThatOfTheShell(@TempDir Path home) throws IOException {
+    Path store = Files.createDirectories(home.resolve(".local/state/agent-sync"));
+
+    assertThat(StoreLocation.find(NOTHING, Map.of("HOME", home.toString()), NO_REPOSITORY))
+        .isEqualTo(new StoreLocation(store.toString(), false));
+  }
+
+  @Test
+  void whatEarlierVersionsWroteIsUsed_untilThereIsAStoreBelowHome(
+      @TempDir Path home, @TempDir Path ofUser) throws IOException {
+    Map<String, String> environment = Map.of("HOME", home.toString());
+    Path earlier = ofUser.resolve(".local/state/agent-sync");
+    Files.createDirectories(earlier.resolve("settings"));
+    String before = System.setProperty("user.home", ofUser.toString());
+    try {
+      assertThat(StoreLocation.find(NOTHING, environment, NO_REPOSITORY).location())
+          .isEqualTo(earlier.toString());
+      Path now = home.resolve(".local/state/agent-sync");
+      Files.createDirectories(now.resolve("settings"));
+      assertThat(StoreLocation.find(NOTHING, environment, NO_REPOSITORY).location())
+          .isEqualTo(now.toString());
+    } finally {
+      System.setProperty("user.home", before);
+    }
+  }
+
+  @Test
+  void withoutAHomeDirectoryThereIsNoDefaultStore_butAnyOther() {
+    String before = System.setProperty("user.home", "?");
+    try {
+      StoreLocation none = StoreLocation.find(NOTHING, Map.of(), NO_REPOSITORY);
+      assertThatThrownBy(() -> Location.read(none.location(), Map.of()))
+          .isInstanceOf(InvalidRequestException.class)
+          .hasMessageContainingAll(
+              "home directory, but this user has none", "HOME", "AGENT_SYNC_STORE");
+      assertThat(new StoreLocation("/store", true).inCommands("sync-diag list", none))
+          .isEqualTo("sync-diag --store /store list");
+    } finally {
+      System.setProperty("user.home", before);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "shared-state, true",
+    "./a, true",
+    "file:a, true",
+    "/a, false",
+    "file:/a, false",
+    "memory://a, false"
+  })
+  void aRelativeLocationIsAnotherStoreInEachDirectory(String location, boolean relative) {
+    assertThat(new StoreLocation(location, true).isRelative()).isEqualTo(relative);
+  }
+
+  @Test
+  void commandsNameADirectoryByATextThatIsReadAsThatDirectory() {
+    for (String name : List.of("/srv/a ", "/srv/a\n", "/srv/$a", "/srv/'a'", "/srv/ü b")) {
+      String text = new StoreLocation(Location.of(Path.of(name)), true).absolute();
+      assertThat(Location.read(text, Map.of()).address()).isEqualTo(name);
+    }
+  }
+
+  @Test
+  void whatIsBlankOrRelativeIsNotSaid() {
+    Map<String, String> useless = Map.of("AGENT_SYNC_STORE", " ", "XDG_STATE_HOME", "relative");
+
+    assertThat(StoreLocation.find(NOTHING, useless, NO_REPOSITORY))
+        .isEqualTo(new StoreLocation(HOME.toString(), false));
+  }
+
+  @Test
+  void aDefaultThatIsNoPathLeavesOtherStoresAlone() {
+    Map<String, String> unnameable = Map.of("XDG_STATE_HOME", "/\0");
+    StoreLocation unused = StoreLocation.find(NOTHING, unnameable, NO_REPOSITORY);
+
+    assertThat(new StoreLocation("/store", true).inCommands("sync-diag list", unused))
+        .isEqualTo("sync-diag --store /store list");
+  }
+
+  @Test
+  void theLibraryFollowsTheRule_andCreatesNothing() {
+    StoreLocation rule = StoreLocation.find(NOTHING, System.getenv(), Path.of(""));
+    try (AgentSynchronizer sync = AgentSynchronizer.open();
+        SynchronizedAgentRegistry registry = SynchronizedAgentRegistry.open()) {
+      assertThat(sync.location()).isEqualTo(rule.location()).isEqualTo(registry.location());
+      assertThat(registry.location()).endsWith("agent-sync");
+    }
+  }
+}

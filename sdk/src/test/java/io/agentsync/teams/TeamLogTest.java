@@ -1,0 +1,58 @@
+package io.agentsync.teams;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.agentsync.internal.session.PrintedWarnings;
+import io.agentsync.model.text.Scope;
+import io.agentsync.teams.TeamProcesses.Member;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What the members of a team log. Needs a process, because the tests have no logger. */
+@Tag("ci")
+class TeamLogTest {
+
+  static final class Program {
+    private Program() {}
+
+    public static void main(String[] args) throws Exception {
+      try (TeamProcesses team = new TeamProcesses(Path.of(args[0]), Scope.NONE)) {
+        Member ann = team.start("ann", "ann");
+        team.pass(1, ann);
+        ann.stop();
+        var unused = team.start("cy", "cy,dan").advance();
+        for (int i = 0; i < 3; i++) {
+          team.retry("b", "cy");
+        }
+      }
+    }
+  }
+
+  private static List<String> log;
+
+  @BeforeAll
+  static void run(@TempDir Path store) throws Exception {
+    log =
+        PrintedWarnings.outputOf(Program.class, store.toString())
+            .lines()
+            .filter(it -> it.startsWith("WARN"))
+            .toList();
+  }
+
+  @Test
+  void sp25_aTakeoverNamesTheOtherTeam_andTheWayOut() {
+    assertThat(log.get(0)).contains("the team of ann", "b in round 1", "its own names");
+  }
+
+  @Test
+  void theFirstAndSecondOfThreeFailedAttemptsAreLogged_onceEach() {
+    assertThat(log.subList(1, log.size()))
+        .satisfiesExactly(
+            it -> assertThat(it).contains("attempt 1 failed", "Start dan").doesNotContain("retry"),
+            it -> assertThat(it).contains("attempt 2 failed", "dan"));
+  }
+}
