@@ -56,6 +56,7 @@ class LocationTest {
           "arrive p --agent a --with b",
           "register a",
           "exec a true",
+          "phases p --agent a --with a --until true true",
           "step s --job j true",
           "fanout f --job j --files /etc/passwd -- true",
           "deliver g --agent a",
