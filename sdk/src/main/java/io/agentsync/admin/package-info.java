@@ -3,9 +3,9 @@
  * remembering which problems have been reported.
  *
  * <p>{@link io.agentsync.admin.StoreAdmin} is the tool's entry point. To run commands, the tool
- * also uses the types of {@code internal.command} and {@code internal.delivery}. This package is
- * exported only to the tool. Applications reach the same features through {@code
- * AgentSynchronizer}.
+ * also uses the types of {@code internal.command}, {@code internal.delivery} and {@code
+ * internal.rerun}. This package is exported only to the tool. Applications reach the same features
+ * through {@code AgentSynchronizer}.
  */
 @NullMarked
 package io.agentsync.admin;

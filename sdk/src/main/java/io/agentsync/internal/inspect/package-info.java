@@ -12,6 +12,12 @@
  *       {@code KnownSyncPoints} for single sync points. {@code SurveyFiles} saves both for the next
  *       process.
  * </ul>
+ *
+ * <p>A job is <em>settled</em> if it has no open wait and no registered agent, so that its reports
+ * can change only if its journals do. The cache compares one version for each job, and {@code
+ * JobSettler} runs the ordinary reports on a {@code JobCopy} of each job that has changed. Their
+ * results become a {@code SettledJob} of about 600 bytes. Reports also skip the journals of a job's
+ * {@code FormerWorkers}.
  */
 @NullMarked
 package io.agentsync.internal.inspect;

@@ -1,7 +1,19 @@
 /**
- * Running a job. {@code ResumedRun} holds the job for one call of {@code resume}. {@code
- * FanOutRunner} runs a fan-out, a step or a batch: it waits through a {@code FanOutLead}, and runs
- * the workers in a {@code FanOutTeam}.
+ * Running a job.
+ *
+ * <ul>
+ *   <li>{@code ResumedRun} holds the job for one call of {@code resume}, or for one batch.
+ *   <li>{@code FanOutRunner} runs a fan-out, a step or a batch, whose differences are in {@code
+ *       FanOutKind}. It waits through a {@code FanOutLead}, which uses an ordinary {@code
+ *       GatherLead}.
+ *   <li>{@code FanOutTeam} runs the workers in the lead's context, and {@code FanOutAgents}
+ *       registers them in portions. {@code WorkerTimeout} interrupts one that takes too long.
+ *   <li>{@code ResultCheck} converts their results, with the application's {@code ResultMapper} if
+ *       there is one.
+ * </ul>
+ *
+ * <p>At a shutdown, the session's {@code RunningWorkers} admits no more workers, and waits for the
+ * others (JOB-11).
  */
 @NullMarked
 package io.agentsync.internal.job;

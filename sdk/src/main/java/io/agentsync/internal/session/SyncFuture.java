@@ -326,8 +326,9 @@ public final class SyncFuture extends AwaitedFuture<SyncResult>
   boolean block(long nanos) throws InterruptedException {
     blocked.incrementAndGet();
     try {
-      // A thread that closes the synchronizer waits for the calls of other threads here, too.
-      // Notifications knows no time limit.
+      // Notifications.await has no timeout, so only an untimed wait may use it. The thread is
+      // checked
+      // because a thread that closes the synchronizer also waits here, for other threads' calls.
       if (Thread.currentThread() == caller
           && nanos == Long.MAX_VALUE
           && context.notifications().await(this)) {

@@ -16,6 +16,12 @@
  * <p>This package is pure: it uses no clock, thread, file or randomness. That lets tests explore
  * every interleaving of several processes. Rule numbers such as J-7 refer to {@code
  * docs/internals/rules.md}.
+ *
+ * <p>A {@code Gather} is one attempt. It leaves the limits on results to {@code ResultRoom}, what
+ * comes after its end to {@code LateWork}, and redone workers and accepted failures to {@code
+ * RerunMarks}. The attempts of a gather share their results through {@code Attempts}, so reading a
+ * journal costs no more than its size. {@code KnownInputs} holds the order and the names of a
+ * fan-out's inputs (JOB-14).
  */
 @NullMarked
 package io.agentsync.internal.syncpoint;
