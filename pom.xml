@@ -94,7 +94,8 @@
 
     <!-- -Werror makes Error Prone's warnings fatal too. -->
     <fatal.warnings>-Werror</fatal.warnings>
-    <errorprone>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode</errorprone>
+    <!-- InvalidBlockTag rejects the standard tag @hidden on a method. Javadoc checks the tags itself. -->
+    <errorprone>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:InvalidBlockTag:OFF</errorprone>
     <errorprone.main>${errorprone} -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.agentsync</errorprone.main>
     <!-- Tests pass null on purpose. -->
     <errorprone.test>${errorprone} -Xep:NullAway:OFF</errorprone.test>
