@@ -44,6 +44,7 @@ class SpellingTest {
     "abort late, --abort late",
     "cancel --job j, --job j --cancel",
     "resume --job j --json, --json --job j --resume",
+    "phases ! --agent a --with b true -x, --agent a --phases=! --with b true -x",
     "step ! --job j true -x, --job j --step=! true -x",
     "fanout ! --job j true -x, --job j --fanout=! true -x",
     "fanout f --job j --files nothere -- true, --job j --fanout f --files nothere -- true",

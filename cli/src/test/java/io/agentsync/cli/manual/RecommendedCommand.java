@@ -14,7 +14,7 @@ record RecommendedCommand(String command) {
 
   /** Without arguments, these only name a subcommand. */
   private static final Set<String> ONLY_MENTIONED =
-      Set.of("sync-diag exec", "sync-diag sync", "sync-diag resume");
+      Set.of("sync-diag exec", "sync-diag phases", "sync-diag sync", "sync-diag resume");
 
   private static final Pattern JOB = Pattern.compile("\"job\" *: *\"([^\"]+)\"");
   private static final Pattern AGENT = Pattern.compile("\"(?:worker|agent)\" *: *\"([^\"]+)\"");

@@ -97,6 +97,7 @@ class OddTextsTest {
           "deliver --payload",
           "deliver --fail",
           "fanout -I",
+          "phases --until",
           "--run",
           "--job",
           "--store",

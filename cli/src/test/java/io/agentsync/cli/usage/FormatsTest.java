@@ -87,6 +87,7 @@ class FormatsTest {
       case "monitor" -> "monitor --count 1".split(" ", -1);
       case "register" -> "register !".split(" ", -1);
       case "exec" -> "exec ! true".split(" ", -1);
+      case "phases" -> "phases ! true".split(" ", -1);
       case "step" -> "step ! true".split(" ", -1);
       case "fanout" -> "fanout ! true".split(" ", -1);
       case "setup" -> "setup codex --dry-run".split(" ", -1);

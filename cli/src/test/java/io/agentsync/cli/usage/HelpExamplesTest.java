@@ -30,6 +30,13 @@ class HelpExamplesTest {
       echo https://example.com/a >urls.txt\
       """;
 
+  /** The other member of the team in the example of {@code phases}. */
+  private static final String EDITOR =
+      """
+      sync-diag phases draft,review --job j1 --agent editor --with writer \\
+        --until 'test $AGENT_SYNC_ROUND -gt 5' -- true >/dev/null 2>&1 &\
+      """;
+
   @TempDir Path directory;
 
   static Stream<String> helps() {
@@ -44,6 +51,9 @@ class HelpExamplesTest {
       shell.run(STAND_INS + "\nexport AGENT_SYNC_STORE='" + directory.resolve("store") + "'");
       for (int pass = 0; pass < 2; pass++) {
         prepare(help.replace("help ", ""), pass);
+        if (help.equals("help phases")) {
+          shell.run(EDITOR);
+        }
         for (String example : examples(help)) {
           // The monitor would run until someone quits it.
           String command = example.replace("sync-diag monitor", "sync-diag monitor --count 1");
@@ -111,7 +121,7 @@ class HelpExamplesTest {
         inJob("deliver reviews --agent w1 --fail broken");
         tool("gather reviews --job j1 --agent lead --from w1");
       }
-      case "deliver", "exec", "step", "fanout", "resume", "register" -> {}
+      case "deliver", "exec", "phases", "step", "fanout", "resume", "register" -> {}
       default -> {
         arrive("build", "a", "b", 0);
         arrive("build", "b", "a", 0);

@@ -196,7 +196,7 @@ class JsonAnswersTest {
   @Test
   void everyModeIsTried() {
     List<String> rows = calls();
-    Set<String> others = Set.of("monitor", "exec", "step", "mcp", "setup");
+    Set<String> others = Set.of("monitor", "exec", "phases", "step", "mcp", "setup");
     for (String mode : Modes.all().keySet()) {
       assertThat(rows)
           .as(mode)
