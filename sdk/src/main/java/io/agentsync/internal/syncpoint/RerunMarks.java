@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
-/** What one attempt of a gather knows about the wishes for its next run. */
+/** The workers that a rerun has to repeat, and the failures that it may skip, in one attempt. */
 final class RerunMarks {
 
   /** The failures that a program has accepted, from this and earlier attempts (JOB-12). */
