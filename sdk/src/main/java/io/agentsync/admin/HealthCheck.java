@@ -146,8 +146,7 @@ public record HealthCheck(
     for (Explanation each :
         leftBehind.others(Explanation.stillRelevant(found.explanations(), found.points()))) {
       Severity severity = severity(each.cause());
-      // Outside a team, an agent that leaves a job is not being restarted, and puts the job at
-      // risk.
+      // In a job, only the members of a team are expected to restart after a clean stop.
       WaitStatus wait = waits.get(new ScopedName(each.cause().syncId(), each.scope()));
       boolean justStopped =
           hasJustStopped(each.stoppedAt())
@@ -181,7 +180,7 @@ public record HealthCheck(
     return agents;
   }
 
-  /** A deadlock says more than the silence of its team, and that more than an overdue step. */
+  /** Lists the most informative problems first: deadlocks, then silences, then overdue steps. */
   private List<Incident> ofStandstill(Standstill found) {
     List<Incident> incidents = new ArrayList<>();
     found.agents().stream()

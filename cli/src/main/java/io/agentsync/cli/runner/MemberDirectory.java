@@ -48,7 +48,8 @@ final class MemberDirectory implements AutoCloseable {
   }
 
   /**
-   * Creates a directory, and removes those of the member's predecessors with their commands.
+   * Creates a directory, stops the commands of the member's predecessors, and deletes their
+   * directories.
    *
    * @param member identifies the member on this machine
    */

@@ -25,7 +25,7 @@ public final class KeptRounds {
 
   private static final String KIND = "rounds";
 
-  /** A run that has met only once at a sync point is no loop, and leaves nothing behind. */
+  /** Nothing is kept for a single round, so that runs without a loop leave nothing behind. */
   public static final int FIRST_KEPT = 2;
 
   private KeptRounds() {}

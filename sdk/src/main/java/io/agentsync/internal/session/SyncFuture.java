@@ -326,9 +326,8 @@ public final class SyncFuture extends AwaitedFuture<SyncResult>
   boolean block(long nanos) throws InterruptedException {
     blocked.incrementAndGet();
     try {
-      // Notifications.await has no timeout, so only an untimed wait may use it. The thread is
-      // checked
-      // because a thread that closes the synchronizer also waits here, for other threads' calls.
+      // Notifications.await has no timeout, so only an untimed wait may use it.
+      // A thread that closes the synchronizer also waits here, for the calls of other threads.
       if (Thread.currentThread() == caller
           && nanos == Long.MAX_VALUE
           && context.notifications().await(this)) {

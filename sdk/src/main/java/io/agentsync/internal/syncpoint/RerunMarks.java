@@ -24,7 +24,7 @@ final class RerunMarks {
   /**
    * Passes the marks on to the attempt that a record begins.
    *
-   * @param led whether this attempt has had a lead, which has seen to the redone workers
+   * @param led whether this attempt has had a lead, in which case its redo is no longer pending
    * @param ownPart copies the entries of this attempt's workers
    */
   void passTo(

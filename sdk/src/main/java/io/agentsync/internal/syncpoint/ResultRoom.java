@@ -21,7 +21,7 @@ final class ResultRoom {
   private int details;
   private boolean refused;
 
-  /** The size of the results in the journal, including those of earlier attempts. */
+  /** The size of the results that this and all earlier attempts have written to the journal. */
   long bytes;
 
   ResultRoom(Attempts attempts, Workers workers, long number) {

@@ -26,7 +26,7 @@ import java.util.Set;
 /** Says what has become of the agents that should be running. */
 public record RequiredAgents(StoreView store, TimeSource time, Scope scope) {
 
-  /** More clean exits than this within {@link #RECENT} are no deployment. */
+  /** A deployment does not explain more clean exits than this within {@link #RECENT}. */
   private static final int MOST_EXITS = 4;
 
   private static final Duration RECENT = Duration.ofMinutes(10);
