@@ -114,16 +114,15 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
       ProgressMark progress =
           new ProgressReader(synchronizer.admin().reports(), call.now())
               .ofDiagnoses(List.of(diagnosis));
-      Optional<String> unwritable = synchronizer.admin().writeObstacle();
-      call.answers()
-          .print(
-              new DiagnosisReport(
-                  synchronizer.location(),
-                  call.now(),
-                  diagnosis,
-                  progress,
-                  call.verbose(),
-                  unwritable));
+      DiagnosisReport report =
+          new DiagnosisReport(
+              synchronizer.location(),
+              call.now(),
+              diagnosis,
+              progress,
+              call.verbose(),
+              synchronizer.admin().writeObstacle());
+      call.answers().print(report);
       if (earlier) {
         call.messages()
             .printNote(
@@ -137,7 +136,7 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
       return fixed(
           List.of(diagnosis.point()),
           diagnosis.explanations(),
-          diagnosis.healthy() && unwritable.isEmpty() ? ExitCode.DONE : ExitCode.FINDINGS);
+          report.healthy() ? ExitCode.DONE : ExitCode.FINDINGS);
     } catch (UnreadableSyncPointException e) {
       call.answers().print(new UnreadableReport(synchronizer.location(), syncId, e.problems()));
       return ExitCode.STORE;

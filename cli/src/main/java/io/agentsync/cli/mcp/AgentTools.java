@@ -232,7 +232,8 @@ final class AgentTools {
             now(),
             diagnosis,
             progress().ofDiagnoses(List.of(diagnosis)),
-            false));
+            false,
+            synchronizer.admin().writeObstacle()));
   }
 
   private String diagnoseAll() {

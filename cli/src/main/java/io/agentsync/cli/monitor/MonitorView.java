@@ -250,7 +250,8 @@ public final class MonitorView {
     Optional<WaitDiagnosis> diagnosis = controls.selected().flatMap(state::diagnosisOf);
     if (diagnosis.isPresent()) {
       DiagnosisReport report =
-          new DiagnosisReport(state.store(), now, diagnosis.get(), state.progress(), false);
+          new DiagnosisReport(
+              state.store(), now, diagnosis.get(), state.progress(), false, Optional.empty());
       return DiagnosisText.lines(report, style.within(size.columns())).stream()
           .flatMap(line -> TextWrapper.of(line, size.columns()).stream())
           .toList();

@@ -209,7 +209,10 @@ public record DiagnosesReport(
 
   private List<DiagnosisReport> each() {
     return diagnoses.stream()
-        .map(diagnosis -> new DiagnosisReport(store, now, diagnosis, progress, verbose))
+        .map(
+            diagnosis ->
+                new DiagnosisReport(
+                    store, now, diagnosis, progress, verbose, standstill.unwritable()))
         .toList();
   }
 }

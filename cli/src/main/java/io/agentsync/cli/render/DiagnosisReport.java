@@ -27,13 +27,18 @@ public record DiagnosisReport(
     Optional<String> unwritable)
     implements Report {
 
-  public DiagnosisReport(
-      String store, Instant now, WaitDiagnosis diagnosis, ProgressMark progress, boolean verbose) {
-    this(store, now, diagnosis, progress, verbose, Optional.empty());
-  }
-
   public DiagnosisReport {
     progress = progress.in(diagnosis.point().scope());
+  }
+
+  /** No sync point is healthy in a store that agents cannot write to. */
+  public boolean healthy() {
+    return diagnosis.healthy() && unwritable.isEmpty();
+  }
+
+  /** An unwritable store is the only error, because a late agent may just be unable to arrive. */
+  private Verdict unlessUnwritable(Verdict ofWait) {
+    return unwritable.isPresent() ? new Verdict(1, 0, false) : ofWait;
   }
 
   @Override
@@ -44,10 +49,7 @@ public record DiagnosisReport(
         new TeamLines(List.of(diagnosis.point()), diagnosis.explanations(), now).paragraph(style));
     lines.addAll(DiagnosisText.lines(this, style));
     lines.add("");
-    Verdict verdict =
-        unwritable.isPresent()
-            ? new Verdict(1, 0, false)
-            : Verdict.of(diagnosis.causes(), List.of(diagnosis));
+    Verdict verdict = unlessUnwritable(Verdict.of(diagnosis.causes(), List.of(diagnosis)));
     lines.addAll(style.wrap(style.paint(verdict.tone(), verdict.sentence())));
     return lines;
   }
@@ -68,7 +70,7 @@ public record DiagnosisReport(
               finding.evidence(),
               finding.remedy()));
     }
-    Verdict verdict = Verdict.of(diagnosis.findings());
+    Verdict verdict = unlessUnwritable(Verdict.of(diagnosis.findings()));
     lines.add(PlainLine.of("verdict", id, verdict.word(), verdict.errors(), verdict.warnings()));
     return lines;
   }
@@ -80,11 +82,13 @@ public record DiagnosisReport(
 
   JsonFields content() {
     SyncDiagnosis summary = diagnosis.toSyncDiagnosis();
+    List<String> issues = new ArrayList<>(summary.issues());
+    unwritable.ifPresent(obstacle -> issues.add(0, StandstillLines.cannotBeWritten(obstacle)));
     return new JsonFields()
         .put("syncPoint", ModelFields.json(diagnosis.point()))
-        .put("healthy", summary.healthy())
+        .put("healthy", healthy())
         .put("findings", diagnosis.findings().stream().map(DiagnosisReport::finding).toList())
-        .put("issues", summary.issues())
+        .put("issues", issues)
         .put("recommendations", summary.recommendations())
         .put("participants", diagnosis.participants().stream().map(this::participant).toList())
         .put("problems", ModelFields.json(diagnosis.problems()))

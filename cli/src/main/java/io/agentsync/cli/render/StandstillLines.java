@@ -24,7 +24,7 @@ record StandstillLines(Standstill found, Instant now) {
     if (obstacle.isEmpty()) {
       return List.of();
     }
-    String headline = "! The store cannot be written: " + obstacle.get() + ".";
+    String headline = "! " + cannotBeWritten(obstacle.get());
     List<String> lines = new ArrayList<>(style.wrap(style.paint(Tone.BAD, headline), 2));
     lines.addAll(
         style.wrap(
@@ -97,5 +97,9 @@ record StandstillLines(Standstill found, Instant now) {
     }
     return "No errors or warnings, but "
         + (found.teams().isEmpty() ? "a step is overdue" : "a team is quiet");
+  }
+
+  static String cannotBeWritten(String obstacle) {
+    return "The store cannot be written: " + obstacle + ".";
   }
 }

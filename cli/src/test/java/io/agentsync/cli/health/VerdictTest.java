@@ -108,6 +108,36 @@ class VerdictTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"diagnose, /diagnoses/0", "diagnose publish, ''"})
+  void aDiagnosisInJsonIsNotHealthyOnAFullDisk(String line, String path) throws Exception {
+    play("all starts; work; crawler arrives; disk full", Duration.ofMinutes(1));
+
+    var diagnosis = run(line + " --json").json().at(path);
+
+    assertThat(diagnosis.get("healthy").asBoolean()).isFalse();
+    assertThat(diagnosis.at("/issues/0").asString()).contains("the disk is full");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"diagnose", "diagnose publish"})
+  void aPlainDiagnosisIsNotHealthyOnAFullDisk(String line) throws Exception {
+    play("all starts; work; crawler arrives; disk full", Duration.ofMinutes(1));
+
+    assertThat(run(line + " -o plain").lines()).contains("verdict\tpublish\tUNHEALTHY\t1\t0");
+  }
+
+  @Test
+  void aCodingAgentThatAsksAboutOneWaitLearnsOfAFullDisk() throws Exception {
+    play("all starts; work; crawler arrives; disk full", Duration.ofMinutes(1));
+    String call =
+        """
+        {"jsonrpc": "2.0", "id": 1, "method": "tools/call", \
+        "params": {"name": "diagnose", "arguments": {"sync_point": "publish"}}}""";
+
+    assertThat(site.checker.serve(call).out()).contains("cannot be written", "UNHEALTHY");
+  }
+
+  @ParameterizedTest
   @CsvSource({"explain -o html", "list", "stats --check --json", "diagnose", "monitor --count 1"})
   void aDeadlockShowsWithoutAWait(String line) throws Exception {
     play("indexer starts; indexer deadlocks", Duration.ofMinutes(1));
