@@ -89,6 +89,21 @@ class CheckScriptTest {
   }
 
   @Test
+  void theSummaryNamesAFailedTest() throws Exception {
+    String failure =
+        """
+        [ERROR] io.agentsync.TwoTest.fails(String)[2] -- Time elapsed: 0.007 s <<< ERROR!
+        java.io.IOException: one
+        \tat io.agentsync.TwoTest.fails(TwoTest.java:20)
+        """;
+    replay("bin/mvn", PASSING + failure, 1);
+
+    assertThat(check(1))
+        .containsSubsequence(
+            "Total time:", "Failed: TwoTest.fails(String)[2]\n  java.io.IOException: one\nSkipped");
+  }
+
+  @Test
   void aFailedBuildWithoutFailedTestsIsNoSuccess() throws Exception {
     String failure =
         """
