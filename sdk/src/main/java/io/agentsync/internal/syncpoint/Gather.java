@@ -351,7 +351,7 @@ public final class Gather extends Generation {
   public Optional<Gather> attemptToRepeat() {
     boolean untouched =
         open()
-            && !marks.begunByRedo
+            && !marks.begunByRedo()
             && lastOp.equals(nonce())
             && firstResults.values().stream().noneMatch(FirstResult::cameAgain);
     return untouched ? attempt(number() - 1) : Optional.empty();
@@ -379,19 +379,20 @@ public final class Gather extends Generation {
 
   /** Returns the time of the last {@code redo}, until a lead comes for its results (JOB-13). */
   public Optional<Moment> redoneAt() {
-    return hasBegun() ? Optional.empty() : marks.redoneAt;
+    return hasBegun() ? Optional.empty() : marks.redoneAt();
   }
 
   /** Returns the workers whose results are owed since {@link #redoneAt}. */
   public Set<String> redone() {
-    return hasBegun() ? Set.of() : Collections.unmodifiableSet(marks.redone);
+    return hasBegun() ? Set.of() : marks.redone();
   }
 
   /** Returns whether a {@code redo} has ended this attempt, in which no worker had failed. */
   public boolean wasCutShortByRedo() {
     return !hasFailedWorker()
         && attempt(number() + 1)
-            .filter(next -> next.marks.begunByRedo && end().orElseThrow().op().equals(next.nonce()))
+            .filter(
+                next -> next.marks.begunByRedo() && end().orElseThrow().op().equals(next.nonce()))
             .isPresent();
   }
 
@@ -402,7 +403,7 @@ public final class Gather extends Generation {
 
   /** Returns the failures that a program has accepted, of the workers that have no result. */
   public Map<String, StoredFailure> acceptedFailures() {
-    Map<String, StoredFailure> failures = new HashMap<>(marks.accepted);
+    Map<String, StoredFailure> failures = new HashMap<>(marks.accepted());
     failures.keySet().removeIf(this::hasResultOf);
     return failures;
   }
@@ -424,8 +425,8 @@ public final class Gather extends Generation {
       Map<String, StoredFailure> failures = storedFailures();
       // The gather may have been reopened while the program was finishing.
       for (Gather later : attempts.from(this)) {
-        failures.keySet().removeAll(later.number() == number() ? Set.of() : later.marks.redone);
-        later.marks.accepted.putAll(failures);
+        failures.keySet().removeAll(later.number() == number() ? Set.of() : later.marks.redone());
+        failures.forEach(later.marks::accept);
       }
     }
   }
@@ -502,7 +503,7 @@ public final class Gather extends Generation {
 
   /** Returns the size of the results in the journal, as G-10 counts it. */
   public long resultBytes() {
-    return room.bytes;
+    return room.bytes();
   }
 
   /** Frees the results, and keeps none from now on. No outcome depends on them. */
@@ -512,7 +513,7 @@ public final class Gather extends Generation {
 
   void forgetOwnResults() {
     workers.forgetResults();
-    late.successes.replaceAll((worker, fate) -> fate.withoutResult());
+    late.forgetResults();
   }
 
   /** Returns false after {@link #forgetResults}. */
@@ -736,7 +737,7 @@ public final class Gather extends Generation {
       noteReturn(record.agent());
       counted(record.op(), record.at(), Optional.empty());
     } else {
-      late.started.add(record.agent());
+      late.start(record.agent());
     }
   }
 
@@ -774,7 +775,7 @@ public final class Gather extends Generation {
       late.deliver(record, fate, workers.hasSucceeded(worker));
     } else if (workers.hasSucceeded(worker)) {
       noteReturn(worker);
-      room.bytes += record.optional() ? record.bytes() : 0;
+      room.countRepeated(record);
       return;
     } else if (failure.isEmpty() || !workers.isExcused(worker)) {
       running.remove(worker);
@@ -791,7 +792,9 @@ public final class Gather extends Generation {
     if (open() && failure.isEmpty()) {
       firstResults.put(worker, FirstResult.of(record));
     }
-    room.bytes += fits && !record.isByReference() ? record.bytes() : 0;
+    if (fits) {
+      room.count(record);
+    }
     counted(record.op(), record.at(), Optional.empty());
   }
 
@@ -871,7 +874,7 @@ public final class Gather extends Generation {
       super.dismiss(Dismissal.HANDLED);
     }
     marks.passTo(next.marks, record, hasBegun(), this::ownPart);
-    next.room.bytes = room.bytes;
+    room.passTo(next.room);
     return Optional.of(next);
   }
 
@@ -926,7 +929,7 @@ public final class Gather extends Generation {
     attempts.noteWorker(worker, number());
     record.command().ifPresent(command -> attempts.commands.put(worker, command));
     if (delivery.failure().isPresent()) {
-      marks.accepted.put(worker, delivery.failure().get());
+      marks.accept(worker, delivery.failure().get());
       return;
     }
     Optional<StoredPayload> result = hasResults() ? delivery.payload() : Optional.empty();
@@ -934,7 +937,7 @@ public final class Gather extends Generation {
     attempts.results.add(
         number(), worker, fate, FirstResult.of(delivery), delivery.at(), record.pinned());
     lastReceipts.put(worker, Status.RECORDED);
-    room.bytes += delivery.isByReference() ? 0 : delivery.bytes();
+    room.count(delivery);
   }
 
   /** Returns an open copy of this attempt's deliveries, with the plan of a refused lead (JOB-5). */

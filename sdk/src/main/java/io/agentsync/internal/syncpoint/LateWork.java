@@ -21,6 +21,10 @@ final class LateWork {
   final Set<String> delivered = new HashSet<>();
   final Set<String> started = new HashSet<>();
 
+  void start(String worker) {
+    started.add(worker);
+  }
+
   /** Notes a delivery, and keeps its result if that is the worker's first. */
   void deliver(Deliver record, Fate fate, boolean hasSucceededBefore) {
     delivered.add(record.agent());
@@ -28,5 +32,9 @@ final class LateWork {
       successes.putIfAbsent(record.agent(), fate);
       results.putIfAbsent(record.agent(), FirstResult.of(record));
     }
+  }
+
+  void forgetResults() {
+    successes.replaceAll((worker, fate) -> fate.withoutResult());
   }
 }

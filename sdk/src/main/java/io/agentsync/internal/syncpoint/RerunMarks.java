@@ -2,6 +2,7 @@ package io.agentsync.internal.syncpoint;
 
 import io.agentsync.internal.syncpoint.GatherRecord.Reopen;
 import io.agentsync.model.Moment;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -12,14 +13,32 @@ import java.util.function.UnaryOperator;
 /** The workers that a rerun has to repeat, and the failures that it may skip, in one attempt. */
 final class RerunMarks {
 
-  /** The failures that a program has accepted, from this and earlier attempts (JOB-12). */
-  Map<String, StoredFailure> accepted = new HashMap<>();
+  private final Set<String> redone = new HashSet<>();
+  private Map<String, StoredFailure> accepted = new HashMap<>();
+  private Optional<Moment> redoneAt = Optional.empty();
+  private boolean begunByRedo;
 
-  /** The workers that {@code redo} has named since a lead last came (JOB-13). */
-  final Set<String> redone = new HashSet<>();
+  /** Returns the failures that a program has accepted, in this and earlier attempts (JOB-12). */
+  Map<String, StoredFailure> accepted() {
+    return Collections.unmodifiableMap(accepted);
+  }
 
-  Optional<Moment> redoneAt = Optional.empty();
-  boolean begunByRedo;
+  void accept(String worker, StoredFailure failure) {
+    accepted.put(worker, failure);
+  }
+
+  /** Returns the workers that {@code redo} has named since a lead last came (JOB-13). */
+  Set<String> redone() {
+    return Collections.unmodifiableSet(redone);
+  }
+
+  Optional<Moment> redoneAt() {
+    return redoneAt;
+  }
+
+  boolean begunByRedo() {
+    return begunByRedo;
+  }
 
   /**
    * Passes the marks on to the attempt that a record begins.

@@ -20,9 +20,7 @@ final class ResultRoom {
   private final Set<String> failedWhenFull = new HashSet<>();
   private int details;
   private boolean refused;
-
-  /** The size of the results that this and all earlier attempts have written to the journal. */
-  long bytes;
+  private long bytes;
 
   ResultRoom(Attempts attempts, Workers workers, long number) {
     this.attempts = attempts;
@@ -40,6 +38,26 @@ final class ResultRoom {
       failedWhenFull.add(record.agent());
     }
     details += record.detail().isEmpty() ? 0 : 1;
+  }
+
+  /** Returns the size of the results that this and all earlier attempts have in the journal. */
+  long bytes() {
+    return bytes;
+  }
+
+  /** Counts a result toward the journal's limit, unless the record only refers to it. */
+  void count(Deliver record) {
+    bytes += record.isByReference() ? 0 : record.bytes();
+  }
+
+  /** A worker's second result is ignored, and counts only if it could have been a reference. */
+  void countRepeated(Deliver record) {
+    bytes += record.optional() ? record.bytes() : 0;
+  }
+
+  /** The next attempt writes to the same journal. */
+  void passTo(ResultRoom next) {
+    next.bytes = bytes;
   }
 
   boolean hasRoomForDetail() {
