@@ -54,14 +54,14 @@ import java.util.stream.Stream;
  *     before that is a warning, even if all seems well
  * @param failAfter the same for an error
  * @param forgetAfter how long a failure counts if a later run has succeeded; empty for no limit
- * @param stopGrace how long an agent that has stopped cleanly raises no alarm
+ * @param allowsRestarts whether an agent that has stopped cleanly gets time to come back
  * @param required the agents that should be running
  */
 public record HealthCheck(
     Optional<Duration> warnAfter,
     Optional<Duration> failAfter,
     Optional<Duration> forgetAfter,
-    Duration stopGrace,
+    boolean allowsRestarts,
     Set<String> required,
     Instant now) {
 
@@ -74,7 +74,7 @@ public record HealthCheck(
         Optional.empty(),
         Optional.empty(),
         Optional.of(FORGET_AFTER),
-        Explanation.TIME_TO_RESTART,
+        /* allowsRestarts= */ true,
         Set.of(),
         now);
   }
@@ -82,19 +82,25 @@ public record HealthCheck(
   /** Returns the thresholds for someone who is investigating: whatever has a cause counts. */
   public static HealthCheck ofDiagnosis(Instant now) {
     return new HealthCheck(
-        Optional.empty(), Optional.empty(), Optional.empty(), Duration.ZERO, Set.of(), now);
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        /* allowsRestarts= */ false,
+        Set.of(),
+        now);
   }
 
   public HealthCheck withLimits(Optional<Duration> warn, Optional<Duration> fail) {
-    return new HealthCheck(warn, fail, forgetAfter, stopGrace, required, now);
+    return new HealthCheck(warn, fail, forgetAfter, allowsRestarts, required, now);
   }
 
   public HealthCheck forgettingAfter(Duration age) {
-    return new HealthCheck(warnAfter, failAfter, Optional.of(age), stopGrace, required, now);
+    return new HealthCheck(warnAfter, failAfter, Optional.of(age), allowsRestarts, required, now);
   }
 
   public HealthCheck requiring(Set<String> agents) {
-    return new HealthCheck(warnAfter, failAfter, forgetAfter, stopGrace, Names.sorted(agents), now);
+    return new HealthCheck(
+        warnAfter, failAfter, forgetAfter, allowsRestarts, Names.sorted(agents), now);
   }
 
   /** Returns the verdict on a store that does not exist, although agents should be using it. */
@@ -156,7 +162,7 @@ public record HealthCheck(
         (justStopped && incident.endedAt().isEmpty() ? muted : incidents).add(incident);
       }
     }
-    for (WaitDiagnosis point : found.remarked()) {
+    for (WaitDiagnosis point : found.withWarnings()) {
       for (Remark finding : point.unexplained()) {
         if (finding.severity() != Severity.INFO && !leftBehind.contains(point.point())) {
           incidents.add(Incidents.ofWaits(ofFinding(point.point(), finding), waits));
@@ -208,9 +214,7 @@ public record HealthCheck(
   }
 
   private boolean hasJustStopped(Optional<Instant> stoppedAt) {
-    return !stopGrace.isZero()
-        && stoppedAt.isPresent()
-        && !exceeds(stoppedAt.get(), Optional.of(stopGrace));
+    return allowsRestarts && Explanation.mayBeRestarting(stoppedAt, now);
   }
 
   /** Returns the agents that fail their job or run, unless an urgent cause already names them. */

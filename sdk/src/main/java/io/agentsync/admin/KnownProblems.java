@@ -56,12 +56,12 @@ public final class KnownProblems {
       Set<String> places,
       Severity severity,
       Set<String> agents,
-      List<Labels> culprits,
+      List<Fingerprint> culprits,
       Optional<Instant> failedAt,
       String message) {
 
     private Set<String> keys() {
-      return culprits.stream().flatMap(Labels::keys).collect(Collectors.toSet());
+      return culprits.stream().flatMap(Fingerprint::keys).collect(Collectors.toSet());
     }
   }
 
@@ -73,7 +73,7 @@ public final class KnownProblems {
    * @param source where the error was read, because each source words it in its own way
    * @param error the key of its error, or an empty string
    */
-  public record Labels(String place, Condition condition, String source, String error) {
+  public record Fingerprint(String place, Condition condition, String source, String error) {
 
     private static final String AGENT = "@";
 
@@ -122,8 +122,8 @@ public final class KnownProblems {
    *
    * @param severity how serious the problem was when it was reported
    * @param agents the agents that have caused it
-   * @param causes the keys of the {@link Labels} that it has had, or what an older version has
-   *     saved
+   * @param causes the keys of each {@link Fingerprint} that it has had, or what an older version
+   *     has saved
    * @param told when it was reported or, for a failure, when the reported failure occurred
    * @param seen when it was last seen
    * @param ended whether its end has been reported
@@ -155,7 +155,7 @@ public final class KnownProblems {
       return new Known(severity, agents, all, told, seen, ended, relapsed, message);
     }
 
-    private boolean covers(Labels agent, Severity now) {
+    private boolean covers(Fingerprint agent, Severity now) {
       return !ended
           && !message.isEmpty()
           && severity.compareTo(now) >= 0
@@ -164,7 +164,7 @@ public final class KnownProblems {
     }
 
     private boolean isAboutOnly(Set<String> others) {
-      List<String> own = causes.stream().filter(it -> it.startsWith(Labels.AGENT)).toList();
+      List<String> own = causes.stream().filter(it -> it.startsWith(Fingerprint.AGENT)).toList();
       return !ended && !own.isEmpty() && others.containsAll(own);
     }
 
@@ -211,7 +211,8 @@ public final class KnownProblems {
         failed
             ? problem.places().stream().anyMatch(news)
             : problem.places().stream().allMatch(news) && !areKnown(problem);
-    Set<String> agents = problem.culprits().stream().map(Labels::agent).collect(Collectors.toSet());
+    Set<String> agents =
+        problem.culprits().stream().map(Fingerprint::agent).collect(Collectors.toSet());
     presentAgents.addAll(agents);
     if (isNew && !agents.isEmpty()) {
       // This report takes the place of the earlier ones, so that there is only one all-clear.
@@ -301,7 +302,7 @@ public final class KnownProblems {
    */
   public Map<String, Known> finish(Instant now) {
     // A problem is not over while its agent is causing one elsewhere.
-    present.forEach(place -> presentAgents.add(Labels.AGENT + place));
+    present.forEach(place -> presentAgents.add(Fingerprint.AGENT + place));
     keepIf((place, its) -> its.causes().stream().anyMatch(presentAgents::contains), now);
     Map<String, Known> ended = new TreeMap<>();
     known.forEach(

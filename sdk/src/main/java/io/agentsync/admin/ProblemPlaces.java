@@ -1,7 +1,7 @@
 package io.agentsync.admin;
 
 import io.agentsync.admin.KnownProblems.Current;
-import io.agentsync.admin.KnownProblems.Labels;
+import io.agentsync.admin.KnownProblems.Fingerprint;
 import io.agentsync.model.Severity;
 import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.HealthProblem.Kind;
@@ -41,7 +41,7 @@ public final class ProblemPlaces {
         incident.culprits().stream()
             .map(
                 it ->
-                    new Labels(
+                    new Fingerprint(
                         place(Kind.AGENT, it.name().label()), it.condition(), source, it.error()))
             .toList(),
         problem.failedAt().filter(any -> incident.endedAt().isPresent()),

@@ -3,7 +3,7 @@ package io.agentsync.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.admin.KnownProblems.Current;
-import io.agentsync.admin.KnownProblems.Labels;
+import io.agentsync.admin.KnownProblems.Fingerprint;
 import io.agentsync.admin.KnownProblems.Patience;
 import io.agentsync.model.Severity;
 import io.agentsync.model.report.Incident.Condition;
@@ -105,7 +105,7 @@ class KnownProblemsTest {
   }
 
   private boolean isNew(String place, Condition condition, String error) {
-    List<Labels> b = List.of(new Labels("agent b", condition, "wait", error));
+    List<Fingerprint> b = List.of(new Fingerprint("agent b", condition, "wait", error));
     return known.add(
         new Current(place, Set.of(place), Severity.ERROR, Set.of("b"), b, Optional.empty(), "b"),
         now);
@@ -135,7 +135,7 @@ class KnownProblemsTest {
   }
 
   @Test
-  void aProblemThatWasSavedWithoutLabelsTakesOnThoseOfTheNextCheck() {
+  void aProblemThatWasSavedWithoutFingerprintsTakesOnThoseOfTheNextCheck() {
     known.add(waiting(Severity.ERROR, Set.of("b"), "p"), now);
 
     assertThat(Stream.of("401", "503").map(it -> isNew("p", Condition.CRASHED, it)))

@@ -275,7 +275,7 @@ final class ChangesCheck {
     named.addAll(current(news.incident(), names).places());
     if (problem.kind() == Kind.AGENT) {
       newAgents.add(problem);
-    } else if (problem.kind() == Kind.STORE || problem.topic().equals(HealthProblem.QUIET)) {
+    } else if (problem.kind() == Kind.STORE || problem.isQuiet()) {
       otherCommands.add("diagnose" + ScopeOption.of(problem.scope()));
     } else {
       diagnoses.add(diagnose(problem.id(), problem.scope()));

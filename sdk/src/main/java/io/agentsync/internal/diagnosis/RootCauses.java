@@ -496,12 +496,7 @@ public final class RootCauses {
   private boolean isRestarting(Root root) {
     Facts at = point(root.where().syncId());
     return root.cause().afterRestart() == AfterRestart.REJOINS
-        && root.cause()
-            .reason()
-            .cleanStop()
-            .map(it -> it.plus(Explanation.TIME_TO_RESTART))
-            .filter(at.now()::isBefore)
-            .isPresent();
+        && Explanation.mayBeRestarting(root.cause().reason().cleanStop(), at.now());
   }
 
   /** Raises the severity of a cause if one of its waits is running out of time. */

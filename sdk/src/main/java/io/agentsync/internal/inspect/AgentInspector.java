@@ -84,13 +84,7 @@ public record AgentInspector(StoreView store, TimeSource time, SubjectReader sub
         .readAll(shared)
         .forEach((id, activity) -> found.put(new ScopedName(id, Scope.NONE), activity));
     List<ScopedName> inJobs = agents.stream().filter(it -> it.scope().isJob()).toList();
-    Registries registries = registriesOf(inJobs);
-    for (ScopedName agent : inJobs) {
-      registries
-          .in(SyncSpaces.syncPoints(agent.scope()))
-          .activity(agent.id())
-          .ifPresent(activity -> found.put(agent, activity));
-    }
+    found.putAll(registriesOf(inJobs).activities(inJobs));
     return found;
   }
 }

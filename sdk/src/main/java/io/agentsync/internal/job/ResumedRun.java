@@ -155,7 +155,7 @@ public final class ResumedRun<T extends @Nullable Object, E extends Exception> {
     this.fanOuts = fanOuts;
     this.context = fanOuts.context;
     this.job = context.job();
-    this.resuming = context.job().resuming();
+    this.resuming = job.resuming();
     this.handle = context.handle();
     this.kind = kind;
     this.block = block;
@@ -249,7 +249,7 @@ public final class ResumedRun<T extends @Nullable Object, E extends Exception> {
     ProgramRun run = new ProgramRun(context.scope(), ResumedJobs.now(context), kind.keepsPartial());
     // Otherwise, ten duplicates of a failing request would be ten retries.
     if (!waited || resuming.wasCutShort(holder)) {
-      context.job().requireNotCanceled("resumed");
+      job.requireNotCanceled("resumed");
       kind.prepared(context, resuming.resume(run.keepsPartial, kind.onlyGather(), run.leftovers));
     }
     T result;

@@ -162,4 +162,9 @@ public record Explanation(
   static List<Explanation> forPeople(List<Explanation> causes, List<WaitStatus> waits) {
     return new ManyWorkers(waits).summedUp(new DeadPrograms(waits).inCauses(causes));
   }
+
+  /** Returns whether an agent's clean stop, if it has one, was within {@link #TIME_TO_RESTART}. */
+  public static boolean mayBeRestarting(Optional<Instant> stoppedAt, Instant now) {
+    return stoppedAt.isPresent() && now.isBefore(stoppedAt.get().plus(TIME_TO_RESTART));
+  }
 }

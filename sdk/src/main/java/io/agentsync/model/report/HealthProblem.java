@@ -83,4 +83,9 @@ public record HealthProblem(
     }
     return Text.of(kind.noun(), " ", name());
   }
+
+  /** Returns whether this is a program or a team that has been quiet for too long. */
+  public boolean isQuiet() {
+    return topic.equals(QUIET);
+  }
 }

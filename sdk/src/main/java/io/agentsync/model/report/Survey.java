@@ -13,7 +13,7 @@ import java.util.Optional;
  *
  * @param explanations the causes, the worst first
  * @param agents the agents that are in trouble, if the survey has looked for them
- * @param remarked the diagnoses that have a warning besides their causes, if it has looked for
+ * @param withWarnings the diagnoses that have a warning besides their causes, if it has looked for
  *     those
  */
 public record Survey(
@@ -22,7 +22,7 @@ public record Survey(
     List<Explanation> explanations,
     List<Problem> problems,
     List<AgentTrouble> agents,
-    List<WaitDiagnosis> remarked,
+    List<WaitDiagnosis> withWarnings,
     Standstill standstill) {
 
   public Survey(
@@ -50,7 +50,7 @@ public record Survey(
         Explanation.forPeople(explanations, points),
         problems,
         new DeadPrograms(points).inAgents(agents),
-        remarked.stream().map(it -> it.explanations().isEmpty() ? it : it.forPeople()).toList(),
+        withWarnings.stream().map(it -> it.explanations().isEmpty() ? it : it.forPeople()).toList(),
         standstill);
   }
 }

@@ -80,7 +80,7 @@ public final class StoreSurveyor {
 
   private Survey survey(JobIndex jobs, boolean withAgents) {
     List<WaitStatus> found = new ArrayList<>();
-    List<WaitDiagnosis> remarked = new ArrayList<>();
+    List<WaitDiagnosis> withWarnings = new ArrayList<>();
     List<Problem> damage = new ArrayList<>();
     Pass pass = new Pass(jobs, false, withAgents);
     pass.run(
@@ -89,7 +89,7 @@ public final class StoreSurveyor {
           if (withAgents) {
             diagnoseEach(read, StoreSurveyor::mayHaveFindings).stream()
                 .filter(WaitDiagnosis::hasFurtherWarning)
-                .forEach(remarked::add);
+                .forEach(withWarnings::add);
           }
         },
         job -> found.addAll(job.waits()));
@@ -99,7 +99,7 @@ public final class StoreSurveyor {
         worstFirst(pass.causes),
         Stream.concat(pass.problems.stream(), damage.stream()).toList(),
         withAgents ? pass.troubledAgents() : List.of(),
-        remarked,
+        withWarnings,
         withAgents ? pass.standstill(found) : Standstill.NONE);
   }
 

@@ -122,11 +122,7 @@ public final class VanishedFailures {
   private static boolean wasRestart(Found failure) {
     Instant failed = failure.explanation().cause().since().orElse(Instant.MAX);
     return failure.point().phase().isPresent()
-        && failure
-            .explanation()
-            .stoppedAt()
-            .filter(it -> it.plus(Explanation.TIME_TO_RESTART).isAfter(failed))
-            .isPresent();
+        && Explanation.mayBeRestarting(failure.explanation().stoppedAt(), failed);
   }
 
   private static List<?> keyOf(WaitStatus wait) {
