@@ -159,6 +159,7 @@ public record Tool(
             List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
+                "-XX:CompileThresholdScaling=2",
                 "-XX:+UseSerialGC"));
     List<String> classPath = new ArrayList<>(List.of(System.getProperty("java.class.path")));
     Stream.of(classes).map(Path::toString).forEach(classPath::add);
@@ -166,6 +167,7 @@ public record Tool(
     String archive = System.getProperty("agentsync.tool.archive");
     if (archive != null && Files.exists(Path.of(archive))) {
       command.addAll(List.of("-XX:SharedArchiveFile=" + archive, "-Xlog:cds=off,cds+dynamic=off"));
+      command.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0"));
       classPath.add(0, System.getProperty("agentsync.tool.jar"));
     }
     command.addAll(List.of("-cp", String.join(File.pathSeparator, classPath), mainClass));
