@@ -33,13 +33,16 @@ import org.junit.jupiter.api.io.TempDir;
  * Whatever went wrong, the same program finishes when it is run again with the same job ID
  * (JOB-10). Each row disturbs the real processes of an example, in a store of its own.
  *
- * <p>To run only some rows, give a regular expression, as in {@code -Dagentsync.rows=SHELL.*KILL}.
+ * <p>Most of the time goes to starting JVMs, so a directory gets every row, and each server a
+ * selection. To choose the rows for all engines, give a regular expression, as in {@code
+ * -Dagentsync.rows=SHELL.*KILL}. A dot chooses every row.
  */
 @NeedsProc
 @Timeout(value = 1, unit = TimeUnit.HOURS)
 class RunningAgainTest {
 
   private static final int ROWS_AT_ONCE = 4;
+  private static final String CHOSEN_ROWS = "agentsync.rows";
 
   @TempDir private static Path bin;
 
@@ -50,7 +53,13 @@ class RunningAgainTest {
     void play(DisturbedJob job) throws Exception;
   }
 
-  private record Row(String name, Language language, Story story) {}
+  private record Row(String name, Language language, Story story) {
+
+    /** Ten programs take so much of the machine that other rows would miss their deadlines. */
+    boolean needsWholeMachine() {
+      return name.endsWith("ten starts");
+    }
+  }
 
   @BeforeAll
   static void install() throws IOException {
@@ -80,22 +89,16 @@ class RunningAgainTest {
 
   @Tag("slow")
   @Test
-  void everyRowOnPostgres() throws Exception {
-    LocalPostgres.run(server -> play(rows(".*"), row -> server + "?schema=" + row.getFileName()));
+  void oneRowOfEachKindOnPostgres() throws Exception {
+    LocalPostgres.run(
+        server -> play(rowsForServers(), row -> server + "?schema=" + row.getFileName()));
   }
 
   @Tag("slow")
   @Test
   void oneRowOfEachKindOnZooKeeper() throws Exception {
     play(
-        rows(
-            ".* error in SUMMARY",
-            ".* hang in PLAN",
-            ".* INT in SUMMARY, after the deadline",
-            ".* TERM in FINDINGS, before the deadline",
-            ".* KILL in FINDINGS, before the deadline",
-            ".* partial findings",
-            ".* new question with another topic"),
+        rowsForServers().stream().filter(it -> !it.needsWholeMachine()).toList(),
         row -> LocalEnsemble.freshLocation());
   }
 
@@ -106,8 +109,24 @@ class RunningAgainTest {
   @Test
   void tenStartsOnZooKeeper() throws Exception {
     play(
-        rows(".* ten starts"),
+        rowsForServers().stream().filter(Row::needsWholeMachine).toList(),
         row -> LocalEnsemble.freshLocation(Duration.ofMinutes(1)) + "&connect-timeout=60s");
+  }
+
+  /** Each kind of disturbance and each kind of program is among these rows. */
+  private static List<Row> rowsForServers() {
+    if (System.getProperty(CHOSEN_ROWS) != null) {
+      return rows(".*");
+    }
+    return rows(
+        "(JAVA|SHELL) error in SUMMARY",
+        "(JAVA|SHELL) hang in PLAN",
+        "(JAVA|SHELL) INT in SUMMARY, after the deadline",
+        "(JAVA|GATHER) TERM in FINDINGS, before the deadline",
+        ".* KILL in FINDINGS, before the deadline",
+        "(JAVA|SHELL) partial findings",
+        "(JAVA|WRAPPED) new question with another topic",
+        "(JAVA|SHELL) ten starts");
   }
 
   private static List<Row> rowsOf(Language language) {
@@ -156,7 +175,7 @@ class RunningAgainTest {
       assertThat(matching).as(pattern).isNotEmpty();
       rows.addAll(matching);
     }
-    Pattern chosen = Pattern.compile(System.getProperty("agentsync.rows", ""));
+    Pattern chosen = Pattern.compile(System.getProperty(CHOSEN_ROWS, ""));
     return rows.stream().filter(it -> chosen.matcher(it.name()).find()).toList();
   }
 
@@ -169,8 +188,7 @@ class RunningAgainTest {
     List<Callable<Optional<String>>> alone = new ArrayList<>();
     for (Row row : rows) {
       Path own = Files.createDirectory(directory.resolve("row" + rows.indexOf(row)));
-      // Ten programs would take so much of the machine that other rows miss their short deadlines.
-      (row.name().endsWith("ten starts") ? alone : together)
+      (row.needsWholeMachine() ? alone : together)
           .add(() -> failureOf(row, own, stores.apply(own)));
     }
     List<String> failures = new ArrayList<>(failures(together, ROWS_AT_ONCE));
