@@ -506,6 +506,9 @@ public interface JobContract extends StoreOfTest {
         SyncJob job = service.job(NightlyJob.ID)) {
       List<String> calls = new CopyOnWriteArrayList<>();
       NightlyJob.run(job, List.of("old", "same"), input -> {});
+      // If two runs share a millisecond, a cleanup cannot tell which of them has used an attempt,
+      // and keeps the results of both.
+      Thread.sleep(2);
       NightlyJob.run(job, List.of("new", "same"), input -> {});
 
       assertThat(Eventually.so(() -> NightlyJob.trim(operator))).isTrue();
