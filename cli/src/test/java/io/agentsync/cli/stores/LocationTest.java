@@ -142,4 +142,13 @@ class LocationTest {
     tried.add("mcp");
     assertThat(tried).containsAll(Modes.all().keySet());
   }
+
+  /** The tests on servers are slow, so this one notices a missing subcommand for them. */
+  @Test
+  void everyModeIsTriedOnServers() {
+    // These two are for coding agents, and have tests of their own.
+    Set<String> tried = new TreeSet<>(Set.of("mcp", "setup"));
+    ZooKeeperToolTest.A_DAY.forEach(call -> tried.add(call.getKey().replaceFirst(" .*", "")));
+    assertThat(tried).containsAll(Modes.all().keySet());
+  }
 }
