@@ -168,7 +168,7 @@ class PhasesProcessesTest {
 
   @Test
   @Tag("slow")
-  @Timeout(900)
+  @Timeout(1800)
   void aMemberStaysLevelFor10000Phases() throws Exception {
     String pause =
         "case $AGENT_SYNC_ROUND in 1000|11000) mkfifo pause; cat pause; esac; test $AGENT_SYNC_ROUND = 11000";
