@@ -109,8 +109,7 @@ class ClassArchiveIT {
   private static void assertAnswers(Process call) throws Exception {
     String said = new String(call.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertThat(call.waitFor()).as(said).isZero();
-    assertThat(said.lines()).hasSize(2);
-    assertThat(said).startsWith("sync-diag ").contains("\nJava ");
+    assertThat(said).matches("sync-diag .+\nJava .+\n(Commit .+\n)?");
   }
 
   private WatchService watch() throws IOException {
