@@ -113,7 +113,7 @@ class RunningAgainTest {
         row -> LocalEnsemble.freshLocation(Duration.ofMinutes(1)) + "&connect-timeout=60s");
   }
 
-  /** Each kind of disturbance and each kind of program is among these rows. */
+  /** These rows cover each fault, each signal and each kind of program. */
   private static List<Row> rowsForServers() {
     if (System.getProperty(CHOSEN_ROWS) != null) {
       return rows(".*");

@@ -143,7 +143,7 @@ class LocationTest {
     assertThat(tried).containsAll(Modes.all().keySet());
   }
 
-  /** The tests on servers are slow, so this one notices a missing subcommand for them. */
+  /** CI skips the slow tests on servers, so their list of subcommands is checked here. */
   @Test
   void everyModeIsTriedOnServers() {
     // These two are for coding agents, and have tests of their own.

@@ -50,7 +50,7 @@ final class ResultRoom {
     bytes += record.isByReference() ? 0 : record.bytes();
   }
 
-  /** A worker's second result is ignored, and counts only if it could have been a reference. */
+  /** A worker's second result takes up room only if it could have been stored by reference. */
   void countRepeated(Deliver record) {
     bytes += record.optional() ? record.bytes() : 0;
   }
