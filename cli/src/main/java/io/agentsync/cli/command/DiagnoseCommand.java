@@ -123,20 +123,15 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
               call.verbose(),
               synchronizer.admin().writeObstacle());
       call.answers().print(report);
+      report.unwritable().ifPresent(this::printUnwritable);
       if (earlier) {
+        String noun = diagnosis.point().gather().isPresent() ? "attempt" : "generation";
         call.messages()
-            .printNote(
-                "The latest %s of %s is %d."
-                    .formatted(
-                        diagnosis.point().gather().isPresent() ? "attempt" : "generation",
-                        syncId,
-                        latest.generation()));
+            .printNote("The latest %s of %s is %d.".formatted(noun, syncId, latest.generation()));
       }
       call.messages().printProblems(diagnosis.problems());
-      return fixed(
-          List.of(diagnosis.point()),
-          diagnosis.explanations(),
-          report.healthy() ? ExitCode.DONE : ExitCode.FINDINGS);
+      ExitCode code = report.healthy() ? ExitCode.DONE : ExitCode.FINDINGS;
+      return fixed(List.of(diagnosis.point()), diagnosis.explanations(), code);
     } catch (UnreadableSyncPointException e) {
       call.answers().print(new UnreadableReport(synchronizer.location(), syncId, e.problems()));
       return ExitCode.STORE;
@@ -175,6 +170,7 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
             new ProgressReader(reports, call.now()).ofDiagnoses(inOrder),
             call.verbose());
     call.answers().print(report);
+    found.standstill().unwritable().ifPresent(this::printUnwritable);
     if (report.isEmpty()) {
       call.messages().printNote(new EmptyReport(call, synchronizer).noSyncPoints());
     }
@@ -182,12 +178,18 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
     inOrder.forEach(diagnosis -> problems.addAll(diagnosis.problems()));
     problems.addAll(found.problems());
     call.messages().printProblems(problems);
-    return !found.problems().stream().allMatch(Problem::unused)
-        ? ExitCode.STORE
-        : fixed(
-            found.waits(),
-            found.explanations(),
-            report.passes() ? ExitCode.DONE : ExitCode.FINDINGS);
+    if (!found.problems().stream().allMatch(Problem::unused)) {
+      return ExitCode.STORE;
+    }
+    ExitCode code = report.passes() ? ExitCode.DONE : ExitCode.FINDINGS;
+    return fixed(found.waits(), found.explanations(), code);
+  }
+
+  /** The plain format has no line for the reason, and JSON has it only in each sync point. */
+  private void printUnwritable(String reason) {
+    if (!call.forPeople()) {
+      call.messages().printError("agents cannot write to the store: " + reason);
+    }
   }
 
   /** Leaves out what only follows from the failure of a program, which is shown itself. */

@@ -19,6 +19,7 @@ import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Programs;
 import io.agentsync.model.text.Text;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -136,12 +137,10 @@ public record DiagnosesReport(
 
   @Override
   public List<String> plain() {
-    return Stream.of(
-            CauseLines.plain(causes).stream(),
-            agents().plain().stream(),
-            each().stream().flatMap(report -> report.plain().stream()))
-        .flatMap(it -> it)
-        .toList();
+    List<String> lines = new ArrayList<>(CauseLines.plain(causes));
+    lines.addAll(agents().plain());
+    each().forEach(report -> lines.addAll(report.plain()));
+    return lines;
   }
 
   @Override
@@ -209,10 +208,7 @@ public record DiagnosesReport(
 
   private List<DiagnosisReport> each() {
     return diagnoses.stream()
-        .map(
-            diagnosis ->
-                new DiagnosisReport(
-                    store, now, diagnosis, progress, verbose, standstill.unwritable()))
+        .map(it -> new DiagnosisReport(store, now, it, progress, verbose, standstill.unwritable()))
         .toList();
   }
 }

@@ -126,6 +126,20 @@ class VerdictTest {
     assertThat(run(line + " -o plain").lines()).contains("verdict\tpublish\tUNHEALTHY\t1\t0");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "all starts; work, diagnose publish -o plain",
+    "all starts; work, diagnose -o plain",
+    "all starts, diagnose -o plain",
+    "all starts, diagnose --json"
+  })
+  void aDiagnosisForProgramsNamesAFullDiskOnStandardError(String steps, String line)
+      throws Exception {
+    play(steps + "; disk full", Duration.ofMinutes(1));
+
+    assertThat(run(line).err()).contains("cannot write to the store", "the disk is full");
+  }
+
   @Test
   void aCodingAgentThatAsksAboutOneWaitLearnsOfAFullDisk() throws Exception {
     play("all starts; work; crawler arrives; disk full", Duration.ofMinutes(1));
