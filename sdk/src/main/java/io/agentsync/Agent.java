@@ -130,10 +130,10 @@ public final class Agent implements AutoCloseable {
   }
 
   /**
-   * Unlike {@link SynchronizedAgent#syncWithAgents(String, Set) syncWithAgents}, only prepares an
-   * arrival, with its own team, timeout or payload. The agent does not arrive until you call {@code
-   * meet}, {@code meetAsync}, {@code exchange}, {@code arrive} or {@code fail} on the returned
-   * object.
+   * Prepares an arrival with its own team, timeout or payload, as an alternative to {@link
+   * SynchronizedAgent#syncWithAgents(String, Set) syncWithAgents}. The agent does not arrive until
+   * you call {@code meet}, {@code meetAsync}, {@code exchange}, {@code arrive} or {@code fail} on
+   * the returned object.
    */
   public Arrival at(String syncId) {
     return new Arrival(this, Names.require("sync point ID", syncId));

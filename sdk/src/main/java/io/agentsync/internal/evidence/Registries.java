@@ -187,22 +187,22 @@ public final class Registries {
             found -> {
               fetched.putAll(found);
               expected.addAll(names);
-              store.prefetch(
-                  agents.stream()
-                      .map(it -> ActivityJournals.in(it.scope()).journal(it.id()))
-                      .toList());
+              store.prefetch(activityJournalsOf(agents));
             });
   }
 
   /** Returns the activities of agents that have been read, without reading the agents again. */
   public Map<ScopedName, AgentActivity> activities(List<ScopedName> agents) {
-    store.prefetch(
-        agents.stream().map(it -> ActivityJournals.in(it.scope()).journal(it.id())).toList());
+    store.prefetch(activityJournalsOf(agents));
     Map<ScopedName, AgentActivity> found = new HashMap<>();
     for (ScopedName agent : agents) {
       in(agent.scope()).activity(agent.id()).ifPresent(it -> found.put(agent, it));
     }
     return found;
+  }
+
+  private static List<JournalName> activityJournalsOf(Collection<ScopedName> agents) {
+    return agents.stream().map(it -> ActivityJournals.in(it.scope()).journal(it.id())).toList();
   }
 
   Optional<AgentInfo> agent(JournalName name) {
