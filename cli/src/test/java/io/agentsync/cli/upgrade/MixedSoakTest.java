@@ -195,9 +195,22 @@ class MixedSoakTest {
       if (members.values().stream().allMatch(it -> ledger.finishedBy(it.pid()) >= goal)) {
         return;
       }
-      assertThat(System.nanoTime() - end).as("The team is stuck. %s", context).isNegative();
+      assertThat(System.nanoTime() - end)
+          .as(() -> "The team is stuck. " + context + state(ledger))
+          .isNegative();
       Thread.sleep(100);
     }
+  }
+
+  /** Returns what distinguishes a blocked member from one that gets too little CPU time. */
+  private String state(TeamLedger ledger) {
+    List<String> lines = new ArrayList<>();
+    ledger.entries().stream()
+        .filter(it -> it.step() == ledger.step())
+        .forEach(it -> lines.add(it.line()));
+    ProcessHandle.current().descendants().forEach(it -> lines.add(it.pid() + " " + it.info()));
+    lines.add(Tool.in(Map.of("AGENT_SYNC_STORE", store)).run("diagnose", "--all", "-v").out());
+    return String.join("\n", lines);
   }
 
   private TeamLedger ledger() throws IOException {
