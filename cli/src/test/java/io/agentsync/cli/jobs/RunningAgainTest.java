@@ -113,7 +113,7 @@ class RunningAgainTest {
         row -> LocalEnsemble.freshLocation(Duration.ofMinutes(1)) + "&connect-timeout=60s");
   }
 
-  /** These rows cover each fault, each signal and each kind of program. */
+  /** These rows cover each story, each signal and each kind of program. */
   private static List<Row> rowsForServers() {
     if (System.getProperty(CHOSEN_ROWS) != null) {
       return rows(".*");
@@ -124,7 +124,9 @@ class RunningAgainTest {
         "(JAVA|SHELL) INT in SUMMARY, after the deadline",
         "(JAVA|GATHER) TERM in FINDINGS, before the deadline",
         ".* KILL in FINDINGS, before the deadline",
+        "JAVA undisturbed",
         "(JAVA|SHELL) partial findings",
+        "SHELL new question with the same topics",
         "(JAVA|WRAPPED) new question with another topic",
         "(JAVA|SHELL) ten starts");
   }
