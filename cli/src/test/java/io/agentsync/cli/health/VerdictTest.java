@@ -128,7 +128,7 @@ class VerdictTest {
 
   @ParameterizedTest
   @CsvSource({
-    "all starts; work, diagnose publish -o plain",
+    "all starts; work; crawler arrives, diagnose publish -o plain",
     "all starts; work, diagnose -o plain",
     "all starts, diagnose -o plain",
     "all starts, diagnose --json"
