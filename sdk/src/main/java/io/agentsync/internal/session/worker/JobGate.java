@@ -137,21 +137,25 @@ final class JobGate {
 
   /**
    * Returns whether a call has to be answered by the next journal, because it has no part in the
-   * one that is being left. That one may hold the deleted results of an expired job (JOB-8).
+   * one that is being left. That one may hold the deleted results of an expired job (JOB-8). If it
+   * lacks its closing record, it may also show a generation as open that has ended (J-7).
    */
   boolean isStrangerTo(SyncPoint left, PendingOperation<?> pending) {
+    Operation<?> call = pending.operation();
+    boolean resumes = call instanceof LeadOperation lead && lead.resumesEndedWait(left);
+    if (!left.closed() && !pending.hasBegun() && !resumes) {
+      return true;
+    }
     if (job == null) {
       return false;
     }
     if (observes(pending)) {
       return !pending.hasWaited();
     }
-    Operation<?> call = pending.operation();
     if (call instanceof DeliverOperation delivery) {
       return left.gather().flatMap(delivery::ownReceipt).isEmpty();
     }
-    return CanceledCalls.needsCheck(call)
-        && !(call instanceof LeadOperation lead && lead.resumesEndedWait(left));
+    return CanceledCalls.needsCheck(call) && !resumes;
   }
 
   private static boolean observes(PendingOperation<?> call) {

@@ -60,6 +60,7 @@ public final class PendingOperation<T> implements Runnable {
   private @Nullable AgentSyncException appendFailure;
   private volatile TimeLimit limit = TimeLimit.NONE;
   private boolean readsHistory;
+  private boolean begun;
   private boolean waited;
   private int appends;
   private int streamed;
@@ -270,7 +271,13 @@ public final class PendingOperation<T> implements Runnable {
     return waited;
   }
 
+  /** Returns whether the operation has appended or waited. */
+  boolean hasBegun() {
+    return begun;
+  }
+
   private void continueWith(Operation<T> next, boolean history) {
+    begun = true;
     operation = next;
     readsHistory = history;
     limit.readsHistory(history);

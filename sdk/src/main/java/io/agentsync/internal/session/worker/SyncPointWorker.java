@@ -264,7 +264,7 @@ public final class SyncPointWorker {
     try {
       holdJournal();
       journal.waitAtMost(LONG_LOCK_WAIT);
-      journal.readOn();
+      journal.readAndCheck();
       lock.request();
       moveToNextJournal();
       return rotation.remove(wanted, this::readNewest, maxWait);
@@ -464,8 +464,8 @@ public final class SyncPointWorker {
   }
 
   private void readJournal(boolean onlyNotified) {
-    // A cleanup deletes a job's journal along with the record that has closed it (JOB-8).
-    if (checkCurrent || (!onlyNotified && point.space().inJob())) {
+    // In a job or on a server, a cleanup can delete the closing record before it is read (J-7).
+    if (checkCurrent || (!onlyNotified && (point.space().inJob() || !store.onOneMachine()))) {
       checkCurrent = false;
       journal.readAndCheck();
     } else if (onlyNotified) {
