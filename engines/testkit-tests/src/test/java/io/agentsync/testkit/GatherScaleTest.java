@@ -15,8 +15,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The cost of a gather grows with the number of workers, not with its square. */
+/**
+ * The cost of a gather grows with the number of workers, not with its square. This test needs an
+ * idle machine, because a lead also reads heartbeats in every second that it waits.
+ */
 @Tag("slow")
+@Tag("isolated")
 class GatherScaleTest {
 
   @TempDir private Path directory;
