@@ -7,6 +7,7 @@ import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Format;
 import io.agentsync.cli.invocation.GlobalOptions;
 import io.agentsync.cli.invocation.OutputException;
+import io.agentsync.internal.machine.LaunchMechanism;
 import io.agentsync.internal.machine.UserShell;
 import io.agentsync.model.Names;
 import io.agentsync.model.text.LoggerNames;
@@ -74,6 +75,7 @@ public final class Main {
     // Keeps picocli from loading converters that no option needs, and from searching for Groovy.
     System.setProperty("picocli.converters.excludes", "java\\.(sql|time)\\..*");
     System.setProperty("picocli.disable.closures", "true");
+    LaunchMechanism.surviveJavaUpdates();
     Console console = Console.ofProcess();
     List<String> arguments = List.of(args);
     if (UserShell.ofPlatform() == UserShell.CMD) {

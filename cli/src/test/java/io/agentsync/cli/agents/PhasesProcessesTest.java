@@ -3,6 +3,7 @@ package io.agentsync.cli.agents;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.cli.testing.Installed;
 import io.agentsync.cli.testing.Tool;
 import java.io.File;
 import java.io.IOException;
@@ -162,6 +163,23 @@ class PhasesProcessesTest {
         .content()
         .contains("b died (Error: no key)", "it rejoins where the team is")
         .doesNotContain("run all agents again");
+  }
+
+  @Test
+  void aMemberNeedsNoSpawnHelper_whichAnUpdateOfJavaWouldReplace() throws Exception {
+    Installed.assumeInstalled("strace");
+    Path trace = directory.resolve("trace");
+    ProcessBuilder traced =
+        new ProcessBuilder("strace", "-f", "--seccomp-bpf", "-e", "execve", "-o", trace.toString());
+    traced
+        .command()
+        .addAll(
+            Tool.command(
+                directory.resolve(store), "phases", "x", "--agent=a", "--with=a", "/bin/false"));
+
+    traced.start().waitFor();
+
+    assertThat(trace).content().contains("execve(\"/bin/false\"").doesNotContain("jspawnhelper");
   }
 
   private record Usage(long heapKib, int threads, int descriptors, long files) {}
