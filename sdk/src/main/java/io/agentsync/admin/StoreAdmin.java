@@ -2,6 +2,7 @@ package io.agentsync.admin;
 
 import io.agentsync.internal.clock.StoreClock;
 import io.agentsync.internal.codec.RejectionText;
+import io.agentsync.internal.command.StoreIdentity;
 import io.agentsync.internal.delivery.Courier;
 import io.agentsync.internal.engine.WriteObstacles;
 import io.agentsync.internal.follow.AgentJournals;
@@ -140,6 +141,11 @@ public final class StoreAdmin {
   /** Returns what keeps all agents from writing to the store, as far as its engine can tell. */
   public Optional<String> writeObstacle() {
     return store instanceof WriteObstacles engine ? engine.writeObstacle() : Optional.empty();
+  }
+
+  /** Returns what tells this store from the others that processes on this machine may use. */
+  public StoreIdentity identity() {
+    return new StoreIdentity(store);
   }
 
   /** Returns the run or job that this instance covers. */

@@ -16,7 +16,6 @@ import io.agentsync.model.report.UnusableOutput;
 import io.agentsync.model.text.ExitCodes;
 import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -69,7 +68,7 @@ public final class BatchRunner implements AutoCloseable {
   private final Limits limits;
   private final BatchSignals signals;
   private final BlockingNode node;
-  private final Path directory;
+  private final PrivateDirectory directory;
   private final AtomicInteger pipes = new AtomicInteger();
   private final Queue<CapturedOutput> idle = new ConcurrentLinkedQueue<>();
   private final ExecutorService readers = Executors.newCachedThreadPool(BatchRunner::daemon);
@@ -93,11 +92,15 @@ public final class BatchRunner implements AutoCloseable {
    * @throws CommandException if no command could be run
    */
   public BatchRunner(Invocation call, StoreAdmin admin, Duration timeout) {
-    this(call, admin, new Limits(timeout, admin.largestResult(), false), newDirectory(call));
+    this(
+        call,
+        admin,
+        new Limits(timeout, admin.largestResult(), false),
+        new PrivateDirectory(call, TemporaryFiles.FOR_PIPES));
   }
 
-  /** Like the other form, with a private directory for the pipes. */
-  BatchRunner(Invocation call, StoreAdmin admin, Limits limits, Path directory) {
+  /** Like the other form, with the directory for the pipes, which this instance closes. */
+  BatchRunner(Invocation call, StoreAdmin admin, Limits limits, PrivateDirectory directory) {
     this.call = call;
     this.admin = admin;
     this.limits = limits;
@@ -105,14 +108,6 @@ public final class BatchRunner implements AutoCloseable {
     this.directory = directory;
     try {
       this.signals = new BatchSignals();
-    } catch (IOException e) {
-      throw notReady(e);
-    }
-  }
-
-  private static Path newDirectory(Invocation call) {
-    try {
-      return TemporaryFiles.directory(call);
     } catch (IOException e) {
       throw notReady(e);
     }
@@ -159,13 +154,14 @@ public final class BatchRunner implements AutoCloseable {
   }
 
   private CapturedOutput output() throws IOException, InterruptedException {
+    Path folder = directory.path();
     for (CapturedOutput next = idle.poll(); next != null; next = idle.poll()) {
-      if (next.isReusable()) {
+      if (next.isReusableIn(folder)) {
         return next;
       }
       next.close();
     }
-    return new CapturedOutput(call, readers, directory.resolve("pipe" + pipes.incrementAndGet()));
+    return new CapturedOutput(call, readers, folder.resolve("pipe" + pipes.incrementAndGet()));
   }
 
   private Object run(
@@ -339,10 +335,6 @@ public final class BatchRunner implements AutoCloseable {
     signals.close();
     idle.forEach(CapturedOutput::close);
     readers.shutdown();
-    try {
-      Files.deleteIfExists(directory);
-    } catch (IOException e) {
-      // What is left holds no data.
-    }
+    directory.close();
   }
 }

@@ -32,6 +32,7 @@ import java.util.concurrent.ConcurrentHashMap;
 final class BlockingNode {
 
   private static final String NODE = "node";
+  private static final String PRELOAD_FILE = "blocking-stdout.cjs";
 
   private static final String PRELOAD =
       """
@@ -111,7 +112,14 @@ final class BlockingNode {
   }
 
   private Optional<Path> wrapperOf(String program) {
-    return wrappers.computeIfAbsent(program, this::install);
+    Optional<Path> wrapper = wrappers.computeIfAbsent(program, this::install);
+    // The cache may be cleaned while a member or a batch is running.
+    if (wrapper.isPresent()
+        && !(Files.exists(wrapper.get())
+            && Files.exists(wrapper.get().resolveSibling(PRELOAD_FILE)))) {
+      return install(program);
+    }
+    return wrapper;
   }
 
   private Optional<Path> install(String program) {
@@ -124,7 +132,7 @@ final class BlockingNode {
       Path directory =
           cache.resolve(
               "node-" + UUID.nameUUIDFromBytes((node + WRAPPER + PRELOAD).getBytes(UTF_8)));
-      Path preload = directory.resolve("blocking-stdout.cjs");
+      Path preload = directory.resolve(PRELOAD_FILE);
       Path wrapper = directory.resolve(NODE);
       write(preload, PRELOAD, "rw-r--r--");
       write(

@@ -41,9 +41,12 @@ final class CapturedOutput implements AutoCloseable {
     this.stderr = new ReusablePipe(err, 0);
   }
 
-  /** Returns whether the pipes are ready for the next command. */
-  boolean isReusable() {
-    return isOver(wasCut) && isOver(errorsRead) && stdout.exists() && stderr.exists();
+  /** Returns whether the pipes are in a directory, and ready for the next command. */
+  boolean isReusableIn(Path directory) {
+    return isOver(wasCut)
+        && isOver(errorsRead)
+        && stdout.existsIn(directory)
+        && stderr.existsIn(directory);
   }
 
   private static boolean isOver(CompletableFuture<?> reading) {

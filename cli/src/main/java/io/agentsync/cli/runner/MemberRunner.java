@@ -4,8 +4,8 @@ import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
+import io.agentsync.cli.invocation.OutputFile;
 import io.agentsync.internal.command.CommandFailure;
-import io.agentsync.internal.machine.CommandProcesses;
 import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.report.StopWatcher;
@@ -13,13 +13,11 @@ import io.agentsync.model.report.UnusableOutput;
 import java.io.File;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /**
  * Runs the commands of {@code phases} with a {@link BatchRunner}, one at a time, on the thread that
@@ -43,7 +41,8 @@ public final class MemberRunner implements AutoCloseable {
   public record Turn(String phase, long round, String results) {}
 
   private final String agent;
-  private final MemberDirectory directory;
+  private final LeftoverCommands leftovers;
+  private final PrivateDirectory directory;
   private final BatchRunner runner;
   private final Optional<StopWatcher> watcher;
   private boolean first = true;
@@ -56,12 +55,9 @@ public final class MemberRunner implements AutoCloseable {
   public MemberRunner(Invocation call, AgentSynchronizer synchronizer, String agent)
       throws InterruptedException {
     this.agent = agent;
-    this.directory =
-        MemberDirectory.takeOver(
-            call,
-            List.of(spelledOneWay(synchronizer.location()), call.scope().arguments(), agent)
-                .toString());
-    this.runner = new BatchRunner(call, synchronizer.admin(), LIMITS, directory.path());
+    this.leftovers = new LeftoverCommands(call, synchronizer, agent);
+    this.directory = leftovers.takeOver();
+    this.runner = new BatchRunner(call, synchronizer.admin(), LIMITS, directory);
     Thread member = Thread.currentThread();
     this.watcher =
         call.scope()
@@ -71,28 +67,24 @@ public final class MemberRunner implements AutoCloseable {
                     synchronizer.admin().job().watch(Optional.empty(), stop -> member.interrupt()));
   }
 
-  /** A successor may reach the same store through a link, or with other connection settings. */
-  private static String spelledOneWay(String location) {
-    try {
-      return Path.of(location).toRealPath().toString();
-    } catch (IOException | InvalidPathException notADirectory) {
-      return location.replaceFirst("\\?.*", "");
-    }
-  }
-
   /** Runs a shell command, and returns whether it has succeeded. */
   public boolean test(String condition, Turn turn) throws CommandFailure, InterruptedException {
     try {
       var unused = run(List.of("/bin/sh", "-c", condition), turn, false);
       return true;
     } catch (CommandFailure e) {
-      int code = e.failure().exitCode().orElse(ExitCode.FINDINGS.code());
-      if (code == FALSE && e.failure().exitCode().isPresent()) {
+      if (e.failure().exitCode().isEmpty()) {
+        String why = "its --until could not be checked, because " + e.getMessage();
+        throw failure(ExitCode.FINDINGS.code(), why, why, "");
+      }
+      int code = e.failure().exitCode().orElseThrow();
+      if (code == FALSE) {
         return false;
       }
       String what = "its --until " + e.getMessage();
       String line = what + e.detail().errorLine().map(": "::concat).orElse("");
-      throw failure(code, what + ", and not with 0 or 1", line, e.detail().stderr().orElse(""));
+      throw failure(
+          code, what + "; it must exit with 0 or 1", line, e.detail().stderr().orElse(""));
     }
   }
 
@@ -127,25 +119,35 @@ public final class MemberRunner implements AutoCloseable {
 
   private String run(List<String> words, Turn turn, boolean capture)
       throws CommandFailure, InterruptedException {
-    CommandProcesses attempt = directory.processesOf(turn.phase(), turn.round());
     if (first) {
-      directory.stopEarlier(attempt, OptionalLong.empty());
+      leftovers.stopAttemptsAt(turn);
       first = false;
     }
     Map<String, String> variables =
         Map.of(
             "AGENT_SYNC_PHASE", turn.phase(),
             "AGENT_SYNC_ROUND", Long.toString(turn.round()),
-            "AGENT_SYNC_RESULTS", directory.writeResults(turn.results()).toString());
+            "AGENT_SYNC_RESULTS", writeResults(turn.results()).toString());
     return (String)
         runner.run(
             new BatchRunner.Command(agent, agent, words, new File("/dev/null"), false),
             builder -> {
               builder.environment().putAll(variables);
-              attempt.mark(builder.environment());
+              leftovers.mark(turn, builder.environment());
               builder.redirectOutput(capture ? Redirect.PIPE : Redirect.INHERIT);
             },
-            directory::recordCommand);
+            process -> leftovers.record(process, directory));
+  }
+
+  private Path writeResults(String json) {
+    try {
+      return directory.write("results.json", json);
+    } catch (IOException e) {
+      throw new CommandException(
+          ExitCode.STORE,
+          "cannot write the team's results to a temporary file: %s. Check that TMPDIR is writable and has enough room."
+              .formatted(OutputFile.reason(e)));
+    }
   }
 
   /** Stops whatever is left after a signal, and returns that signal, such as {@code INT}. */
@@ -157,6 +159,5 @@ public final class MemberRunner implements AutoCloseable {
   @Override
   public void close() {
     runner.close();
-    directory.close();
   }
 }

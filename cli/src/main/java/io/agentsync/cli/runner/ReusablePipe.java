@@ -53,9 +53,10 @@ final class ReusablePipe implements AutoCloseable {
   }
 
   /** Returns false if the pipe has been deleted. A command would then write to a new file. */
-  boolean exists() {
+  boolean existsIn(Path directory) {
     try {
-      return Files.readAttributes(path, BasicFileAttributes.class).isOther();
+      return path.startsWith(directory)
+          && Files.readAttributes(path, BasicFileAttributes.class).isOther();
     } catch (IOException e) {
       return false;
     }

@@ -13,6 +13,8 @@ public final class TemporaryFiles {
     Path in(Path folder) throws IOException;
   }
 
+  static final String FOR_PIPES = "agent-sync-exec-";
+
   private TemporaryFiles() {}
 
   static Path forResult(Invocation call, String suffix) throws IOException {
@@ -24,7 +26,7 @@ public final class TemporaryFiles {
   }
 
   static Path directory(Invocation call) throws IOException {
-    return directory(call, "agent-sync-exec-");
+    return directory(call, FOR_PIPES);
   }
 
   static Path directory(Invocation call, String prefix) throws IOException {

@@ -194,6 +194,13 @@ record DatabaseLocation(
     return all;
   }
 
+  /** Returns all that selects the store. A hosted proxy may route by the user or the options. */
+  String identity() {
+    List<String> addresses = servers.stream().map(Server::toString).sorted().toList();
+    return List.of(addresses, database, schema, user(), login.getOrDefault("options", ""))
+        .toString();
+  }
+
   /** Returns the JDBC URL of the database on one server. */
   String url(Server server) {
     return "jdbc:postgresql://%s/%s"

@@ -1,5 +1,6 @@
 package io.agentsync.postgresql;
 
+import io.agentsync.internal.engine.IdentifiedStore;
 import io.agentsync.internal.engine.NamePruningStore;
 import io.agentsync.internal.engine.ReplacingStore;
 import io.agentsync.internal.engine.WriteObstacles;
@@ -38,7 +39,12 @@ import java.util.stream.IntStream;
  * connections.
  */
 final class PostgresStore
-    implements JournalStore, NamePruningStore, ReplacingStore, StoreCheckup, WriteObstacles {
+    implements JournalStore,
+        IdentifiedStore,
+        NamePruningStore,
+        ReplacingStore,
+        StoreCheckup,
+        WriteObstacles {
 
   private static final Map<DatabaseLocation, Shared> OPEN = new HashMap<>();
 
@@ -73,6 +79,24 @@ final class PostgresStore
   @Override
   public String location() {
     return tables.location();
+  }
+
+  @Override
+  public Set<String> identities() {
+    DatabaseLocation location = shared.database.location;
+    // Unlike the system identifier, the microsecond of its start tells a server from its clones.
+    List<String> database =
+        tables.call(
+            connection ->
+                connection.query(
+                    "SELECT extract(epoch FROM pg_postmaster_start_time()) || ' ' || current_database()",
+                    row -> row.getString(1)));
+    return Set.of(location.identity(), database.get(0) + " " + location.schema());
+  }
+
+  @Override
+  public Set<String> identitiesAt(String address, Map<String, String> environment) {
+    return Set.of(DatabaseLocation.parse(address, environment).identity());
   }
 
   @Override

@@ -2,10 +2,14 @@ package io.agentsync.zookeeper;
 
 import io.agentsync.internal.engine.LocationSettings;
 import io.agentsync.model.InvalidRequestException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -74,6 +78,23 @@ record EnsembleLocation(
   /** Returns all hosts in the form that ZooKeeper's client expects. */
   String connectString() {
     return String.join(",", hosts);
+  }
+
+  /** Returns the namespace at each name and address of a server, which is in only one ensemble. */
+  Set<String> identities() {
+    Set<String> identities = new HashSet<>();
+    for (String host : hosts) {
+      identities.add(host + root);
+      int colon = host.lastIndexOf(':');
+      try {
+        for (InetAddress address : InetAddress.getAllByName(host.substring(0, colon))) {
+          identities.add(address.getHostAddress() + host.substring(colon) + root);
+        }
+      } catch (UnknownHostException e) {
+        // A server that is down may have no address.
+      }
+    }
+    return identities;
   }
 
   /** Returns the location without its settings, which other processes do not share. */

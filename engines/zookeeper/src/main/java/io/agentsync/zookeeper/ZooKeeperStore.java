@@ -1,5 +1,6 @@
 package io.agentsync.zookeeper;
 
+import io.agentsync.internal.engine.IdentifiedStore;
 import io.agentsync.internal.engine.NamePruningStore;
 import io.agentsync.internal.engine.ReplacingStore;
 import io.agentsync.journal.Contents;
@@ -33,7 +34,8 @@ import java.util.stream.Collectors;
  * A store in one namespace of a ZooKeeper ensemble. It delegates each call to the class responsible
  * for it.
  */
-final class ZooKeeperStore implements JournalStore, NamePruningStore, ReplacingStore, StoreCheckup {
+final class ZooKeeperStore
+    implements JournalStore, IdentifiedStore, NamePruningStore, ReplacingStore, StoreCheckup {
 
   private final EnsembleLocation location;
   private final ClientSettings settings;
@@ -99,6 +101,16 @@ final class ZooKeeperStore implements JournalStore, NamePruningStore, ReplacingS
   @Override
   public String location() {
     return location.toString();
+  }
+
+  @Override
+  public Set<String> identities() {
+    return location.identities();
+  }
+
+  @Override
+  public Set<String> identitiesAt(String address, Map<String, String> environment) {
+    return EnsembleLocation.parse(address).identities();
   }
 
   @Override

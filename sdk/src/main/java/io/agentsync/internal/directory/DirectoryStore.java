@@ -1,5 +1,6 @@
 package io.agentsync.internal.directory;
 
+import io.agentsync.internal.engine.IdentifiedStore;
 import io.agentsync.internal.engine.NamePruningStore;
 import io.agentsync.internal.engine.RecordFormats;
 import io.agentsync.internal.engine.RecordFormats.Origin;
@@ -29,6 +30,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -63,6 +65,7 @@ import org.slf4j.LoggerFactory;
  */
 final class DirectoryStore
     implements JournalStore,
+        IdentifiedStore,
         NamePruningStore,
         ReplacingStore,
         StoreCheckup,
@@ -148,6 +151,26 @@ final class DirectoryStore
     MASKED.addIfAbsent(root);
     int index = MASKED.indexOf(root);
     return index == 0 ? masked : "%s (%d)".formatted(masked, index + 1);
+  }
+
+  @Override
+  public Set<String> identities() {
+    return identitiesOf(layout.root());
+  }
+
+  @Override
+  public Set<String> identitiesAt(String address, Map<String, String> environment) {
+    return identitiesOf(Path.of(address));
+  }
+
+  /** Prefers the inode, because a container can have another directory at the same path. */
+  private static Set<String> identitiesOf(Path root) {
+    try {
+      Object key = Files.readAttributes(root, BasicFileAttributes.class).fileKey();
+      return Set.of(String.valueOf(key == null ? root.toRealPath() : key));
+    } catch (IOException e) {
+      throw FileErrors.of(root, "cannot be accessed", e);
+    }
   }
 
   @Override

@@ -1,0 +1,173 @@
+package io.agentsync.cli.runner;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.agentsync.AgentSynchronizer;
+import io.agentsync.cli.invocation.CommandException;
+import io.agentsync.cli.invocation.ExitCode;
+import io.agentsync.cli.invocation.Invocation;
+import io.agentsync.cli.runner.MemberRunner.Turn;
+import io.agentsync.internal.command.StoreIdentity;
+import io.agentsync.internal.machine.CommandProcesses;
+import io.agentsync.internal.machine.ProcessProbe;
+import io.agentsync.internal.machine.ProcessTable;
+import io.agentsync.internal.machine.ProcessUsage;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.UUID;
+
+/**
+ * Lets the successor of a member of {@code phases} stop a command that has survived a kill -9.
+ *
+ * <p>The member's directory records the command's process ID and start time. A kill can come before
+ * that record, and a command can die before its children, so each command also inherits variables
+ * that are named after its member, phase and round.
+ *
+ * <p>A member has one <i>key</i> for each identity of its store. An earlier release has a single
+ * key, which it shares with its namesakes in other schemas of the same database. So a command with
+ * that key is stopped only if its own environment proves the store.
+ */
+final class LeftoverCommands {
+
+  private static final String COMMAND = "command";
+  private static final String KEYS = "keys";
+
+  private final Invocation call;
+  private final StoreIdentity store;
+  private final String prefix;
+  private final List<String> keys;
+  private final String ambiguousKey;
+
+  LeftoverCommands(Invocation call, AgentSynchronizer synchronizer, String agent) {
+    this.call = call;
+    this.store = synchronizer.admin().identity();
+    String member = List.of(call.scope().arguments(), agent).toString();
+    this.prefix = prefixFor(member);
+    this.keys = store.all().stream().map(it -> digest(it + member)).toList();
+    this.ambiguousKey =
+        List.of(withoutQuery(synchronizer.location()), call.scope().arguments(), agent).toString();
+  }
+
+  private static String withoutQuery(String location) {
+    try {
+      return Path.of(location).toRealPath().toString();
+    } catch (IOException | InvalidPathException notADirectory) {
+      return location.replaceFirst("\\?.*", "");
+    }
+  }
+
+  private static String digest(String text) {
+    return Long.toHexString(UUID.nameUUIDFromBytes(text.getBytes(UTF_8)).getLeastSignificantBits());
+  }
+
+  private static String prefixFor(String member) {
+    return "agent-sync-member-" + digest(member) + "-";
+  }
+
+  /**
+   * Creates the member's directory, stops the commands that its predecessors have recorded, and
+   * deletes their directories. Another user's directory never names a process to stop.
+   */
+  PrivateDirectory takeOver() throws InterruptedException {
+    PrivateDirectory own = new PrivateDirectory(call, prefix);
+    try {
+      for (Path other : own.siblings(prefix)) {
+        if (read(other, KEYS).lines().anyMatch(keys::contains)) {
+          stop(commandIn(other));
+          PrivateDirectory.delete(other);
+        }
+      }
+      for (Path other : own.siblings(prefixFor(ambiguousKey))) {
+        OptionalLong command = commandIn(other);
+        if (command.isPresent() && store.isUsedBy(command.getAsLong())) {
+          stop(command);
+          PrivateDirectory.delete(other);
+        }
+      }
+      recordKeys(own);
+    } catch (IOException e) {
+      // The variables still identify a command of the same phase.
+    } catch (RuntimeException | InterruptedException e) {
+      own.close();
+      throw e;
+    }
+    return own;
+  }
+
+  private static OptionalLong commandIn(Path directory) throws IOException {
+    return ProcessTable.running(read(directory, COMMAND));
+  }
+
+  private static String read(Path directory, String name) throws IOException {
+    try {
+      return new String(Files.readAllBytes(directory.resolve(name)), UTF_8);
+    } catch (NoSuchFileException e) {
+      return "";
+    }
+  }
+
+  /** Stops the processes of all earlier attempts at a phase. */
+  void stopAttemptsAt(Turn turn) throws InterruptedException {
+    for (String key : keys) {
+      stop(processesOf(key, turn), OptionalLong.empty());
+    }
+    for (ProcessUsage process : processesOf(ambiguousKey, turn).adopt(OptionalLong.empty())) {
+      if (store.isUsedBy(process.pid())) {
+        stop(OptionalLong.of(process.pid()));
+      }
+    }
+  }
+
+  /** Marks the environment of a command, before it is started. */
+  void mark(Turn turn, Map<String, String> environment) {
+    keys.forEach(key -> processesOf(key, turn).mark(environment));
+  }
+
+  void record(Process command, PrivateDirectory directory) {
+    try {
+      // A cleaner may have deleted the keys.
+      recordKeys(directory);
+      directory.write(COMMAND, ProcessTable.identity(command.pid()).orElse(""));
+    } catch (IOException e) {
+      // The command is already running, and its variables still identify it.
+    }
+  }
+
+  private void recordKeys(PrivateDirectory directory) throws IOException {
+    directory.write(KEYS, String.join("\n", keys));
+  }
+
+  private static CommandProcesses processesOf(String key, Turn turn) {
+    return new CommandProcesses(
+        ProcessProbe.ofPlatform(), digest(List.of(key, turn.phase(), turn.round()).toString()));
+  }
+
+  private void stop(OptionalLong command) throws InterruptedException {
+    stop(new CommandProcesses(ProcessProbe.ofPlatform()), command);
+  }
+
+  /** Stops what a predecessor has started, and refuses to continue if that is not possible. */
+  private void stop(CommandProcesses processes, OptionalLong command) throws InterruptedException {
+    List<ProcessUsage> found = processes.adopt(command);
+    if (found.isEmpty()) {
+      return;
+    }
+    call.messages()
+        .printNote(
+            "sync-diag: stopping %s (pid %d), which an earlier process of this member has left running"
+                .formatted(found.get(0).program(), found.get(0).pid()));
+    List<ProcessUsage> left = processes.stopAdopted(ExecJob.KILL_AFTER);
+    if (!left.isEmpty()) {
+      throw new CommandException(
+          ExitCode.FINDINGS,
+          "cannot stop %s (pid %d), which is still working for this member. Stop it by hand, and run the same command again."
+              .formatted(left.get(0).program(), left.get(0).pid()));
+    }
+  }
+}

@@ -1,0 +1,24 @@
+package io.agentsync.internal.engine;
+
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * A store that the processes of one machine can recognize, however they spell its location.
+ *
+ * <p>Two stores are the same if they have an <i>identity</i> in common. A store can have several,
+ * because an address survives a failover but has many spellings, and the opposite goes for a
+ * server. An ID in the store would not do, because a copy for staging has the same one.
+ */
+public interface IdentifiedStore {
+
+  /** Returns the identities of this store, which may take a request to its server. */
+  Set<String> identities();
+
+  /**
+   * Returns the identities that another location of this engine reveals without being opened.
+   *
+   * @param environment the variables of the process that uses the location
+   */
+  Set<String> identitiesAt(String address, Map<String, String> environment);
+}
