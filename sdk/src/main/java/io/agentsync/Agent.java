@@ -145,6 +145,7 @@ public final class Agent implements AutoCloseable {
    * finished that phase, this waits for the others first, as {@link Phases#advance} does.
    *
    * @throws InvalidRequestException if there is no phase, or a name is invalid or repeated
+   * @throws SyncFailedException if the job is canceled
    * @throws AgentSyncException if the store's numbers of rounds do not fit this list of phases, or
    *     a running team with other members uses these phases
    * @throws InterruptedException if the thread is interrupted while it waits

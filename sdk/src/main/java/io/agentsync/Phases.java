@@ -48,7 +48,8 @@ import java.util.Set;
  * check reports a wait. Make it longer than a member normally waits.
  *
  * <p><b>Changing the members.</b> Restart the team with another list. The team stops waiting for a
- * member once all others have arrived without listing it, and it is dead or deregistered.
+ * member once all others have arrived without listing it, and it is dead or deregistered. If one
+ * member's list has a typo, the others wait until it is corrected.
  *
  * <p><b>Starting afresh.</b> A cleanup trims the history of the phases, but keeps the number of
  * rounds and the last result of each. To start again at round 1, or to change the list of phases,

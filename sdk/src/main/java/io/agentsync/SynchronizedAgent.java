@@ -262,6 +262,7 @@ public abstract class SynchronizedAgent {
    *
    * @param agents the team, to which this agent is added if necessary
    * @throws InvalidRequestException if there is no phase, or a name is invalid or repeated
+   * @throws io.agentsync.model.SyncFailedException if the job is canceled
    * @throws AgentSyncException if the store's numbers of rounds do not fit this list of phases, a
    *     running team with other members uses these phases, or the agent is not executing
    * @throws InterruptedException if the thread is interrupted while it waits

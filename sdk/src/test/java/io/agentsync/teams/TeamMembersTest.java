@@ -2,8 +2,10 @@ package io.agentsync.teams;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.agentsync.Phases;
+import io.agentsync.model.SyncFailedException;
 import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.text.Scope;
@@ -232,5 +234,20 @@ class TeamMembersTest {
 
     assertThat(List.of(again.phases().round(), again.agent.joinPhases(both, "pair").round()))
         .containsExactly(1L, 2L);
+  }
+
+  @Test
+  void job05_joiningACanceledJobFailsLikeAdvancing() throws Exception {
+    try (TeamProcesses job = new TeamProcesses(store, Scope.ofJob("j"))) {
+      Member ann = job.start("ann", "ann,bob");
+      Phases phases = ann.phases();
+      job.operator.job("j").cancel("runaway");
+      Throwable ofAdvance = catchThrowable(phases::advance);
+
+      assertThatThrownBy(job.start("bob", "ann,bob")::phases)
+          .cause()
+          .isInstanceOf(SyncFailedException.class)
+          .hasMessage(ofAdvance.getMessage());
+    }
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.Phases;
+import io.agentsync.cli.testing.Installed;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.cli.testing.Tool.Ran;
 import java.io.IOException;
@@ -158,6 +159,101 @@ class PhasesCommandTest {
     assertThat(ran.code()).isEqualTo(code);
     assertThat(ran.err()).contains("a has failed at y in round 2");
     assertThat(tool().run("diagnose").out()).contains("y in round 2", cause);
+  }
+
+  @Test
+  void aMemberGetsANewDirectoryIfItsOwnIsDeleted() throws IOException {
+    Ran ran =
+        member(
+            1, "d=${AGENT_SYNC_RESULTS%/*}; ls -ld \"$d\" >>log; until rm -rf \"$d\"; do :; done");
+
+    assertThat(ran.code()).isZero();
+    assertThat(log())
+        .hasSize(2)
+        .doesNotHaveDuplicates()
+        .allMatch(it -> it.startsWith("drwx------"));
+  }
+
+  @Test
+  void aBatchGetsANewDirectoryToo() throws IOException {
+    Path first = Files.writeString(directory.resolve("first"), "1");
+    Path second = Files.writeString(directory.resolve("second"), "2");
+    String script = "rm -r '%s'/agent-sync-exec-* && echo done".formatted(directory);
+
+    Ran ran =
+        tool()
+            .run(
+                "fanout",
+                "f",
+                "--job=j",
+                "-q",
+                "-P1",
+                "--files",
+                first.toString(),
+                second.toString(),
+                "--",
+                "sh",
+                "-c",
+                script);
+
+    assertThat(ran.out()).as(ran.err()).isEqualTo("done\ndone\n");
+  }
+
+  @Test
+  void aMemberInNodeSurvivesTheDeletionOfTheCache() {
+    Installed.assumeInstalled("node");
+    Path cache = directory.resolve("cache");
+    Tool tool =
+        Tool.in(
+            Map.of("AGENT_SYNC_STORE", directory + "/store", "XDG_CACHE_HOME", cache.toString()));
+    String delete = "fs.rmSync('%s', {recursive: true, force: true})".formatted(cache);
+
+    Ran ran =
+        tool.run(
+            "phases",
+            "x,y",
+            "--agent=a",
+            "--with=a",
+            "--until=test $AGENT_SYNC_ROUND = 2",
+            "node",
+            "-e",
+            delete);
+
+    assertThat(ran).isEqualTo(new Ran(0, "", ""));
+  }
+
+  @Test
+  void aConditionThatCannotBeStartedHasNoExitCode() {
+    Ran ran = until("true " + "x".repeat(3_000_000), LOG);
+
+    assertThat(ran.err()).contains("its --until could not be checked").doesNotContain("0 or 1");
+  }
+
+  @Test
+  void theLastPayloadsOfACanceledTeamCanBeRead() {
+    member(
+        2,
+        "echo draft $AGENT_SYNC_ROUND; [ $AGENT_SYNC_PHASE$AGENT_SYNC_ROUND != y2 ]",
+        "--stdout",
+        "--job=j");
+    assertThat(tool().run("cancel", "--job=j").code()).isZero();
+
+    assertThat(tool().run("explain", "x", "--job=j").out()).containsPattern("(?m)^2 .*COMPLETED");
+    assertThat(tool().run("wait", "x#2", "--job=j", "--json").out()).contains("\"a\":\"draft 2");
+  }
+
+  @Test
+  void theAdviceForALostResultWorks() throws IOException {
+    member(1, "echo draft", "--stdout");
+    for (int i = 0; i < 2; i++) {
+      tool().run("cleanup", "--older-than=0s", "--history-older-than=0s");
+    }
+    Files.move(directory.resolve("store/phaseresults"), directory.resolve("lost"));
+
+    assertThat(member(2, LOG, "--stdout").err())
+        .contains("in a new run")
+        .doesNotContain("new result");
+    assertThat(member(2, LOG, "--stdout", "--run=new").code()).isZero();
   }
 
   @Test

@@ -10,6 +10,7 @@ import io.agentsync.internal.syncpoint.PhaseCount.OpenAttempt;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.internal.thread.Threads;
 import io.agentsync.model.InvalidRequestException;
+import io.agentsync.model.SyncFailedException;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.report.PhasePosition;
@@ -69,9 +70,10 @@ public final class Member {
     TeamFinder finder = new TeamFinder(waits.context, waits.agent(), phases, list);
     waits.requireOwnName();
     Found found = outlastOldTeam(waits, finder, waits.retrying(finder::join));
-    // Joining can take long enough for the member to be replaced.
+    // Joining can take long enough for the member to be replaced, or its job to be canceled.
     waits.requireOwnName();
-    Member member = new Member(waits, finder, found);
+    Member member = new Member(waits, finder, waits.retrying(() -> finder.unlessCanceled(found)));
+    member.rivalAt(member.place).warnOfOwnList();
     Arrive earlier = found.current().finished().orElse(null);
     if (earlier != null) {
       member.advance(earlier.payload());
@@ -170,11 +172,23 @@ public final class Member {
   private SyncResult meet(Place at, Optional<StoredPayload> payload) throws InterruptedException {
     String phase = phaseAt(at.position());
     long round = at.position().round();
-    try {
-      return waits.meet(phase, at.awaited(), new PhaseCall(round, membership, payload));
-    } catch (InvalidRequestException refused) {
-      return waits.retrying(() -> afterRefusal(phase, round, refused));
+    RivalList rival = rivalAt(at);
+    while (true) {
+      try {
+        return waits.meet(phase, at.awaited(), new PhaseCall(round, membership, payload));
+      } catch (InvalidRequestException refused) {
+        return waits.retrying(() -> afterRefusal(phase, round, refused));
+      } catch (SyncFailedException failed) {
+        if (!rival.outlast(failed.result())) {
+          throw failed;
+        }
+      }
     }
+  }
+
+  private RivalList rivalAt(Place at) {
+    SyncResult previous = at.results().get(Team.before(membership.phases(), at.position().index()));
+    return new RivalList(waits, finder, Optional.ofNullable(previous).map(SyncResult::required));
   }
 
   /** A round is refused if it is no longer in the history, or if the one before has not ended. */
@@ -221,7 +235,7 @@ public final class Member {
     SyncResult result = now.results().get(phase);
     if (result == null && round > 0) {
       throw finder.startAfresh(
-          "The result of %s in round %d is no longer in the store. A cleanup by an earlier version of agent-sync may have deleted it. The team has a new result once it has completed %1$s again."
+          "The result of %s in round %d is no longer in the store. A cleanup by an earlier version of agent-sync may have deleted it."
               .formatted(phase, round));
     }
     return Optional.ofNullable(result);

@@ -1,18 +1,26 @@
 package io.agentsync.internal.barrier;
 
+import io.agentsync.internal.diagnosis.FailedWaits;
 import io.agentsync.internal.follow.AgentReader;
 import io.agentsync.internal.follow.PhaseMarks;
 import io.agentsync.internal.follow.PhaseResults;
 import io.agentsync.internal.follow.SignsOfLifeReader;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.session.StoreSession;
+import io.agentsync.internal.session.watch.SessionJobs;
 import io.agentsync.internal.synchronizer.EnvironmentVariables;
 import io.agentsync.internal.synchronizer.ScopeContext;
+import io.agentsync.internal.syncpoint.CanceledCalls;
+import io.agentsync.internal.syncpoint.Operation;
+import io.agentsync.internal.syncpoint.Operation.Step;
 import io.agentsync.internal.syncpoint.PhaseCount;
 import io.agentsync.internal.syncpoint.PhaseCount.OpenAttempt;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.model.AgentSyncException;
+import io.agentsync.model.Cause;
+import io.agentsync.model.SyncFailedException;
 import io.agentsync.model.SyncResult;
+import io.agentsync.model.report.Cancellation;
 import io.agentsync.model.report.PhaseStatus;
 import io.agentsync.model.report.Team;
 import io.agentsync.model.text.LoggerNames;
@@ -56,6 +64,29 @@ record TeamFinder(ScopeContext context, String agent, List<String> phases, Set<S
     return abortLeftOver(found);
   }
 
+  /** Throws what an arrival would get if the job is canceled, without arriving (JOB-5). */
+  Found unlessCanceled(Found found) {
+    SessionJobs jobs = context.session().jobs();
+    Cancellation by =
+        context
+            .scope()
+            .job()
+            .flatMap(job -> jobs.check(job, List.of()).cancellation())
+            .orElse(null);
+    if (by == null) {
+      return found;
+    }
+    String phase = found.team().phase();
+    Operation<SyncResult> refusal =
+        (point, now, op) ->
+            new Step.Done<>(
+                new CanceledCalls(SessionJobs.ending(by), point, now).refusalOf(phase, list));
+    Cause cause = FailedWaits.ofCancellation(phase, by.job(), by.actor(), by.reason(), by.at());
+    throw new SyncFailedException(
+        context.session().run(context.point(phase), refusal).withCause(cause),
+        context.adviceOn(phase));
+  }
+
   /** Returns the open generation that would refuse this member's list, if there is one. */
   Optional<OpenAttempt> obstacle(Found found) {
     return found.current().open().filter(open -> !open.required().containsAll(list));
@@ -67,8 +98,12 @@ record TeamFinder(ScopeContext context, String agent, List<String> phases, Set<S
     if (open == null || !isLeftOver(open)) {
       return found;
     }
-    context.session().run(context.point(found.team().phase()), open);
+    abort(found.team().phase(), open, "the team was restarted with other members");
     return find();
+  }
+
+  boolean abort(String phase, OpenAttempt open, String reason) {
+    return context.session().run(context.point(phase), open.abort(reason));
   }
 
   Found find() {
@@ -142,14 +177,18 @@ record TeamFinder(ScopeContext context, String agent, List<String> phases, Set<S
    * new team until its deadline.
    */
   private boolean isLeftOver(OpenAttempt open) {
-    SignsOfLifeReader sessions = new SignsOfLifeReader(StoreView.of(context.store()));
-    return open.arrivals().stream().allMatch(it -> it.session().filter(sessions::dead).isPresent())
+    return hasOnlyDeadArrivals(open)
         && open.required().stream()
             .flatMap(member -> running(member).stream())
             .allMatch(it -> it.since().wall().isAfter(open.openedAt()));
   }
 
-  private Optional<Registration> running(String member) {
+  boolean hasOnlyDeadArrivals(OpenAttempt open) {
+    SignsOfLifeReader sessions = new SignsOfLifeReader(StoreView.of(context.store()));
+    return open.arrivals().stream().allMatch(it -> it.session().filter(sessions::dead).isPresent());
+  }
+
+  Optional<Registration> running(String member) {
     return new AgentReader(context.store(), context.timeForReaders(), context.scope())
         .running(member);
   }

@@ -43,6 +43,11 @@ public record CanceledCalls(CancelOperation cancel, SyncPoint point, Moment now)
     return Optional.ofNullable((T) resultOf(call, explain));
   }
 
+  /** Returns what a team would get if it arrived now. */
+  public SyncResult refusalOf(String syncId, Set<String> team) {
+    return SyncResults.of(syncId, barrier(Spec.ofWorkers(team, Duration.ZERO)));
+  }
+
   private @Nullable Object resultOf(Operation<?> call, UnaryOperator<SyncResult> explain) {
     if (call instanceof WatchOperation watch && watch.number() == point.nextNumber()) {
       // No agent will open the generation that this observer is waiting for.

@@ -8,6 +8,7 @@ import io.agentsync.model.Moment;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.report.PhaseStatus;
 import io.agentsync.model.report.PhaseStatus.Takeover;
+import io.agentsync.model.report.Team;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -39,6 +40,11 @@ public final class PhaseAttempt {
   private final long round;
   private PhaseState before;
 
+  /**
+   * The members at the end of the previous round, or at the start of the journal if that is later.
+   */
+  private final Set<String> formerMembers;
+
   /** The arrivals in the earlier attempts that still show finished work, by agent. */
   private final Map<String, Arrive> finishedBefore;
 
@@ -46,28 +52,34 @@ public final class PhaseAttempt {
   private final Map<String, Set<String>> shorterLists = new HashMap<>();
 
   private PhaseAttempt(
-      Barrier barrier, long round, PhaseState before, Map<String, Arrive> finishedBefore) {
+      Barrier barrier,
+      long round,
+      PhaseState before,
+      Set<String> formerMembers,
+      Map<String, Arrive> finishedBefore) {
     this.barrier = barrier;
     this.round = round;
     this.before = before;
+    this.formerMembers = formerMembers;
     this.finishedBefore = finishedBefore;
   }
 
   /** Returns the attempt of the first generation in a journal. */
   static PhaseAttempt after(Head head, Barrier first) {
-    return new PhaseAttempt(first, head.completed() + 1, head.phase(), Map.of());
+    return new PhaseAttempt(
+        first, head.completed() + 1, head.phase(), head.phase().members(), Map.of());
   }
 
   /** Returns the attempt of the generation after this one, which has ended. */
   PhaseAttempt followedBy(Barrier next) {
     if (barrier.completed()) {
-      return new PhaseAttempt(next, round + 1, state(), Map.of());
+      return new PhaseAttempt(next, round + 1, state(), members(), Map.of());
     }
     Map<String, Arrive> finished = new HashMap<>();
     for (String agent : barrier.spec().required()) {
       finishedWork(agent).ifPresent(arrival -> finished.put(agent, arrival));
     }
-    return new PhaseAttempt(next, round, state(), finished);
+    return new PhaseAttempt(next, round, state(), formerMembers, finished);
   }
 
   /** Returns whether the members of a team wait again after an outcome. */
@@ -175,6 +187,17 @@ public final class PhaseAttempt {
       }
     }
     return Set.of();
+  }
+
+  /** Returns the former members in whose place this attempt requires other agents. */
+  public Set<String> replaced() {
+    Set<String> required = barrier.spec().required();
+    if (!Team.replacesSome(required, formerMembers)) {
+      return Set.of();
+    }
+    Set<String> replaced = new TreeSet<>(formerMembers);
+    replaced.removeAll(required);
+    return replaced;
   }
 
   private Set<String> shorterListOf(String agent) {

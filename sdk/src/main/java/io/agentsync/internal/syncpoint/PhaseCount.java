@@ -1,5 +1,6 @@
 package io.agentsync.internal.syncpoint;
 
+import io.agentsync.internal.syncpoint.Operation.Step;
 import io.agentsync.internal.syncpoint.SyncRecord.Abort;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.internal.syncpoint.SyncRecord.Head;
@@ -53,15 +54,12 @@ public record PhaseCount(
   }
 
   /**
-   * The open generation of a phase. As an operation, it aborts that generation, and no other.
+   * The open generation of a phase.
    *
    * @param arrivals the arrivals that counted when it was read
    */
   public record OpenAttempt(
-      long number, String nonce, Set<String> required, Instant openedAt, List<Arrive> arrivals)
-      implements Operation<Boolean> {
-
-    private static final String REASON = "the team was restarted with other members";
+      long number, String nonce, Set<String> required, Instant openedAt, List<Arrive> arrivals) {
 
     static OpenAttempt of(Generation open) {
       return new OpenAttempt(
@@ -72,12 +70,14 @@ public record PhaseCount(
           List.copyOf(open.claims()));
     }
 
-    @Override
-    public Step<Boolean> next(SyncPoint point, Moment now, String freshOp) {
-      return point.open(number, nonce).isEmpty()
-          ? new Step.Done<>(true)
-          : new Step.Append<>(
-              new Abort(freshOp, number, nonce, End.BY_LIBRARY, Optional.of(REASON), now), this);
+    /** Returns the operation that aborts this generation, and no other. */
+    public Operation<Boolean> abort(String reason) {
+      return (point, now, op) ->
+          point.open(number, nonce).isEmpty()
+              ? new Step.Done<>(true)
+              : new Step.Append<>(
+                  new Abort(op, number, nonce, End.BY_LIBRARY, Optional.of(reason), now),
+                  abort(reason));
     }
   }
 }

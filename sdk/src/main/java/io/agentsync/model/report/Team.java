@@ -98,7 +98,8 @@ public record Team(
         true);
   }
 
-  private static String before(List<String> phases, int index) {
+  /** Returns the phase before another, which may be in the previous round. */
+  public static String before(List<String> phases, int index) {
     return phases.get(Math.floorMod(index - 1, phases.size()));
   }
 
@@ -132,6 +133,13 @@ public record Team(
   /** Returns whether the team has members, and none of them is in a list. */
   public boolean isStrangerTo(Set<String> list) {
     return !members.isEmpty() && Collections.disjoint(members, list);
+  }
+
+  /** Returns whether two lists share a name, and each has a name that the other lacks. */
+  public static boolean replacesSome(Set<String> list, Set<String> other) {
+    return !list.containsAll(other)
+        && !other.containsAll(list)
+        && !Collections.disjoint(list, other);
   }
 
   /** Returns the agents that a member with a list has to wait for: a list alone drops nobody. */

@@ -60,11 +60,16 @@ public final class Remedies {
     if (cause.cause().afterRestart() == AfterRestart.DEADLOCKS) {
       return repeatPhase(where.syncId());
     }
+    Facts first = points.apply(where.syncId());
+    List<Advice> wrongList = TeamChange.atPhase(first, cause);
+    if (!wrongList.isEmpty()) {
+      // An abort would end the healthy members, and an excuse would make the wrong list the team.
+      return wrongList;
+    }
     List<Advice> remedies = new ArrayList<>(teamChanges(cause, where));
     if (remedies.isEmpty() && !cause.advice().text().isEmpty()) {
       remedies.add(cause.advice());
     }
-    Facts first = points.apply(where.syncId());
     if (remedies.isEmpty() && first.deserted()) {
       String words = "Nobody is waiting at %s any more, because %s died after arriving.";
       remedies.add(

@@ -1,14 +1,24 @@
 package io.agentsync.internal.diagnosis.text;
 
+import io.agentsync.internal.diagnosis.facts.Facts;
 import io.agentsync.internal.diagnosis.reason.EarlierWait.Refusal;
 import io.agentsync.internal.diagnosis.reason.EarlierWait.TeamMismatch;
+import io.agentsync.internal.diagnosis.reason.Reason;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.MisspeltAgent;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.NeverSeen;
+import io.agentsync.internal.syncpoint.PhaseAttempt;
+import io.agentsync.internal.syncpoint.SyncRecord.Mismatch;
 import io.agentsync.model.NearNames;
+import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.Action;
 import io.agentsync.model.report.Advice;
+import io.agentsync.model.report.Team;
+import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.Text;
 import io.agentsync.model.text.WaitKind;
 import java.util.Collections;
+import java.util.List;
 
 /**
  * Builds the advice for agents that have to change their team or quorum. A generation keeps both
@@ -52,6 +62,47 @@ public record TeamChange(String syncId, long generation, Scope scope, boolean de
     return abort(
         Text.format("%s%s To add %s to the team,", SAME.formatted(setting), typo, cause.agents()),
         setting);
+  }
+
+  /** Returns the advice for a phase if a list replaces a member, and otherwise none (SP-25). */
+  static List<Advice> atPhase(Facts point, CauseText cause) {
+    SyncStatus status = point.status();
+    Reason reason = cause.cause().reason();
+    PhaseAttempt attempt = point.past().usage().phase().orElse(null);
+    boolean unknown = reason instanceof NeverSeen || reason instanceof MisspeltAgent;
+    if (attempt == null
+        || status.arrived().isEmpty()
+        || !(unknown || reason instanceof TeamMismatch)) {
+      return List.of();
+    }
+    Text arrived =
+        Text.format(
+            "%s arrived with the list {%s}",
+            Text.agents(status.arrived(), it -> Phrases.list(it, "has", "have")),
+            Text.agents(status.required(), Phrases::list));
+    for (Mismatch other : point.mismatches()) {
+      if (!status.arrived().contains(other.agent())
+          && Team.replacesSome(other.expected(), status.required())) {
+        return List.of(
+            Advice.manual(
+                Text.format(
+                    "%s, and %s with {%s}. Stop the members whose list is wrong, and start them with the right one.",
+                    arrived,
+                    Text.agent(other.agent()),
+                    Text.agents(other.expected(), Phrases::list))));
+      }
+    }
+    if (!unknown || attempt.replaced().isEmpty()) {
+      return List.of();
+    }
+    return List.of(
+        Advice.manual(
+            Text.format(
+                "%s, which lacks %s. If that is a typo, restart %s with the right list. Otherwise, start %s.",
+                arrived,
+                Text.agents(attempt.replaced()),
+                Text.agents(status.arrived()),
+                cause.agents())));
   }
 
   /** A single name that the team does not know is more likely to be a typo. */
