@@ -107,14 +107,20 @@ public final class Gathered<T> {
     return (Map<String, T>) Payloads.of(stored);
   }
 
+  /** Also replaces printed JSON with its object, in which a renamed field can be found. */
   private Map<String, T> converted(
       Map<String, Object> results, ResultType<T> type, Map<String, WorkerFailure> failed) {
+    PayloadReader reader = PayloadReader.get();
     Map<String, T> converted = new LinkedHashMap<>();
     for (Map.Entry<String, Object> stored : results.entrySet()) {
       String worker = stored.getKey();
       String what = "The payload of agent %s at %s".formatted(worker, result.syncId());
       try {
-        converted.put(worker, type.read(stored.getValue(), what));
+        Map.Entry<Object, T> read =
+            reader.receive(
+                type.type(), stored.getValue(), what, it -> Map.entry(it, type.read(it, what)));
+        stored.setValue(read.getKey());
+        converted.put(worker, read.getValue());
       } catch (AgentSyncException e) {
         failed.put(worker, WorkerFailure.of(Kind.UNREADABLE, String.valueOf(e.getMessage())));
       }

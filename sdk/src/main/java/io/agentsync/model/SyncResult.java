@@ -106,7 +106,9 @@ public record SyncResult(
 
   /**
    * Returns an agent's payload converted to the given type, or empty if the agent sent none. A
-   * {@code BigDecimal} keeps the digits and scale that it was sent with.
+   * {@code BigDecimal} keeps the digits and scale that it was sent with. A string that does not fit
+   * the type, but holds one JSON object or array, as a command prints it, is read as that object or
+   * array.
    *
    * @param type the class to convert to, such as a record
    * @throws AgentSyncException if the payload cannot be converted, for example from a fraction to
@@ -114,12 +116,14 @@ public record SyncResult(
    */
   public <T> Optional<T> payload(String agent, Class<T> type) {
     Arguments.require("type", type);
-    return Optional.ofNullable(Payloads.exact(payloads).get(Arguments.require("agent", agent)))
-        .map(Payloads::parse)
-        .map(
-            payload ->
-                PayloadReader.get()
-                    .read(type, payload, "The payload of agent %s at %s".formatted(agent, syncId)));
+    Object payload = Payloads.exact(payloads).get(Arguments.require("agent", agent));
+    if (payload == null) {
+      return Optional.empty();
+    }
+    String what = "The payload of agent %s at %s".formatted(agent, syncId);
+    PayloadReader reader = PayloadReader.get();
+    return Optional.ofNullable(
+        reader.receive(type, payload, what, it -> reader.read(type, Payloads.parse(it), what)));
   }
 
   /** Returns whether the outcome is {@code ABORTED} because the job was canceled. */

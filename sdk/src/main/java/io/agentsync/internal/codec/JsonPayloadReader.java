@@ -6,6 +6,7 @@ import io.agentsync.model.text.Payloads;
 import io.agentsync.model.text.StoredPayload;
 import java.lang.reflect.Type;
 import java.util.Optional;
+import java.util.function.Function;
 import org.slf4j.LoggerFactory;
 
 /** Reads payloads by the JSON library. */
@@ -25,6 +26,11 @@ public final class JsonPayloadReader implements PayloadReader {
     return type instanceof Class<?> simple
         ? read(simple, payload, what)
         : PayloadMapper.convert(type, payload, what);
+  }
+
+  @Override
+  public <T> T receive(Type type, Object payload, String what, Function<Object, T> conversion) {
+    return PrintedJson.read(type, payload, what, conversion);
   }
 
   @Override

@@ -1,7 +1,9 @@
 package io.agentsync.internal.codec;
 
 import io.agentsync.model.InvalidRequestException;
+import io.agentsync.model.text.FreeText;
 import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.SafeText;
 import java.lang.reflect.InaccessibleObjectException;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +24,9 @@ import tools.jackson.databind.exc.ValueInstantiationException;
 final class PayloadErrors {
 
   private static final int LONGEST_QUOTE = 40;
+
+  /** Far more than any quote, so that no secret is cut, but a result can have megabytes. */
+  private static final int LONGEST_MASKED = 16 * 1024;
 
   private PayloadErrors() {}
 
@@ -163,12 +168,14 @@ final class PayloadErrors {
     } else if (value instanceof List) {
       return "an array";
     }
-    String text = value.toString();
-    String shown =
-        text.codePointCount(0, text.length()) > LONGEST_QUOTE
-            ? text.substring(0, text.offsetByCodePoints(0, LONGEST_QUOTE)) + "…"
-            : text;
+    String shown = shown(value.toString(), LONGEST_QUOTE);
     return value instanceof String ? "the string \"" + shown + "\"" : shown;
+  }
+
+  /** Returns the start of a user's text, with its secrets masked, on one line. */
+  static String shown(String text, int limit) {
+    String start = FreeText.toStore(FreeText.truncate(text, LONGEST_MASKED), limit);
+    return SafeText.of(start.replace("\r", "\\r").replace("\n", "\\n"));
   }
 
   /** Returns the first line of the innermost message, without a period at its end. */

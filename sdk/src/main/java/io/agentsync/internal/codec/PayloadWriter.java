@@ -67,6 +67,11 @@ final class PayloadWriter {
     return readBack(result, record);
   }
 
+  /** Does the same for a value that will not be stored. */
+  static Optional<StoredPayload> withoutLimit(Object value) {
+    return readBack(value, write(value));
+  }
+
   private static void requireAtMostLargest(String worker, int size) {
     if (size > ResultLimits.ONE_RESULT) {
       throw OversizedResult.mark(

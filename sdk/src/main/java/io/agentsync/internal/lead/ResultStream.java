@@ -4,6 +4,7 @@ import io.agentsync.internal.syncpoint.Success;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Gathered;
 import io.agentsync.model.ResultType;
+import io.agentsync.model.text.PayloadReader;
 import io.agentsync.model.text.Payloads;
 import io.agentsync.model.text.StoredPayload;
 import java.util.Map;
@@ -35,7 +36,11 @@ final class ResultStream {
 
   private static <T> Optional<T> converted(Success success, ResultType<T> type) {
     try {
-      return success.result().map(it -> type.read(it, success.worker()));
+      String what = success.worker();
+      PayloadReader reader = PayloadReader.get();
+      return success
+          .result()
+          .map(result -> reader.receive(type.type(), result, what, it -> type.read(it, what)));
     } catch (AgentSyncException unreadable) {
       return Optional.empty();
     }

@@ -77,6 +77,7 @@ public final class ReusableResults {
     String what = "The result of " + shown;
     Object value;
     try {
+      // A string does not fit even if it holds JSON: the code that returned it has changed.
       value = type.read(result, what);
     } catch (StoreException e) {
       // A large result could not be fetched, which says nothing about its type.

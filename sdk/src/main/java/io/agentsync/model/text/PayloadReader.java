@@ -2,6 +2,7 @@ package io.agentsync.model.text;
 
 import java.lang.reflect.Type;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Converts payloads to objects. This interface keeps the model independent of the JSON library. */
 public interface PayloadReader {
@@ -35,6 +36,14 @@ public interface PayloadReader {
 
   /** Like {@link #read}, for a type that may be generic. */
   Object convert(Type type, Object payload, String what);
+
+  /**
+   * Applies a conversion to what another agent has sent. If that fails for a string that holds one
+   * JSON object or array, as a command prints it, the conversion gets that object or array instead.
+   *
+   * @param payload a {@link StoredPayload} or a JDK value
+   */
+  <T> T receive(Type type, Object payload, String what, Function<Object, T> conversion);
 
   /**
    * Compares a result with the value that has been read from it.
