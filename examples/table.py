@@ -9,6 +9,7 @@ import csv, io, json, re, subprocess, sys
 
 SEPARATORS = {",": "commas", ";": "semicolons", "\t": "tabs"}
 NUMBER = re.compile(r"[-+]?\d[\d.,]*")
+NOT_ASCII = re.compile("[^\0-\x7f]")
 NAME_IT = 'Name the separator in a new first line, such as "sep=;".'
 
 
@@ -25,7 +26,7 @@ def decode(data):
         encoding = "utf-16-be"
     else:
         # A few pairs of Windows-1252, such as ß“, happen to be valid UTF-8.
-        others = re.sub("[\0-\x7f]", "", data.decode("utf-8", "replace"))
+        others = NOT_ASCII.findall(data.decode("utf-8", "replace"))
         encoding = "cp1252" if 2 * others.count("\ufffd") > len(others) and others[0] != "\ufeff" else "utf-8"
     try:
         text = data.decode(encoding)
@@ -118,6 +119,16 @@ def distinct(names):
     return result
 
 
+def warn_of_guess(table):
+    """Other code pages look just like Windows-1252, so only the user can tell whether the text is right."""
+    # The cell with the most such characters is the likeliest to show a wrong guess.
+    cells = ((at, cell) for at, row in enumerate(table.rows) for cell in row)
+    at, cell = max(cells, key=lambda it: len(set(NOT_ASCII.findall(it[1]))))
+    start = max(0, NOT_ASCII.search(cell).start() - 20)
+    print(f"table.py: The file is not UTF-8, so it is assumed to be Windows-1252. Row {at + 1} then contains {cell[start:start + 60]!r}."
+          " If that is garbled, stop, and save the file as CSV UTF-8.", file=sys.stderr, flush=True)
+
+
 def main(path, *arguments):
     options = [it.split("=")[0] for it in arguments[:(*arguments, "--").index("--")]]
     for option in {"--outfile", "-o", "--output", "--json", "--files", "-0", "--null"}.intersection(options):
@@ -131,6 +142,8 @@ def main(path, *arguments):
     if start[1] and start[1] not in SEPARATORS:
         refuse(f'The separator "{start[1]}" is not supported. Use commas, semicolons or tabs.')
     table = read(text[start.end():], start[1])
+    if encoding == "cp1252":
+        warn_of_guess(table)
     size = len(table.header)
     rows = {at: (table.rows[at] + [""] * size)[:size] for at in table.body}
     *names, last = distinct([name.strip() or f"column {at + 1}" for at, name in enumerate(table.header)] + ["answer"])
@@ -155,6 +168,9 @@ def main(path, *arguments):
 
     line_end = re.search("\r\n|\r|\n", re.sub('"[^"]*"', "", text) + "\n")[0]
     output = start[0] + "".join(table.separator.join(map(quoted, row)) + line_end for row in table.rows)
+    if encoding == "utf-8" and text.isascii() and line_end == "\r\n" and not output.isascii():
+        # Such a file may be from Excel, which recognizes UTF-8 only by its byte-order mark.
+        encoding = "utf-8-sig"
     try:
         sys.stdout.buffer.write(output.encode(encoding))
     except UnicodeError:

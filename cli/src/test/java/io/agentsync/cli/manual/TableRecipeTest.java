@@ -78,7 +78,8 @@ class TableRecipeTest {
           """)
   void everyFormMakesTheSameCalls_andIsKept(Charset charset, String table, String labeled)
       throws IOException {
-    assertThat(label(bytes(table, charset), "", "echo ok")).isEqualTo("0\n");
+    assertThat(label(bytes(table, charset), "", "echo ok"))
+        .matches(charset.name().startsWith("UTF") ? "0\n" : ".*assumed.*\n0\n");
 
     assertThat(Files.readAllLines(directory.resolve("calls")))
         .containsExactly(
@@ -134,6 +135,30 @@ class TableRecipeTest {
     label(bytes("text/„Gruß“ für Sie/", Charset.forName("windows-1252")), "", "echo ok");
 
     assertThat(directory.resolve("calls")).hasContent("{\"text\": \"„Gruß“ für Sie\"}");
+  }
+
+  @Test
+  void theAssumedCodePageIsShownBeforeTheFirstCall() throws IOException {
+    label(bytes("id;text/1;ok/2;usługa/", Charset.forName("windows-1250")), "2>>calls", "echo ok");
+
+    assertThat(Files.readAllLines(directory.resolve("calls")).get(0))
+        .contains("Windows-1252", "Row 3", "us³uga", "CSV UTF-8");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          UTF-8    | id/1/ | ^id,answer/1,é/
+          UTF-8    | id~1~ | id,answer~1,é~
+          UTF-16LE | id/1/ | id,answer/1,é/
+          """)
+  void onlyAsciiWithCrlfGainsAByteOrderMark(Charset charset, String table, String labeled)
+      throws IOException {
+    label(bytes(table, charset), "", "echo é");
+
+    assertThat(directory.resolve("out.csv")).hasBinaryContent(bytes(labeled, charset));
   }
 
   @Test
