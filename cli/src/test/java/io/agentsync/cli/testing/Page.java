@@ -115,9 +115,9 @@ public record Page(Path file, List<String> prose, List<Block> blocks) {
     }
   }
 
-  /** Returns the source of the Java program that a reader saves under this name. */
+  /** Returns the source of the program that a reader saves under this name. */
   public String program(String fileName) {
-    return blocks("java").stream()
+    return blocks.stream()
         .filter(block -> block.fileName().equals(Optional.of(fileName)))
         .findFirst()
         .orElseThrow()
