@@ -1,5 +1,6 @@
 package io.agentsync.cli.invocation;
 
+import io.agentsync.cli.setup.ReplacementFile;
 import io.agentsync.cli.text.Pieces;
 import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;
@@ -16,22 +17,17 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
-import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFileAttributeView;
-import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.Consumer;
 
 /**
  * Replaces a file atomically, so that readers see either the old content or the new content. The
- * file keeps its mode, and its owner and group if this user may set them.
+ * file keeps its {@linkplain ReplacementFile permissions}.
  */
 public final class OutputFile {
 
@@ -117,9 +113,7 @@ public final class OutputFile {
     String name = String.valueOf(file.getFileName()).replaceFirst("(?s)^(.{50}).+", "$1");
     Path next = file.resolveSibling("." + name + "." + ProcessHandle.current().pid());
     try {
-      // A killed process with the same ID may have left this file, with another mode.
-      Files.deleteIfExists(next);
-      try (FileChannel out = createLike(file, next)) {
+      try (FileChannel out = ReplacementFile.create(file, next)) {
         write(Channels.newOutputStream(out), content);
         // Otherwise a power cut could leave an empty file, which would look like a user's edit.
         out.force(false);
@@ -128,36 +122,6 @@ public final class OutputFile {
       Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     } finally {
       Files.deleteIfExists(next);
-    }
-  }
-
-  /** Creates a private file, and gives it the access of the old one before its first byte. */
-  private static FileChannel createLike(Path old, Path next) throws IOException {
-    Set<OpenOption> options = Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
-    PosixFileAttributes wanted;
-    try {
-      wanted = Files.readAttributes(old, PosixFileAttributes.class);
-    } catch (NoSuchFileException | UnsupportedOperationException e) {
-      return FileChannel.open(next, options);
-    }
-    FileChannel channel =
-        FileChannel.open(
-            next,
-            options,
-            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-    PosixFileAttributeView view =
-        Files.getFileAttributeView(next, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS);
-    ifAllowed(() -> view.setGroup(wanted.group()));
-    ifAllowed(() -> view.setPermissions(wanted.permissions()));
-    ifAllowed(() -> view.setOwner(wanted.owner()));
-    return channel;
-  }
-
-  private static void ifAllowed(Step change) {
-    try {
-      change.run();
-    } catch (IOException e) {
-      // Only root can give a file away, and some file systems have no owners or modes.
     }
   }
 

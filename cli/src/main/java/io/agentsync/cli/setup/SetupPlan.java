@@ -60,6 +60,7 @@ public final class SetupPlan {
       rollBack(staged);
       throw e;
     }
+    staged.forEach(StagedFile::finish);
     changes().stream().filter(file -> file.after().isEmpty()).forEach(this::deleteEmptyParents);
   }
 

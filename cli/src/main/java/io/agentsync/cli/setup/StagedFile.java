@@ -3,7 +3,6 @@ package io.agentsync.cli.setup;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -40,14 +39,19 @@ final class StagedFile {
     }
   }
 
-  /** Deletes the copies of a file that killed processes have left. */
+  /** Deletes the copies of a file that this process or killed ones have left. */
   static void deleteLeftovers(Path target) {
-    Pattern name = Pattern.compile(Pattern.quote(target + SUFFIX) + "(?:-([0-9]{1,9}))?");
+    Pattern name =
+        Pattern.compile(
+            "(%s(?:-([0-9]{1,9}))?)(?:%s)?"
+                .formatted(
+                    Pattern.quote(target + SUFFIX),
+                    Pattern.quote(ReplacementFile.DIRECTORY_SUFFIX)));
     try (DirectoryStream<Path> siblings = Files.newDirectoryStream(parent(target))) {
       for (Path sibling : siblings) {
         Matcher copy = name.matcher(sibling.toString());
-        if (copy.matches() && (copy.group(1) == null || !isOtherProcess(copy.group(1)))) {
-          Files.deleteIfExists(sibling);
+        if (copy.matches() && (copy.group(2) == null || !isOtherProcess(copy.group(2)))) {
+          ReplacementFile.delete(Path.of(copy.group(1)));
         }
       }
     } catch (IOException e) {
@@ -90,7 +94,8 @@ final class StagedFile {
       if (change.after().isPresent()) {
         Files.move(copy, target, StandardCopyOption.ATOMIC_MOVE);
       } else {
-        Files.delete(target);
+        // A rollback needs the file itself, because a new one would not have its permissions.
+        Files.move(target, copy, StandardCopyOption.ATOMIC_MOVE);
       }
       committed = true;
     } catch (IOException e) {
@@ -98,10 +103,17 @@ final class StagedFile {
     }
   }
 
+  /** Deletes what was kept for a rollback. */
+  void finish() {
+    deleteLeftovers(target);
+  }
+
   /** Undoes the steps taken so far. */
   void rollBack() throws IOException {
     if (committed && change.before().isPresent()) {
-      writeCopy(change.before().get());
+      if (change.after().isPresent()) {
+        writeCopy(change.before().get());
+      }
       Files.move(copy, target, StandardCopyOption.ATOMIC_MOVE);
     } else if (committed) {
       Files.delete(target);
@@ -130,11 +142,7 @@ final class StagedFile {
   }
 
   private void writeCopy(String text) throws IOException {
-    try {
-      Files.copy(target, copy, StandardCopyOption.COPY_ATTRIBUTES);
-    } catch (NoSuchFileException e) {
-      Files.createFile(copy);
-    }
+    ReplacementFile.create(target, copy).close();
     Files.writeString(copy, text, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.DSYNC);
   }
 

@@ -5,6 +5,8 @@
  * <p>{@code ClientSetup} plans the changes, {@code SetupPlan} applies all of them or none, and
  * {@code ClientCheckup} runs the checks. The settings files belong to the user, so the editors in
  * this package change only what setup wrote and preserve every other character, including comments.
+ * {@code ReplacementFile} preserves the permissions, also of the files that other subcommands
+ * replace.
  */
 @NullMarked
 package io.agentsync.cli.setup;

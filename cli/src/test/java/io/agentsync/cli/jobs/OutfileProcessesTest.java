@@ -1,5 +1,6 @@
 package io.agentsync.cli.jobs;
 
+import static io.agentsync.cli.testing.Installed.assumeInstalled;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -66,6 +67,41 @@ class OutfileProcessesTest {
 
     assertThat(directory.resolve("input")).hasContent("mine");
     assertThat(directory.resolve("output")).content().contains("is not open for writing");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--outfile=de/a.txt", "--outfile=de/{}.txt", "--results-dir=de"})
+  void aReplacedFileKeepsItsAcl(String option) throws Exception {
+    Path file = sharedWithOneUser();
+
+    run(directory, "fanout", "f", "--job=j", option, "echo");
+
+    assertThat(file).content().startsWith("a\n");
+    shell(directory, "getfacl -cn de/a.txt");
+    assertThat(directory.resolve("output")).content().contains("user:1234:r--\ngroup::---\n");
+  }
+
+  @Test
+  void aCopyIsOutOfReachUntilItHasItsAcl() throws Exception {
+    assumeTrue(shell(directory, "strace -o /dev/null true") == 0, "needs strace");
+    sharedWithOneUser();
+    String script =
+        "echo a | strace -f -o /dev/null -e trace=fsetxattr -e inject=fsetxattr:signal=KILL \"$@\"";
+
+    assertThat(shell(directory, script, "fanout", "f", "--job=j", "--outfile=de/a.txt", "echo"))
+        .isEqualTo(KILLED);
+
+    shell(directory, "find de -mindepth 1 -maxdepth 1 -perm /077");
+    assertThat(directory.resolve("output")).hasContent("de/a.txt");
+  }
+
+  private Path sharedWithOneUser() throws Exception {
+    assumeInstalled("setfacl");
+    Path file = Files.createDirectory(directory.resolve("de")).resolve("a.txt");
+    Files.writeString(file, "old");
+    assumeTrue(
+        shell(directory, "setfacl --set u::rw,u:1234:r,g::-,o::- de/a.txt") == 0, "needs ACLs");
+    return file;
   }
 
   /** A write becomes visible only through one of these calls. */

@@ -51,6 +51,18 @@ class SetupPlanTest {
   }
 
   @Test
+  void aDeletedFileIsRestoredWithItsMode() throws IOException {
+    Set<PosixFilePermission> mode = PosixFilePermissions.fromString("rwx------");
+    Files.setPosixFilePermissions(file, mode);
+    plan.file(file).delete("{}");
+    plan.file(root.resolve("last")).write("new");
+    Files.writeString(root.resolve("last"), "of a client");
+
+    assertThatThrownBy(plan::apply).hasMessageContaining("another program modified");
+    assertThat(Files.getPosixFilePermissions(file)).isEqualTo(mode);
+  }
+
+  @Test
   void aLinkStays() throws IOException {
     Path link = Files.createSymbolicLink(root.resolve("link"), file);
     plan.file(link).delete("{}");
@@ -67,8 +79,14 @@ class SetupPlanTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"file.agent-sync", "file.agent-sync-999999999"})
+  @ValueSource(
+      strings = {
+        "file.agent-sync",
+        "file.agent-sync-999999999",
+        "file.agent-sync-999999999.d/.copy"
+      })
   void theLeftoverOfAKilledRunIsDeleted(String name) throws IOException {
+    Files.createDirectories(root.resolve(name).getParent());
     Files.writeString(root.resolve(name), "ne");
     plan.file(file).write("new");
     plan.apply();
