@@ -144,6 +144,14 @@ class ReleasedStoreTest {
   }
 
   @Test
+  @NeedsProc
+  void sp24_teamsKeepTheirPayloads_andLoopsTheirRounds() throws Exception {
+    assertThat(SamplePayloads.describeAndContinue(inThisBoot(copy("6b80acd4-payloads")).toString()))
+        .containsExactlyElementsOf(
+            Files.readAllLines(RECORDED.resolve("6b80acd4-payloads/facts.txt")));
+  }
+
+  @Test
   void job15_trimmedJobsContinueWithoutRepeatingACall() throws Exception {
     assertThat(SampleTrimmedJobs.describeAndContinue(copy("1b16d44b-trimmed").toString()))
         .containsExactlyElementsOf(

@@ -128,10 +128,12 @@ class RealFaultsTest {
     }
   }
 
-  @Test
+  @ParameterizedTest
+  @CsvSource({"1b16d44b", "6b80acd4"})
   @Timeout(900)
   @EnabledOnOs(OS.LINUX)
-  void theStateFileOfTheLastReleaseRepeatsNoMail(@TempDir Path scratch) throws Exception {
+  void theStateFileOfTheLastReleaseRepeatsNoMail(String release, @TempDir Path scratch)
+      throws Exception {
     String store = directory.resolve("store").toString();
     Tool tool = Tool.in(Map.of("AGENT_SYNC_STORE", store, "XDG_STATE_HOME", directory.toString()));
     for (String agent : List.of("awaited", "alone")) {
@@ -142,7 +144,7 @@ class RealFaultsTest {
       points.timedOut("failed");
       unused = tool.run("arrive", "open", "--agent", "a", "--with", "awaited", "--timeout", "1h");
       String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-      String jar = ReleasedBuild.jar("1b16d44b", scratch).toString();
+      String jar = ReleasedBuild.jar(release, scratch).toString();
       assertThat(output(List.of(java, "-jar", jar, "--store", store, "stats", "--changes")))
           .contains("New: sync point open", "New: sync point failed", "New: agent alone", "fetch");
 

@@ -108,4 +108,14 @@ class ReleasedOutfilesTest {
 
     assertThat(file).hasContent("corrected");
   }
+
+  @Test
+  void aCorrectionStays_ifTheReleaseFoundTheResultInTheUsersOwnFile() throws Exception {
+    String index = "de/.agent-sync-outfiles";
+    Files.write(
+        tree().resolve(index),
+        Files.readAllBytes(Path.of("src/test/resources/trees/6b80acd4-equal", index)));
+
+    aCorrectionOfAFileOfTheReleaseStays();
+  }
 }

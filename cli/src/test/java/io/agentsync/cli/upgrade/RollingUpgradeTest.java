@@ -11,55 +11,60 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A team stays in step while its members are upgraded one at a time from a released commit, whose
  * own jar the old members run.
  */
 @Tag("ci")
-@Timeout(value = 5, unit = TimeUnit.MINUTES)
+@Timeout(value = 20, unit = TimeUnit.MINUTES)
 class RollingUpgradeTest {
 
-  private static final String RELEASE = "1b16d44b";
-  private static final MemberBuild CURRENT = MemberBuild.current(LedgerMember.class);
+  private static final String RELEASE = "6b80acd4";
 
-  private static MemberBuild old;
+  /** Its arrivals and tombstones do not describe the team, and its cleanup saves no results. */
+  private static final String WITHOUT_PAYLOADS = "1b16d44b";
+
+  private static final MemberBuild CURRENT = MemberBuild.current(LedgerMember.class);
 
   private record Restart(String member, Signal signal, While doing, MemberBuild as) {}
 
   @TempDir(factory = ShortPath.class)
   private Path directory;
 
-  @BeforeAll
-  @Timeout(value = 15, unit = TimeUnit.MINUTES)
-  static void buildTheRelease(@TempDir Path scratch) throws Exception {
-    old = MemberBuild.released(RELEASE, scratch);
+  @TempDir private Path scratch;
+
+  @ParameterizedTest
+  @ValueSource(strings = {WITHOUT_PAYLOADS, RELEASE})
+  void sp23_aTeamStaysInStepInADirectory(String release) throws Exception {
+    MemberBuild old = MemberBuild.released(release, scratch);
+    assertStaysInStep(directory.resolve("store").toString(), old, CURRENT);
   }
 
-  @Test
-  void sp23_aTeamStaysInStepInADirectory() throws Exception {
-    assertStaysInStep(directory.resolve("store").toString(), CURRENT);
-  }
-
-  @Test
+  @ParameterizedTest
+  @ValueSource(strings = {WITHOUT_PAYLOADS, RELEASE})
   @Tag("slow")
-  void sp23_aTeamStaysInStepOnPostgres() throws Exception {
-    LocalPostgres.run(location -> assertStaysInStep(location + "?session-timeout=6s", CURRENT));
+  void sp23_aTeamStaysInStepOnPostgres(String release) throws Exception {
+    MemberBuild old = MemberBuild.released(release, scratch);
+    LocalPostgres.run(
+        location -> assertStaysInStep(location + "?session-timeout=6s", old, CURRENT));
   }
 
-  @Test
+  @ParameterizedTest
+  @ValueSource(strings = {WITHOUT_PAYLOADS, RELEASE})
   @Tag("slow")
-  void sp23_aTeamStaysInStepOnZooKeeper() throws Exception {
-    assertStaysInStep(LocalEnsemble.freshLocation(Duration.ofSeconds(6)), CURRENT);
+  void sp23_aTeamStaysInStepOnZooKeeper(String release) throws Exception {
+    MemberBuild old = MemberBuild.released(release, scratch);
+    assertStaysInStep(LocalEnsemble.freshLocation(Duration.ofSeconds(6)), old, CURRENT);
   }
 
   /** Stops an old member in each of the four ways, and rolls one member back. */
-  private static List<Restart> restarts(MemberBuild upgraded) {
+  private static List<Restart> restarts(MemberBuild old, MemberBuild upgraded) {
     return List.of(
         new Restart("crawler", Signal.TERM, While.WAITING, upgraded),
         new Restart("scorer", Signal.KILL, While.WAITING, upgraded),
@@ -68,7 +73,8 @@ class RollingUpgradeTest {
         new Restart("crawler", Signal.TERM, While.WORKING, upgraded));
   }
 
-  private void assertStaysInStep(String store, MemberBuild upgraded) throws Exception {
+  private void assertStaysInStep(String store, MemberBuild old, MemberBuild upgraded)
+      throws Exception {
     try (MixedTeam team = new MixedTeam(store, directory)) {
       for (String member : LedgerMember.TEAM) {
         team.start(member, old);
@@ -76,7 +82,7 @@ class RollingUpgradeTest {
       team.awaitRounds(2);
 
       boolean oldFirst = true;
-      for (Restart restart : restarts(upgraded)) {
+      for (Restart restart : restarts(old, upgraded)) {
         // The versions take turns at cleaning up while a member is down and while the team runs.
         team.stop(restart.member(), restart.signal(), restart.doing());
         assertThat(team.cleanUp(oldFirst ? old : upgraded))

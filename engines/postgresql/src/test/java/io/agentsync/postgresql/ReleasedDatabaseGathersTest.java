@@ -54,6 +54,11 @@ class ReleasedDatabaseGathersTest {
   }
 
   @Test
+  void sp24_teamsKeepTheirPayloads_andLoopsTheirRounds() throws Exception {
+    assertSameFacts("6b80acd4-payloads", "SamplePayloads");
+  }
+
+  @Test
   void job15_trimmedJobsContinueWithoutRepeatingACall() throws Exception {
     assertSameFacts("1b16d44b-trimmed", "SampleTrimmedJobs");
   }
