@@ -130,12 +130,20 @@ final class TeamProcesses implements AutoCloseable {
 
   /** Lets the open attempt at a phase time out. */
   void timeOut(String phase) {
-    processes.time.advance(TIMEOUT.plusSeconds(1));
-    // Any repair first ends an overdue generation, without waiting for a poll.
-    Contexts.of(operator).session().run(Contexts.of(operator).point(phase), new IsOpenOperation());
+    timeOut(phase, TIMEOUT);
   }
 
-  /** Does the same, and waits until a member has arrived again. */
+  /**
+   * Lets a wait with a given timeout end. All waits share the clock, so any other wait that becomes
+   * overdue ends too, whenever its process notices.
+   */
+  void timeOut(String syncId, Duration timeout) {
+    processes.time.advance(timeout.plusSeconds(1));
+    // Any repair first ends an overdue generation, without waiting for a poll.
+    Contexts.of(operator).session().run(Contexts.of(operator).point(syncId), new IsOpenOperation());
+  }
+
+  /** Lets an attempt time out, and waits until a member has arrived again. */
   SyncStatus retry(String phase, String waiting) throws InterruptedException {
     long before = awaitArrival(phase, waiting).generation();
     timeOut(phase);

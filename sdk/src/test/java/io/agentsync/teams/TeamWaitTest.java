@@ -39,6 +39,12 @@ class TeamWaitTest {
 
   private static final Set<String> BOTH = Set.of("ann", "bob");
 
+  /**
+   * Well below the phase's timeout and the grace period for a lost agent, so the phase stays open.
+   * Between two attempts, its cause would be the reason why the last one failed.
+   */
+  private static final Duration MEETING_TIMEOUT = Duration.ofSeconds(5);
+
   @TempDir Path store;
   private TeamProcesses team;
 
@@ -276,7 +282,8 @@ class TeamWaitTest {
     bob.kill();
     team.processes.time.advance(Duration.ofSeconds(1));
     bob = team.start("bob", "ann,bob");
-    var unused = team.inBackground(() -> bob.agent.at("pair").only(BOTH).meet());
+    var unused =
+        team.inBackground(() -> bob.agent.at("pair").only(BOTH).within(MEETING_TIMEOUT).meet());
     team.awaitArrival("pair", "bob");
   }
 
@@ -300,7 +307,7 @@ class TeamWaitTest {
   @Test
   void theAdviceStaysTheSame_whenThatMeetingHasTimedOutAndItsAgentHasDied() throws Exception {
     deadlockInsideAPhase();
-    team.timeOut("pair");
+    team.timeOut("pair", MEETING_TIMEOUT);
     bob.kill();
 
     assertThat(team.operator.causes())
