@@ -65,6 +65,7 @@ public final class Main {
 
   /** Runs the tool and exits the JVM. */
   public static void main(String[] args) {
+    LaunchMechanism.surviveJavaUpdates();
     // The tool prints causes itself. Java agents that use this jar as their library log them.
     for (String logger : List.of("session.watch.WaitCauses", "evidence.PauseLog")) {
       System.getProperties().putIfAbsent(INTERNAL_LOG_LEVEL + logger, "off");
@@ -75,7 +76,6 @@ public final class Main {
     // Keeps picocli from loading converters that no option needs, and from searching for Groovy.
     System.setProperty("picocli.converters.excludes", "java\\.(sql|time)\\..*");
     System.setProperty("picocli.disable.closures", "true");
-    LaunchMechanism.surviveJavaUpdates();
     Console console = Console.ofProcess();
     List<String> arguments = List.of(args);
     if (UserShell.ofPlatform() == UserShell.CMD) {

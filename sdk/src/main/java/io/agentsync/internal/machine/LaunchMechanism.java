@@ -11,9 +11,12 @@ public final class LaunchMechanism {
 
   private LaunchMechanism() {}
 
-  /** Avoids the helper on Linux. Call this before the first process is started. */
+  /**
+   * Avoids the helper on Linux. Call this before anything reads the environment, as {@link
+   * OperatingSystem} does, because Java 25 makes its choice at that moment.
+   */
   public static void surviveJavaUpdates() {
-    if (OperatingSystem.CURRENT == OperatingSystem.LINUX) {
+    if (System.getProperty("os.name", "").equals("Linux")) {
       String mechanism = Runtime.version().feature() < WITHOUT_VFORK ? "VFORK" : "FORK";
       System.getProperties().putIfAbsent("jdk.lang.Process.launchMechanism", mechanism);
     }
