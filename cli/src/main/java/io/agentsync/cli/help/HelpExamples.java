@@ -122,13 +122,13 @@ final class HelpExamples {
       Mark the agents that have been silent for 5 minutes
       sync-diag registry --stale-after 5m
       Register agent a in the job j1, with a role and a capability
-      sync-diag register a --job j1 --role tester --capability review
+      sync-diag register -q a --job j1 --role tester --capability review
       Report that agent a is alive
-      sync-diag heartbeat a --job j1
+      sync-diag heartbeat -q a --job j1
       Record what agent a is doing
-      sync-diag status a ACTIVE --job j1 --action 'running tests'
+      sync-diag status -q a ACTIVE --job j1 --action 'running tests'
       Remove agent a when its work is done
-      sync-diag deregister a --job j1
+      sync-diag deregister -q a --job j1
       Run "make test" as agent a of the job j1
       sync-diag exec a --job j1 -- make test
       Run a worker, and deliver what it prints to the gather findings

@@ -1,5 +1,6 @@
 package io.agentsync.cli.invocation;
 
+import io.agentsync.cli.render.AgentReport;
 import io.agentsync.cli.render.Report;
 import io.agentsync.cli.text.JsonFields;
 import io.agentsync.cli.text.JsonText;
@@ -44,6 +45,16 @@ public final class AnswerWriter {
   public void print(Report report, boolean important) {
     if (!options.forPeople() || !options.quiet || important) {
       print(report);
+    }
+  }
+
+  /** Confirms a change, without adding unrequested text to a payload or a stored result. */
+  public void confirm(AgentReport report) {
+    boolean requested = options.json || options.output.isPresent() || options.outfile.isPresent();
+    if (requested || !StoredOutput.isStored(console.out(), 1)) {
+      print(report, false);
+    } else if (!options.quiet && !StoredOutput.isStored(console.err(), 2)) {
+      console.printToStderr(StoredOutput.CONFIRMATION + report.confirmation());
     }
   }
 

@@ -29,7 +29,12 @@ public record AgentReport(
 
   @Override
   public List<String> table(TextStyle style) {
-    return style.briefly(store, sentence + dropped.map(it -> ". " + it.sentence()).orElse(""));
+    return style.briefly(store, confirmation());
+  }
+
+  /** Returns what has changed, and what was dropped. */
+  public String confirmation() {
+    return sentence + dropped.map(it -> ". " + it.sentence()).orElse("");
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.agentsync.cli.runner;
 
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.Invocation;
+import io.agentsync.cli.invocation.StoredOutput;
 import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.report.UnusableOutput;
 import java.io.IOException;
@@ -34,7 +35,7 @@ final class CapturedOutput implements AutoCloseable {
     this.call = call;
     this.readers = readers;
     this.printed = new HeldOutput(call, 0);
-    Path out = Path.of(stem + ".out");
+    Path out = Path.of(stem + StoredOutput.PIPE_SUFFIX);
     Path err = Path.of(stem + ".err");
     ReusablePipe.create(out, err);
     this.stdout = new ReusablePipe(out, OutputRelay.STDOUT_CAPACITY);

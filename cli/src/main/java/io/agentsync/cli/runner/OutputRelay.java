@@ -1,6 +1,7 @@
 package io.agentsync.cli.runner;
 
 import io.agentsync.cli.invocation.Invocation;
+import io.agentsync.cli.invocation.StoredOutput;
 import io.agentsync.internal.machine.Pipes;
 import java.io.Closeable;
 import java.io.FileInputStream;
@@ -135,7 +136,7 @@ final class OutputRelay implements AutoCloseable {
       Path rescue,
       Redirect rest)
       throws IOException {
-    Path pipe = TemporaryFiles.directory(call).resolve("stdout");
+    Path pipe = TemporaryFiles.directory(call).resolve("stdout" + StoredOutput.PIPE_SUFFIX);
     try {
       Process standby = standby(pipe, "1", "2", rescue.toString()).redirectOutput(rest).start();
       awaitOpen(standby.getErrorStream(), pipe);

@@ -1,5 +1,6 @@
 package io.agentsync.cli.runner;
 
+import io.agentsync.cli.invocation.StoredOutput;
 import io.agentsync.model.text.Secrets;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -19,6 +20,10 @@ final class StderrTail {
 
   private static final Pattern CONTROLS = Pattern.compile("[\\p{Cc}&&[^\\t]]++");
 
+  /** These may quote an error, interrupt a stack trace, or push the real error out of sight. */
+  private static final Pattern CONFIRMATIONS =
+      Pattern.compile(Pattern.quote(StoredOutput.CONFIRMATION) + "[^\\n]*+\\n?");
+
   private final byte[] ring = new byte[SIZE];
   private long total;
 
@@ -37,10 +42,13 @@ final class StderrTail {
     total = 0;
   }
 
-  /** Returns the text without colors, and with only the last state of each progress bar. */
+  /**
+   * Returns the text without colors and confirmations, and with only the last state of each
+   * progress bar.
+   */
   String text() {
     StringBuilder text = new StringBuilder();
-    String raw = ESCAPES.matcher(decode()).replaceAll("");
+    String raw = ESCAPES.matcher(CONFIRMATIONS.matcher(decode()).replaceAll("")).replaceAll("");
     int start = 0;
     while (start < raw.length()) {
       int newline = raw.indexOf('\n', start);

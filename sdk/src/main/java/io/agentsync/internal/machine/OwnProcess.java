@@ -49,6 +49,17 @@ public final class OwnProcess {
   }
 
   /**
+   * Returns the path behind a file descriptor, even if it has been deleted, or a name such as
+   * {@code pipe:[42]}. Returns an empty string if the system does not show it.
+   */
+  public String fileOf(int descriptor) {
+    if (system != OperatingSystem.LINUX) {
+      return "";
+    }
+    return ProcFiles.SYSTEM.link("self/fd/" + descriptor).replaceFirst(" \\(deleted\\)$", "");
+  }
+
+  /**
    * Returns whether Ctrl-C at the terminal reaches this process and its children. Returns false if
    * that cannot be determined.
    */

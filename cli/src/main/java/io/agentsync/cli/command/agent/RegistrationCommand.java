@@ -59,7 +59,7 @@ public abstract class RegistrationCommand extends Subcommand<ExitCode> {
       SynchronizedAgentRegistry registry = synchronizer.registry();
       String sentence = change(registry).orElseThrow(() -> notRegistered(synchronizer));
       call.answers()
-          .print(
+          .confirm(
               new AgentReport(
                   synchronizer.location(),
                   subcommand,
@@ -67,8 +67,7 @@ public abstract class RegistrationCommand extends Subcommand<ExitCode> {
                   sentence,
                   registry.getAgent(agent),
                   registry.activity(agent),
-                  dropped()),
-              false);
+                  dropped()));
       if (call.quiet() || !call.forPeople()) {
         dropped().ifPresent(it -> call.messages().printError("warning: " + it.sentence()));
       }
