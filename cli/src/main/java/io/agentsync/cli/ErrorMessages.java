@@ -106,12 +106,13 @@ record ErrorMessages(Console console, GlobalOptions options, boolean nagios, Mis
   private int print(ExitCode code, String message, Text advice) {
     // A location that was not quoted, or lacks --store, is reported as a wrong argument.
     String safe = urls.keepOutOf(message);
-    String line = code == ExitCode.USAGE ? Passwords.mask(safe) : safe;
+    // A line break may be the very thing that is wrong with an argument, so it has to be visible.
+    String line = code == ExitCode.USAGE ? TextEscaper.text(Passwords.mask(safe)) : safe;
     Text error = Text.of("sync-diag: ", PlainAdvice.of(line), advice);
     if (nagios) {
       NagiosLine unknown = NagiosLine.unknown(line);
       try {
-        console.write(TextEscaper.text(unknown.text()) + "\n", StandardCharsets.UTF_8);
+        console.write(TextEscaper.message(unknown.text()) + "\n", StandardCharsets.UTF_8);
       } catch (OutputException e) {
         console.printToStderr(error);
       }

@@ -1,5 +1,6 @@
 package io.agentsync.model;
 
+import io.agentsync.model.text.FreeText;
 import io.agentsync.model.text.Phrases;
 
 /**
@@ -62,8 +63,16 @@ public class SyncFailedException extends AgentSyncException {
             culprits(result),
             result
                 .cause()
-                .map(cause -> ".\nCause: " + String.join("\n", cause.summary()).strip())
-                .orElseGet(() -> result.reason().map(reason -> ": " + reason).orElse("") + "."));
+                .map(cause -> ".\nCause: " + summary(cause))
+                .orElseGet(
+                    () ->
+                        result.reason().map(reason -> ": " + FreeText.inOneLine(reason)).orElse("")
+                            + "."));
+  }
+
+  /** A quoted reason or error must not add a line that looks like one of ours. */
+  private static String summary(Cause cause) {
+    return String.join("\n", cause.summary().stream().map(FreeText::inOneLine).toList()).strip();
   }
 
   /**

@@ -175,7 +175,7 @@ public record SyncResult(
     Optional<String> diagnosed = cause.map(Cause::message);
     (actor.isPresent() ? reason.or(() -> diagnosed) : diagnosed.or(() -> reason))
         .ifPresent(why -> line.append("; ").append(FreeText.truncate(why, LONGEST_REASON)));
-    return SafeText.of(line.toString());
+    return SafeText.of(FreeText.inOneLine(line.toString()));
   }
 
   private SyncResult with(Duration time, Optional<Cause> why) {

@@ -234,7 +234,7 @@ final class StatsCommand extends Subcommand<Object> {
     } catch (AgentSyncException | CommandException e) {
       line = NagiosLine.unknown(String.valueOf(e.getMessage()));
     }
-    call.answers().write(TextEscaper.text(line.text()) + "\n");
+    call.answers().write(TextEscaper.message(line.text()) + "\n");
     return line.code();
   }
 

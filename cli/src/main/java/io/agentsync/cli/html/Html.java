@@ -48,7 +48,7 @@ record Html(String markup) {
     }
     return value instanceof Number
         ? value
-        : TextEscaper.text(value.toString())
+        : TextEscaper.message(value.toString())
             .replace("&", "&amp;")
             .replace("<", "&lt;")
             .replace(">", "&gt;")

@@ -3,7 +3,9 @@ package io.agentsync.cli.invocation;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.StoreLocation;
 import io.agentsync.model.Problem;
+import io.agentsync.model.SyncFailedException;
 import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.PlainAdvice;
 import io.agentsync.model.text.Passwords;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.Text;
@@ -11,6 +13,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Writes errors, notes and progress for people to stderr. */
 public final class MessageWriter {
@@ -48,6 +51,19 @@ public final class MessageWriter {
   public void printTrouble(List<? extends CharSequence> lines) {
     lines.stream().limit(1).forEach(line -> printWrapped(Text.of("sync-diag: ", line)));
     lines.stream().skip(1).forEach(line -> printWrapped(Text.of("  ", line)));
+  }
+
+  /**
+   * Prints why a wait has failed, and the advice below it. The cause joins the first line, because
+   * an enclosing {@code exec} or {@code resume} takes only that line as the error.
+   */
+  public void printFailedWait(SyncFailedException failure) {
+    String message = String.valueOf(failure.getMessage()).replaceFirst("\n", " ");
+    // String.lines would also split at a carriage return, which can come from a user.
+    String[] lines = message.split("\n", -1);
+    printTrouble(
+        Stream.concat(Stream.of(Text.of(lines[0])), Stream.of(lines).skip(1).map(PlainAdvice::of))
+            .toList());
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.agentsync.cli.render;
 
 import io.agentsync.cli.render.FanoutReport.Input;
+import io.agentsync.cli.text.TextEscaper;
 import io.agentsync.cli.text.TextStyle;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.report.Outcomes;
@@ -61,8 +62,14 @@ public final class BatchFailures {
       WorkerFailure failure = gather.status().failures().get(input.worker());
       if (failure != null) {
         String shown = FreeText.truncate(Secrets.mask(input.text()), LONGEST_INPUT);
-        String message = BriefErrors.inOneLine(failure.message());
-        failed.add(new Failed(input.worker(), shown, failure, message, without(shown, message)));
+        String message = FreeText.inOneLine(failure.message());
+        failed.add(
+            new Failed(
+                input.worker(),
+                TextEscaper.text(shown),
+                failure,
+                message,
+                without(shown, message)));
       }
     }
     failed.sort(Comparator.comparing(it -> !run.tried().contains(it.worker())));

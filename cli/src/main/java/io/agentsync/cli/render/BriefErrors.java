@@ -3,6 +3,7 @@ package io.agentsync.cli.render;
 import io.agentsync.cli.text.TextWidth;
 import io.agentsync.model.report.JobSummary;
 import io.agentsync.model.report.ShownNames;
+import io.agentsync.model.text.FreeText;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.Text;
 import java.util.List;
@@ -65,16 +66,11 @@ public final class BriefErrors {
 
   /** Returns a text in one line, with the simple names of its exceptions. */
   public static String withoutPackages(String text) {
-    return PACKAGE.matcher(inOneLine(text)).replaceAll("");
+    return PACKAGE.matcher(FreeText.inOneLine(text)).replaceAll("");
   }
 
   /** Does the same to the errors in a text. */
   public static Text withoutPackages(Text text) {
     return text.mapQuotes(BriefErrors::withoutPackages);
-  }
-
-  /** Replaces each line break and its indentation with a space. */
-  static String inOneLine(String text) {
-    return text.indexOf('\n') < 0 ? text : text.replaceAll("\\r?\\n\\s*", " ");
   }
 }

@@ -3,6 +3,7 @@ package io.agentsync.cli.render;
 import io.agentsync.cli.text.JsonFields;
 import io.agentsync.cli.text.Pieces;
 import io.agentsync.cli.text.PlainLine;
+import io.agentsync.cli.text.TextEscaper;
 import io.agentsync.cli.text.TextStyle;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,7 +60,7 @@ public record FanoutReport(GatherReport gather, List<Input> inputs) {
                 it ->
                     gather
                         .plainLine(it.worker())
-                        .then("\t" + PlainLine.of(it.text()) + "\n")
+                        .then("\t" + PlainLine.of(TextEscaper.text(it.text())) + "\n")
                         .writeTo(out));
       }
 

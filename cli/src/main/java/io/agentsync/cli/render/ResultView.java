@@ -4,6 +4,7 @@ import io.agentsync.cli.text.AdviceLines;
 import io.agentsync.cli.text.JsonText;
 import io.agentsync.cli.text.Pieces;
 import io.agentsync.cli.text.ResultText;
+import io.agentsync.cli.text.TextEscaper;
 import io.agentsync.cli.text.TextStyle;
 import io.agentsync.cli.text.TextWidth;
 import io.agentsync.model.text.Payloads;
@@ -89,7 +90,12 @@ public sealed interface ResultView {
         Map<String, Object> results, Function<String, Text> names, TextStyle style) {
       return Pieces.ofLines(
           files.entrySet().stream()
-              .map(it -> line(names.apply(it.getKey()), "saved in " + it.getValue(), style))
+              .map(
+                  it ->
+                      line(
+                          names.apply(it.getKey()),
+                          "saved in " + TextEscaper.text(it.getValue()),
+                          style))
               .toList());
     }
   }

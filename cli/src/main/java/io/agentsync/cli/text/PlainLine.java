@@ -1,5 +1,6 @@
 package io.agentsync.cli.text;
 
+import io.agentsync.model.text.FreeText;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -29,7 +30,7 @@ public final class PlainLine {
                 .collect(Collectors.toCollection(TreeSet::new))
                 .stream()
                 .collect(Collectors.joining(","))
-            : value.toString();
+            : FreeText.inOneLine(value.toString());
     return text.isEmpty() ? ABSENT : TextEscaper.text(text);
   }
 }

@@ -82,7 +82,8 @@ public final class Table {
 
   /** Returns a cell with free text, which is shortened at its end. */
   public static Cell truncated(String text) {
-    return new Cell(Tone.PLAIN, text, columns -> TextWidth.withoutEnd(text, columns));
+    String line = TextEscaper.message(text);
+    return new Cell(Tone.PLAIN, line, columns -> TextWidth.withoutEnd(line, columns));
   }
 
   /** Returns a cell with as many names as fit, and the number of the others. */

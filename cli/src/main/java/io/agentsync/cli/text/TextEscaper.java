@@ -1,5 +1,6 @@
 package io.agentsync.cli.text;
 
+import io.agentsync.model.text.FreeText;
 import io.agentsync.model.text.SafeText;
 
 /**
@@ -13,6 +14,15 @@ public final class TextEscaper {
   /** Escapes what {@link SafeText} considers unsafe. */
   public static String text(String text) {
     return isPlain(text, true) ? text : SafeText.of(text);
+  }
+
+  /**
+   * Escapes a message, and joins its lines. A stored message mixes our line breaks with those of
+   * users, so none may begin a new line. Use {@link #text} first for a value that has to stay
+   * exact.
+   */
+  public static String message(String text) {
+    return text(FreeText.inOneLine(text));
   }
 
   /** Escapes everything beyond ASCII, too. */

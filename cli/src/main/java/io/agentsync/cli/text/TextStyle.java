@@ -1,6 +1,7 @@
 package io.agentsync.cli.text;
 
 import io.agentsync.model.report.ShownNames;
+import io.agentsync.model.text.FreeText;
 import io.agentsync.model.text.ShellWord;
 import io.agentsync.model.text.Text;
 import java.util.ArrayList;
@@ -35,7 +36,7 @@ public record TextStyle(boolean colour, boolean unicode, OptionalInt width, Show
     return colour ? tone.paint(shown(text)) : shown(text);
   }
 
-  /** Returns escaped text. Only a {@link Text} has agents that can get other names. */
+  /** Returns escaped text in one line. Only a {@link Text} has agents that can get other names. */
   public String shown(CharSequence text) {
     if (unicode) {
       return TextEscaper.text(named(text));
@@ -51,9 +52,13 @@ public record TextStyle(boolean colour, boolean unicode, OptionalInt width, Show
         : part;
   }
 
-  /** Returns a text with the names that people know, for shortening it before it is shown. */
+  /**
+   * Returns a text in one line, with the names that people know, for shortening it before it is
+   * shown.
+   */
   public String named(CharSequence text) {
-    return text instanceof Text parts ? names.show(parts).toString() : text.toString();
+    return FreeText.inOneLine(
+        text instanceof Text parts ? names.show(parts).toString() : text.toString());
   }
 
   /** Returns what stands between a count and the thing that is counted. */
@@ -68,12 +73,12 @@ public record TextStyle(boolean colour, boolean unicode, OptionalInt width, Show
 
   /** Starts a report on one store with its location and an empty line. */
   public List<String> pageOf(String store) {
-    return new ArrayList<>(List.of(plain("Store: " + store), ""));
+    return new ArrayList<>(List.of(plain("Store: " + TextEscaper.text(store)), ""));
   }
 
   /** Returns a report that consists of the store's location and one sentence. */
   public List<String> briefly(String store, CharSequence sentence) {
-    List<String> lines = new ArrayList<>(List.of(plain("Store: " + store)));
+    List<String> lines = new ArrayList<>(List.of(plain("Store: " + TextEscaper.text(store))));
     lines.addAll(AdviceLines.of("", sentence, this));
     return lines;
   }

@@ -21,6 +21,10 @@ public final class TextWidth {
   }
 
   private static int of(int character) {
+    if (character == '\n') {
+      // It is shown as a space, but its width in the table is -1.
+      return 1;
+    }
     // Most calls need no table of widths, and never load the library.
     return TextEscaper.isPlain(Character.toString(character), true)
         ? 1

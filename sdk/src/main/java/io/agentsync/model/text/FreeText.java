@@ -53,6 +53,11 @@ public final class FreeText {
     return text.isEmpty() ? text : truncate(Secrets.mask(text), limit);
   }
 
+  /** Replaces each line break and its indentation with a space. */
+  public static String inOneLine(String text) {
+    return text.indexOf('\n') < 0 ? text : text.replaceAll("\\r?\\n\\s*", " ");
+  }
+
   /** Returns the text, or its first {@code limit} code points followed by an ellipsis. */
   public static String truncate(String text, int limit) {
     return text.codePointCount(0, text.length()) <= limit
