@@ -257,6 +257,17 @@ class PhasesCommandTest {
   }
 
   @Test
+  void anAbortIsReportedWithItsCause_andTheAdviceBelowIt() throws Exception {
+    FutureTask<Ran> member = new FutureTask<>(() -> member(1, "true", "--with=b"));
+    new Thread(null, member, "member", 0, false).start();
+    while (tool().run("abort", "x", "--reason", "in\ncircles").code() != 0) {
+      Thread.sleep(20);
+    }
+
+    assertThat(member.get().err()).containsPattern("ABORTED. Cause: .* in circles.\n  Check with");
+  }
+
+  @Test
   void aCanceledJobStopsTheCommand() throws Exception {
     FutureTask<Ran> member = new FutureTask<>(() -> member(1, LOG + "; sleep 100", "--job=j"));
     new Thread(null, member, "member", 0, false).start();

@@ -67,7 +67,8 @@ final class CommandMember extends SynchronizedAgent {
       return e.failure().exitCode().orElse(ExitCode.FINDINGS.code());
     } catch (SyncFailedException e) {
       requireNotCanceled();
-      throw new CommandException(ExitCode.FINDINGS, String.valueOf(e.getMessage()));
+      call.messages().printFailedWait(e);
+      return ExitCode.FINDINGS.code();
     } catch (InterruptedException e) {
       requireNotCanceled();
       if (!position.isEmpty()) {
