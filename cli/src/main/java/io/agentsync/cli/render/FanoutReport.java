@@ -3,7 +3,6 @@ package io.agentsync.cli.render;
 import io.agentsync.cli.text.JsonFields;
 import io.agentsync.cli.text.Pieces;
 import io.agentsync.cli.text.PlainLine;
-import io.agentsync.cli.text.TextEscaper;
 import io.agentsync.cli.text.TextStyle;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,7 +59,7 @@ public record FanoutReport(GatherReport gather, List<Input> inputs) {
                 it ->
                     gather
                         .plainLine(it.worker())
-                        .then("\t" + PlainLine.of(TextEscaper.text(it.text())) + "\n")
+                        .then("\t" + PlainLine.of(it.text()) + "\n")
                         .writeTo(out));
       }
 

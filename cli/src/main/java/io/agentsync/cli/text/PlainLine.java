@@ -1,6 +1,5 @@
 package io.agentsync.cli.text;
 
-import io.agentsync.model.text.FreeText;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -30,7 +29,7 @@ public final class PlainLine {
                 .collect(Collectors.toCollection(TreeSet::new))
                 .stream()
                 .collect(Collectors.joining(","))
-            : FreeText.inOneLine(value.toString());
+            : value.toString();
     return text.isEmpty() ? ABSENT : TextEscaper.text(text);
   }
 }

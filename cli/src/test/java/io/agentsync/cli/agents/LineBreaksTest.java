@@ -25,7 +25,7 @@ class LineBreaksTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"registry", "registry -o plain", "explain -o html"})
+  @ValueSource(strings = {"registry", "explain -o html"})
   void theLinesAreJoined_andOtherControlsAreEscaped(String command) {
     assertThat(Tool.on(store).run(command.split(" ", -1)).out())
         .contains("Ended. Cause: \\u001b[2J x x")

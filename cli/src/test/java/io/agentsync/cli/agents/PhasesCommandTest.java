@@ -265,6 +265,7 @@ class PhasesCommandTest {
     }
 
     assertThat(member.get().err()).containsPattern("ABORTED. Cause: .* in circles.\n  Check with");
+    assertThat(tool().run("registry", "-o", "plain").out()).contains("ABORTED. Cause: ");
   }
 
   @Test

@@ -13,6 +13,7 @@ import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Delivery;
 import io.agentsync.model.Names;
 import io.agentsync.model.StoreException;
+import io.agentsync.model.SyncFailedException;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.text.FreeText;
 import io.agentsync.model.text.Throwables;
@@ -269,6 +270,10 @@ public final class AgentExecution {
       held.deregister(Optional.of(Failures.ofBlock(failure, context.run())));
     } else {
       String action = "%s failed: %s".formatted(stage.label, Throwables.withRoot(failure));
+      if (failure instanceof SyncFailedException) {
+        // These line breaks are ours, and the plain format would escape them like a user's.
+        action = FreeText.inOneLine(action);
+      }
       held.fail(FreeText.toStore(action, Failures.LONGEST_TEXT), Failures.ofExecution(failure));
     }
   }
