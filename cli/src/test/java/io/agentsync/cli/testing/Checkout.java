@@ -6,6 +6,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.jar.Attributes;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
@@ -47,6 +48,26 @@ public record Checkout(Path root) {
 
   public void putJarInPlace() throws IOException {
     putJar(Files.createDirectories(root.resolve("cli").resolve("target")).resolve("sync-diag.jar"));
+  }
+
+  /**
+   * Like {@link #putJarInPlace}, but uses the jar that has a class archive, if there is one.
+   *
+   * @return the value for {@code SYNC_DIAG_JAVA_OPTS}
+   */
+  public String putFastJarInPlace() throws IOException {
+    List<String> options = Tool.archiveOptions();
+    // The launcher splits the options at spaces.
+    if (options.isEmpty() || options.stream().anyMatch(it -> it.contains(" "))) {
+      putJarInPlace();
+      return "";
+    }
+    Path target = Files.createDirectories(root.resolve("cli/target"));
+    for (String jar :
+        List.of("sync-diag.jar", "sync-diag-postgresql.jar", "sync-diag-zookeeper.jar")) {
+      Files.createSymbolicLink(target.resolve(jar), Tool.archivedJar().resolveSibling(jar));
+    }
+    return String.join(" ", options);
   }
 
   public static void putJar(Path jar) throws IOException {

@@ -28,7 +28,7 @@ public final class ReadersShell implements AutoCloseable {
     home = Files.createDirectory(directory.toRealPath().resolve("home"));
     output = directory.resolve("output");
     workingDirectory = home;
-    Checkout.in(home).putJarInPlace();
+    String javaOptions = Checkout.in(home).putFastJarInPlace();
     Files.copy(
         Page.ROOT.resolve("examples/table.py"),
         Files.createDirectories(home.resolve("examples")).resolve("table.py"));
@@ -41,6 +41,7 @@ public final class ReadersShell implements AutoCloseable {
     environment.clear();
     environment.put("HOME", home.toString());
     environment.put("JAVA_HOME", javaHome.toString());
+    environment.put("SYNC_DIAG_JAVA_OPTS", javaOptions);
     environment.put("LANG", "C.UTF-8");
     environment.put("XDG_CACHE_HOME", "/dev/null");
     environment.put(

@@ -163,15 +163,31 @@ public record Tool(
                 "-XX:+UseSerialGC"));
     List<String> classPath = new ArrayList<>(List.of(System.getProperty("java.class.path")));
     Stream.of(classes).map(Path::toString).forEach(classPath::add);
-    // Uses the runnable jar and its class archive, if the build has created one for the tests.
-    String archive = System.getProperty("agentsync.tool.archive");
-    if (archive != null && Files.exists(Path.of(archive))) {
-      command.addAll(List.of("-XX:SharedArchiveFile=" + archive, "-Xlog:cds=off,cds+dynamic=off"));
-      command.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0"));
-      classPath.add(0, System.getProperty("agentsync.tool.jar"));
+    if (!archiveOptions().isEmpty()) {
+      command.addAll(archiveOptions());
+      classPath.add(0, archivedJar().toString());
     }
     command.addAll(List.of("-cp", String.join(File.pathSeparator, classPath), mainClass));
     return command;
+  }
+
+  /**
+   * Returns Java's options for the class archive of the tests; none if the build has not made one.
+   */
+  static List<String> archiveOptions() {
+    String archive = System.getProperty("agentsync.tool.archive");
+    return archive == null || !Files.exists(Path.of(archive))
+        ? List.of()
+        : List.of(
+            "-XX:SharedArchiveFile=" + archive,
+            "-Xlog:cds=off,cds+dynamic=off",
+            "-XX:+UnlockDiagnosticVMOptions",
+            "-XX:ArchiveRelocationMode=0");
+  }
+
+  /** Returns the runnable jar that the archive belongs to. */
+  static Path archivedJar() {
+    return Path.of(System.getProperty("agentsync.tool.jar"));
   }
 
   public static String[] plus(String[] args, String... more) {
