@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.EnumSource.Mode;
 
-@Tag("slow")
+@Tag("needs-special-program")
 class ContenderTest {
 
   private static final Path CHECKOUT = Path.of("..");

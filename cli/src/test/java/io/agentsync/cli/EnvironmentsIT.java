@@ -29,7 +29,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 @EnabledOnOs(OS.LINUX)
 @Timeout(180)
-@Tag("ci")
+@Tag("needs-time")
 class EnvironmentsIT {
 
   private static final Path RESOURCES = Path.of("src", "test", "resources", "environments");
@@ -86,7 +86,7 @@ class EnvironmentsIT {
     assertThat(json(place.resolve("list.out")).path("syncPoints")).hasSize(1);
   }
 
-  @Tag("slow")
+  @Tag("full-size-only")
   @ParameterizedTest
   @MethodSource("rare")
   void theyMeetInRareEnvironmentsToo(Environment environment) throws Exception {

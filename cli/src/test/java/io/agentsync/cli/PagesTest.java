@@ -35,7 +35,7 @@ import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** Links, commands, options, tables and versions in the documentation are correct. */
-@Tag("ci")
+@Tag("needs-time")
 class PagesTest {
 
   private static final Pattern OPTION = Pattern.compile("(?<![\\w-])--[a-z][a-z-]+");

@@ -44,7 +44,7 @@ import tools.jackson.databind.JsonNode;
 /**
  * The commands in remedies, pasted into a shell, mean the store, run and ids that they are about.
  */
-@Tag("ci")
+@Tag("needs-time")
 class RemediesTest {
 
   private static final String RUN = "nightly:1";

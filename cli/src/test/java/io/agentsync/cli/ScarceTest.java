@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The tool without disk space, permissions, file descriptors or a reader of its output. */
 @Timeout(120)
-@Tag("ci")
+@Tag("needs-time")
 class ScarceTest {
 
   @TempDir Path directory;
@@ -72,7 +72,7 @@ class ScarceTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("full-size-only")
   void aBatchKeepsItsResultsForLongerThanItsTimeout() throws Exception {
     assertThat(batchOnAFullDisk(70_000, "5s", "40").out())
         .doesNotContain("\tat ")

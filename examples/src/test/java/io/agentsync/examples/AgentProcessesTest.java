@@ -13,12 +13,10 @@ import java.time.Duration;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Registered agents in separate processes, some of which are killed. */
-@Tag("slow")
 class AgentProcessesTest {
 
   @TempDir private Path directory;

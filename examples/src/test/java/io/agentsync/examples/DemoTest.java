@@ -11,8 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code scripts/demo}, the first command in the README. */
-@Tag("ci")
-@Tag("isolated")
+@Tag("needs-idle-machine")
 class DemoTest {
 
   @TempDir Path directory;

@@ -76,7 +76,7 @@ class ExamplesTest {
             "reader2 has passed all_done");
   }
 
-  @Tag("slow")
+  @Tag("full-size-only")
   @Test
   void researchSupervisorReportsTheResultsTheExceptionAndTheEvidence() throws Exception {
     assertThat(run(ResearchSupervisor.class))

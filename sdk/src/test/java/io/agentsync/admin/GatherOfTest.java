@@ -56,7 +56,7 @@ class GatherOfTest {
     assertThat(read.gather().orElseThrow().succeeded()).containsExactly("w1");
   }
 
-  @Tag("slow")
+  @Tag("full-size-only")
   @Test
   void aSavedSurveyDoesNotTurnAGatherIntoASyncPoint() throws Exception {
     sync.agent("w1")

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** An agent that waits in a process of its own. */
 @Timeout(60)
-@Tag("ci")
+@Tag("needs-time")
 class AgentProcessesTest {
 
   @TempDir private Path directory;

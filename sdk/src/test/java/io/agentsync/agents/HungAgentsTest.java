@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Agents hang in another JVM, and this one reads from the store what they are doing. */
-@Tag("slow")
+@Tag("full-size-only")
 @Timeout(120)
 @DisabledOnOs(OS.WINDOWS)
 class HungAgentsTest {

@@ -35,7 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Reports and deregistrations while the store is failing. */
-@Tag("ci")
+@Tag("needs-time")
 @Timeout(60)
 class RegistryOutageTest {
 

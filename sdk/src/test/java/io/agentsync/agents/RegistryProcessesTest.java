@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The registry among real processes. */
 @Timeout(120)
-@Tag("ci")
+@Tag("needs-time")
 class RegistryProcessesTest {
 
   private static final int PROCESSES = 4;
@@ -70,7 +70,7 @@ class RegistryProcessesTest {
     }
   }
 
-  @Tag("slow")
+  @Tag("full-size-only")
   @Test
   void r01_aThousandAgentsOfFourProcessesComeWorkAndLeave() throws Exception {
     for (int i = 0; i < PROCESSES; i++) {

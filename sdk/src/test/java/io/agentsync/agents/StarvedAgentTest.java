@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A moment without file descriptors costs the calls of that moment, and nothing later. */
 @Timeout(60)
-@Tag("ci")
+@Tag("needs-time")
 class StarvedAgentTest {
 
   @TempDir Path store;

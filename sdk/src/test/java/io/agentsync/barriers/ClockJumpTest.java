@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The server's clock jumps, as it may in a failover (SP-11). */
-@Tag("ci")
+@Tag("needs-time")
 class ClockJumpTest {
 
   private static final Set<String> TEAM = Set.of("a", "b", "c");

@@ -40,7 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Journals that have a past are opened cold, and cost no more than reading them. */
 @Timeout(20)
-@Tag("ci")
+@Tag("needs-time")
 class LongJournalTest {
 
   private static final int TEN_THOUSAND = 10_000;

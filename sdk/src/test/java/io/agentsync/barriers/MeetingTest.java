@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The rules as callers meet them where it matters that the store is a directory. */
 @Timeout(60)
-@Tag("ci")
+@Tag("needs-time")
 class MeetingTest {
 
   private static final Set<String> AB = Set.of("a", "b");

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Times mean the same on machines whose wall clocks are an hour off, in opposite directions. */
-@Tag("ci")
+@Tag("needs-time")
 class OneClockTest {
 
   private static final Set<String> TEAM = Set.of("a", "b");

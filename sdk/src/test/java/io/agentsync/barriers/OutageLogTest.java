@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** How the log names a fan-out's workers. Needs a process, because the tests have no logger. */
-@Tag("ci")
+@Tag("needs-time")
 class OutageLogTest {
 
   static final class Program {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The warnings about replays. Each part of the program has a job of its own. */
-@Tag("ci")
+@Tag("needs-time")
 class ReplayLogTest {
 
   record Before(String text, int score) {}

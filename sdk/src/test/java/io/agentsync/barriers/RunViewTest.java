@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(60)
-@Tag("ci")
+@Tag("needs-time")
 class RunViewTest {
 
   private static final Set<String> TEAM = Set.of("a", "b");

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Causes in a large store, and in one that an earlier version shares. */
-@Tag("slow")
+@Tag("full-size-only")
 @Timeout(300)
 class CausesAtScaleTest {
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Agents that wait for each other across sync points, in a real store. */
-@Tag("ci")
+@Tag("needs-time")
 class DeadlockTest {
 
   private static final Set<String> AB = Set.of("a", "b");

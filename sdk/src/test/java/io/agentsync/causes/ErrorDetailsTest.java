@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** The real error of an agent reaches the agents that wait for it. */
 @Timeout(60)
-@Tag("ci")
+@Tag("needs-time")
 class ErrorDetailsTest {
   private static final String FRAME = "com.acme.Research.call(Source.java:7)";
 

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An agent that misses a generation is blamed for the wait that it then has alone. */
-@Tag("ci")
+@Tag("needs-time")
 class LatecomerTest extends BlameTestBase {
 
   private void bComesThreeSecondsLate(String... team) {

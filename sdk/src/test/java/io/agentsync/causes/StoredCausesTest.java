@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The cause of a wait reaches its agents, and stays what it was (SP-21). */
 @Timeout(120)
-@Tag("ci")
+@Tag("needs-time")
 class StoredCausesTest {
 
   private static final Duration TIMEOUT = Duration.ofMinutes(10);

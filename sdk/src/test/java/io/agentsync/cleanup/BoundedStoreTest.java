@@ -40,7 +40,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A service that never restarts releases the tombstones that it no longer needs (J-7). */
 @Timeout(120)
-@Tag("ci")
+@Tag("needs-time")
 class BoundedStoreTest {
 
   private static final Duration MINUTE = Duration.ofMinutes(1);

@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Moving jobs to the history, and deleting them when they expire (JOB-8). */
 @Timeout(60)
-@Tag("ci")
+@Tag("needs-time")
 class JobCleanupTest {
 
   private static final Duration WEEK = Duration.ofDays(7);

@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** A cleanup that trims a job is killed, overtaken by a run, or out of space (J-9, JOB-15). */
 @Timeout(300)
-@Tag("ci")
+@Tag("needs-time")
 class JobTrimmingFaultsTest {
 
   private static final Duration DAY = Duration.ofDays(1);

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What a cleanup deletes from a job that is in use, and what it keeps (JOB-15). */
 @Timeout(60)
-@Tag("ci")
+@Tag("needs-time")
 class JobTrimmingTest {
 
   private static final Duration DAY = Duration.ofDays(1);

@@ -7,6 +7,7 @@ import io.agentsync.SyncJob;
 import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.SyncState;
 import io.agentsync.testing.JobProcesses;
+import io.agentsync.testing.TestSize;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The service keeps running while another process cleans up its jobs. */
-@Tag("slow")
+@Tag("needs-time")
 class ManyJobsCleanupTest {
 
   private static final CleanupOptions EVERYTHING =
@@ -48,9 +49,9 @@ class ManyJobsCleanupTest {
   }
 
   @Test
-  void aCleanupOfTwoThousandJobsAddsNeitherFilesNorDiskUse() throws Exception {
+  void aCleanupOfManyJobsAddsNeitherFilesNorDiskUse() throws Exception {
     AgentSynchronizer service = store.outside();
-    for (int i = 0; i < 2_000; i++) {
+    for (int i = 0; i < TestSize.of(200, 2_000); i++) {
       try (SyncJob job = service.job("j" + i)) {
         job.agent("worker").deliver("g", me -> "text");
         job.agent("lead").call(me -> me.gather("g", String.class).expect(1).await());

@@ -14,6 +14,7 @@ import io.agentsync.model.report.Diagnoses;
 import io.agentsync.model.text.Scope;
 import io.agentsync.testing.JobProcesses;
 import io.agentsync.testing.ReadCounts;
+import io.agentsync.testing.TestSize;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,12 +42,13 @@ import org.junit.jupiter.api.io.TempDir;
  * A year of the manual's crontab: a cleanup at four, the job at five, and the health check. Each
  * runs in a process of its own, and a ledger outside the store counts the calls (JOB-15).
  */
-@Tag("slow")
+@Tag("needs-time")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class NightlyYearTest {
 
-  private static final int NOTES = 200;
-  private static final int CHANGED = 20;
+  private static final int NIGHTS = TestSize.of(75, 365);
+  private static final int NOTES = TestSize.of(20, 200);
+  private static final int CHANGED = NOTES / 10;
   private static final Duration WEEK = Duration.ofDays(7);
   private static final Duration MINUTE = Duration.ofMinutes(1);
   private static final CleanupOptions CRONTAB =
@@ -76,7 +78,7 @@ class NightlyYearTest {
   void runForAYear(@TempDir Path directory) throws Exception {
     try (JobProcesses processes = new JobProcesses(directory)) {
       jobs = processes;
-      for (int next = 1; next <= 365; next++) {
+      for (int next = 1; next <= NIGHTS; next++) {
         night = next;
         changeNotes();
         cleanUp(directory);
@@ -85,13 +87,13 @@ class NightlyYearTest {
         ReadCounts check = new ReadCounts();
         runJob(run);
         checkHealth(check);
-        if (night == 40 || night == 365) {
+        if (night == 40 || night == NIGHTS) {
           costs.put(night, cost(directory, run, check));
         }
         jobs.time.advance(Duration.ofHours(23));
       }
     }
-    System.out.println("Nights 40 and 365 cost: " + costs);
+    System.out.println("The costs by night: " + costs);
   }
 
   @Test
@@ -101,7 +103,7 @@ class NightlyYearTest {
 
   @Test
   void exactlyTheFailedNightsRaiseAnAlarm() {
-    assertThat(alarms).hasSize(365 / 17).isEqualTo(failedNights);
+    assertThat(alarms).hasSize(NIGHTS / 17).isEqualTo(failedNights);
   }
 
   @Test
@@ -127,7 +129,7 @@ class NightlyYearTest {
 
   private void assertLevel(ToLongFunction<Cost> measure) {
     long early = measure.applyAsLong(costs.get(40));
-    assertThat(measure.applyAsLong(costs.get(365))).as("%s", costs).isBetween(1L, early * 3 / 2);
+    assertThat(measure.applyAsLong(costs.get(NIGHTS))).as("%s", costs).isBetween(1L, early * 3 / 2);
   }
 
   private void changeNotes() {
@@ -183,7 +185,8 @@ class NightlyYearTest {
 
   /** The prompt is changed for ten nights, and then changed back. */
   private String prompt() {
-    return night >= 100 && night < 110 ? "Shorten: " : "Summarize: ";
+    int first = TestSize.of(15, 100);
+    return night >= first && night < first + 10 ? "Shorten: " : "Summarize: ";
   }
 
   private String note(int number) {
@@ -195,7 +198,8 @@ class NightlyYearTest {
       throw new IOException("the model is down");
     }
     pay(new Call("summaries", prompt, note));
-    boolean large = note.startsWith("note 7 ") || note.startsWith("note 190 ");
+    boolean large =
+        note.startsWith("note 7 ") || note.startsWith("note " + (NOTES - CHANGED / 2) + " ");
     return prompt + note + "x".repeat(large ? 300_000 : 2_000);
   }
 

@@ -165,7 +165,7 @@ class AtATimeTest extends SyncJobTestBase {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("needs-time")
   void aWorkerThatIgnoresItsTimeoutDoesNotHoldUpTheQueue() throws Exception {
     Semaphore never = new Semaphore(0);
     var lead =

@@ -36,7 +36,7 @@ class FanOutInputsTest extends SyncJobTestBase {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("full-size-only")
   void growingToTheLimitAndShrinkingRepeatsNothing() throws Exception {
     for (int count : List.of(5_625, 5_626, 15_000, 5_000)) {
       Gathered<String> found = job.resume(lead -> pages(job, count).await());
@@ -48,7 +48,7 @@ class FanOutInputsTest extends SyncJobTestBase {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("needs-time")
   void aResultWhoseNameHasNoRoomIsCopied() throws Exception {
     job.resume(lead -> pages(job, 5_625).await());
     job.resume(lead -> pages(job, 8_000).await());

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A fan-out on a server is stopped while it is registering the first of its many workers. */
-@Tag("ci")
+@Tag("needs-time")
 class FanOutRegistrationTest {
 
   private static final List<Integer> INPUTS =

@@ -16,7 +16,7 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("ci")
+@Tag("needs-time")
 class FanOutStoppingTest extends SyncJobTestBase {
 
   @Test

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.slf4j.MDC;
 
 /** Needs a process of its own, because the tests have no logger. */
-@Tag("ci")
+@Tag("needs-time")
 class WorkerFailureLogTest {
   static final class Program {
     private Program() {}

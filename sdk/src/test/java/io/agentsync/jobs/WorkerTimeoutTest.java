@@ -21,7 +21,7 @@ import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("ci")
+@Tag("needs-time")
 class WorkerTimeoutTest extends SyncJobTestBase {
 
   /** Short, because the timer first looks at the test's clock after this much real time. */

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** PostgreSQL locations as hosting services and people write them. */
-@Tag("ci")
+@Tag("needs-time")
 class DatabaseUrlTest {
 
   private static final int SEEDS = 1_000;

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Which jobs the reports read from a store that has enough of them to be cached. */
-@Tag("ci")
+@Tag("needs-time")
 class JobCacheTest {
 
   private static final int ENOUGH_JOBS = 100;

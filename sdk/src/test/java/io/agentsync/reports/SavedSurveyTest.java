@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A survey with the file of an earlier process finds the same as one that reads everything. */
-@Tag("ci")
+@Tag("needs-time")
 class SavedSurveyTest {
 
   private static final int MANY = 1_000;

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Kills a lead's JVM, and continues its job in this one. */
-@Tag("ci")
+@Tag("needs-time")
 class FanOutRestartTest {
 
   /** The order of such a set differs from one JVM to the next. */

@@ -129,7 +129,7 @@ class RenamedFieldTest {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("needs-time")
   void everyReaderLogsTheWarningOnce() throws Exception {
     assertThat(PrintedWarnings.outputOf(Program.class).lines())
         .filteredOn(it -> it.startsWith("WARN") && it.contains("\"verdict\""))

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a run or a report reads of a job that has been run before. */
-@Tag("ci")
+@Tag("needs-time")
 class RerunCostTest {
 
   private static final Scope JOB = Scope.ofJob("j");

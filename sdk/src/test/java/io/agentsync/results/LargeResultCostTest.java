@@ -84,7 +84,7 @@ class LargeResultCostTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("full-size-only")
   @Timeout(1800)
   void g17_ninetyRunsWithChangedInputsReachNoLimit() throws Exception {
     List<String> files = new ArrayList<>(IntStream.range(0, 1_000).mapToObj(i -> "f" + i).toList());

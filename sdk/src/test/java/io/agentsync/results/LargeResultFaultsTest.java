@@ -41,7 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Lets a fault or a cleanup come between any two store calls of a large delivery (G-17). */
 @Timeout(180)
-@Tag("ci")
+@Tag("needs-time")
 class LargeResultFaultsTest {
 
   private static final Scope JOB = Scope.ofJob("j");

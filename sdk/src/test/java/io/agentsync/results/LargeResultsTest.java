@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Results that do not fit into a record, or into their gather's journal (G-17). */
 @Timeout(120)
-@Tag("ci")
+@Tag("needs-time")
 class LargeResultsTest {
 
   private static final int MIB = 1024 * 1024;

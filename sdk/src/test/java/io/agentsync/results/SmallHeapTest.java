@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What has ended costs a process next to no memory. */
 @Timeout(600)
-@Tag("slow")
+@Tag("full-size-only")
 class SmallHeapTest {
 
   @TempDir private Path directory;

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The store is deleted once under a process with all kinds of agents. */
-@Tag("ci")
+@Tag("needs-time")
 class DeletedStoreTest {
 
   @TempDir static Path directory;

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The store of a Git repository, in repositories that git has made. */
-@Tag("ci")
+@Tag("needs-time")
 class RepositoryStoreTest {
 
   private static final Map<String, String> ENVIRONMENT = Map.of("XDG_STATE_HOME", "/state");

@@ -311,7 +311,7 @@ class PhasesTest {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("needs-time")
   void j08_aRestartReadsAtMost128RoundsOfEachPhase_andKeepsTheRoundAcrossRotations()
       throws Exception {
     AgentSynchronizer sync = open(AgentSynchronizer.builder().durability(Durability.PROCESS));

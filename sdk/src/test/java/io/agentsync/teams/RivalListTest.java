@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** While bob is working, ann is restarted with a list that replaces a name, and arrives (SP-25). */
 @Timeout(60)
-@Tag("ci")
+@Tag("needs-time")
 class RivalListTest {
 
   private static final String THREE = "ann,bob,cy";

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the members of a team log. Needs a process, because the tests have no logger. */
-@Tag("ci")
+@Tag("needs-time")
 class TeamLogTest {
 
   static final class Program {

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Who belongs to a team, as members are replaced, added and removed (SP-25). */
 @Timeout(60)
-@Tag("ci")
+@Tag("needs-time")
 class TeamMembersTest {
 
   private static final String THREE = "ann,bob,cy";

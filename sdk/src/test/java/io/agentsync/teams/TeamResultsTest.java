@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The values that the members of a team pass to each other (SP-24). */
 @Timeout(60)
-@Tag("ci")
+@Tag("needs-time")
 class TeamResultsTest {
 
   @TempDir Path store;

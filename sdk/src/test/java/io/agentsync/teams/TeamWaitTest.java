@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** All attempts at one round of a phase are one wait (SP-23). */
 @Timeout(60)
-@Tag("ci")
+@Tag("needs-time")
 class TeamWaitTest {
 
   private static final Set<String> BOTH = Set.of("ann", "bob");

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** An agent that runs as a block, and what the others learn if the block throws. */
 @Timeout(60)
-@Tag("ci")
+@Tag("needs-time")
 class AgentBlockTest {
 
   private static final String ERROR = "java.io.IOException: disk full";

@@ -79,7 +79,7 @@ class AgentUseTest {
     }
   }
 
-  @Tag("slow")
+  @Tag("full-size-only")
   @Test
   void heartbeatsAreSentWhileItRuns() throws Exception {
     try (AgentSynchronizer sync = AgentSynchronizer.open(directory)) {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The options of {@link Agent.Arrival}. */
 @Timeout(60)
-@Tag("ci")
+@Tag("needs-time")
 class ArrivalOptionsTest {
 
   @TempDir private Path directory;

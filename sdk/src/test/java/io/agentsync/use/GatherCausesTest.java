@@ -45,7 +45,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Why a lead is waiting, and why each of its workers has no result. */
 @Timeout(40)
-@Tag("ci")
+@Tag("needs-time")
 class GatherCausesTest {
 
   private static final Duration LONG = Duration.ofHours(1);
@@ -456,7 +456,6 @@ class GatherCausesTest {
         .contains("late-deliveries", "uncollected-results");
   }
 
-  @Tag("slow")
   @Test
   void aWorkerMayBeQueuedBehindItsLead() throws Exception {
     ExecutorService pool = Executors.newFixedThreadPool(1);
@@ -473,7 +472,6 @@ class GatherCausesTest {
     }
   }
 
-  @Tag("slow")
   @Test
   void aListenerIsNotToldAgainWhenAWorkerOfTheSameCauseDelivers() throws Exception {
     for (String worker : List.of("w1", "w2", "w3")) {

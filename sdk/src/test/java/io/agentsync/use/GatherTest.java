@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A lead and its workers, as a program uses them. */
 @Timeout(60)
-@Tag("ci")
+@Tag("needs-time")
 class GatherTest {
 
   record Finding(String topic, int sources) {}
@@ -55,7 +55,7 @@ class GatherTest {
     sync.close();
   }
 
-  @Tag("slow")
+  @Tag("full-size-only")
   @Test
   void ofFiveWorkersOneIsEarlyOneThrowsAndOneHangs() throws Exception {
     sync.agent("w1").deliver("findings", me -> new Finding("early", 1));

@@ -70,7 +70,7 @@ class ModuleTest {
             .collect(Collectors.joining(File.pathSeparator));
   }
 
-  @Tag("slow")
+  @Tag("full-size-only")
   @Test
   void aModularProgramRuns_alsoInARuntimeOfItsOwn() throws Exception {
     compileProgram("opens demo;");
@@ -84,7 +84,7 @@ class ModuleTest {
         .endsWith("7 pages");
   }
 
-  @Tag("slow")
+  @Tag("full-size-only")
   @ParameterizedTest
   @CsvSource({"'', cannot be written", "opens demo to io.agentsync;, cannot be read"})
   void aPackageThatIsNotOpenIsReportedWithALineThatFixesIt(String opens, String failure)

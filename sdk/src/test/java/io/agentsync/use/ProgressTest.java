@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Agents of every style report their steps, and are sampled when they make no progress. */
 @Timeout(60)
-@Tag("ci")
+@Tag("needs-time")
 class ProgressTest {
 
   private static final Duration MINUTE = Duration.ofMinutes(1);
@@ -164,7 +164,7 @@ class ProgressTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("full-size-only")
   void everyStyleOfAgentIsSampled_unlessSamplingIsOff() throws Exception {
     CountDownLatch done = new CountDownLatch(1);
     Worker worker =

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Stores that were written by released commits open whole, and agents go on in them. */
-@Tag("ci")
+@Tag("needs-time")
 class ReleasedStoreTest {
 
   private static final Path RECORDED = Path.of("src/test/resources/stores");

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.NullSource;
 
 /** Reporting a problem succeeds, whatever text comes with it. */
 @Timeout(60)
-@Tag("ci")
+@Tag("needs-time")
 class ReportingTest {
 
   @TempDir private Path directory;
@@ -49,13 +49,14 @@ class ReportingTest {
     sync.close();
   }
 
+  /** Each long text takes more than 256 KiB as JSON, so it would not fit into a record. */
   static Stream<Named<String>> awkwardTexts() {
     return Stream.of(
         Named.of("empty", ""),
-        Named.of("a long log", "log line\n".repeat(100_000)),
-        Named.of("control characters", "\u0001".repeat(300_000)),
-        Named.of("emoji", "x" + "💥".repeat(300_000)),
-        Named.of("half of an emoji", "\ud83d".repeat(300_000)));
+        Named.of("a long log", "log line\n".repeat(30_000)),
+        Named.of("control characters", "\u0001".repeat(50_000)),
+        Named.of("emoji", "x" + "💥".repeat(70_000)),
+        Named.of("half of an emoji", "\ud83d".repeat(90_000)));
   }
 
   @ParameterizedTest

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Two jobs use the same worker names, and the workers of the second job are still queued. */
 @Timeout(60)
-@Tag("ci")
+@Tag("needs-time")
 class SharedWorkerNamesTest {
 
   private static final Duration LONG = Duration.ofHours(1);

@@ -20,7 +20,7 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Bean;
 
 /** Applications in processes of their own execute their agents. */
-@Tag("slow")
+@Tag("full-size-only")
 class AgentBeansTest {
 
   @TempDir private Path directory;

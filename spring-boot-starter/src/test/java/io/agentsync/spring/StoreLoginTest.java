@@ -30,7 +30,7 @@ import org.springframework.core.env.AbstractEnvironment;
 import org.springframework.core.env.MapPropertySource;
 
 /** Which location and password the engine gets, and that the password is shown nowhere. */
-@Tag("slow")
+@Tag("full-size-only")
 class StoreLoginTest {
 
   private static final String STORE = "--agent-sync.store=postgres://me:hunter1@db/a";

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A command whose standard output is stored changes a registration. */
 @NeedsProc
-@Tag("ci")
+@Tag("needs-time")
 @Timeout(120)
 class ConfirmationsTest {
 

@@ -21,7 +21,7 @@ import tools.jackson.databind.JsonNode;
 
 /** What {@code exec --deliver-to} delivers for a real command. */
 @EnabledOnOs(OS.LINUX)
-@Tag("ci")
+@Tag("needs-time")
 class ExecDeliveryTest {
 
   @TempDir Path directory;

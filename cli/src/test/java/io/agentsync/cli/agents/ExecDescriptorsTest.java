@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What a command under {@code exec} gets of its caller's file descriptors above 2. */
 @DisabledOnOs(OS.WINDOWS)
 @Timeout(60)
-@Tag("ci")
+@Tag("needs-time")
 class ExecDescriptorsTest {
 
   @TempDir Path directory;

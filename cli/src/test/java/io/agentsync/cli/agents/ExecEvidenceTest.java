@@ -81,7 +81,7 @@ class ExecEvidenceTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("full-size-only")
   @NeedsProc
   void aCommandThatReadsItsInputIsReported() throws IOException {
     Process exec = new ProcessBuilder(Tool.command(store, "exec", "a", "--", "cat")).start();
@@ -93,7 +93,7 @@ class ExecEvidenceTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("full-size-only")
   @NeedsProc
   void aChildThatReadsFromItsParentIsNotBlamedOnStandardInput() throws IOException {
     String script =

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** There is a moment between the end of a command and the record that {@code exec} writes. */
 @EnabledOnOs(OS.LINUX)
 @Timeout(120)
-@Tag("ci")
+@Tag("needs-time")
 class ExecExitTest {
 
   @TempDir private Path store;

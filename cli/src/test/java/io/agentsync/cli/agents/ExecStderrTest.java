@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** What becomes of the standard error of a real command. */
 @DisabledOnOs(OS.WINDOWS)
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-@Tag("ci")
+@Tag("needs-time")
 class ExecStderrTest {
   @TempDir Path directory;
   @TempDir Path temporary;

@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Commands that are agents, in real processes. */
 @EnabledOnOs(OS.LINUX)
-@Tag("ci")
+@Tag("needs-time")
 class ExecTest {
 
   /** Prints its process id, then ends with 7 after the first signal. */

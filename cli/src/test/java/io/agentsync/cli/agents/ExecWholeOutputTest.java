@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
 /** A part of a command's output is never delivered as a success. */
-@Tag("ci")
+@Tag("needs-time")
 @EnabledOnOs(OS.LINUX)
 @Timeout(120)
 class ExecWholeOutputTest {

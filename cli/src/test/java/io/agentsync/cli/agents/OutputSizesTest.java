@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.agentsync.cli.testing.Checkout;
 import io.agentsync.cli.testing.Installed;
 import io.agentsync.cli.testing.NeedsProc;
+import io.agentsync.cli.testing.TestSize;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.cli.testing.Tool.Ran;
 import java.io.ByteArrayInputStream;
@@ -29,12 +30,16 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whatever its size and speed, an output is stored whole by exec, step and fanout. */
-@Tag("ci")
+@Tag("needs-time")
 @DisabledOnOs(OS.WINDOWS)
 @Timeout(300)
 class OutputSizesTest {
 
   private static final int KIB = 1024;
+
+  /** The small size has the limits of a usual pipe, a record and an enlarged pipe. */
+  private static final List<Integer> MULTIPLES =
+      TestSize.FULL ? IntStream.rangeClosed(1, 32).boxed().toList() : List.of(1, 4, 8);
 
   /** Scripts that print the first $1 bytes of the file $0. */
   private static final List<String> WRITERS =
@@ -95,10 +100,9 @@ class OutputSizesTest {
   }
 
   @ParameterizedTest
-  @Tag("slow")
   @EnumSource(names = {"EXEC", "STEP"})
   void outputsAroundEveryMultipleOf64KibAreStoredWhole(Way way) {
-    for (int multiple = 1; multiple <= 32; multiple++) {
+    for (int multiple : MULTIPLES) {
       for (int size : sizesAround(multiple).toArray()) {
         String writer = WRITERS.get((size + multiple) % WRITERS.size());
         String result = stored(way, "sh", "-c", writer, source, Integer.toString(size));
@@ -109,7 +113,7 @@ class OutputSizesTest {
 
   @Test
   void aBatchStoresOutputsAroundEveryMultipleOf64KibWhole() {
-    for (int multiple = 1; multiple <= 32; multiple++) {
+    for (int multiple : MULTIPLES) {
       jobs++;
       StringBuilder inputs = new StringBuilder();
       StringBuilder expected = new StringBuilder();

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.cli.testing.Installed;
+import io.agentsync.cli.testing.TestSize;
 import io.agentsync.cli.testing.Tool;
 import java.io.File;
 import java.io.IOException;
@@ -27,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code phases} in processes of its own, with signals and kills. */
-@Tag("ci")
+@Tag("needs-time")
 @EnabledOnOs(OS.LINUX)
 @Timeout(120)
 class PhasesProcessesTest {
@@ -185,11 +186,13 @@ class PhasesProcessesTest {
   private record Usage(long heapKib, int threads, int descriptors, long files) {}
 
   @Test
-  @Tag("slow")
   @Timeout(1800)
-  void aMemberStaysLevelFor10000Phases() throws Exception {
+  void aMemberStaysLevel() throws Exception {
+    int first = TestSize.of(140, 1_000);
+    int last = first + TestSize.of(128, 10_000);
     String pause =
-        "case $AGENT_SYNC_ROUND in 1000|11000) mkfifo pause; cat pause; esac; test $AGENT_SYNC_ROUND = 11000";
+        "case $AGENT_SYNC_ROUND in %d|%d) mkfifo pause; cat pause; esac; test $AGENT_SYNC_ROUND = %2$d"
+            .formatted(first, last);
     Process member = start("a", "tmp", "--with=b,c", "--stdout", "--until", pause, "echo", "a");
     start("b", "tmp", "--with=a,c", "true");
     start("c", "tmp", "--with=a,b", "true");

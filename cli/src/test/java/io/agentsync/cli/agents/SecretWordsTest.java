@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every secret word at every entry point. All locations are refused before any connection. */
-@Tag("ci")
+@Tag("needs-time")
 class SecretWordsTest {
 
   private static final String SECRET = "hunter2";

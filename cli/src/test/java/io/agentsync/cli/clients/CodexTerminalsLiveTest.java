@@ -14,7 +14,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Terminals of Codex are different agents, although they share one server. */
 @EnabledIfSystemProperty(named = LiveProject.PROGRAMS, matches = ".+")
-@Tag("slow")
+@Tag("needs-special-program")
 class CodexTerminalsLiveTest {
 
   @RegisterExtension final LiveProject project = new LiveProject();

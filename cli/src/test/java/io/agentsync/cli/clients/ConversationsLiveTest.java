@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Agents in real clients wait for each other, keep their names, and end. */
 @EnabledIfSystemProperty(named = LiveProject.PROGRAMS, matches = ".+")
-@Tag("slow")
+@Tag("needs-special-program")
 class ConversationsLiveTest {
 
   @RegisterExtension final LiveProject project = new LiveProject();

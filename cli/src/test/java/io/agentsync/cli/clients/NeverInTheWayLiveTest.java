@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** A real client works on, whatever is missing, broken or slow on our side. */
 @EnabledIfSystemProperty(named = LiveProject.PROGRAMS, matches = ".+")
-@Tag("slow")
+@Tag("needs-special-program")
 class NeverInTheWayLiveTest {
 
   @RegisterExtension final LiveProject project = new LiveProject();

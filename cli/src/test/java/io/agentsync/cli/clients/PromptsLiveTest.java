@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** What a real client asks a person, and what others learn of it. */
 @EnabledIfSystemProperty(named = LiveProject.PROGRAMS, matches = ".+")
-@Tag("slow")
+@Tag("needs-special-program")
 class PromptsLiveTest {
 
   private static final String IDLE = "an answer or the next task; idle since its turn ended";

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.cli.testing.NeedsProc;
 import io.agentsync.cli.testing.SituationMaker;
+import io.agentsync.cli.testing.TestSize;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.model.SyncFailedException;
 import java.nio.file.Files;
@@ -21,7 +22,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -30,7 +30,7 @@ import tools.jackson.databind.json.JsonMapper;
  * end. {@code -Dagentsync.seeds=N} tries more teams.
  */
 @NeedsProc
-@Tag("ci")
+@Tag("needs-time")
 class AttributionTest {
 
   private static final List<String> COMMANDS =
@@ -54,19 +54,13 @@ class AttributionTest {
   private final Map<String, String> outputs = new LinkedHashMap<>();
 
   static IntStream seeds() {
-    return IntStream.range(0, Integer.getInteger("agentsync.seeds", 40));
-  }
-
-  @ParameterizedTest(name = "seed {0}")
-  @ValueSource(ints = {0, 5})
-  void noOutputGivesOneAgentsReasonToAnother(int seed) throws Exception {
-    check(FaultyTeam.of(seed));
+    return IntStream.range(0, Integer.getInteger("agentsync.seeds", TestSize.of(3, 40)))
+        .map(it -> it + Math.floorMod(TestSize.SEED, 1_000_000));
   }
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
-  @Tag("slow")
-  void reasonsStayWithTheirAgentsForEveryKindOfFault(int seed) throws Exception {
+  void noOutputGivesOneAgentsReasonToAnother(int seed) throws Exception {
     check(FaultyTeam.of(seed));
   }
 

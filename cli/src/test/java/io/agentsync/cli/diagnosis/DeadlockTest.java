@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** The output about agents that wait for each other, and about agents that block others. */
-@Tag("ci")
+@Tag("needs-time")
 class DeadlockTest {
 
   @TempDir Path directory;

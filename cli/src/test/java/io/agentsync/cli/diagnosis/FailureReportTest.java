@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code --status FAILED} reaches the other agents, whatever its payload is. */
-@Tag("ci")
+@Tag("needs-time")
 class FailureReportTest {
 
   @TempDir Path directory;

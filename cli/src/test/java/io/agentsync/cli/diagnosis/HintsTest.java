@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A mistake on the command line is answered with the whole command that was probably meant. */
-@Tag("ci")
+@Tag("needs-time")
 class HintsTest {
 
   @TempDir Path directory;

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The advice for a team that goes through the same sync points again and again. */
-@Tag("ci")
+@Tag("needs-time")
 class LoopingTeamTest {
 
   private static final List<String> PHASES = List.of("collect", "process", "publish");

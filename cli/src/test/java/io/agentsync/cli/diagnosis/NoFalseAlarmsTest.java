@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.agentsync.Agent;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.SyncListener;
+import io.agentsync.cli.testing.TestSize;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.model.Cause;
 import io.agentsync.model.CleanupOptions;
@@ -42,11 +43,11 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code full} for five minutes, or a duration such as {@code PT30S}. {@code agentsync.seed} varies
  * the pauses.
  */
-@Tag("slow")
+@Tag("full-size-only")
 @Timeout(value = 1, unit = TimeUnit.HOURS)
 class NoFalseAlarmsTest {
 
-  private static final long SEED = Long.getLong("agentsync.seed", 1);
+  private static final long SEED = TestSize.SEED;
 
   /** A journal with two of these in each generation rotates after 11 generations. */
   private static final String LARGE_PAYLOAD = "x".repeat(200_000);

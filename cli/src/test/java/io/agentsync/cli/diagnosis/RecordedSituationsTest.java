@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * selects some of them by name.
  */
 @NeedsProc
-@Tag("ci")
+@Tag("needs-time")
 class RecordedSituationsTest {
 
   private static final boolean WRITE = Boolean.getBoolean("agentsync.situations.write");

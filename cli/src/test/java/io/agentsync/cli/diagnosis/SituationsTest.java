@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.cli.diagnosis.Situation.Form;
 import io.agentsync.cli.testing.SituationMaker;
+import io.agentsync.cli.testing.TestSize;
 import io.agentsync.cli.testing.TestStore;
 import io.agentsync.cli.testing.Tool;
 import java.nio.file.Files;
@@ -30,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * healthy ones.
  */
 @EnabledOnOs(OS.LINUX)
-@Tag("ci")
+@Tag("needs-time")
 class SituationsTest {
 
   /** Printed by {@code scripts/situations}. */
@@ -38,24 +39,20 @@ class SituationsTest {
 
   @TempDir private Path directory;
 
-  @Test
-  void theFirstSituationOfEachKindIsRightInAllForms() throws Exception {
+  /** Returns all situations at the full size, and otherwise one of each kind. */
+  private static List<Situation> sample(List<Situation> all) {
     Set<String> kinds = new HashSet<>();
-    score(
-        Situation.labeled().stream()
-            .filter(each -> each.lines().stream().noneMatch(line -> line.endsWith("&")))
-            .filter(each -> kinds.add(each.kind()))
-            .toList());
+    return TestSize.sample(all.size(), all).stream()
+        .filter(each -> TestSize.FULL || kinds.add(each.kind()))
+        .toList();
   }
 
   @Test
-  @Tag("slow")
   void theRightCauseComesFirst_andAHealthyStoreRaisesNoAlarm() throws Exception {
-    score(Situation.labeled());
+    score(sample(Situation.labeled()));
   }
 
   @Test
-  @Tag("slow")
   void theAdviceLetsTheAgentsFinish_andChangesNoOtherStore() throws Exception {
     Path other = directory.resolve("other");
     try (TestStore decoy = new TestStore(other)) {
@@ -66,7 +63,8 @@ class SituationsTest {
     List<Situation> broken =
         Situation.labeled().stream().filter(each -> each.broken() && each.has(Form.JSON)).toList();
 
-    Map<Situation, List<String>> failures = forEach(broken, each -> followAdvice(each, shell));
+    Map<Situation, List<String>> failures =
+        forEach(sample(broken), each -> followAdvice(each, shell));
 
     assertThat(failures.values().stream().flatMap(List::stream)).isEmpty();
     assertThat(shell.run("list", "-o", "plain").out()).isEqualTo(before);

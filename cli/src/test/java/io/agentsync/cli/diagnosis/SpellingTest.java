@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Both spellings of each subcommand have the same output, byte for byte. */
-@Tag("ci")
+@Tag("needs-time")
 class SpellingTest {
 
   @TempDir Path directory;

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code stats --changes} says about a server that has no store. */
-@Tag("ci")
+@Tag("needs-time")
 class ChangesOnServersTest {
 
   @TempDir Path state;

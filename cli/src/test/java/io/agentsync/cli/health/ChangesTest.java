@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What {@code stats --check --changes} prints, and so what cron mails. */
-@Tag("ci")
+@Tag("needs-time")
 class ChangesTest {
 
   private static final String[] CHECK = {"stats", "--check", "--changes"};

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs the crontab of the monitoring page as cron would: with {@code /bin/sh}, and with only the
  * variables that the crontab sets. Whatever a job prints would be sent as an email.
  */
-@Tag("ci")
+@Tag("needs-time")
 class CrontabTest {
 
   private static final String INSTALLED = "/home/agents/.local";

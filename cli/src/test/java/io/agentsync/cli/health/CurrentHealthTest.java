@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Which failures of a service still count, and which are mailed. */
-@Tag("ci")
+@Tag("needs-time")
 class CurrentHealthTest {
   private static final String CLEANUP =
       "cleanup -q --state=completed,error --stale-agents --uncollected-older-than=1h";

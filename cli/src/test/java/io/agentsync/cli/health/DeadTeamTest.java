@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the diagnosis and the health check say when the processes of a team have died. */
 @NeedsProc
-@Tag("ci")
+@Tag("needs-time")
 class DeadTeamTest {
   @TempDir(factory = ShortPath.class)
   private Path directory;

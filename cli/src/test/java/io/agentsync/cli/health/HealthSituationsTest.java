@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Plays each situation of {@code health-situations.txt}, and compares what every output says. */
-@Tag("ci")
+@Tag("needs-time")
 @Timeout(120)
 @DisabledOnOs(OS.WINDOWS)
 class HealthSituationsTest {

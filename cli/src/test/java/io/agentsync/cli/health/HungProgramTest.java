@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the health check says about a program that hangs outside its stages. */
-@Tag("ci")
+@Tag("needs-time")
 @Timeout(120)
 class HungProgramTest {
 

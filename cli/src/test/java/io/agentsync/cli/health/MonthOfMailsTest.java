@@ -3,6 +3,7 @@ package io.agentsync.cli.health;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.cli.testing.Page;
+import io.agentsync.cli.testing.TestSize;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.model.ManualTime;
 import java.io.IOException;
@@ -29,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(3600)
 class MonthOfMailsTest {
 
-  private static final long SEED = Long.getLong("agentsync.seed", 20_261_230);
+  private static final long SEED = TestSize.SEED;
   private static final int HOUR = 6;
   private static final int DAY = 24 * HOUR;
 
@@ -73,21 +74,11 @@ class MonthOfMailsTest {
   private final Random random = new Random(SEED);
   private final ManualTime time = new ManualTime();
 
-  @Tag("ci")
+  @Tag("needs-time")
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void threeDays(boolean withFaults) throws Exception {
-    play(3, withFaults);
-  }
-
-  @Tag("slow")
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void aMonth(boolean withFaults) throws Exception {
-    play(30, withFaults);
-  }
-
-  private void play(int days, boolean withFaults) throws Exception {
+  void onlyFaultsAreMailed(boolean withFaults) throws Exception {
+    int days = TestSize.of(withFaults ? 3 : 1, 30);
     time.setWall(Instant.now().truncatedTo(ChronoUnit.MILLIS));
     try (Cron team = new Cron("docs/teams.md", "team");
         Cron jobs = new Cron("docs/monitoring.md", "jobs")) {
@@ -215,7 +206,8 @@ class MonthOfMailsTest {
                     .map(it -> HealthSituationsTest.kinds(it.text()))
                     .collect(Collectors.joining(", ")))
             .as("seed %d, %s: %s", SEED, fault, own)
-            .matches("New, (New, )?Resolved");
+            // A wait that times out just before the repair shares its mail with the all-clear.
+            .matches("New, (New, |New\\+)?Resolved");
         assertThat(own.get(0).tick())
             .as("%s: %s", fault, own)
             .isLessThanOrEqualTo(fault.counts() + 1);

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs a service for 90 days without a restart, with the cron lines of the manual. */
-@Tag("slow")
+@Tag("needs-time")
 @Timeout(300)
 class NinetyDaysTest {
   /** Days 45 and 90 are at the same point of this cycle. */
@@ -71,6 +71,7 @@ class NinetyDaysTest {
   }
 
   @Test
+  @Tag("full-size-only")
   void aDatabaseStaysBounded_andOnlyFailuresAreMailed() throws Exception {
     LocalPostgres.run(
         location -> {

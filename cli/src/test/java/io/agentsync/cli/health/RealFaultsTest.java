@@ -33,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The faults that {@code health-situations.txt} only imitates, and the state file of a release. */
-@Tag("ci")
+@Tag("needs-time")
 @Timeout(120)
 class RealFaultsTest {
 

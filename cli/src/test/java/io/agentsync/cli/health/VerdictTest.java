@@ -32,7 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the outputs say about a problem. {@code health-situations.txt} pins whether they say it. */
-@Tag("ci")
+@Tag("needs-time")
 @Timeout(60)
 @DisabledOnOs(OS.WINDOWS)
 class VerdictTest {

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** {@code doctor} finds the settings with which tools or hooks would fail silently. */
-@Tag("ci")
+@Tag("needs-time")
 class DoctorClientsTest {
 
   @TempDir private Path directory;

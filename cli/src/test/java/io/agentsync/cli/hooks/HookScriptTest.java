@@ -43,7 +43,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** The hook for clients of coding agents, called by a shell that is agent c as a client is. */
 @EnabledOnOs(OS.LINUX)
-@Tag("ci")
+@Tag("needs-time")
 class HookScriptTest {
 
   private static final Path SCRIPT =

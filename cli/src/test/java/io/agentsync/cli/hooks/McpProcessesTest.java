@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** Servers for coding agents in real processes. */
-@Tag("ci")
+@Tag("needs-time")
 class McpProcessesTest {
 
   private static final List<String> CLIENTS =
@@ -69,7 +69,7 @@ class McpProcessesTest {
     }
   }
 
-  @Tag("slow")
+  @Tag("full-size-only")
   @Test
   void sp18_threeClientsMeet_althoughOneComesLate() throws Exception {
     try (McpProcess a = new McpProcess(directory);
@@ -95,7 +95,7 @@ class McpProcessesTest {
     }
   }
 
-  @Tag("slow")
+  @Tag("full-size-only")
   @Test
   @EnabledOnOs(OS.LINUX)
   void sp13_aLeadGetsTheResultOfAWorkerThatHasQuit_andLosesOneThatIsKilled() throws Exception {
@@ -127,7 +127,7 @@ class McpProcessesTest {
   }
 
   /** Uses packages that npm has downloaded before: {@code npm install} of them fills its cache. */
-  @Tag("slow")
+  @Tag("needs-special-program")
   @Test
   void theInspectorUsesTheServerInBothErasOfTheProtocol() throws Exception {
     List<String> install =

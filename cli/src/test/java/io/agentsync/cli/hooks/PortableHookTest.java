@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The hook as it runs on macOS: with ps, and with the awk that BSD systems have. */
-@Tag("ci")
+@Tag("needs-time")
 class PortableHookTest {
 
   private static final Path SCRIPT =

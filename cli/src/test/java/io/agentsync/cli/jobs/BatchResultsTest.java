@@ -25,7 +25,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** How the results of the batch f are matched with its inputs. */
 @DisabledOnOs(OS.WINDOWS)
 @Timeout(120)
-@Tag("ci")
+@Tag("needs-time")
 class BatchResultsTest {
 
   private static final String ECHO = "echo \"$1\"";

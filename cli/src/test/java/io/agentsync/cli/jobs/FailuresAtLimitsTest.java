@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A failure's record says whether a limit on results has caused it, whatever its message says. */
-@Tag("ci")
+@Tag("needs-time")
 class FailuresAtLimitsTest {
 
   private static final String GATHER = "gather g --job j --agent lead --from w";

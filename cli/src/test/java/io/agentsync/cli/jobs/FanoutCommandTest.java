@@ -402,7 +402,7 @@ class FanoutCommandTest {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("needs-time")
   @NeedsProc
   void aTimeoutSaysWhereTheCommandHung() {
     assertThat(lines("a", "exec sleep 600", "--timeout", "2s").err())

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a batch shows before it runs, and how its inputs reach its command. */
 @DisabledOnOs(OS.WINDOWS)
-@Tag("ci")
+@Tag("needs-time")
 @Timeout(120)
 class FanoutOptionsTest {
 

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Disturbs one batch of 40 files in many ways, and checks each call against a ledger. The tool runs
  * through its launcher with an empty environment, as the leader of its own process group.
  */
-@Tag("ci")
+@Tag("needs-time")
 @EnabledOnOs(OS.LINUX)
 class FanoutProcessesTest {
 
@@ -74,12 +74,13 @@ class FanoutProcessesTest {
   private final List<Process> started = new ArrayList<>();
   private final List<String> texts = new ArrayList<>();
   private Path launcher;
+  private String javaOptions;
   private String store = "";
 
   @BeforeEach
   void install() throws Exception {
     Checkout checkout = Checkout.in(directory.resolve("checkout"));
-    checkout.putJarInPlace();
+    javaOptions = checkout.putFastJarInPlace();
     launcher = checkout.launcher();
     store = directory.resolve("store").toString();
     Checkout.makeExecutable(Files.writeString(directory.resolve("work"), WORK));
@@ -219,6 +220,7 @@ class FanoutProcessesTest {
     ProcessBuilder builder =
         new ProcessBuilder("setsid", "sh", file, "env", "--default-signal=INT,HUP", "-i");
     builder.command().add("JAVA_HOME=" + System.getProperty("java.home"));
+    builder.command().add("SYNC_DIAG_JAVA_OPTS=" + javaOptions);
     // A killed tool leaves its pipes behind.
     builder.command().add("TMPDIR=" + directory);
     builder.command().addAll(List.of(launcher.toString(), "fanout", "f", "--job", "j"));

@@ -2,9 +2,11 @@ package io.agentsync.cli.jobs;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.agentsync.cli.testing.NeedsProc;
 import io.agentsync.cli.testing.ShortPath;
+import io.agentsync.cli.testing.TestSize;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.model.text.Scope;
 import java.io.IOException;
@@ -33,14 +35,15 @@ import tools.jackson.databind.JsonNode;
  * <p>The system property {@code agentsync.seed} sets the first seed, and {@code agentsync.seeds}
  * the number of seeds.
  */
-@Tag("ci")
+@Tag("needs-time")
 @NeedsProc
 @Timeout(value = 1, unit = TimeUnit.HOURS)
 class JobCachePropertyTest {
 
-  private static final long FIRST_SEED = Long.getLong("agentsync.seed", 1);
-  private static final int DEFAULT_SEEDS = 4;
-  private static final int SEEDS = Integer.getInteger("agentsync.seeds", DEFAULT_SEEDS);
+  private static final long FIRST_SEED = TestSize.SEED;
+  private static final int FULL_SEEDS = 12;
+  private static final int SEEDS =
+      Integer.getInteger("agentsync.seeds", TestSize.of(1, FULL_SEEDS));
   private static final int STEPS = 24;
 
   /** A store with fewer jobs is not cached. */
@@ -75,7 +78,8 @@ class JobCachePropertyTest {
             "Seed %d%n  %s%n%s".formatted(seed, String.join("\n  ", steps), e), e);
       }
     }
-    if (SEEDS >= DEFAULT_SEEDS) {
+    assumeFalse(cachedOutcomes.isEmpty() && SEEDS < FULL_SEEDS, "This seed has cached no job.");
+    if (SEEDS >= FULL_SEEDS) {
       assertThat(cachedOutcomes).contains("GOOD", "FAILED", "CANCELED");
     }
   }

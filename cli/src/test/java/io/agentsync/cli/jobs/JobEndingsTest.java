@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 
 /** Checks what every report says about each ending in {@code job-endings.txt}. */
-@Tag("ci")
+@Tag("needs-time")
 @NeedsProc
 @Timeout(120)
 class JobEndingsTest {

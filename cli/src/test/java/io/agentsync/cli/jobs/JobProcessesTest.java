@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Shell scripts that run the job j, with real commands under exec. */
-@Tag("ci")
+@Tag("needs-time")
 @EnabledOnOs(OS.LINUX)
 class JobProcessesTest {
 
@@ -194,7 +194,7 @@ class JobProcessesTest {
 
   @ParameterizedTest
   @CsvSource({"yes", "while echo line; do sleep 1; done"})
-  @Tag("slow")
+  @Tag("full-size-only")
   void aSkippedWorkerEndsAnEndlessPipeline(String writer) throws Exception {
     run("deliver g --agent w");
     assertExit(0, start(writer + " | " + WORKER));

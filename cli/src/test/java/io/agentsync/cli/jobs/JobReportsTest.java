@@ -25,7 +25,7 @@ import tools.jackson.databind.JsonNode;
 
 /** What the reading subcommands say about jobs. */
 @NeedsProc
-@Tag("ci")
+@Tag("needs-time")
 class JobReportsTest {
 
   @TempDir(factory = ShortPath.class)

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.agentsync.SyncJob;
 import io.agentsync.cli.testing.NeedsProc;
 import io.agentsync.cli.testing.ShortPath;
+import io.agentsync.cli.testing.TestSize;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.model.report.JobOutcome;
 import io.agentsync.model.text.Scope;
@@ -35,14 +36,15 @@ import tools.jackson.databind.JsonNode;
  * <p>The system property {@code agentsync.seed} sets the first seed, and {@code agentsync.seeds}
  * the number of seeds.
  */
-@Tag("ci")
+@Tag("needs-time")
 @NeedsProc
 @Timeout(value = 1, unit = TimeUnit.HOURS)
 class JobVerdictPropertyTest {
 
-  private static final long FIRST_SEED = Long.getLong("agentsync.seed", 1);
-  private static final int DEFAULT_SEEDS = 12;
-  private static final int SEEDS = Integer.getInteger("agentsync.seeds", DEFAULT_SEEDS);
+  private static final long FIRST_SEED = TestSize.SEED;
+  private static final int FULL_SEEDS = 60;
+  private static final int SEEDS =
+      Integer.getInteger("agentsync.seeds", TestSize.of(12, FULL_SEEDS));
   private static final int STEPS = 24;
 
   /** One job's success would otherwise make the check forget another job's old failure. */
@@ -75,7 +77,7 @@ class JobVerdictPropertyTest {
     }
     assertThat(failures).withFailMessage(() -> String.join("\n", failures)).isEmpty();
 
-    if (SEEDS >= DEFAULT_SEEDS) {
+    if (SEEDS >= FULL_SEEDS) {
       assertThat(reached).as("outcomes reached").containsExactly(JobOutcome.values());
       assertThat(anyNeededAttention).as("a job has needed attention").isTrue();
     }

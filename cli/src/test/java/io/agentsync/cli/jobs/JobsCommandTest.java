@@ -33,7 +33,7 @@ import tools.jackson.databind.JsonNode;
 
 /** What an operator sees of many jobs or runs, on a terminal with 80 columns. */
 @Timeout(60)
-@Tag("ci")
+@Tag("needs-time")
 class JobsCommandTest {
   private static final String ID = "7d1c0b52-7bca-419a-b8b3-e6c16407e118";
   private static final SyncOptions AN_HOUR =
@@ -122,7 +122,6 @@ class JobsCommandTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"job", "run"})
-  @Tag("slow")
   void fiftyStuckJobsDoNotHideAnotherReason(String kind) {
     for (int i = 0; i < 50; i++) {
       stuck(kind, id(i), "writer");

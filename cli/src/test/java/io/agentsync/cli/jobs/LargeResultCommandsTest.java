@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the subcommands do with results that are too large for a record (G-17). */
-@Tag("ci")
+@Tag("needs-time")
 @Timeout(120)
 @DisabledOnOs(OS.WINDOWS)
 class LargeResultCommandsTest {

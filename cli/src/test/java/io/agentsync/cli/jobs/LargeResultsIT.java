@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Results of 16 MiB pass through the heaps that the launcher sets (G-17). */
-@Tag("ci")
+@Tag("needs-time")
 @Timeout(600)
 class LargeResultsIT {
 

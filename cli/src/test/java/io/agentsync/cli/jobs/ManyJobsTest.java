@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The screens of a store that a service has filled with jobs, each in its own run. */
-@Tag("ci")
+@Tag("needs-time")
 class ManyJobsTest {
 
   private static final int COMPLETED = 30;

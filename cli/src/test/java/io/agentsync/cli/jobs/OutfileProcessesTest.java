@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code --outfile} in a process of its own, with redirections and kills. */
-@Tag("ci")
+@Tag("needs-time")
 @EnabledOnOs(OS.LINUX)
 @Timeout(300)
 class OutfileProcessesTest {

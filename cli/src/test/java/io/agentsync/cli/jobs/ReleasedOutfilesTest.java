@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Today's tool recognizes the files that {@code fanout --outfile} of a released commit wrote. */
-@Tag("ci")
+@Tag("needs-time")
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 class ReleasedOutfilesTest {
 

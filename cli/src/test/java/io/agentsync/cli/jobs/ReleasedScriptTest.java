@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.cli.testing.RecordedStore;
 import io.agentsync.cli.testing.ShortPath;
+import io.agentsync.cli.testing.TestSize;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -20,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * A shell job that was killed or trimmed under a released commit finishes with today's tool, and
  * repeats no call that has a result. Each engine's module holds the recorded store.
  */
-@Tag("ci")
+@Tag("needs-time")
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 class ReleasedScriptTest {
 
@@ -94,6 +95,11 @@ class ReleasedScriptTest {
         Arguments.of("1b16d44b-stages", BATCHES));
   }
 
+  /** Each engine's own tests read every one of these stores, at both sizes. */
+  static List<Arguments> recordingsForServers() {
+    return TestSize.sample(1, recordings().toList());
+  }
+
   @ParameterizedTest(name = "{0}")
   @MethodSource("recordings")
   void aKilledScriptFinishesInADirectory(String release, Sample sample) throws Exception {
@@ -101,13 +107,13 @@ class ReleasedScriptTest {
   }
 
   @ParameterizedTest(name = "{0}")
-  @MethodSource("recordings")
+  @MethodSource("recordingsForServers")
   void aKilledScriptFinishesOnPostgres(String release, Sample sample) throws Exception {
     RecordedStore.onPostgres(release, store -> assertFinishes(sample, store));
   }
 
   @ParameterizedTest(name = "{0}")
-  @MethodSource("recordings")
+  @MethodSource("recordingsForServers")
   void aKilledScriptFinishesOnZooKeeper(String release, Sample sample) throws Exception {
     RecordedStore.onZooKeeper(release, directory, store -> assertFinishes(sample, store));
   }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Programs whose commands kill them, run after run. */
-@Tag("ci")
+@Tag("needs-time")
 @DisabledOnOs(OS.WINDOWS)
 @Timeout(180)
 class RepeatedDeathsTest {

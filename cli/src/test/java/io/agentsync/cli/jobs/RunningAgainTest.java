@@ -9,10 +9,10 @@ import io.agentsync.cli.testing.LocalEnsemble;
 import io.agentsync.cli.testing.LocalPostgres;
 import io.agentsync.cli.testing.NeedsProc;
 import io.agentsync.cli.testing.ShortPath;
+import io.agentsync.cli.testing.TestSize;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -33,11 +33,12 @@ import org.junit.jupiter.api.io.TempDir;
  * Whatever went wrong, the same program finishes when it is run again with the same job ID
  * (JOB-10). Each row disturbs the real processes of an example, in a store of its own.
  *
- * <p>Most of the time goes to starting JVMs, so a directory gets every row, and each server a
- * selection. To choose the rows for all engines, give a regular expression, as in {@code
- * -Dagentsync.rows=SHELL.*KILL}. A dot chooses every row.
+ * <p>Most of the time goes to starting JVMs, so even at the full size, only a directory gets every
+ * row, and each server a selection. To choose the rows for all engines, give a regular expression,
+ * as in {@code -Dagentsync.rows=SHELL.*KILL}. A dot chooses every row.
  */
 @NeedsProc
+@Tag("needs-time")
 @Timeout(value = 1, unit = TimeUnit.HOURS)
 class RunningAgainTest {
 
@@ -68,49 +69,32 @@ class RunningAgainTest {
     LedgerModel.install(bin);
   }
 
-  @Tag("ci")
   @Test
-  void aFewRowsOnADirectory() throws Exception {
-    play(
-        rows(
-            "JAVA hang in PLAN",
-            "JAVA INT in FINDINGS, before the deadline",
-            "JAVA KILL in SUMMARY, before the deadline",
-            "SHELL INT in FINDINGS, before the deadline",
-            "GATHER TERM in FINDINGS, before the deadline"),
-        RunningAgainTest::directoryStore);
+  void onADirectory() throws Exception {
+    play(sample(6, rows(".*")), RunningAgainTest::directoryStore);
   }
 
-  @Tag("slow")
   @Test
-  void everyRowOnADirectory() throws Exception {
-    play(rows(".*"), RunningAgainTest::directoryStore);
-  }
-
-  @Tag("slow")
-  @Test
-  void oneRowOfEachKindOnPostgres() throws Exception {
+  void onPostgres() throws Exception {
     LocalPostgres.run(
-        server -> play(rowsForServers(), row -> server + "?schema=" + row.getFileName()));
+        server ->
+            play(sample(1, rowsForServers()), row -> server + "?schema=" + row.getFileName()));
   }
 
-  @Tag("slow")
+  /** With ten starts, it would depend on the machine whether forty JVMs keep their sessions. */
   @Test
-  void oneRowOfEachKindOnZooKeeper() throws Exception {
-    play(
-        rowsForServers().stream().filter(it -> !it.needsWholeMachine()).toList(),
-        row -> LocalEnsemble.freshLocation());
+  void onZooKeeper() throws Exception {
+    play(sample(1, withoutTenStarts(rowsForServers())), row -> LocalEnsemble.freshLocation());
   }
 
-  /**
-   * Forty JVMs that start at once on a small machine need longer to connect, and to keep a session.
-   */
-  @Tag("slow")
-  @Test
-  void tenStartsOnZooKeeper() throws Exception {
-    play(
-        rowsForServers().stream().filter(Row::needsWholeMachine).toList(),
-        row -> LocalEnsemble.freshLocation(Duration.ofMinutes(1)) + "&connect-timeout=60s");
+  private static List<Row> sample(int small, List<Row> rows) {
+    return TestSize.FULL || System.getProperty(CHOSEN_ROWS) != null
+        ? rows
+        : TestSize.sample(small, withoutTenStarts(rows));
+  }
+
+  private static List<Row> withoutTenStarts(List<Row> rows) {
+    return rows.stream().filter(it -> !it.needsWholeMachine()).toList();
   }
 
   /** These rows cover each story, each signal and each kind of program. */

@@ -76,7 +76,7 @@ class StepCommandTest {
 
   @Test
   @NeedsProc
-  @Tag("ci")
+  @Tag("needs-time")
   void job10_aCommandIsTheSameInputInAnyLocale() throws Exception {
     for (String locale : List.of("C", "C.UTF-8")) {
       ProcessBuilder builder =
@@ -138,7 +138,7 @@ class StepCommandTest {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("needs-time")
   void theTimeoutStopsTheCommand() {
     Ran ran = step("sleep 600", "--timeout", "1s");
     assertThat(ran.err()).contains("TIMED_OUT");

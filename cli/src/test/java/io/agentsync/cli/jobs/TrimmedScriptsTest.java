@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Shell jobs that are run again and again, and that a cleanup trims a month later (JOB-15). */
-@Tag("ci")
+@Tag("needs-time")
 @Timeout(300)
 class TrimmedScriptsTest {
 
@@ -47,7 +47,7 @@ class TrimmedScriptsTest {
             bin.resolve("work"), "#!/bin/sh\necho $1 >>calls; echo about $1; [ $1 != broken ]\n"));
   }
 
-  @Tag("slow")
+  @Tag("full-size-only")
   @Test
   void everyInputOfAStepInALoopStays_evenIfTheFirstWasOnlyReplayed() throws Exception {
     resume(STEPS, "old a");
@@ -69,7 +69,7 @@ class TrimmedScriptsTest {
   }
 
   /** Such records do not name their run, so only the program's journal tells what the run was. */
-  @Tag("slow")
+  @Tag("full-size-only")
   @Test
   void aLoopOfAnEarlierVersionStays_afterItsRunHasBeenTrimmed() throws Exception {
     resume(BATCHES, "a b c");
@@ -94,7 +94,7 @@ class TrimmedScriptsTest {
     assertThat(fanout("old new same")).containsExactly("old");
   }
 
-  @Tag("slow")
+  @Tag("full-size-only")
   @Test
   void aFanoutThatHasFailedMakesNothingOutdated() throws Exception {
     fanout("old");
@@ -106,7 +106,7 @@ class TrimmedScriptsTest {
     assertThat(fanout("old new")).isEmpty();
   }
 
-  @Tag("slow")
+  @Tag("full-size-only")
   @Test
   void workersUnderExecLoseOnlyTheirOutdatedResults() throws Exception {
     String script =
@@ -163,7 +163,7 @@ class TrimmedScriptsTest {
     }
   }
 
-  @Tag("slow")
+  @Tag("full-size-only")
   @Test
   void redoFindsAResultThatATrimHasCarriedOver() throws Exception {
     fanout("old same");

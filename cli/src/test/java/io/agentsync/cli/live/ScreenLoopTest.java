@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The loop on an emulated terminal. */
-@Tag("ci")
+@Tag("needs-time")
 class ScreenLoopTest {
 
   private static final MonitorLimits NONE = new MonitorLimits(Optional.empty(), Optional.empty());

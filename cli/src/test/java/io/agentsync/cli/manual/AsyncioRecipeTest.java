@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks what the manual says about its asyncio code, beyond what the transcripts show. */
-@Tag("ci")
+@Tag("needs-time")
 class AsyncioRecipeTest {
 
   /** Runs a call until the file "cancel" appears, and then cancels it. */

@@ -3,9 +3,15 @@ package io.agentsync.cli.manual;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.cli.manual.Contract.Row;
+import io.agentsync.cli.testing.Page;
 import io.agentsync.cli.testing.TestSources;
+import io.agentsync.cli.testing.TestSources.Found;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.util.Collections;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -17,11 +23,21 @@ class ContractTableTest {
 
   private static final String CHECKS = "tests";
 
+  private static final String SPECIAL = "needs-special-program";
+
+  private static List<Found> found;
   private static List<String> tests;
+  private static List<String> notInCi;
 
   @BeforeAll
-  static void read() {
-    tests = TestSources.tests();
+  static void read() throws IOException {
+    found = TestSources.withTags();
+    tests = found.stream().map(Found::name).toList();
+    Matcher line =
+        Pattern.compile("(?m)^not_in_ci=(.+)")
+            .matcher(Files.readString(Page.ROOT.resolve("scripts/check")));
+    assertThat(line.find()).isTrue();
+    notInCi = List.of(line.group(1).split(",", -1));
   }
 
   static Stream<Row> rows() {
@@ -40,6 +56,30 @@ class ContractTableTest {
           .as("tests that run and are called %s (0: renamed, gone or disabled)", check)
           .isEqualTo(1);
     }
+  }
+
+  @ParameterizedTest
+  @MethodSource("rows")
+  void everyRowIsCheckedInCi_unlessItNeedsASpecialProgram(Row row) {
+    List<String> names = row.code(CHECKS);
+    List<Found> ordinary =
+        found.stream()
+            .filter(it -> names.contains(it.name()) && !it.tags().contains(SPECIAL))
+            .toList();
+
+    if (!ordinary.isEmpty()) {
+      assertThat(ordinary)
+          .as("the tests of %s", row)
+          .anyMatch(
+              it -> !it.needsProperty() && Collections.disjoint(it.tags(), notInCi), "runs in CI");
+    }
+  }
+
+  @Test
+  void everyTagIsOneThatTheTiersKnow() {
+    assertThat(found.stream().flatMap(it -> it.tags().stream()).distinct())
+        .containsExactlyInAnyOrder(
+            "needs-time", "needs-idle-machine", SPECIAL, "full-size-only", "soak");
   }
 
   @Test

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the Java guide's barrier in three processes. It needs no shell, so it runs anywhere. */
-@Tag("ci")
+@Tag("needs-time")
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
 class GuideBarrierTest {
 

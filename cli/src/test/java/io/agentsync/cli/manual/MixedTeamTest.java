@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The Python writer, the Java reviewer and the Node reviewer of two guides form one team. */
-@Tag("ci")
+@Tag("needs-time")
 class MixedTeamTest {
 
   /** Runs a program, and then hangs once in one phase, so that the team cannot outrun a kill. */

@@ -33,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs the samples in the manual. CONTRIBUTING.md describes the kinds of samples. */
-@Tag("ci")
+@Tag("needs-time")
 class PageExamplesTest {
 
   private static final String SNIPPET_CLASS =

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Runs {@code examples/table.py} on what spreadsheets export. In the tables here, "/" ends a row,
  * "~" is a line break in a cell, "→" is a tab, and "^" is a byte-order mark.
  */
-@Tag("ci")
+@Tag("needs-time")
 @Timeout(120)
 class TableRecipeTest {
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Pastes the excerpts of the guide to long-lived teams into {@code TeamMember}, and runs it. */
-@Tag("ci")
+@Tag("needs-time")
 class TeamExcerptsTest {
 
   private static final String CRASH_AFTER_THE_MEETING =

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Follows what the guide to long-lived teams advises for restarting one script alone. */
-@Tag("ci")
+@Tag("needs-time")
 class TeamScriptTest {
 
   private static final String MEMBER =

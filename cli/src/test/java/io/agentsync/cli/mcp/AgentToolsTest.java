@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** Checks the responses that the tools give to coding agents. */
-@Tag("ci")
+@Tag("needs-time")
 class AgentToolsTest {
 
   @TempDir Path directory;

@@ -27,7 +27,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The tools deliver and gather, with the workers a and b at the gather "found". */
-@Tag("ci")
+@Tag("needs-time")
 class GatherToolsTest {
 
   private static final Map<String, ?> WITH_PROGRESS = Map.of("_meta", Map.of("progressToken", 1));

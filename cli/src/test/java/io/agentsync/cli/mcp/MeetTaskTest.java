@@ -23,7 +23,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The extension Tasks, by the messages of clients. */
-@Tag("ci")
+@Tag("needs-time")
 class MeetTaskTest {
 
   private static final String EXTENSION = "io.modelcontextprotocol/tasks";

@@ -28,7 +28,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** What the model of agent a hears about the agents that it is waiting for, and when. */
-@Tag("ci")
+@Tag("needs-time")
 class MissingAgentsTest {
 
   private static final int LONG = 900;

@@ -51,6 +51,7 @@ class CheckScriptTest {
             """
             Running the quick tests. For the others, see: scripts/check --help
             Checking quick
+              with -Dagentsync.seed=1
               Java 17.0.15 in /opt/jdk
               sdk
               any-other
@@ -192,6 +193,8 @@ class CheckScriptTest {
   @CsvSource({
     "--ci, lint tests isolated packages",
     "--all, lint tests isolated packages slow torture soak clients windows release speed",
+    "full, slow torture soak",
+    "platforms, build packages clients windows",
     "slow windows, slow windows",
     "windows, build windows",
     "tests -pl sdk, tests"
@@ -202,6 +205,32 @@ class CheckScriptTest {
     assertThat(check(0, arguments.split(" ")).lines().filter(it -> it.startsWith("Checking ")))
         .map(line -> line.substring("Checking ".length()))
         .containsExactly(groups.split(" "));
+  }
+
+  @Test
+  void theFullSizeGetsANewSeedEachTime() throws Exception {
+    replay("bin/mvn", "", 0);
+    check(0, "slow");
+    String first = Files.readString(root.resolve("bin/mvn.arguments"));
+
+    check(0, "slow");
+
+    assertThat(root.resolve("bin/mvn.arguments"))
+        .content()
+        .contains("-Dagentsync.torture=full")
+        .isNotEqualTo(first);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"tests", "full"})
+  void aGivenSeedIsUsedAndPrinted(String group) throws Exception {
+    replay("bin/mvn", "", 0);
+
+    assertThat(check(0, group, "-Dagentsync.seed=7")).contains("with -Dagentsync.seed=7");
+    assertThat(root.resolve("bin/mvn.arguments"))
+        .content()
+        .containsOnlyOnce("agentsync.seed")
+        .contains("seed=7\n");
   }
 
   @Test
@@ -239,7 +268,7 @@ class CheckScriptTest {
 
   private void letAllStepsPass() throws IOException {
     replay("bin/verify", PASSING, 0);
-    program("bin/mvn", "#!/bin/sh\ncase $* in *=slow,isolated*) exec verify ;; esac\n");
+    program("bin/mvn", "#!/bin/sh\ncase $* in *,needs-idle-machine*) exec verify ;; esac\n");
     for (String step : List.of("check-packages", "check-clients", "check-windows", "release")) {
       replay("scripts/" + step, "", 0);
     }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The archive of classes that the launcher of an installed package keeps in the user's cache. */
-@Tag("slow")
+@Tag("full-size-only")
 class ClassArchiveIT {
 
   private static final String ARCHIVE = ".*\\.jsa";

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The launcher in a checkout, with a fake Maven that only logs its calls. */
-@Tag("ci")
+@Tag("needs-time")
 class LauncherTest {
 
   /** Takes so long that the other calls start meanwhile. */
@@ -74,7 +74,7 @@ class LauncherTest {
     return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
   }
 
-  @Tag("slow")
+  @Tag("full-size-only")
   @Test
   void severalAtOnceBuildOnce() throws Exception {
     maven(BUILDS);
@@ -113,7 +113,7 @@ class LauncherTest {
     assertThat(said(start())).contains("[ERROR] no network\n").doesNotContain("noise");
   }
 
-  @Tag("slow")
+  @Tag("full-size-only")
   @Test
   void theInstalledToolWorksWithoutTheCheckout() throws Exception {
     maven(BUILDS);

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real processes whose heap is smaller than the failure reports that they have to read. */
-@Tag("ci")
+@Tag("needs-time")
 class OutOfMemoryTest {
 
   @TempDir static Path store;

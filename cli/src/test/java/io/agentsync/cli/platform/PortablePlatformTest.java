@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The tool in real processes that use the code for macOS, even on Linux. */
 @DisabledOnOs(OS.WINDOWS)
-@Tag("ci")
+@Tag("needs-time")
 class PortablePlatformTest {
 
   @TempDir Path directory;
@@ -37,7 +37,6 @@ class PortablePlatformTest {
     started.forEach(ProcessHandle::destroyForcibly);
   }
 
-  @Tag("slow")
   @Test
   void sp13_aKilledExecAgentEndsAWait() throws Exception {
     List<ProcessHandle> agent = exec("b");
@@ -62,7 +61,6 @@ class PortablePlatformTest {
     assertThat(second.out()).contains("pid " + command.pid());
   }
 
-  @Tag("slow")
   @Test
   void r02_theDeathOfACodingClientIsSeen() throws Exception {
     try (McpProcess client = McpProcess.withOwnClient(portable("mcp"))) {

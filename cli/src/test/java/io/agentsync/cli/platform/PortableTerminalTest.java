@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The launcher and the tool on a real terminal, provided by tmux, with the code for macOS. */
-@Tag("slow")
+@Tag("needs-time")
 class PortableTerminalTest {
 
   private static final String COLOR = "\u001b[";

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the real {@code sync-diag.cmd}, with command lines as they are typed into cmd.exe. */
 @EnabledOnOs(OS.WINDOWS)
-@Tag("slow")
+@Tag("needs-special-program")
 @Timeout(600)
 class WindowsToolTest {
 

@@ -37,7 +37,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The subcommands that show and repair waits, on gathers. */
-@Tag("ci")
+@Tag("needs-time")
 class GatherScreensTest {
 
   private static final Path KEPT = Page.ROOT.resolve("cli/src/test/resources/screens/gathers.txt");

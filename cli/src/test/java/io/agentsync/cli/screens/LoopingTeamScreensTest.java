@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The screens of a team that uses the same sync points again and again. */
-@Tag("ci")
+@Tag("needs-time")
 class LoopingTeamScreensTest {
 
   @TempDir Path directory;

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The monitor as a process in a pipe. */
-@Tag("slow")
+@Tag("full-size-only")
 class MonitorProcessesTest {
 
   private static final long MAX_WAIT_SECONDS = 60;

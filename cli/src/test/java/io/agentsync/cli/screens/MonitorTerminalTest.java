@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The monitor on a real terminal, provided by tmux. At its end, the terminal is restored. */
-@Tag("slow")
+@Tag("full-size-only")
 class MonitorTerminalTest {
 
   private static final long MAX_WAIT_SECONDS = 60;

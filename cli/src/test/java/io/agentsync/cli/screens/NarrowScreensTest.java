@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The output for people on a terminal of 80 columns or fewer. */
-@Tag("ci")
+@Tag("needs-time")
 class NarrowScreensTest {
   private static final String LONG = "all-integration-tests-have-passed";
 

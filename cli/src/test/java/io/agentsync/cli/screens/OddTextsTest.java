@@ -3,6 +3,7 @@ package io.agentsync.cli.screens;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.cli.testing.Modes;
+import io.agentsync.cli.testing.TestSize;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.cli.testing.Tool.Ran;
 import java.nio.file.Path;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
 /** No part of a text on the command line has a meaning of its own. */
-@Tag("ci")
+@Tag("needs-time")
 class OddTextsTest {
 
   private static final int TEXTS = 8;
@@ -110,7 +111,7 @@ class OddTextsTest {
 
   @Test
   void aTextIsUnchangedInTheAnswer_orRefused() {
-    long seed = System.nanoTime();
+    long seed = TestSize.SEED;
     Random random = new Random(seed);
     Tool tool = Tool.on(directory);
     tool.run("register", "x");

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The screens at 80 columns, after a service has run five jobs. Two of them had a rate limit, and
  * the service was killed during the last one.
  */
-@Tag("ci")
+@Tag("needs-time")
 class ProgramScreensTest {
 
   static final class Service {

@@ -6,6 +6,7 @@ import io.agentsync.cli.screens.LookalikeScreens.Reader;
 import io.agentsync.cli.screens.LookalikeScreens.Screen;
 import io.agentsync.cli.testing.PastedCommand;
 import io.agentsync.cli.testing.ShortPath;
+import io.agentsync.cli.testing.TestSize;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -24,10 +25,10 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>The system property {@code agentsync.seed} sets the first seed, and {@code agentsync.seeds}
  * the number of seeds.
  */
-@Tag("ci")
+@Tag("needs-time")
 class QuotedTextPropertyTest {
 
-  private static final long FIRST_SEED = Long.getLong("agentsync.seed", 1);
+  private static final long FIRST_SEED = TestSize.SEED;
   private static final int SEEDS = Integer.getInteger("agentsync.seeds", 1);
 
   /** A suggested command, with its continuation lines. */

@@ -36,7 +36,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The screens in all sizes, as {@code scripts/screens} has written them. */
-@Tag("ci")
+@Tag("needs-time")
 class ScreensTest {
 
   private static final Path KEPT = Page.ROOT.resolve("cli/src/test/resources/screens");

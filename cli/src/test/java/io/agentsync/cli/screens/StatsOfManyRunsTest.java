@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Statistics and metrics when each job or run has names of its own. */
-@Tag("ci")
+@Tag("needs-time")
 class StatsOfManyRunsTest {
 
   @TempDir private Path directory;

@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** The screens while ann is waiting for bob in round 2, at the third generation of "write". */
-@Tag("ci")
+@Tag("needs-time")
 class TeamScreensTest {
 
   private static final String[] PHASES = {"write", "check", "merge"};

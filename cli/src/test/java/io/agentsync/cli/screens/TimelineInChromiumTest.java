@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The layout of {@code explain -o html}, as {@code timeline-check.html} measures it. */
-@Tag("slow")
+@Tag("needs-special-program")
 class TimelineInChromiumTest {
 
   @TempDir private Path store;

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** Generates settings and edits of users. Each value of a user is a numbered secret. */
-@Tag("ci")
+@Tag("needs-time")
 class GeneratedSettingsTest {
 
   private static final int SEEDS = 60;

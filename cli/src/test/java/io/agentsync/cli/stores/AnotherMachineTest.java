@@ -32,7 +32,7 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * The tool says the same on a machine that shares neither a clock nor processes with the agents.
  */
-@Tag("ci")
+@Tag("needs-time")
 class AnotherMachineTest {
 
   private static final List<String> APART =
@@ -83,7 +83,7 @@ class AnotherMachineTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("full-size-only")
   void everyKindOfAgentGetsTheSameDiagnosis() throws Exception {
     List<String> probe = new ArrayList<>(APART);
     probe.add("true");

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Files that are no valid journal are named and kept, and hide no other sync point. */
 @Timeout(60)
-@Tag("ci")
+@Tag("needs-time")
 class BadJournalsTest {
 
   private static final String ARRIVAL =

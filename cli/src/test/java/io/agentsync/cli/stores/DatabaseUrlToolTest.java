@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The tool with a password in {@code AGENT_SYNC_STORE}, as a hosting service gives it. */
-@Tag("ci")
+@Tag("needs-time")
 class DatabaseUrlToolTest {
 
   private static final String MARK = "hunter";
@@ -78,7 +78,7 @@ class DatabaseUrlToolTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("full-size-only")
   void everySubcommandLogsIn_andNeitherShowsNorStoresThePassword() throws Exception {
     LocalPostgres.run(
         location -> {

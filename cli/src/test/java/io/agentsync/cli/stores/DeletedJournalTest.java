@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * A client has last seen a sync point open. Another one then ends it, and cleans it up with its
  * history. Unlike a deleted file, the journal on a server can no longer be read to its end (J-7).
  */
-@Tag("ci")
+@Tag("needs-time")
 @Timeout(120)
 class DeletedJournalTest {
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * With a tiny journal limit, every subcommand and read API reports the same sync points, outcomes
  * and causes as with the normal limit (J-8), wherever a rotation has stopped.
  */
-@Tag("ci")
+@Tag("needs-time")
 class InvisibleRotationTest {
 
   @Test
@@ -30,19 +30,18 @@ class InvisibleRotationTest {
   }
 
   @Test
-  @Tag("slow")
   void j08_inADirectory(@TempDir Path directory) throws Exception {
     rotationIsInvisible(() -> directory.resolve(UUID.randomUUID().toString()).toString());
   }
 
   @Test
-  @Tag("slow")
+  @Tag("full-size-only")
   void j08_inZooKeeper() throws Exception {
     rotationIsInvisible(() -> LocalEnsemble.freshLocation().replace("=2s", "=4s"));
   }
 
   @Test
-  @Tag("slow")
+  @Tag("full-size-only")
   void j08_inPostgresql() throws Exception {
     LocalPostgres.run(
         database -> {

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
 /** How each mode finds its store, and what happens if the store does not exist. */
-@Tag("ci")
+@Tag("needs-time")
 class LocationTest {
 
   /** The modes that never create a store, and their exit codes for an empty default store. */

@@ -13,11 +13,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The tool on a store in PostgreSQL. */
-@Tag("ci")
+@Tag("needs-time")
 class PostgresToolTest {
 
   @Test
-  @Tag("slow")
+  @Tag("full-size-only")
   void everyModeWorksAsOnADirectory() throws Exception {
     LocalPostgres.run(
         location -> {

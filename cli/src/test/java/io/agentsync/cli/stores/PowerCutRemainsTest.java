@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** W-2: what a power cut leaves of unflushed records is not damage, but losing flushed ones is. */
-@Tag("ci")
+@Tag("needs-time")
 class PowerCutRemainsTest {
   private static final String EVERYTHING =
       "cleanup --state=completed,error --stale-agents=0s --uncollected-older-than=0s --history-older-than=0s";

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class ReadOnlyPostgresTest {
 
   @Test
-  @Tag("slow")
+  @Tag("full-size-only")
   void readingWorks_andWritingOrAMissingSchemaExitsWith4() throws Exception {
     LocalPostgres.run(
         location -> {

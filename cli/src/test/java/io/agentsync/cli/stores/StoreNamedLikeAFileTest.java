@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("ci")
+@Tag("needs-time")
 class StoreNamedLikeAFileTest {
 
   private static String register(Path store) throws IOException {

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Locations that are not ordinary paths, and stores that another user will use. */
-@Tag("ci")
+@Tag("needs-time")
 class UnusualLocationsTest {
 
   private static final String WITH_PASSWORD = "host=127.0.0.1 password=hunter2";

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The tool on a store in ZooKeeper. */
-@Tag("slow")
+@Tag("needs-time")
 public class ZooKeeperToolTest {
 
   /** A call of each mode, with its exit code. */

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.lang.model.element.Modifier;
 import javax.tools.JavaCompiler;
@@ -27,12 +28,25 @@ public final class TestSources {
   private static final Set<String> RUNS =
       Set.of("Test", "ParameterizedTest", "RepeatedTest", "TestFactory", "TestTemplate");
 
+  private static final Pattern TAG = Pattern.compile("@Tag\\(\"(.+?)\"\\)");
+
   private TestSources() {}
 
   /** Returns {@code Class.method} of every test, with duplicates. */
   public static List<String> tests() {
+    return withTags().stream().map(Found::name).toList();
+  }
+
+  /**
+   * One test, with its own annotations and those of its class.
+   *
+   * @param needsProperty whether a system property has to turn it on
+   */
+  public record Found(String name, Set<String> tags, boolean needsProperty) {}
+
+  public static List<Found> withTags() {
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
-    List<String> found = new ArrayList<>();
+    List<Found> found = new ArrayList<>();
     try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, null)) {
       JavacTask task =
           (JavacTask)
@@ -84,10 +98,10 @@ public final class TestSources {
    * contract of the test kit runs on each engine.
    */
   private static final class Finder extends TreeScanner<@Nullable Void, @Nullable Void> {
-    private final List<String> found;
+    private final List<Found> found;
     private @Nullable ClassTree within;
 
-    Finder(List<String> found) {
+    Finder(List<Found> found) {
       this.found = found;
     }
 
@@ -114,7 +128,15 @@ public final class TestSources {
       if (within != null
           && annotated(modifiers, RUNS)
           && !annotated(modifiers, Set.of("Disabled"))) {
-        found.add(within.getSimpleName() + "." + method.getName());
+        String annotations = within.getModifiers() + " " + modifiers;
+        found.add(
+            new Found(
+                within.getSimpleName() + "." + method.getName(),
+                TAG.matcher(annotations)
+                    .results()
+                    .map(it -> it.group(1))
+                    .collect(Collectors.toSet()),
+                annotations.contains("@EnabledIfSystemProperty")));
       }
       return null;
     }

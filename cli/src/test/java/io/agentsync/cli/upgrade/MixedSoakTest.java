@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.agentsync.cli.testing.LocalEnsemble;
 import io.agentsync.cli.testing.LocalPostgres;
 import io.agentsync.cli.testing.ShortPath;
+import io.agentsync.cli.testing.TestSize;
 import io.agentsync.cli.testing.Tool;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -34,15 +35,15 @@ import org.junit.jupiter.api.io.TempDir;
  * up meanwhile. {@link TeamLedger} checks the order of the work, and a lock shows if two commands
  * of one member ever overlap. With {@code -Dagentsync.torture=full}, each engine gets ten minutes.
  */
-@Tag("ci")
-@Tag("isolated")
+@Tag("needs-time")
+@Tag("needs-idle-machine")
 @Tag("soak")
 @EnabledOnOs(OS.LINUX)
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 class MixedSoakTest {
 
   private static final String JAVA_MEMBER = TEAM.get(0);
-  private static final long SEED = Long.getLong("agentsync.seed", System.nanoTime());
+  private static final long SEED = TestSize.SEED;
 
   /** A command that has lost its tool, and the child of one that is killed, keep the lock. */
   private static final String WORK =
@@ -88,18 +89,20 @@ class MixedSoakTest {
   }
 
   @Test
+  @Tag("full-size-only")
   void onPostgres() throws Exception {
     LocalPostgres.run(location -> soak(location + "?session-timeout=6s", 1));
   }
 
   @Test
+  @Tag("full-size-only")
   void onZooKeeper() throws Exception {
     soak(LocalEnsemble.freshLocation(Duration.ofSeconds(4)), 1);
   }
 
   private void soak(String location, int passes) throws Exception {
     store = location;
-    boolean full = System.getProperty("agentsync.torture", "").equals("full");
+    boolean full = TestSize.FULL;
     long end = System.nanoTime() + (full ? TimeUnit.MINUTES.toNanos(10) : 0);
     Files.createFile(directory.resolve("ledger"));
     for (String member : TEAM) {

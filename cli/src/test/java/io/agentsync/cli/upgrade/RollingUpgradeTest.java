@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * A team stays in step while its members are upgraded one at a time from a released commit, whose
  * own jar the old members run.
  */
-@Tag("ci")
+@Tag("needs-time")
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 class RollingUpgradeTest {
 
@@ -48,7 +48,7 @@ class RollingUpgradeTest {
 
   @ParameterizedTest
   @ValueSource(strings = {WITHOUT_PAYLOADS, RELEASE})
-  @Tag("slow")
+  @Tag("full-size-only")
   void sp23_aTeamStaysInStepOnPostgres(String release) throws Exception {
     MemberBuild old = MemberBuild.released(release, scratch);
     LocalPostgres.run(
@@ -57,7 +57,7 @@ class RollingUpgradeTest {
 
   @ParameterizedTest
   @ValueSource(strings = {WITHOUT_PAYLOADS, RELEASE})
-  @Tag("slow")
+  @Tag("full-size-only")
   void sp23_aTeamStaysInStepOnZooKeeper(String release) throws Exception {
     MemberBuild old = MemberBuild.released(release, scratch);
     assertStaysInStep(LocalEnsemble.freshLocation(Duration.ofSeconds(6)), old, CURRENT);

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Follows the installation guide's steps in their printed order, with a night after each machine's
  * part. One machine checks and cleans up, and another one runs a job whose inputs keep changing.
  */
-@Tag("ci")
+@Tag("needs-time")
 @DisabledOnOs(OS.WINDOWS)
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 class UpgradeStepsTest {

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The output formats that only some modes have. */
-@Tag("ci")
+@Tag("needs-time")
 class FormatsTest {
 
   @TempDir Path directory;

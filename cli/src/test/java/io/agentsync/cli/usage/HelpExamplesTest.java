@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Pastes the examples of each help into a shell, with stand-ins for programs and other agents. */
-@Tag("ci")
+@Tag("needs-time")
 class HelpExamplesTest {
 
   private static final String STAND_INS =

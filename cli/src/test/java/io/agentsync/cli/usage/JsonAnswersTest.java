@@ -28,7 +28,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Every JSON answer has exactly the fields of its published schema. */
-@Tag("ci")
+@Tag("needs-time")
 class JsonAnswersTest {
 
   @TempDir static Path directory;

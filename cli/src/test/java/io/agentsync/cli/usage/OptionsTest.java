@@ -59,7 +59,7 @@ class OptionsTest {
         .containsAll(expected);
   }
 
-  @Tag("slow")
+  @Tag("full-size-only")
   @ParameterizedTest
   @ValueSource(
       strings = {

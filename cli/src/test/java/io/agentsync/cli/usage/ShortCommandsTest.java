@@ -2,6 +2,7 @@ package io.agentsync.cli.usage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.cli.testing.TestSize;
 import io.agentsync.cli.testing.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -75,10 +76,10 @@ class ShortCommandsTest {
     }
   }
 
-  @Tag("slow")
+  @Tag("full-size-only")
   @Test
   void sp18_theyMeetInTheSameGenerations_whateverHappensToTheirCommands() throws Exception {
-    long seed = Long.getLong("agentsync.seed", System.nanoTime());
+    long seed = TestSize.SEED;
     Random chance = new Random(seed);
     List<Agent> agents = AGENTS.stream().map(Agent::new).toList();
     long end = System.nanoTime() + Duration.ofMinutes(5).toNanos();

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine.Model.OptionSpec;
 
-@Tag("ci")
+@Tag("needs-time")
 class UsageTest {
 
   @TempDir Path directory;

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Workers in real processes, for which a limit on the size of files stands for a full disk. */
 @EnabledOnOs(OS.LINUX)
 @Timeout(120)
-@Tag("ci")
+@Tag("needs-time")
 class DeliveryOutageTest {
 
   private static final String RESULT = "x".repeat(100_000);

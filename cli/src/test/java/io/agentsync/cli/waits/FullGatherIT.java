@@ -25,7 +25,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The 16 MiB that a gather may hold fit into the heaps of {@code exec} and the MCP server. */
-@Tag("slow")
+@Tag("full-size-only")
 @Timeout(600)
 class FullGatherIT {
 

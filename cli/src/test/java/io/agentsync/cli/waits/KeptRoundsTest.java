@@ -48,7 +48,7 @@ class KeptRoundsTest {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("needs-time")
   void sp04_theNextRoundContinuesOnServers() throws Exception {
     LocalPostgres.run(
         location -> {

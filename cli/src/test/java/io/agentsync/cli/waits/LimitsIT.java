@@ -26,7 +26,7 @@ import tools.jackson.databind.json.JsonMapper;
  * Tries the limits in the manual at their value and just past it, through the launcher. {@link
  * FullGatherIT} covers the total size of a gather.
  */
-@Tag("slow")
+@Tag("full-size-only")
 @Timeout(180)
 class LimitsIT {
 

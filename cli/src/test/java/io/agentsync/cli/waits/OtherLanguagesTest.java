@@ -33,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Scripts take part without the library, by the published format of journals. */
-@Tag("ci")
+@Tag("needs-time")
 class OtherLanguagesTest {
 
   private static final Path PARTICIPANTS = Path.of("..", "shared-state", "participants");

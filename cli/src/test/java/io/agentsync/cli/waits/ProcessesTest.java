@@ -86,7 +86,7 @@ class ProcessesTest {
     }
   }
 
-  @Tag("slow")
+  @Tag("full-size-only")
   @Test
   void threeProcessesCompleteTwoGenerations() throws Exception {
     for (int generation = 1; generation <= 2; generation++) {

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 @Timeout(60)
-@Tag("ci")
+@Tag("needs-time")
 class SyncTest {
 
   @TempDir Path directory;

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** W-4: a store may be a project directory, and no file of the user's is ever changed. */
-@Tag("ci")
+@Tag("needs-time")
 class UserFilesTest {
   private static final String EVERYTHING =
       "cleanup --state=completed,error --stale-agents=0s --uncollected-older-than=0s --history-older-than=0s";

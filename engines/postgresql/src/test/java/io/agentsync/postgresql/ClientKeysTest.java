@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Logins with a client certificate, and with keys as OpenSSL writes them. */
-@Tag("slow")
+@Tag("full-size-only")
 @Timeout(120)
 class ClientKeysTest {
 

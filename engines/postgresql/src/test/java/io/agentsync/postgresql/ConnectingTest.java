@@ -113,7 +113,7 @@ class ConnectingTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("full-size-only")
   void aReplicaOrAFormerPrimaryIsNotUsed_andEachServerHasItsReason(@TempDir Path data)
       throws Exception {
     int down = ServerPorts.next();

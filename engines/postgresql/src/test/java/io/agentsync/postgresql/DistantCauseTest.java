@@ -74,7 +74,7 @@ class DistantCauseTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("full-size-only")
   void aDeathIsTheCauseEvenIfTheOtherSyncPointsCannotBeReadInTime() throws Exception {
     addSyncPoints(false);
     AgentSynchronizer holder = store.near();
@@ -89,7 +89,7 @@ class DistantCauseTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("full-size-only")
   void theEvidenceAboutAHungAgentArrives() throws Exception {
     addSyncPoints(true);
     CompletableFuture<Void> never = new CompletableFuture<>();

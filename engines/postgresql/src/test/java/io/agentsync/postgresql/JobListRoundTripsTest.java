@@ -16,13 +16,11 @@ import java.util.Map;
 import java.util.Set;
 import org.assertj.core.api.ThrowingConsumer;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Listing jobs takes few round trips, however many there are. */
-@Tag("slow")
 @Timeout(180)
 class JobListRoundTripsTest {
   private static final long BYTES_PER_ROUND_TRIP = 128 * 1024;

@@ -53,7 +53,7 @@ class JobRoundTripsTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("full-size-only")
   void fiftyWorkersTakeAtMostThreeTimesAsManyAsFive() throws Exception {
     long five = Math.min(costOfFanOut(5, it -> it), costOfFanOut(5, it -> it));
 

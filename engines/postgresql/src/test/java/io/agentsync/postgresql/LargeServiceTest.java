@@ -2,8 +2,8 @@ package io.agentsync.postgresql;
 
 import org.junit.jupiter.api.Tag;
 
-@Tag("slow")
-@Tag("isolated")
+@Tag("full-size-only")
+@Tag("needs-idle-machine")
 class LargeServiceTest extends PostgresServiceTest {
 
   @Override

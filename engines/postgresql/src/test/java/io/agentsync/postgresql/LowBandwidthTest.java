@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Transfers that take longer than the short timeout are not outages. */
 @Timeout(120)
-@Tag("slow")
+@Tag("full-size-only")
 class LowBandwidthTest {
 
   private static final JournalName POINT = Space.of("syncpoints").journal("p");

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A partition and a full disk. Each runs in a JVM with a network and mounts of its own. */
-@Tag("slow")
+@Tag("needs-special-program")
 class NamespacesTest {
 
   private static final String UNSHARE =

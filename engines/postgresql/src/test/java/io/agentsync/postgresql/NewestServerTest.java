@@ -6,7 +6,7 @@ import io.agentsync.testkit.MultiProcessContract;
 import io.agentsync.testkit.SynchronizerContract;
 import org.junit.jupiter.api.Tag;
 
-@Tag("slow")
+@Tag("needs-special-program")
 class NewestServerTest implements JournalStoreContract, SynchronizerContract, MultiProcessContract {
 
   private final String location = TestServer.shared(TestServer.Version.NEWEST).newLocation();

@@ -1,9 +1,7 @@
 package io.agentsync.postgresql;
 
 import io.agentsync.testkit.MultiProcessContract;
-import org.junit.jupiter.api.Tag;
 
-@Tag("ci")
 class OldestServerProcessesTest implements MultiProcessContract {
 
   private final String location = TestServer.shared(TestServer.Version.OLDEST).newLocation();

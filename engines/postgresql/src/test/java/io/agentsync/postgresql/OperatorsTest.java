@@ -149,7 +149,7 @@ class OperatorsTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("full-size-only")
   void anIdleProcessStopsListeningAmidMuchNoise_untilItAppends() {
     runScript();
     try (JournalStore idle = open(location + "&session-timeout=4s");
@@ -252,7 +252,7 @@ class OperatorsTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("full-size-only")
   void tlsChecksTheCertificateOfTheServer() throws Exception {
     try (TestServer secure = new TestServer(directory.resolve("data"))) {
       secure.useTls();

@@ -66,7 +66,7 @@ class PlansTest {
 
   @ParameterizedTest
   @EnumSource
-  @Tag("slow")
+  @Tag("needs-special-program")
   void theSameHoldsOnTheNewestServer(Statistics statistics) {
     server = TestServer.shared(Version.NEWEST);
 

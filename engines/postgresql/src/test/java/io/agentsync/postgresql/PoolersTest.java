@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Connections through PgBouncer, which sends its own cancel key, as hosted proxies do. */
 @Timeout(120)
-@Tag("slow")
+@Tag("needs-special-program")
 class PoolersTest {
 
   private final TestServer server = TestServer.shared();

@@ -32,7 +32,7 @@ class PostgresServiceTest implements ServiceContract {
    * theirs, one begins in the outage, and one outlasts it.
    */
   @Test
-  @Tag("slow")
+  @Tag("full-size-only")
   @Timeout(400)
   void job09_afterALongOutage_onlyJobsWithACallerAreRunning_andTheOthersCanBeFinished(
       @TempDir Path directory) throws Exception {

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("isolated")
+@Tag("needs-idle-machine")
 @Tag("soak")
 class PostgresSoakTest implements SoakContract {
 

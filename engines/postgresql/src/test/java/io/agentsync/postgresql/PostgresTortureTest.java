@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The torture, while the server restarts or crashes every 90 s, and new processes judge all. */
-@Tag("slow")
-@Tag("isolated")
+@Tag("full-size-only")
+@Tag("needs-idle-machine")
 class PostgresTortureTest implements TortureContract {
 
   private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(2);

@@ -12,7 +12,6 @@ import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,7 +21,6 @@ import org.junit.jupiter.params.provider.CsvSource;
  * The engine never connects where psql refuses. The server has TLS 1.2 only. Each role is named
  * after the way in which it may log in, and DIR stands for the test's directory.
  */
-@Tag("slow")
 @Timeout(120)
 class SecuritySettingsTest {
 

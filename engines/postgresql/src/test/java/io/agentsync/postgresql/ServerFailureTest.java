@@ -41,7 +41,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Restarts, crashes, killed connections and failovers of a real server. */
-@Tag("slow")
 @Timeout(120)
 class ServerFailureTest {
 
@@ -324,6 +323,7 @@ class ServerFailureTest {
   }
 
   @Test
+  @Tag("needs-idle-machine")
   void withoutAServer_allWaitsEndTwoSecondsAfterTheirDeadline() {
     try (AgentSynchronizer sync = AgentSynchronizer.open(location)) {
       List<CompletableFuture<SyncResult>> waits =

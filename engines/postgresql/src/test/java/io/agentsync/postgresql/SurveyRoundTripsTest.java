@@ -124,7 +124,7 @@ class SurveyRoundTripsTest {
         .within(50, sync -> sync.admin().reports().waitingAgents(Set.of(Scope.NONE)).waiting());
   }
 
-  @Tag("slow")
+  @Tag("full-size-only")
   @ParameterizedTest
   @EnumSource
   void twoThousandGathers(Layout layout) {

@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What it costs to take over a worker hardly depends on how many jobs are taken over. */
-@Tag("slow")
-@Tag("isolated")
+@Tag("full-size-only")
+@Tag("needs-idle-machine")
 class TakeoverCostTest {
 
   private static final String ROWS_READ =

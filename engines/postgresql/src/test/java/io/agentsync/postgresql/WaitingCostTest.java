@@ -42,7 +42,7 @@ class WaitingCostTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("full-size-only")
   void futuresInRunsOfTheirOwnThatLookForDeadlocksCostLittle() {
     List<AgentSynchronizer> holders = IntStream.range(0, 20).mapToObj(i -> store.near()).toList();
     SyncOptions failFast = patiently().failFast(true).build();
@@ -57,7 +57,6 @@ class WaitingCostTest {
   }
 
   @Test
-  @Tag("slow")
   void threadsOfRegisteredAgentsCostLittle() {
     AgentSynchronizer holder = store.near();
     AgentSynchronizer far = store.far();
@@ -81,7 +80,7 @@ class WaitingCostTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("full-size-only")
   void oneWaitForManyAgentsWithoutSessionsCostsLittle() {
     AgentSynchronizer near = store.near();
     AGENTS.forEach(
@@ -92,7 +91,7 @@ class WaitingCostTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("full-size-only")
   void holdingManyAgentsCostsLittle() {
     AgentSynchronizer far = store.far();
     AGENTS.forEach(agent -> far.agent(agent).join());

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Waits end on time although the server is far away, and the link to it is slow. */
-@Tag("slow")
+@Tag("full-size-only")
 @Timeout(120)
 class WaitsOnSlowLinkTest {
 

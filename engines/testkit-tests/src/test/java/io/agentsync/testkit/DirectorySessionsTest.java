@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What other processes know of a live session if its files are deleted, or from a container. */
-@Tag("slow")
+@Tag("full-size-only")
 class DirectorySessionsTest {
 
   private static final List<String> CONTAINER =

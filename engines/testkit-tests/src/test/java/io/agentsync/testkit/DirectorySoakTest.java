@@ -5,8 +5,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("ci")
-@Tag("isolated")
+@Tag("needs-time")
+@Tag("needs-idle-machine")
 @Tag("soak")
 class DirectorySoakTest implements SoakContract {
 

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Syncing and removing journals is what durability {@code power} changes; the rest is the same. */
-@Tag("slow")
+@Tag("full-size-only")
 class DirectoryStorePowerContractTest
     implements ReadContract,
         RemovalContract,

@@ -6,7 +6,7 @@ import io.agentsync.model.Durability;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 
-@Tag("ci")
+@Tag("needs-time")
 class MemoryStoreContractTest implements JournalStoreContract {
 
   private final String location = "memory://" + UUID.randomUUID();

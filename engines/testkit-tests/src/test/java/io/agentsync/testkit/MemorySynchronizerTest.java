@@ -3,7 +3,7 @@ package io.agentsync.testkit;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 
-@Tag("ci")
+@Tag("needs-time")
 class MemorySynchronizerTest implements SynchronizerContract {
 
   private final String location = "memory://" + UUID.randomUUID();

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Programs that were written against a release of the test kit still compile and run. */
-@Tag("ci")
+@Tag("needs-time")
 class ReleasedTestKitApiTest {
 
   @Test

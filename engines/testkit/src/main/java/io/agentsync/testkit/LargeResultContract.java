@@ -73,7 +73,7 @@ public interface LargeResultContract extends StoreOfTest {
 
   /** Results that find no room in the journal are stored too, and each is computed once. */
   @Test
-  @Tag("ci")
+  @Tag("needs-time")
   default void g17_resultsMayExceedTheJournalTogether() throws Exception {
     assumeLargeResults(true);
     List<Integer> calls = new CopyOnWriteArrayList<>();
@@ -187,7 +187,7 @@ public interface LargeResultContract extends StoreOfTest {
 
   /** Without large results, a full gather starts no further worker, in this run or the next. */
   @Test
-  @Tag("ci")
+  @Tag("needs-time")
   default void g10_otherwiseAFullGatherStartsNoQueuedWorker() throws Exception {
     assumeLargeResults(false);
     List<Integer> calls = new CopyOnWriteArrayList<>();
@@ -207,7 +207,7 @@ public interface LargeResultContract extends StoreOfTest {
 
   /** Without large results, the worker and the lead are told what has filled the gather. */
   @Test
-  @Tag("ci")
+  @Tag("needs-time")
   default void g10_otherwiseTheLimitOfALaterAttemptIncludesEarlierResults() throws Exception {
     assumeLargeResults(false);
     try (AgentSynchronizer sync = synchronizer();

@@ -368,7 +368,7 @@ public interface MultiProcessContract extends StoreOpener {
    * A worker that was suspended during a cleanup cannot deliver into a new use of its gather's ID.
    */
   @Test
-  @Tag("ci")
+  @Tag("needs-time")
   default void processes_keepTheirTombstonesWhileTheyAreSuspended() throws Exception {
     assumeTrue(ClientProcess.hasSignals());
     try (ClientPool clients = new ClientPool(location(), durability(), 1);

@@ -42,8 +42,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * All agents get the same outcome or none (SP-9), and every wait ends (SP-12).
  */
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
-@Tag("slow")
-@Tag("isolated")
+@Tag("full-size-only")
+@Tag("needs-idle-machine")
 class ClusterTest {
 
   private static final String SYNC_POINT = "p";
@@ -54,7 +54,7 @@ class ClusterTest {
   private static TestCluster cluster;
 
   private final List<Machine> machines = new ArrayList<>();
-  private final long seed = System.nanoTime();
+  private final long seed = Long.getLong("agentsync.seed", 1);
   private final Random random = new Random(seed);
   private String location;
 

@@ -8,8 +8,8 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Processes that are killed, at an ensemble of three servers; in the long form only. */
 @EnabledIfSystemProperty(named = "agentsync.torture", matches = "full")
-@Tag("slow")
-@Tag("isolated")
+@Tag("full-size-only")
+@Tag("needs-idle-machine")
 class ClusterTortureTest implements TortureContract {
 
   private static TestCluster cluster;

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Counts the requests and events of a generation, with one client for each agent. */
-@Tag("slow")
+@Tag("full-size-only")
 class CostTest {
 
   private static final int GENERATIONS = 10;

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A cleanup moves jobs to the history together, and leaves nothing of them when they expire. */
-@Tag("slow")
+@Tag("full-size-only")
 @Timeout(120)
 class JobCleanupRoundTripsTest {
 

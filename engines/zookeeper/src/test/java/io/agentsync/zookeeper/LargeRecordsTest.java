@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Large records on a link of 10 Mbit/s, for a caller with the short timeout. */
-@Tag("slow")
+@Tag("full-size-only")
 class LargeRecordsTest {
 
   private static final JournalName NAME = Space.of("syncpoints").journal("p");

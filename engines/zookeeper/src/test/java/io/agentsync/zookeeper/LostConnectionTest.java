@@ -36,7 +36,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Loss of the connection, for a moment or until the session has expired. */
-@Tag("slow")
 class LostConnectionTest {
 
   private static final JournalName SYNC_POINT = Space.of("syncpoints").journal("p");
@@ -157,6 +156,7 @@ class LostConnectionTest {
   }
 
   @Test
+  @Tag("needs-idle-machine")
   void anUnreachableServerIsNamedInTime() {
     Journal journal = mine.create(SYNC_POINT);
     proxy.cut();

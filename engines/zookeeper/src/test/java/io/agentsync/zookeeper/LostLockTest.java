@@ -19,12 +19,10 @@ import java.util.concurrent.CompletableFuture;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /** A cleanup whose session has expired, and which has taken the lock for removals again since. */
-@Tag("ci")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class LostLockTest {
 

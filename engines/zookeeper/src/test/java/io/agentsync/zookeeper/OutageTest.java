@@ -23,7 +23,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Calls of agents while the connection of their process is lost. */
-@Tag("slow")
 class OutageTest {
 
   private static final Set<String> BOTH = Set.of("a", "b");
@@ -91,6 +90,7 @@ class OutageTest {
   }
 
   @Test
+  @Tag("needs-idle-machine")
   void sp12_aCallDuringAnOutageDelaysNoOtherWait() {
     Duration timeout = Duration.ofSeconds(3);
     CompletableFuture<SyncResult> waiting = mine.joinOrCreateSyncPoint("p", "a", BOTH, timeout);
@@ -118,6 +118,7 @@ class OutageTest {
   }
 
   @Test
+  @Tag("needs-idle-machine")
   void sp12_withoutAConnectionEveryWaitEndsTwoSecondsAfterItsDeadline() {
     Duration timeout = Duration.ofSeconds(3);
     CompletableFuture<SyncResult> one = mine.joinOrCreateSyncPoint("p", "a", BOTH, timeout);
@@ -135,6 +136,7 @@ class OutageTest {
   }
 
   @Test
+  @Tag("needs-idle-machine")
   void sp12_withoutAnswersEveryWaitEndsTwoSecondsAfterItsDeadline() {
     Duration timeout = Duration.ofSeconds(3);
     CompletableFuture<SyncResult> one = mine.joinOrCreateSyncPoint("p", "a", BOTH, timeout);

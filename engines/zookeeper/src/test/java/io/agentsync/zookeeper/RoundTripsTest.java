@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
  * The number of round trips does not grow with the number of names. The limits leave room for a
  * busy machine, on which the relay counts a slowly sent pipeline as several round trips.
  */
-@Tag("slow")
+@Tag("full-size-only")
 class RoundTripsTest {
 
   private static final List<JournalName> NAMES =

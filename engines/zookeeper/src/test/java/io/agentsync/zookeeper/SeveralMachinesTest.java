@@ -32,7 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Machines with their own boot IDs and wall clocks, each 20 ms away from the server. */
-@Tag("slow")
+@Tag("full-size-only")
 @Timeout(120)
 class SeveralMachinesTest {
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Connections to a server that accepts only TLS, with a new key for each test. */
-@Tag("slow")
+@Tag("full-size-only")
 class TlsTest {
 
   private static final String PASSWORD = "keys-to-the-kingdom";

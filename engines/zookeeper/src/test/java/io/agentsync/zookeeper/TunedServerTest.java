@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The contract on a server with the settings of large ensembles. */
-@Tag("slow")
+@Tag("full-size-only")
 class TunedServerTest implements JournalStoreContract {
 
   @TempDir static Path directory;

@@ -28,14 +28,12 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A waiting process reads the names of the jobs, but does not look into each of them again. */
-@Tag("ci")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class WaitAmongJobsTest {
 

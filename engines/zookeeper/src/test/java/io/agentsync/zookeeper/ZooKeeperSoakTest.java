@@ -8,7 +8,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 
-@Tag("isolated")
+@Tag("needs-idle-machine")
 @Tag("soak")
 class ZooKeeperSoakTest implements SoakContract {
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The cause in a record that ends a generation. */
-@Tag("ci")
+@Tag("needs-time")
 class CauseCodecTest {
 
   private static final Moment THEN = new Moment(Instant.EPOCH, Optional.empty(), 0);

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A long record's payload is copied instead of parsed, which must not change what counts. */
-@Tag("ci")
+@Tag("needs-time")
 class LongPayloadTest {
 
   private static final String DAMAGED = "damaged";

@@ -65,7 +65,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Every payload is written as the JSON library's mapper would write it. */
-@Tag("ci")
+@Tag("needs-time")
 class PayloadTest {
 
   enum Colour {

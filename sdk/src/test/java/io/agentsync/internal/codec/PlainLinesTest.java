@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.agentsync.testing.TestSize;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,14 +18,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The fast codec for plain lines gives the same results as the JSON library (J-5). */
-@Tag("ci")
+@Tag("needs-time")
 class PlainLinesTest {
 
   private static final String PIECES = "{}[]\":,\\ \t0123456789-+.eEtruefalsnul\u0001\u007fé";
   private static final int LINES = 20_000;
   private static final JsonMapper MAPPER = JsonMapper.shared();
 
-  private final long seed = System.nanoTime();
+  private final long seed = TestSize.SEED;
   private final Random random = new Random(seed);
 
   @Test

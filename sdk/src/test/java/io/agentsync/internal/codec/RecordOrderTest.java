@@ -3,6 +3,7 @@ package io.agentsync.internal.codec;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.testing.TestSize;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -16,14 +17,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The order of fields decides how fast a record is read, and nothing else (J-4, J-5). */
-@Tag("ci")
+@Tag("needs-time")
 class RecordOrderTest {
 
   private static final int CHANGES = 1000;
   private static final List<String> VALUES =
       List.of("null", "0", "-1", "1.5", "true", "\"\"", "\"a\"", "[]", "[\"a\"]", "[null]", "{}");
 
-  private final long seed = System.nanoTime();
+  private final long seed = TestSize.SEED;
   private final Random random = new Random(seed);
 
   interface Reader {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * for its mapper; a process without any annotations stands for all of these.
  */
 @Timeout(120)
-@Tag("ci")
+@Tag("needs-time")
 class WithoutMapperTest {
 
   @TempDir private Path directory;

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** How long a delivery is retried. Each attempt takes five minutes of injected time. */
 @Timeout(60)
-@Tag("ci")
+@Tag("needs-time")
 class DeliveryRetriesTest implements DeliveryRetries.Target {
 
   private final StoreException down = new StoreUnreachableException("db", "is down", null);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.internal.directory.DirectoryLayout.FileNames;
 import io.agentsync.model.Names;
+import io.agentsync.testing.TestSize;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -49,7 +50,7 @@ class FileNamesTest {
           "aA".repeat(64),
           "con" + ".".repeat(125));
 
-  private final long seed = System.nanoTime();
+  private final long seed = TestSize.SEED;
 
   @Test
   void differentIdsHaveDifferentNames_onEveryFileSystem() {

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Other programs may have written the notes of a session, and the settings, too. */
-@Tag("ci")
+@Tag("needs-time")
 class ForgedFilesTest {
 
   private static final List<String> EXTREMES =

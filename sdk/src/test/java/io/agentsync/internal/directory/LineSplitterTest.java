@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.internal.directory.DirectoryJournal.LineSplitter;
 import io.agentsync.journal.Entry;
+import io.agentsync.testing.TestSize;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -34,7 +35,7 @@ class LineSplitterTest {
 
   @Test
   void randomCutsGiveTheSameRecordsAndPositions() {
-    long seed = System.nanoTime();
+    long seed = TestSize.SEED;
     Random random = new Random(seed);
     byte[] bytes = new byte[20_000];
     for (int i = 0; i < bytes.length; i++) {
@@ -103,7 +104,7 @@ class LineSplitterTest {
     assertThat(lines.get(3).position()).isEqualTo(5L * LineSplitter.MAX_RECORD_BYTES + 4);
   }
 
-  @Tag("slow")
+  @Tag("full-size-only")
   @Test
   void aLineWithoutEndIsNotKept() {
     byte[] chunk = new byte[1024 * 1024];

@@ -45,7 +45,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * done to a store: nothing behind the link changes, and the link is named.
  */
 @Timeout(60)
-@Tag("ci")
+@Tag("needs-time")
 class LinkedDirectoriesTest {
 
   private static final String RUN = "night";

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** How the notifiers of the directory engine use sockets and file watches. */
-@Tag("ci")
+@Tag("needs-time")
 class NotifiersTest {
 
   private static final JournalName POINT = Space.of("syncpoints").journal("point");

@@ -84,7 +84,7 @@ class WrongClockTest {
     return CLOCKS.stream().flatMap(clock -> USES.stream().map(use -> Arguments.of(clock, use)));
   }
 
-  @Tag("slow")
+  @Tag("full-size-only")
   @ParameterizedTest
   @MethodSource("lives")
   void w03_historyIsNeverDeletedMuchTooEarly_andGoesInTheEnd(Clock clock, Use use)

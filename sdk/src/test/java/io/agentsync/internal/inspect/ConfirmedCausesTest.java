@@ -30,7 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Agents move on while a store is read. No alarm comes from that, and no real one gets lost. */
-@Tag("ci")
+@Tag("needs-time")
 class ConfirmedCausesTest {
 
   private static final Space SPACE = Space.of("syncpoints");

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Stops real scripts, which print the IDs of the processes in question. */
 @EnabledOnOs(OS.LINUX)
-@Tag("ci")
+@Tag("needs-time")
 class CommandProcessesTest {
 
   private static final Duration AMPLE = Duration.ofMinutes(1);

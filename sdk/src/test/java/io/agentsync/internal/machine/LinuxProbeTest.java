@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What {@code /proc} reveals about real processes, and about kernels that hide parts of it. */
 @NeedsProc
-@Tag("ci")
+@Tag("needs-time")
 class LinuxProbeTest {
 
   @TempDir Path directory;

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** With {@code -Dagentsync.otherJdk=DIRECTORY}, the second JVM is of that JDK. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "The inputs include paths that are not Unicode.")
-@Tag("ci")
+@Tag("needs-time")
 class InputDigestPropertyTest {
 
   private static final long SEED = 20_240_229;

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
 /** An agent that goes away immediately after a wait for it began is lost like any other. */
-@Tag("ci")
+@Tag("needs-time")
 class EarlyDeathTest {
 
   private final ScriptedStore store = new ScriptedStore();

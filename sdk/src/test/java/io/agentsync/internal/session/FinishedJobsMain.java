@@ -23,8 +23,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A service that runs each job in its own view, and prints what it holds after 200 and 2,000 jobs.
- * Its arguments are the store, the {@link Job}, and whether to idle for a real minute.
+ * A service that runs each job in its own view, and prints what it holds after 200 jobs and at the
+ * end. Its arguments are the store, the {@link Job}, and whether to run at the full size.
  */
 final class FinishedJobsMain {
 
@@ -71,7 +71,7 @@ final class FinishedJobsMain {
 
   public static void main(String[] arguments) throws Exception {
     Job job = Job.valueOf(arguments[1]);
-    boolean realMinute = Boolean.parseBoolean(arguments[2]);
+    boolean fullSize = Boolean.parseBoolean(arguments[2]);
     SyncListener alarms =
         new SyncListener() {
           @Override
@@ -88,10 +88,10 @@ final class FinishedJobsMain {
             .listener(alarms)
             .build()) {
       int done = 0;
-      for (int total : List.of(200, 2_000)) {
+      for (int total : List.of(200, fullSize ? 2_000 : 400)) {
         runJobs(sync, job, done, total);
         done = total;
-        if (realMinute) {
+        if (fullSize) {
           Thread.sleep(60_000);
         } else {
           idleQuickly(sync.location());

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.agentsync.internal.session.FinishedJobsMain.Job;
 import io.agentsync.internal.session.worker.SyncPointWorkers;
+import io.agentsync.testing.TestSize;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -17,20 +18,20 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Finished jobs cost a service nothing. The full torture test idles for real minutes. */
-@Tag("slow")
+/** Finished jobs cost a service nothing. At its full size, this test idles for real minutes. */
+@Tag("needs-time")
 @EnabledOnOs(OS.LINUX)
 class FinishedJobsTest {
 
   private static final Pattern ONLY_FIGURES =
       Pattern.compile(
-          "jobs=200 files=(\\d+) threads=(\\d+)\njobs=2000 files=(\\d+) threads=(\\d+)\n");
+          "jobs=200 files=(\\d+) threads=(\\d+)\njobs=\\d+ files=(\\d+) threads=(\\d+)\n");
 
   @TempDir private Path directory;
 
   @ParameterizedTest
   @EnumSource
-  void twoThousandJobsRaiseNoAlarm_andLeaveAsMuchOpenAsTwoHundred(Job job) throws Exception {
+  void manyJobsRaiseNoAlarm_andLeaveAsMuchOpenAsTwoHundred(Job job) throws Exception {
     String output = runService(job);
 
     Matcher figures = ONLY_FIGURES.matcher(output);
@@ -51,6 +52,7 @@ class FinishedJobsTest {
     Process service =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
                 "-Dslf4j.provider=" + PrintedWarnings.class.getName(),
                 "-Dslf4j.internal.verbosity=WARN",
                 "-cp",
@@ -58,7 +60,7 @@ class FinishedJobsTest {
                 FinishedJobsMain.class.getName(),
                 directory.resolve("store").toString(),
                 job.name(),
-                Boolean.toString("full".equals(System.getProperty("agentsync.torture"))))
+                Boolean.toString(TestSize.FULL))
             .redirectErrorStream(true)
             .redirectOutput(output.toFile())
             .start();

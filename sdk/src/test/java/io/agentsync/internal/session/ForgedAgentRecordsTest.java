@@ -40,7 +40,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * agent that was deregistered can be registered again.
  */
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-@Tag("slow")
+@Tag("full-size-only")
 class ForgedAgentRecordsTest {
 
   private static final String MINE = "MINE";

@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Other programs write records, too, and any field of theirs may hold any value. Whatever it is,
  * everything that reads the store keeps working, and every wait ends by its deadline.
  */
-@Tag("slow")
+@Tag("full-size-only")
 class ForgedRecordsTest {
 
   private static final String NONCE = "NONCE";

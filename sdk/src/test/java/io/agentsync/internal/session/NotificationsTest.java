@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The thread that ends the waits of all agents at their deadline, unless one of them does that. */
-@Tag("ci")
+@Tag("needs-time")
 class NotificationsTest {
 
   private final ScriptedStore store = new ScriptedStore();

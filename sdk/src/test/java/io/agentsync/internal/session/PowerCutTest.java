@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * A power failure never undoes a delivered outcome, whichever write the disk refuses (W-2). Each
  * case plays the same generations again, with the next sync as the first that is refused.
  */
-@Tag("ci")
+@Tag("needs-time")
 class PowerCutTest {
 
   private static final int GENERATIONS = 5;

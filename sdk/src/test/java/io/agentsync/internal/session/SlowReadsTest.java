@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Calls end while a read from a server is still in progress. The tests hold that read up. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-@Tag("slow")
+@Tag("needs-time")
 class SlowReadsTest {
 
   private static final Duration SHORT = Duration.ofMillis(50);

@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * GroupCommit}. The poll once a second would hide a lost wake-up, so it is turned off here, and a
  * lost wake-up leaves an agent blocked.
  */
-@Tag("ci")
+@Tag("needs-time")
 class WakeUpStressTest {
 
   private static final int ROUNDS = 300;

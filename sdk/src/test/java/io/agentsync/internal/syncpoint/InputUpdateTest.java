@@ -91,7 +91,7 @@ class InputUpdateTest {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("needs-time")
   void job14_theMostInputsWithTheLongestNamesFitIntoRecords() throws Exception {
     Map<String, String> names = names(MOST, "😀".repeat(186));
 

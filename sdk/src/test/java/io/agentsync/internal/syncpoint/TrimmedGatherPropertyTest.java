@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
  * Plays random runs in two journals, and trims one of them again and again (JOB-15). Both must have
  * the same outcomes, as long as no run returns to a worker that was outdated.
  */
-@Tag("ci")
+@Tag("needs-time")
 class TrimmedGatherPropertyTest {
 
   private static final int SEEDS = Integer.getInteger("agentsync.seeds", 700);

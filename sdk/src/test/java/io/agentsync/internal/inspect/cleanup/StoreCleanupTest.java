@@ -35,7 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** When a cleanup removes tombstones while other processes begin and remove (J-7, W-3). */
-@Tag("ci")
+@Tag("needs-time")
 class StoreCleanupTest {
 
   private static final Duration LATER = Duration.ofSeconds(1);

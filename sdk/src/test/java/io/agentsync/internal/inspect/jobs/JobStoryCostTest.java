@@ -18,6 +18,7 @@ import io.agentsync.model.ManualTime;
 import io.agentsync.model.report.JobOutcome;
 import io.agentsync.model.report.JobStory;
 import io.agentsync.model.text.Scope;
+import io.agentsync.testing.TestSize;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.Collection;
@@ -29,15 +30,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The story of one job must not read more in a larger store. */
-@Tag("slow")
+@Tag("needs-time")
 class JobStoryCostTest {
   private final ManualTime time = new ManualTime();
   private int reads;
 
   @ParameterizedTest
   @CsvSource({"true,true", "true,false", "false,true", "false,false"})
-  void aStoryReadsAsMuchAmong20000JobsAsAmong200(boolean jobs, boolean open) throws Exception {
-    assertThat(readsAmong(20_000, jobs, open))
+  void aStoryReadsAsMuchAmongManyJobsAsAmong200(boolean jobs, boolean open) throws Exception {
+    assertThat(readsAmong(TestSize.of(1_000, 20_000), jobs, open))
         .isPositive()
         .isLessThanOrEqualTo(readsAmong(200, jobs, open));
   }

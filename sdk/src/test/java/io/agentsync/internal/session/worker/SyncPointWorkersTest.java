@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A process has only so many descriptors. */
-@Tag("ci")
+@Tag("needs-time")
 class SyncPointWorkersTest {
 
   private static final Path OPEN = Path.of("/proc/self/fd");

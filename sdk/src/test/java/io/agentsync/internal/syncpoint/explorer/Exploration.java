@@ -6,7 +6,7 @@ import java.util.Optional;
 record Exploration(
     Scenario scenario, int states, int rests, long millis, Optional<Violation> violation) {
 
-  /** An invariant that does not hold, and the shortest sequence of steps to that state. */
+  /** An invariant that does not hold, and the steps that lead to that state. */
   record Violation(String invariant, String what, String trace) {}
 
   @Override

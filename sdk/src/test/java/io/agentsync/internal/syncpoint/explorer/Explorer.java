@@ -1,13 +1,11 @@
 package io.agentsync.internal.syncpoint.explorer;
 
-import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.Set;
 
-/** Visits every state that a scenario can reach, breadth first. */
+/** Checks the invariants in the states that a scenario can reach. */
 final class Explorer {
 
   private static final int MOST_STATES = 20_000_000;
@@ -36,29 +34,30 @@ final class Explorer {
   private final Scenario scenario;
   private final Ids ids = new Ids();
   private final Set<World.Key> seen = new HashSet<>();
-  private final Queue<World> ahead = new ArrayDeque<>();
+  private final Frontier<World> ahead;
   private Optional<Exploration.Violation> violation = Optional.empty();
   private int rests;
 
-  private Explorer(Scenario scenario) {
+  private Explorer(Scenario scenario, Frontier<World> ahead) {
+    this.ahead = ahead;
     this.scenario = scenario;
     this.invariants = scenario.prunes() ? DESPITE_PRUNING : INVARIANTS;
   }
 
   static Exploration explore(Scenario scenario) {
-    return exploreFirst(Integer.MAX_VALUE, scenario);
+    return new Explorer(scenario, Frontier.complete()).run();
   }
 
-  /** Stops when it has seen that many states. */
-  static Exploration exploreFirst(int states, Scenario scenario) {
-    return new Explorer(scenario).explore(states);
+  /** Like {@link #explore}, but takes only a sample of a large scenario at the small size. */
+  static Exploration exploreSized(Scenario scenario) {
+    return new Explorer(scenario, Frontier.sized(15_000)).run();
   }
 
-  private Exploration explore(int states) {
+  private Exploration run() {
     long start = System.nanoTime();
     add(World.first(scenario));
-    while (violation.isEmpty() && !ahead.isEmpty() && seen.size() < states) {
-      expand(ahead.remove());
+    while (violation.isEmpty() && ahead.hasNext()) {
+      expand(ahead.next());
       if (seen.size() > MOST_STATES) {
         throw new IllegalStateException(scenario.name() + " has no end");
       }

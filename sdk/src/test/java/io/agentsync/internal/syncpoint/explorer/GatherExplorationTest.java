@@ -21,11 +21,9 @@ import io.agentsync.internal.syncpoint.explorer.GatherWorld.Hazard;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.text.Scope;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -37,7 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Visits every order of deliveries, deaths, restarts, deadlines and cleanups in small gathers, and
  * checks the {@link GatherInvariants}. The last tests break a rule, to show that it is needed.
  */
-@Tag("ci")
+@Tag("needs-time")
 class GatherExplorationTest {
 
   private boolean inRun = true;
@@ -46,38 +44,36 @@ class GatherExplorationTest {
   @ValueSource(booleans = {true, false})
   void g07_aWorkerAndALeadThatAreKilledAndRestarted(boolean run) {
     inRun = run;
-    assertThat(explore(2, Set.of(DEADLINE, CLEANUP), worker("a"), lead(1, "a"))).isEmpty();
+    holds(2, Set.of(DEADLINE, CLEANUP), worker("a"), lead(1, "a"));
   }
 
   @Test
   void g05_twoWorkersAndALead_oneOfWhichIsKilled() {
-    assertThat(explore(1, Set.of(DEADLINE), worker("a"), worker("b"), lead(1, "a", "b"))).isEmpty();
+    holds(1, Set.of(DEADLINE), worker("a"), worker("b"), lead(1, "a", "b"));
   }
 
   @Test
   void g05_aWorkerThatFailsAndThenSucceeds() {
     Caller retrying = Caller.of("a", failure("a"), result("a"));
-    assertThat(explore(0, Set.of(DEADLINE, CLEANUP), retrying, worker("b"), lead(1, "a", "b")))
-        .isEmpty();
+    holds(0, Set.of(DEADLINE, CLEANUP), retrying, worker("b"), lead(1, "a", "b"));
   }
 
   @Test
   void g06_aStartedWorkerThatDiesAndIsRestarted() {
-    assertThat(explore(1, Set.of(LOSS, DEADLINE, CLEANUP), startedWorker("a"), lead(1, "a")))
-        .isEmpty();
+    holds(1, Set.of(LOSS, DEADLINE, CLEANUP), startedWorker("a"), lead(1, "a"));
   }
 
   @Test
   void g03_moreWorkersThanPlaces() {
     Caller lead = Caller.of("lead", gather("lead", Set.of(), 2, 2));
-    assertThat(explore(0, Set.of(DEADLINE), worker("a"), worker("b"), worker("c"), lead)).isEmpty();
+    holds(0, Set.of(DEADLINE), worker("a"), worker("b"), worker("c"), lead);
   }
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void g03_twoLeadsThatAgreeOrNot_andMayGiveUp(boolean agree) {
     Caller second = Caller.of("second", gather("second", agree ? Set.of("a") : Set.of(), 1, 1));
-    assertThat(explore(0, Set.of(CANCEL, CLEANUP), worker("a"), lead(1, "a"), second)).isEmpty();
+    holds(0, Set.of(CANCEL, CLEANUP), worker("a"), lead(1, "a"), second);
   }
 
   @Test
@@ -89,7 +85,7 @@ class GatherExplorationTest {
             .toArray(Caller[]::new);
     Set<GatherWorld> seen = new HashSet<>();
 
-    assertThat(explore(seen, 0, Set.of(CLEANUP), agents)).isEmpty();
+    assertThat(explore(Frontier.complete(), seen, 0, Set.of(CLEANUP), agents)).isEmpty();
     assertThat(seen.stream().flatMap(world -> world.replies().stream()))
         .as("refusals")
         .noneMatch(reply -> reply.result() instanceof String);
@@ -97,8 +93,7 @@ class GatherExplorationTest {
 
   @Test
   void g09_aCleanupByAgeRacesWithWorkersAndTheLead() {
-    assertThat(explore(0, Set.of(CLEANUP_BY_AGE), worker("a"), worker("b"), lead(2, "a", "b")))
-        .isEmpty();
+    holds(0, Set.of(CLEANUP_BY_AGE), worker("a"), worker("b"), lead(2, "a", "b"));
   }
 
   @Test
@@ -117,17 +112,26 @@ class GatherExplorationTest {
         .startsWith("results were removed");
   }
 
-  private static Optional<String> explore(int crashes, Set<Hazard> hazards, Caller... callers) {
-    return explore(new HashSet<>(), crashes, hazards, callers);
+  private static void holds(int crashes, Set<Hazard> hazards, Caller... callers) {
+    assertThat(explore(Frontier.sized(4_000), new HashSet<>(), crashes, hazards, callers))
+        .isEmpty();
   }
 
-  /** Returns the first broken invariant with its state, breadth first. */
+  private static Optional<String> explore(int crashes, Set<Hazard> hazards, Caller... callers) {
+    return explore(Frontier.complete(), new HashSet<>(), crashes, hazards, callers);
+  }
+
+  /** Returns the first broken invariant with its state. */
   private static Optional<String> explore(
-      Set<GatherWorld> seen, int crashes, Set<Hazard> hazards, Caller... callers) {
-    Queue<GatherWorld> ahead = new ArrayDeque<>();
+      Frontier<GatherWorld> ahead,
+      Set<GatherWorld> seen,
+      int crashes,
+      Set<Hazard> hazards,
+      Caller... callers) {
+
     ahead.add(new GatherWorld(List.of(), List.of(callers), Set.of(), Set.of(), crashes));
-    while (!ahead.isEmpty()) {
-      GatherWorld world = ahead.remove();
+    while (ahead.hasNext()) {
+      GatherWorld world = ahead.next();
       List<GatherWorld> next = world.progress(hazards);
       Optional<String> broken =
           GatherInvariants.broken(world, hazards)

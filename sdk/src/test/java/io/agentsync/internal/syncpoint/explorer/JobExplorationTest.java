@@ -26,11 +26,9 @@ import io.agentsync.internal.syncpoint.explorer.TrimWorld.Mistake;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.text.Scope;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -42,7 +40,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Visits every order of retries, reopening, canceling, early ends and cleanups in small jobs, and
  * checks the {@link JobInvariants}. The last tests break a rule, to show that it is needed.
  */
-@Tag("ci")
+@Tag("needs-time")
 class JobExplorationTest {
   private static final Scope JOB = Scope.ofJob("job");
   private static final EndRules RETRIES =
@@ -72,136 +70,118 @@ class JobExplorationTest {
 
   @Test
   void job02_aRetryRacesWithTheLastWorker() {
-    assertThat(
-            explore(
-                0,
-                Set.of(DEADLINE),
-                RETRYING,
-                worker("b"),
-                leading(lead(EndRules.USUAL, 2, "a", "b"))))
-        .isEmpty();
+    holds(0, Set.of(DEADLINE), RETRYING, worker("b"), leading(lead(EndRules.USUAL, 2, "a", "b")));
   }
 
   @Test
   void job02_aRetryRacesWithTheEndOfItsGracePeriod_andMayBeKilled() {
-    assertThat(explore(1, Set.of(LOSS), RETRYING, leading(lead(RETRIES, 1, "a")))).isEmpty();
+    holds(1, Set.of(LOSS), RETRYING, leading(lead(RETRIES, 1, "a")));
   }
 
   @Test
   void job02_aRetryFreesItsPlaceForAnotherWorker() {
-    assertThat(explore(0, Set.of(), RETRYING, worker("b"), leading(lead(RETRIES, 1)))).isEmpty();
+    holds(0, Set.of(), RETRYING, worker("b"), leading(lead(RETRIES, 1)));
   }
 
   @Test
   void job03_aQuorumRacesWithARetry() {
-    assertThat(explore(0, Set.of(), RETRYING, worker("b"), leading(lead(QUORUM, 1, "a", "b"))))
-        .isEmpty();
+    holds(0, Set.of(), RETRYING, worker("b"), leading(lead(QUORUM, 1, "a", "b")));
   }
 
   @Test
   void job04_aGatherThatFailedFastIsReopenedWhileAWorkerIsStillRunning() {
     Operation<?> lead = lead(FAIL_FAST, 2, "a", "b");
 
-    assertThat(explore(0, Set.of(), RETRYING, worker("b"), leading(lead, REOPEN, lead))).isEmpty();
+    holds(0, Set.of(), RETRYING, worker("b"), leading(lead, REOPEN, lead));
   }
 
   @Test
   void job04_twoOperatorsReopenAtOnce() {
-    assertThat(explore(0, Set.of(), FAILING, leading(LEAD), OPERATOR, Script.of("other", REOPEN)))
-        .isEmpty();
+    holds(0, Set.of(), FAILING, leading(LEAD), OPERATOR, Script.of("other", REOPEN));
   }
 
   @Test
   void job04_anyProcessIsKilledAroundTheReopening() {
-    assertThat(explore(1, Set.of(DEADLINE, LOSS), worker("a"), leading(LEAD), OPERATOR)).isEmpty();
+    holds(1, Set.of(DEADLINE, LOSS), worker("a"), leading(LEAD), OPERATOR);
   }
 
   @Test
   void job05_cancelingRacesWithARetry_reopening_andTheCleanup() {
-    assertThat(explore(0, Set.of(CANCEL, EXPIRY), RETRYING, leading(LEAD, REOPEN))).isEmpty();
+    holds(0, Set.of(CANCEL, EXPIRY), RETRYING, leading(LEAD, REOPEN));
   }
 
   @Test
   void job08_theHistoryExpiresWhileALateResultIsCarriedOver() {
-    assertThat(explore(0, Set.of(DEADLINE, EXPIRY), worker("a"), leading(LEAD, LEAD), OPERATOR))
-        .isEmpty();
+    holds(0, Set.of(DEADLINE, EXPIRY), worker("a"), leading(LEAD, LEAD), OPERATOR);
   }
 
   @Test
   void job10_aPartialGatherIsResumedWhileItsWorkersDeliver() {
     Operation<?> lead = lead(EndRules.USUAL, 1, "a", "b");
 
-    assertThat(
-            explore(
-                0,
-                Set.of(),
-                Script.of("a", failure("a"), result("a")),
-                worker("b"),
-                leading(lead, RESUME, lead)))
-        .isEmpty();
+    holds(
+        0,
+        Set.of(),
+        Script.of("a", failure("a"), result("a")),
+        worker("b"),
+        leading(lead, RESUME, lead));
   }
 
   @Test
   void job10_twoProgramsWithDifferentInputsReplaceEachOthersAttempts() {
-    assertThat(explore(0, Set.of(), step("one", "a"), step("other", "b"))).isEmpty();
+    holds(0, Set.of(), step("one", "a"), step("other", "b"));
   }
 
   @Test
   void job10_aStepWithAnotherInputIsKilledAtAnyPoint() {
-    assertThat(
-            explore(
-                1,
-                Set.of(),
-                leading(
-                    result("a"), LEAD, replace("b"), result("b"), lead(EndRules.USUAL, 1, "b"))))
-        .isEmpty();
+    holds(
+        1,
+        Set.of(),
+        leading(result("a"), LEAD, replace("b"), result("b"), lead(EndRules.USUAL, 1, "b")));
   }
 
   @Test
   void g17_twoWorkersRaceForTheLastRoom_andMayBeKilled() {
-    assertThat(explore(1, Set.of(), filling("a"), filling("b"), leading(LEAD_OF_BOTH))).isEmpty();
+    holds(1, Set.of(), filling("a"), filling("b"), leading(LEAD_OF_BOTH));
   }
 
   @Test
   void g17_theRaceForTheLastRoomSpansAReopening() {
-    assertThat(
-            explore(0, Set.of(DEADLINE), filling("a"), filling("b"), leading(LEAD_OF_BOTH, RESUME)))
-        .isEmpty();
+    holds(0, Set.of(DEADLINE), filling("a"), filling("b"), leading(LEAD_OF_BOTH, RESUME));
   }
 
   @Test
   void job04_aDropRacesWithAnotherDeliveryOfItsWorker_andALead() {
-    assertThat(explore(0, Set.of(), REPEATING, Script.of("a", optional("a", 1)), leading(LEAD)))
-        .isEmpty();
+    holds(0, Set.of(), REPEATING, Script.of("a", optional("a", 1)), leading(LEAD));
   }
 
   @Test
   void job04_aDropRacesWithADeliveryByReference() {
-    assertThat(explore(0, Set.of(), REPEATING, filling("a"))).isEmpty();
+    holds(0, Set.of(), REPEATING, filling("a"));
   }
 
   @Test
   void job04_twoResumesDropTheSameResult() {
-    assertThat(explore(0, Set.of(), REPEATING, Script.of("other", DROP), leading(LEAD))).isEmpty();
+    holds(0, Set.of(), REPEATING, Script.of("other", DROP), leading(LEAD));
   }
 
   @Test
   void job13_aRedoRacesWithARun_andWithTheNextOne() {
     Script runs = leading(result("a"), LEAD, RESUME, start("a"), result("a"), LEAD);
 
-    assertThat(explore(0, Set.of(DEADLINE), runs, REDOING)).isEmpty();
+    holds(0, Set.of(DEADLINE), runs, REDOING);
   }
 
   @Test
   void job13_aRedoRacesWithASecondDelivery_andEitherMayBeKilled() {
-    assertThat(explore(1, Set.of(), Script.of("a", result("a"), result("a")), REDOING)).isEmpty();
+    holds(1, Set.of(), Script.of("a", result("a"), result("a")), REDOING);
   }
 
   @Test
   void job13_aRedoRacesWithAProgramThatLeavesTheStageUnused() {
     Script program = leading(LEAD, RESUME, DismissOperation.ifUnused(0, true));
 
-    assertThat(explore(0, Set.of(), FAILING, program, REDOING)).isEmpty();
+    holds(0, Set.of(), FAILING, program, REDOING);
   }
 
   @Test
@@ -291,13 +271,22 @@ class JobExplorationTest {
         .startsWith("a call never ends");
   }
 
-  /** Returns the first broken invariant with its state, breadth first. */
+  private static void holds(int crashes, Set<Hazard> hazards, Script... scripts) {
+    assertThat(explore(Frontier.sized(4_000), crashes, hazards, scripts)).isEmpty();
+  }
+
   private static Optional<String> explore(int crashes, Set<Hazard> hazards, Script... scripts) {
+    return explore(Frontier.complete(), crashes, hazards, scripts);
+  }
+
+  /** Returns the first broken invariant with its state. */
+  private static Optional<String> explore(
+      Frontier<JobWorld> ahead, int crashes, Set<Hazard> hazards, Script... scripts) {
     Set<JobWorld> seen = new HashSet<>();
-    Queue<JobWorld> ahead = new ArrayDeque<>();
+
     ahead.add(new JobWorld(List.of(), false, List.of(scripts), null, Set.of(), crashes));
-    while (!ahead.isEmpty()) {
-      JobWorld world = ahead.remove();
+    while (ahead.hasNext()) {
+      JobWorld world = ahead.next();
       List<JobWorld> next = world.progress(hazards);
       Optional<String> broken = JobInvariants.broken(world);
       if (broken.isEmpty() && next.isEmpty()) {

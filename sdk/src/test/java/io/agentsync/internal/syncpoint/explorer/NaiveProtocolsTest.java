@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The explorer finds out what breaks if any one rule is left out. */
-@Tag("ci")
+@Tag("needs-time")
 class NaiveProtocolsTest {
 
   private static void isCaught(

@@ -20,9 +20,7 @@ import io.agentsync.model.SyncResult;
 import io.agentsync.model.report.PhasePosition;
 import io.agentsync.model.text.Scope;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +35,7 @@ import org.junit.jupiter.api.Test;
  * Explores every order of the steps of two agents that pass two phases, with kills and timeouts at
  * any point (SP-23). Unlike a {@link World}, this model has several sync points, and no cleanup.
  */
-@Tag("ci")
+@Tag("needs-time")
 class PhasesExplorationTest {
 
   private static final List<String> TEAM = List.of("a", "b");
@@ -94,8 +92,8 @@ class PhasesExplorationTest {
 
   @Test
   void sp23_noAgentWorksEarlyOrLate_andTheTeamAlwaysGetsThrough() {
-    explore(2, 0);
-    explore(1, 1);
+    explore(Frontier.sized(15_000), 2, 0);
+    explore(Frontier.sized(15_000), 1, 1);
 
     assertThat(violations).isEmpty();
   }
@@ -104,19 +102,19 @@ class PhasesExplorationTest {
   void sp23_anAgentThatIgnoredItsEarlierArrivalWouldWorkOnACompletedPhase() {
     waitsAfterEarlierArrival = false;
 
-    explore(1, 0);
+    explore(Frontier.complete(), 1, 0);
 
     assertThat(violations).containsExactly("works on a completed phase");
   }
 
-  private void explore(int kills, int timeouts) {
+  private void explore(Frontier<Team> open, int kills, int timeouts) {
     Team start =
         new Team(
             List.of(List.of(), List.of()), List.of(STARTING, STARTING), Set.of(), kills, timeouts);
     Set<Team> seen = new HashSet<>(Set.of(start));
-    Deque<Team> open = new ArrayDeque<>(seen);
-    while (!open.isEmpty()) {
-      Team team = open.pop();
+    open.add(start);
+    while (open.hasNext()) {
+      Team team = open.next();
       List<Team> next = new ArrayList<>();
       for (int agent = 0; agent < TEAM.size(); agent++) {
         check(team, team.agents().get(agent));
@@ -126,7 +124,7 @@ class PhasesExplorationTest {
         violations.add("is stuck");
       }
       next.addAll(disturbances(team));
-      next.stream().filter(seen::add).forEach(open::push);
+      next.stream().filter(seen::add).forEach(open::add);
     }
   }
 

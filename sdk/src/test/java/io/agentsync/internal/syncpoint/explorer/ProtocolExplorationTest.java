@@ -20,11 +20,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Explores every order of steps of a few agents: all invariants hold in all states. */
-@Tag("ci")
+@Tag("needs-time")
 class ProtocolExplorationTest {
 
   static void holds(Scenario scenario) {
-    Exploration exploration = Explorer.explore(scenario);
+    Exploration exploration = Explorer.exploreSized(scenario);
     System.out.println(exploration);
     assertThat(exploration.violation()).as(exploration.toString()).isEmpty();
     assertThat(exploration.rests()).isPositive();

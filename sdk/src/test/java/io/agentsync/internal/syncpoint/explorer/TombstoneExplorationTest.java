@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Deletes a tombstone while processes that have used the name may be suspended at any step. */
-@Tag("ci")
+@Tag("needs-time")
 class TombstoneExplorationTest {
 
   private static final Part PRUNE = Part.once(Part.Kind.PRUNE);
@@ -28,7 +28,7 @@ class TombstoneExplorationTest {
   }
 
   private static void holds(Scenario scenario) {
-    Exploration exploration = Explorer.explore(scenario);
+    Exploration exploration = Explorer.exploreSized(scenario);
     assertThat(exploration.violation()).as(exploration.toString()).isEmpty();
   }
 

@@ -11,16 +11,14 @@ import static io.agentsync.internal.syncpoint.explorer.Scenarios.ROTATE;
 import static io.agentsync.internal.syncpoint.explorer.Scenarios.oldStories;
 import static io.agentsync.internal.syncpoint.explorer.Scenarios.three;
 import static io.agentsync.internal.syncpoint.explorer.Scenarios.two;
-import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Larger scenarios: more rounds, more agents and finer steps. */
-@Tag("ci")
+@Tag("needs-time")
 class TortureExplorationTest {
 
   static Stream<Scenario> scenarios() {
@@ -47,19 +45,8 @@ class TortureExplorationTest {
         Scenario.of("holder of a blank", oldStories(Part.joining("c", 2))).finely());
   }
 
-  @Tag("ci")
   @ParameterizedTest
   @MethodSource("scenarios")
-  void everyInvariantHoldsInTheNearestStates(Scenario scenario) {
-    Exploration exploration = Explorer.exploreFirst(200_000, scenario);
-    System.out.println(exploration);
-    assertThat(exploration.violation()).as(exploration.toString()).isEmpty();
-  }
-
-  /** Takes minutes. */
-  @ParameterizedTest
-  @MethodSource("scenarios")
-  @EnabledIfSystemProperty(named = "agentsync.torture", matches = "full")
   void everyInvariantHolds(Scenario scenario) {
     holds(scenario);
   }
