@@ -46,7 +46,7 @@ jobs:
   # Includes the linters, ArchitectureTest, and the tests of PostgreSQL, ZooKeeper and Spring.
   ci:
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@v7
         with:
