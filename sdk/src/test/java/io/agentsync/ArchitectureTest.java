@@ -35,7 +35,7 @@ import java.util.stream.Stream;
 
 /** Holds the dependencies between the packages of the SDK, and what none of them may use. */
 @AnalyzeClasses(packages = "io.agentsync", importOptions = ImportOption.DoNotIncludeTests.class)
-@ArchTag("ci")
+@ArchTag("needs-time")
 class ArchitectureTest {
 
   private static final String API = "io.agentsync";

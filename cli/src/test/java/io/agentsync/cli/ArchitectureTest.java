@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 
 /** The boundaries between the packages of the tool. */
 @AnalyzeClasses(packages = "io.agentsync", importOptions = DoNotIncludeTests.class)
-@ArchTag("ci")
+@ArchTag("needs-time")
 class ArchitectureTest {
 
   private static final DescribedPredicate<JavaClass> OF_THE_SDK =

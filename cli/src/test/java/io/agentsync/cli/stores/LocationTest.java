@@ -143,7 +143,7 @@ class LocationTest {
     assertThat(tried).containsAll(Modes.all().keySet());
   }
 
-  /** CI skips the slow tests on servers, so their list of subcommands is checked here. */
+  /** The quick tier starts no server, so the servers' list of subcommands is checked here. */
   @Test
   void everyModeIsTriedOnServers() {
     // These two are for coding agents, and have tests of their own.
