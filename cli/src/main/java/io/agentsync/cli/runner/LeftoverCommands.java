@@ -36,11 +36,13 @@ import java.util.UUID;
 final class LeftoverCommands {
 
   private static final String COMMAND = "command";
-  private static final String KEYS = "keys";
+  private static final String PREFIX = "agent-sync-member-";
+
+  /** As many as fit into the name of a directory. */
+  private static final int MOST_KEYS = 12;
 
   private final Invocation call;
   private final StoreIdentity store;
-  private final String prefix;
   private final List<String> keys;
   private final String ambiguousKey;
 
@@ -48,8 +50,8 @@ final class LeftoverCommands {
     this.call = call;
     this.store = synchronizer.admin().identity();
     String member = List.of(call.scope().arguments(), agent).toString();
-    this.prefix = prefixFor(member);
-    this.keys = store.all().stream().map(it -> digest(it + member)).toList();
+    this.keys =
+        store.all().stream().map(it -> digest(it + member)).sorted().limit(MOST_KEYS).toList();
     this.ambiguousKey =
         List.of(withoutQuery(synchronizer.location()), call.scope().arguments(), agent).toString();
   }
@@ -66,31 +68,27 @@ final class LeftoverCommands {
     return Long.toHexString(UUID.nameUUIDFromBytes(text.getBytes(UTF_8)).getLeastSignificantBits());
   }
 
-  private static String prefixFor(String member) {
-    return "agent-sync-member-" + digest(member) + "-";
-  }
-
   /**
    * Creates the member's directory, stops the commands that its predecessors have recorded, and
    * deletes their directories. Another user's directory never names a process to stop.
    */
   PrivateDirectory takeOver() throws InterruptedException {
-    PrivateDirectory own = new PrivateDirectory(call, prefix);
+    // Unlike a file in it, the name exists whenever this process is killed.
+    PrivateDirectory own = new PrivateDirectory(call, PREFIX + String.join("-", keys) + "-");
     try {
-      for (Path other : own.siblings(prefix)) {
-        if (read(other, KEYS).lines().anyMatch(keys::contains)) {
+      for (Path other : own.siblings(PREFIX)) {
+        if (keys.stream().anyMatch(key -> other.toFile().getName().contains("-" + key + "-"))) {
           stop(commandIn(other));
           PrivateDirectory.delete(other);
         }
       }
-      for (Path other : own.siblings(prefixFor(ambiguousKey))) {
+      for (Path other : own.siblings(PREFIX + digest(ambiguousKey) + "-")) {
         OptionalLong command = commandIn(other);
         if (command.isPresent() && store.isUsedBy(command.getAsLong())) {
           stop(command);
           PrivateDirectory.delete(other);
         }
       }
-      recordKeys(own);
     } catch (IOException e) {
       // The variables still identify a command of the same phase.
     } catch (RuntimeException | InterruptedException e) {
@@ -101,14 +99,11 @@ final class LeftoverCommands {
   }
 
   private static OptionalLong commandIn(Path directory) throws IOException {
-    return ProcessTable.running(read(directory, COMMAND));
-  }
-
-  private static String read(Path directory, String name) throws IOException {
     try {
-      return new String(Files.readAllBytes(directory.resolve(name)), UTF_8);
+      return ProcessTable.running(
+          new String(Files.readAllBytes(directory.resolve(COMMAND)), UTF_8));
     } catch (NoSuchFileException e) {
-      return "";
+      return OptionalLong.empty();
     }
   }
 
@@ -131,16 +126,11 @@ final class LeftoverCommands {
 
   void record(Process command, PrivateDirectory directory) {
     try {
-      // A cleaner may have deleted the keys.
-      recordKeys(directory);
+
       directory.write(COMMAND, ProcessTable.identity(command.pid()).orElse(""));
     } catch (IOException e) {
       // The command is already running, and its variables still identify it.
     }
-  }
-
-  private void recordKeys(PrivateDirectory directory) throws IOException {
-    directory.write(KEYS, String.join("\n", keys));
   }
 
   private static CommandProcesses processesOf(String key, Turn turn) {
