@@ -17,9 +17,8 @@ public final class TextEscaper {
   }
 
   /**
-   * Escapes a message, and joins its lines. A stored message mixes our line breaks with those of
-   * users, so none may begin a new line. Use {@link #text} first for a value that has to stay
-   * exact.
+   * Escapes a message, and joins its lines. A stored message mixes our line breaks with a user's,
+   * so none may begin a new line. Use {@link #text} first for a value that has to stay exact.
    */
   public static String message(String text) {
     return text(FreeText.inOneLine(text));

@@ -38,7 +38,7 @@ public final class TestSources {
   }
 
   /**
-   * One test, with its own annotations and those of its class.
+   * One test, including what it inherits from the annotations on its class.
    *
    * @param needsProperty whether a system property has to turn it on
    */

@@ -19,7 +19,10 @@ import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Explores every order of steps of a few agents: all invariants hold in all states. */
+/**
+ * All invariants hold, whatever the order of the steps of a few agents. The small size checks a
+ * sample of the orders.
+ */
 @Tag("needs-time")
 class ProtocolExplorationTest {
 
