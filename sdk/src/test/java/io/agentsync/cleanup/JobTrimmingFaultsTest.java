@@ -2,6 +2,7 @@ package io.agentsync.cleanup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Timeout.ThreadMode.SEPARATE_THREAD;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.SyncJob;
@@ -212,6 +213,7 @@ class JobTrimmingFaultsTest {
   }
 
   @Test
+  @Timeout(value = 60, threadMode = SEPARATE_THREAD)
   void aSealedJournalThatAnEarlierVersionHasArchivedIsStillReplayed() throws Exception {
     try (Nightly job = new Nightly(directory)) {
       assertThatThrownBy(
