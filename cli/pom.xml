@@ -15,6 +15,11 @@
   <name>agent-sync cli</name>
   <description>sync-diag, the command-line tool that joins, inspects, diagnoses and repairs sync points.</description>
 
+  <properties>
+    <!-- This module is tested last and mostly alone, so it can use a core that the others have left. -->
+    <forkCount>3</forkCount>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>info.picocli</groupId>
