@@ -42,8 +42,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * All agents get the same outcome or none (SP-9), and every wait ends (SP-12).
  */
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
-@Tag("full-size-only")
-@Tag("needs-idle-machine")
 class ClusterTest {
 
   private static final String SYNC_POINT = "p";
@@ -54,8 +52,7 @@ class ClusterTest {
   private static TestCluster cluster;
 
   private final List<Machine> machines = new ArrayList<>();
-  private final long seed = Long.getLong("agentsync.seed", 1);
-  private final Random random = new Random(seed);
+  private final Random random = new Random(TestSize.SEED);
   private String location;
 
   @BeforeAll
@@ -99,6 +96,23 @@ class ClusterTest {
   }
 
   @Test
+  void sp09_aGenerationCompletesAfterALostMajority() throws Exception {
+    List<CompletableFuture<SyncResult>> calls = callAll(machines.subList(0, 3), LONG);
+    allHaveArrived(3);
+
+    cluster.loseQuorum(random);
+    cluster.restore();
+    calls.addAll(callAll(machines.subList(3, 4), LONG));
+
+    for (CompletableFuture<SyncResult> call : calls) {
+      assertThat(within(call).outcome()).isEqualTo(SyncOutcome.COMPLETED);
+    }
+    assertHistory();
+  }
+
+  @Test
+  @Tag("full-size-only")
+  @Tag("needs-idle-machine")
   void sp09_agentsGoOnAfterEachKilledLeader() throws Exception {
     startAll();
     for (int i = 0; i < 2; i++) {
@@ -110,6 +124,8 @@ class ClusterTest {
   }
 
   @Test
+  @Tag("full-size-only")
+  @Tag("needs-idle-machine")
   void sp12_withoutAMajority_waitsGoOnOrFailWithTheNamesOfTheServers() throws Exception {
     List<CompletableFuture<SyncResult>> calls = callAll(machines.subList(0, 3), LONG);
     CompletableFuture<SyncResult> withDeadline =
@@ -133,6 +149,8 @@ class ClusterTest {
   }
 
   @Test
+  @Tag("full-size-only")
+  @Tag("needs-idle-machine")
   void sp09_agentsGoOnAfterALostMajority() throws Exception {
     startAll();
     cluster.loseQuorum(random);
@@ -143,6 +161,8 @@ class ClusterTest {
   }
 
   @Test
+  @Tag("full-size-only")
+  @Tag("needs-idle-machine")
   void sp09_aMachineThatExpiredTakesPartAgain() throws Exception {
     startAll();
     Machine alone = machines.get(1);
@@ -173,6 +193,8 @@ class ClusterTest {
   }
 
   @Test
+  @Tag("full-size-only")
+  @Tag("needs-idle-machine")
   void sp11_clocksThatAreHoursApartDoNotMoveADeadline() {
     // In a cold JVM, connecting can take longer than the timeout.
     for (Machine machine : machines) {
@@ -199,7 +221,7 @@ class ClusterTest {
         JournalStore.Session notified = there.openSession(now);
         Notifier notifier = here.notifier(notifying);
         Notifier receiver = there.notifier(notified)) {
-      for (int number = 0; number < 50; number++) {
+      for (int number = 0; number < TestSize.of(10, 50); number++) {
         JournalName name = Space.of("syncpoints").journal("point-" + number);
         try (Journal journal = here.create(name);
             Journal reader = there.open(name).orElseThrow()) {
@@ -229,7 +251,7 @@ class ClusterTest {
             Engines.open(cluster.at((server + 1) % 3, location), Durability.POWER);
         Journal mine = here.create(name);
         Journal others = there.open(name).orElseThrow()) {
-      for (int number = 0; number < 200; number++) {
+      for (int number = 0; number < TestSize.of(50, 200); number++) {
         mine.append(List.of(new byte[] {'1'}));
         others.append(List.of(new byte[] {'2'}));
         assertThat(mine.read()).as("read %d", number).hasSize(2);
@@ -239,9 +261,10 @@ class ClusterTest {
 
   /** Ten minutes long where the system property {@code agentsync.torture} is {@code full}. */
   @Test
+  @Tag("full-size-only")
+  @Tag("needs-idle-machine")
   void sp09_allAgentsGetTheSameOutcome_whateverFails() throws Exception {
-    boolean full = "full".equals(System.getProperty("agentsync.torture"));
-    long end = System.nanoTime() + Duration.ofSeconds(full ? 600 : 10).toNanos();
+    long end = System.nanoTime() + Duration.ofSeconds(TestSize.of(10, 600)).toNanos();
     startAll();
     while (System.nanoTime() - end < 0) {
       causeFailure();
@@ -307,7 +330,7 @@ class ClusterTest {
       assertThat(calls).isNotEmpty();
       assertThat(
               HistoryChecker.violations(store, Space.of("syncpoints").journal(SYNC_POINT), calls))
-          .as("seed %d", seed)
+          .as("seed %d", TestSize.SEED)
           .isEmpty();
     }
     assertThat(machines).allSatisfy(machine -> assertThat(machine.mistakes()).isEmpty());

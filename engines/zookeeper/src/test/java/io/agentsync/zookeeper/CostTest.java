@@ -19,7 +19,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Counts the requests and events of a generation, with one client for each agent. */
-@Tag("full-size-only")
 class CostTest {
 
   private static final int GENERATIONS = 10;
@@ -39,6 +38,8 @@ class CostTest {
   private record Client(FaultyProxy proxy, AgentSynchronizer synchronizer, String agent) {}
 
   @Test
+  @Tag("full-size-only")
+  @Tag("needs-idle-machine")
   void w01_theCostPerAgentDoesNotGrowWithTheirNumber() throws Exception {
     Cost few = costOfGeneration(3);
     Cost many = costOfGeneration(12);

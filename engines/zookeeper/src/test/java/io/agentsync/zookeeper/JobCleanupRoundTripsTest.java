@@ -16,12 +16,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A cleanup moves jobs to the history together, and leaves nothing of them when they expire. */
-@Tag("full-size-only")
 @Timeout(120)
 class JobCleanupRoundTripsTest {
 

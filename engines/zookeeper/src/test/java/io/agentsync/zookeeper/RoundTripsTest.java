@@ -23,18 +23,16 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * The number of round trips does not grow with the number of names. The limits leave room for a
  * busy machine, on which the relay counts a slowly sent pipeline as several round trips.
  */
-@Tag("full-size-only")
 class RoundTripsTest {
 
   private static final List<JournalName> NAMES =
-      IntStream.range(0, 600)
+      IntStream.range(0, TestSize.of(150, 600))
           .mapToObj(i -> new Space("syncpoints", Optional.of("run-" + i)).journal("p"))
           .toList();
 
@@ -56,7 +54,8 @@ class RoundTripsTest {
 
   @Test
   void listingAllRuns() {
-    assertRoundTrips(12, () -> assertThat(store.far.listAll("syncpoints").get()).hasSize(600));
+    assertRoundTrips(
+        12, () -> assertThat(store.far.listAll("syncpoints").get()).hasSize(NAMES.size()));
   }
 
   @Test
@@ -65,7 +64,7 @@ class RoundTripsTest {
         NAMES.stream().map(it -> it.space().run().orElseThrow()).collect(Collectors.toSet());
 
     assertRoundTrips(
-        12, () -> assertThat(store.far.listAll("syncpoints", runs).get()).hasSize(600));
+        12, () -> assertThat(store.far.listAll("syncpoints", runs).get()).hasSize(NAMES.size()));
   }
 
   @Test
@@ -80,7 +79,7 @@ class RoundTripsTest {
 
   @Test
   void pollingVersions() {
-    assertRoundTrips(8, () -> assertThat(store.far.versionsOf(NAMES)).hasSize(600));
+    assertRoundTrips(8, () -> assertThat(store.far.versionsOf(NAMES)).hasSize(NAMES.size()));
   }
 
   @Test

@@ -32,7 +32,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Machines with their own boot IDs and wall clocks, each 20 ms away from the server. */
-@Tag("full-size-only")
 @Timeout(120)
 class SeveralMachinesTest {
 
@@ -76,6 +75,7 @@ class SeveralMachinesTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2})
+  @Tag("full-size-only")
   void sp11_aGenerationIsOverdueOnEveryMachine(int first) throws Exception {
     machine(first).sync().arrive("p", "a", BOTH, within(1).build());
     Thread.sleep(2000);
@@ -123,6 +123,7 @@ class SeveralMachinesTest {
   }
 
   @Test
+  @Tag("full-size-only")
   void sp12_aLongHistoryFailsOnlyTheCallThatNeedsIt() throws Exception {
     Distant far = machine(1);
     far.sync().meet("connect", "a", Set.of("a"));
@@ -163,7 +164,8 @@ class SeveralMachinesTest {
 
   @Test
   void readingAStoreWithManyRunsTakesFewRoundTrips() throws Exception {
-    for (int i = 0; i < 60; i++) {
+    int runs = TestSize.of(25, 60);
+    for (int i = 0; i < runs; i++) {
       try (AgentSynchronizer run =
           AgentSynchronizer.builder().store(location).run("r" + i).build()) {
         run.meet("done", "a", Set.of("a"));
@@ -171,10 +173,10 @@ class SeveralMachinesTest {
       }
     }
 
-    assertRoundTrips(50, sync -> assertThat(sync.survey().syncPoints()).hasSize(120));
-    assertRoundTrips(50, sync -> assertThat(sync.diagnoseAll().syncPoints()).hasSize(120));
-    assertRoundTrips(100, sync -> assertThat(sync.statistics().total()).isEqualTo(120));
-    assertRoundTrips(50 + 10 * 60, sync -> sync.cleanup(CleanupOptions.COMPLETED));
+    assertRoundTrips(50, sync -> assertThat(sync.survey().syncPoints()).hasSize(2 * runs));
+    assertRoundTrips(50, sync -> assertThat(sync.diagnoseAll().syncPoints()).hasSize(2 * runs));
+    assertRoundTrips(100, sync -> assertThat(sync.statistics().total()).isEqualTo(2L * runs));
+    assertRoundTrips(50 + 10 * runs, sync -> sync.cleanup(CleanupOptions.COMPLETED));
   }
 
   private void assertRoundTrips(int limit, Consumer<AgentSynchronizer> work) {
@@ -185,6 +187,7 @@ class SeveralMachinesTest {
   }
 
   @Test
+  @Tag("full-size-only")
   void w01_aProcessThatWaitsAtManySyncPointsMakesFewRoundTrips() throws Exception {
     Distant far = machine(1);
     IntStream.range(0, 200)

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.apache.curator.test.InstanceSpec;
 import org.apache.curator.test.TestingCluster;
@@ -73,7 +74,17 @@ final class TestCluster implements AutoCloseable {
   }
 
   void killLeader() throws Exception {
-    kill(leader().orElseThrow());
+    // On a busy machine, the leader may not answer in time.
+    AtomicReference<InstanceSpec> found = new AtomicReference<>();
+    assertThat(
+            Eventually.so(
+                () -> {
+                  leader().ifPresent(found::set);
+                  return found.get() != null;
+                }))
+        .as("a server leads: %s", this)
+        .isTrue();
+    kill(found.get());
   }
 
   /** Kills two random servers, so that the third one has no majority. */

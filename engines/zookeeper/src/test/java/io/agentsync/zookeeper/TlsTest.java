@@ -17,51 +17,65 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Connections to a server that accepts only TLS, with a new key for each test. */
-@Tag("full-size-only")
+/** Connections to a server that accepts only TLS. */
 class TlsTest {
 
   private static final String PASSWORD = "keys-to-the-kingdom";
 
-  @TempDir Path directory;
+  @TempDir static Path directory;
 
-  private ServerProcess server() throws Exception {
+  private static ServerProcess server;
+
+  @BeforeAll
+  static void start() throws Exception {
     key("server.p12", "trust.p12", "san=ip:127.0.0.1,dns:localhost");
     key("other.p12", "others.p12", "san=dns:elsewhere");
-    return ServerProcess.start(
-        directory,
-        "secureClientPort",
-        Map.of(
-            "serverCnxnFactory",
-            "org.apache.zookeeper.server.NettyServerCnxnFactory",
-            "ssl.keyStore.location",
-            path("server.p12"),
-            "ssl.keyStore.password",
-            PASSWORD,
-            "ssl.clientAuth",
-            "none"),
-        List.of());
+    server =
+        ServerProcess.start(
+            directory,
+            "secureClientPort",
+            Map.of(
+                "serverCnxnFactory",
+                "org.apache.zookeeper.server.NettyServerCnxnFactory",
+                "ssl.keyStore.location",
+                path("server.p12"),
+                "ssl.keyStore.password",
+                PASSWORD,
+                "ssl.clientAuth",
+                "none"),
+            List.of());
+    // The first handshake of a cold JVM can take longer than a checkup waits.
+    try (JournalStore store = open(location("trust.p12", "60s"))) {
+      store.exists();
+    }
+  }
+
+  @AfterAll
+  static void stop() {
+    server.close();
   }
 
   /** Creates a key, and a trust store with its certificate. */
-  private void key(String key, String trust, String names) throws Exception {
+  private static void key(String key, String trust, String names) throws Exception {
     String certificate = path(key + ".cer");
     keytool(key, "-genkeypair", "-keyalg", "EC", "-dname", "CN=" + key, "-ext", names);
     keytool(key, "-exportcert", "-file", certificate);
     keytool(trust, "-importcert", "-noprompt", "-file", certificate);
   }
 
-  private String path(String name) {
+  private static String path(String name) {
     return directory.resolve(name).toString();
   }
 
-  private void keytool(String store, String... args) throws Exception {
+  private static void keytool(String store, String... args) throws Exception {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
+    command.add("-J-XX:TieredStopAtLevel=1");
     command.addAll(List.of(args));
     command.addAll(List.of("-keystore", path(store), "-storetype", "PKCS12"));
     command.addAll(List.of("-storepass", PASSWORD));
@@ -70,7 +84,7 @@ class TlsTest {
     assertThat(process.waitFor()).as(said).isZero();
   }
 
-  private String location(ServerProcess server, String trust, String maxWait) throws IOException {
+  private static String location(String trust, String maxWait) throws IOException {
     Path config =
         Files.writeString(
             directory.resolve(trust + ".conf"),
@@ -90,37 +104,34 @@ class TlsTest {
 
   @Test
   void onlyClientsThatTrustTheServerConnect() throws Exception {
-    try (ServerProcess server = server()) {
-      try (ZooKeeperStore store = (ZooKeeperStore) open(location(server, "trust.p12", "20s"))) {
-        store.create(Space.of("syncpoints").journal("p"));
-        assertThat(store.list(Space.of("syncpoints"))).hasSize(1);
-        List<Check> found = store.checkUp();
-        assertThat(found).extracting(Check::grade).doesNotContain(Grade.PROBLEM);
-        assertThat(found.get(0).found()).contains("is ZooKeeper 3");
-      }
-      try (ZooKeeperStore store = (ZooKeeperStore) open(location(server, "others.p12", "2s"))) {
-        StoreException failure = catchThrowableOfType(StoreException.class, store::exists);
-        assertThat(failure.reason()).contains("127.0.0.1:" + server.port());
-        List<Check> found = store.checkUp();
-        assertThat(found.get(0).found()).contains("TLS error");
-        assertThat(found.toString() + failure).doesNotContain(PASSWORD);
-      }
-      try (ZooKeeperStore store = (ZooKeeperStore) open(location(server, "missing.p12", "2s"))) {
-        List<Check> found = store.checkUp();
-        assertThat(found.get(0).name()).isEqualTo("tls");
-        assertThat(found.toString()).contains("missing.p12").doesNotContain(PASSWORD);
-      }
+    try (ZooKeeperStore store = (ZooKeeperStore) open(location("trust.p12", "20s"))) {
+      store.create(Space.of("syncpoints").journal("p"));
+      assertThat(store.list(Space.of("syncpoints"))).hasSize(1);
+      List<Check> found = store.checkUp();
+      assertThat(found).extracting(Check::grade).doesNotContain(Grade.PROBLEM);
+      assertThat(found.get(0).found()).contains("is ZooKeeper 3");
+    }
+    try (ZooKeeperStore store = (ZooKeeperStore) open(location("others.p12", "2s"))) {
+      StoreException failure = catchThrowableOfType(StoreException.class, store::exists);
+      assertThat(failure.reason()).contains("127.0.0.1:" + server.port());
+      List<Check> found = store.checkUp();
+      assertThat(found.get(0).found()).contains("TLS error");
+      assertThat(found.toString() + failure).doesNotContain(PASSWORD);
+    }
+    try (ZooKeeperStore store = (ZooKeeperStore) open(location("missing.p12", "2s"))) {
+      List<Check> found = store.checkUp();
+      assertThat(found.get(0).name()).isEqualTo("tls");
+      assertThat(found.toString()).contains("missing.p12").doesNotContain(PASSWORD);
     }
   }
 
   @Test
   void aPlainConnectionToATlsPortGetsAHint() throws Exception {
-    try (ServerProcess server = server();
-        ZooKeeperStore store =
-            (ZooKeeperStore)
-                open(
-                    "zookeeper://127.0.0.1:%d/ns?connect-timeout=1s&session-timeout=4s"
-                        .formatted(server.port()))) {
+    try (ZooKeeperStore store =
+        (ZooKeeperStore)
+            open(
+                "zookeeper://127.0.0.1:%d/ns?connect-timeout=2s&session-timeout=4s"
+                    .formatted(server.port()))) {
       assertThat(store.checkUp().get(0).remedy())
           .hasValueSatisfying(remedy -> assertThat(remedy).contains("TLS"));
     }

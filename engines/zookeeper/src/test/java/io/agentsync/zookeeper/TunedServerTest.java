@@ -11,6 +11,7 @@ import io.agentsync.model.Check;
 import io.agentsync.model.Check.Grade;
 import io.agentsync.model.Durability;
 import io.agentsync.testkit.JournalStoreContract;
+import io.agentsync.testkit.NotifierContract;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,13 +25,13 @@ import org.apache.zookeeper.StatsTrack;
 import org.apache.zookeeper.ZooDefs;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The contract on a server with the settings of large ensembles. */
-@Tag("full-size-only")
-class TunedServerTest implements JournalStoreContract {
+/** A server with the settings of large ensembles, which change how watches work. */
+class TunedServerTest implements NotifierContract {
 
   @TempDir static Path directory;
 
@@ -61,6 +62,16 @@ class TunedServerTest implements JournalStoreContract {
   @Override
   public JournalStore open() {
     return Engines.open(location, Durability.PROCESS);
+  }
+
+  @Nested
+  @Tag("full-size-only")
+  class WholeContract implements JournalStoreContract {
+
+    @Override
+    public JournalStore open() {
+      return TunedServerTest.this.open();
+    }
   }
 
   @Test

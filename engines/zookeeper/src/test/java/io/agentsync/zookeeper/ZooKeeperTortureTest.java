@@ -1,10 +1,12 @@
 package io.agentsync.zookeeper;
 
 import io.agentsync.testkit.TortureContract;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
 
-@Tag("full-size-only")
-@Tag("needs-idle-machine")
 class ZooKeeperTortureTest implements TortureContract {
 
   private final String location = TestEnsemble.freshLocationForProcesses();
@@ -12,5 +14,14 @@ class ZooKeeperTortureTest implements TortureContract {
   @Override
   public String location() {
     return location;
+  }
+
+  @Override
+  @Test
+  @Tag("full-size-only")
+  @Tag("needs-idle-machine")
+  public void sp09_whateverHappensToProcesses_allAreToldTheSameInTime(
+      @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path logs) throws Exception {
+    TortureContract.super.sp09_whateverHappensToProcesses_allAreToldTheSameInTime(logs);
   }
 }
