@@ -17,7 +17,6 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -113,7 +112,6 @@ class ConnectingTest {
   }
 
   @Test
-  @Tag("full-size-only")
   void aReplicaOrAFormerPrimaryIsNotUsed_andEachServerHasItsReason(@TempDir Path data)
       throws Exception {
     int down = ServerPorts.next();

@@ -39,7 +39,7 @@ class LowBandwidthTest {
   private final byte[] record = new byte[250_000];
 
   LowBandwidthTest() {
-    Random random = new Random(1);
+    Random random = new Random(TestSize.SEED);
     for (int i = 0; i < record.length; i++) {
       record[i] = (byte) (11 + random.nextInt(245));
     }

@@ -139,7 +139,9 @@ class NamespacesTest {
     server.sql("CREATE TABLESPACE small OWNER agents LOCATION '%s'".formatted(disk));
     server.sql("ALTER ROLE agents SET default_tablespace = small");
     SyncOptions large =
-        SyncOptions.builder().payload(new BigInteger(160_000, new Random(1)).toString(32)).build();
+        SyncOptions.builder()
+            .payload(new BigInteger(160_000, new Random(TestSize.SEED)).toString(32))
+            .build();
     try (AgentSynchronizer sync = AgentSynchronizer.open(server.newLocation())) {
       CompletableFuture<SyncResult> wait = sync.joinOrCreateSyncPoint("p", "near", BOTH);
       shell("! cat /dev/zero >'%s/filler' 2>/dev/null".formatted(disk));

@@ -26,7 +26,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -149,7 +148,6 @@ class OperatorsTest {
   }
 
   @Test
-  @Tag("full-size-only")
   void anIdleProcessStopsListeningAmidMuchNoise_untilItAppends() {
     runScript();
     try (JournalStore idle = open(location + "&session-timeout=4s");
@@ -252,7 +250,6 @@ class OperatorsTest {
   }
 
   @Test
-  @Tag("full-size-only")
   void tlsChecksTheCertificateOfTheServer() throws Exception {
     try (TestServer secure = new TestServer(directory.resolve("data"))) {
       secure.useTls();

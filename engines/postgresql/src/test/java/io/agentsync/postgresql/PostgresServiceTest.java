@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,12 +31,12 @@ class PostgresServiceTest implements ServiceContract {
    * theirs, one begins in the outage, and one outlasts it.
    */
   @Test
-  @Tag("full-size-only")
   @Timeout(400)
   void job09_afterALongOutage_onlyJobsWithACallerAreRunning_andTheOthersCanBeFinished(
       @TempDir Path directory) throws Exception {
     List<String> interrupted = List.of("job-0", "job-1");
-    List<String> overdue = IntStream.range(0, 10).mapToObj(i -> "brief-" + i).toList();
+    List<String> overdue =
+        IntStream.range(0, TestSize.of(2, 10)).mapToObj(i -> "brief-" + i).toList();
     List<String> ended = Stream.concat(interrupted.stream(), overdue.stream()).toList();
     try (TestServer server = new TestServer(directory.resolve("server"));
         ReplicatedService service = new ReplicatedService(directory, 3)) {

@@ -19,7 +19,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -124,17 +123,21 @@ class SurveyRoundTripsTest {
         .within(50, sync -> sync.admin().reports().waitingAgents(Set.of(Scope.NONE)).waiting());
   }
 
-  @Tag("full-size-only")
   @ParameterizedTest
   @EnumSource
   void twoThousandGathers(Layout layout) {
+    int gathers = TestSize.of(2 * MANY, 2_000);
     LargeStore store =
-        new LargeStore(layout).withCollectedGathers(1_000).withUncollectedGathers(1_000);
+        new LargeStore(layout)
+            .withCollectedGathers(gathers / 2)
+            .withUncollectedGathers(gathers / 2);
 
-    assertThat(store.within(50, AgentSynchronizer::survey).syncPoints()).hasSize(2_000);
-    assertThat(store.within(50, AgentSynchronizer::diagnoseAll).syncPoints()).hasSize(2_000);
-    assertThat(store.within(100, SurveyRoundTripsTest::stats).store().journals()).isEqualTo(2_000);
-    assertThat(store.within(50, AgentSynchronizer::checkUp).toString()).contains("2000 gathers");
+    assertThat(store.within(50, AgentSynchronizer::survey).syncPoints()).hasSize(gathers);
+    assertThat(store.within(50, AgentSynchronizer::diagnoseAll).syncPoints()).hasSize(gathers);
+    assertThat(store.within(100, SurveyRoundTripsTest::stats).store().journals())
+        .isEqualTo(gathers);
+    assertThat(store.within(50, AgentSynchronizer::checkUp).toString())
+        .contains(gathers + " gathers");
   }
 
   @Test

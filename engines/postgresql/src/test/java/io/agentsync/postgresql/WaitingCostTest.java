@@ -80,7 +80,6 @@ class WaitingCostTest {
   }
 
   @Test
-  @Tag("full-size-only")
   void oneWaitForManyAgentsWithoutSessionsCostsLittle() {
     AgentSynchronizer near = store.near();
     AGENTS.forEach(
