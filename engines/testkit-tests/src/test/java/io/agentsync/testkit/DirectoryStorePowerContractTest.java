@@ -4,11 +4,9 @@ import io.agentsync.journal.Engines;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.Durability;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Syncing and removing journals is what durability {@code power} changes; the rest is the same. */
-@Tag("full-size-only")
 class DirectoryStorePowerContractTest
     implements ReadContract,
         RemovalContract,
