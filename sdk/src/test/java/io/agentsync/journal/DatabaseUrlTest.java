@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.agentsync.StoreLocation;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.text.Passwords;
+import io.agentsync.testing.TestSize;
 import java.net.URLEncoder;
 import java.util.List;
 import java.util.Map;
@@ -140,7 +141,7 @@ class DatabaseUrlTest {
 
   @Test
   void anEncodedPasswordIsAlwaysAccepted() {
-    for (int seed = 0; seed < SEEDS; seed++) {
+    for (long seed = TestSize.SEED; seed < TestSize.SEED + SEEDS; seed++) {
       String password = newPassword(new Random(seed));
       for (String form : FORMS) {
         String text = form.replace("PW", URLEncoder.encode(password, UTF_8).replace("+", "%20"));
@@ -152,7 +153,7 @@ class DatabaseUrlTest {
 
   @Test
   void aRawPasswordIsReadWholeOrRefused_andNoPartOfItIsEverShown() {
-    for (int seed = 0; seed < SEEDS; seed++) {
+    for (long seed = TestSize.SEED; seed < TestSize.SEED + SEEDS; seed++) {
       Random random = new Random(seed);
       String password = newPassword(random);
       for (String form : FORMS) {

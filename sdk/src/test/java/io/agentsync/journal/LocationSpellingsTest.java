@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.model.InvalidRequestException;
+import io.agentsync.testing.TestSize;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,7 +37,7 @@ class LocationSpellingsTest {
   @Test
   void everySpellingOfADirectoryIsTheSamePlace() throws IOException {
     Path link = Files.createSymbolicLink(above.resolve("link"), Path.of("/"));
-    Random random = new Random(7);
+    Random random = new Random(TestSize.SEED);
     for (int i = 0; i < NAMES; i++) {
       Path directory = Files.createDirectories(above.resolve("in").resolve(name(random)));
       String uri = directory.toUri().getRawPath().replace("$", "%24");

@@ -2,6 +2,7 @@ package io.agentsync.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.testing.TestSize;
 import java.time.Duration;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -27,7 +28,7 @@ class DurationsTest {
 
   @Test
   void whatIsWrittenCanBeReadBack() {
-    Random random = new Random(1);
+    Random random = new Random(TestSize.SEED);
     for (int i = 0; i < 200; i++) {
       Duration duration = Duration.ofNanos(random.nextLong() >>> (1 + random.nextInt(63)));
       assertThat(Durations.parse(Durations.format(duration))).hasValue(duration);

@@ -9,6 +9,7 @@ import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncResult;
+import io.agentsync.testing.TestSize;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -68,7 +69,7 @@ class ExactPayloadsTest {
 
   @Test
   void nestedBigDecimalsKeepTheirScale_alsoInACopyOfTheResult() {
-    Random random = new Random(3);
+    Random random = new Random(TestSize.SEED);
     Order order =
         new Order(
             Stream.generate(() -> new BigInteger(1 + random.nextInt(90), random))

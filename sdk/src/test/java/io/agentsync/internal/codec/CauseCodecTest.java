@@ -8,6 +8,7 @@ import io.agentsync.internal.syncpoint.CauseFacts.Wait;
 import io.agentsync.internal.syncpoint.SyncRecord.Timeout;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Moment;
+import io.agentsync.testing.TestSize;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Collections;
@@ -31,7 +32,7 @@ class CauseCodecTest {
 
   @Test
   void sp21_anyCauseIsReadAsItWasWritten_andTakesLessThan2KB() throws Exception {
-    Random random = new Random(34);
+    Random random = new Random(TestSize.SEED);
     for (int i = 0; i < 300; i++) {
       int length = random.nextInt(125);
       Set<String> agents =

@@ -3,6 +3,7 @@ package io.agentsync.internal.codec;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.testing.TestSize;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;
@@ -46,7 +47,7 @@ class LongPayloadTest {
 
   @Test
   void copyingAndParsingAgreeOnCorruptedPayloads() {
-    Random random = new Random(1);
+    Random random = new Random(TestSize.SEED);
     String characters = "{}[],:\"\\abu0-.e é\t";
     for (int i = 0; i < 5_000; i++) {
       char[] text =

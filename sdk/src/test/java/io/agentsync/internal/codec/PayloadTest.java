@@ -8,6 +8,7 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.text.Payloads;
 import io.agentsync.model.text.StoredPayload;
+import io.agentsync.testing.TestSize;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.MathContext;
@@ -253,7 +254,7 @@ class PayloadTest {
 
   @Test
   void aDoubleArrivesAsADouble_alsoIfOtherLanguagesWriteItWithMoreDigits() {
-    Random random = new Random(1);
+    Random random = new Random(TestSize.SEED);
     for (int i = 0; i < 10_000; i++) {
       double number = random.nextDouble();
       BigDecimal longer = new BigDecimal(number).round(new MathContext(17 + random.nextInt(20)));

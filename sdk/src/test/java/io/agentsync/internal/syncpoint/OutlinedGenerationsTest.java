@@ -8,6 +8,7 @@ import io.agentsync.internal.syncpoint.JoinOperation.FindGeneration;
 import io.agentsync.internal.syncpoint.Operation.Step;
 import io.agentsync.model.ArrivalStatus;
 import io.agentsync.model.SyncResult;
+import io.agentsync.testing.TestSize;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -43,7 +44,7 @@ class OutlinedGenerationsTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 30, GENERATIONS})
   void j03_anArrivalCanReferToTheSpecOfAnyGeneration(int number) {
-    Random random = new Random(5);
+    Random random = new Random(TestSize.SEED);
     for (int i = 1; i <= GENERATIONS; i++) {
       addGeneration(random, i);
     }

@@ -16,6 +16,7 @@ import io.agentsync.internal.syncpoint.SyncRecord.Head;
 import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.Moment;
 import io.agentsync.model.WorkerFailure;
+import io.agentsync.testing.TestSize;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -43,7 +44,7 @@ class TrimmedGatherPropertyTest {
   @Test
   void aTrimmedJournalHasTheOutcomesOfTheWholeOne_andContinuesLikeIt() throws Exception {
     int deleted = 0;
-    for (int seed = 0; seed < SEEDS; seed++) {
+    for (long seed = TestSize.SEED; seed < TestSize.SEED + SEEDS; seed++) {
       try {
         deleted += new History(seed).play();
       } catch (RuntimeException | AssertionError e) {
@@ -73,7 +74,7 @@ class TrimmedGatherPropertyTest {
     private boolean wasTrimmed;
     private int seconds;
 
-    History(int seed) {
+    History(long seed) {
       random = new Random(seed);
       hasHugeResults = seed % 3 == 0;
     }
