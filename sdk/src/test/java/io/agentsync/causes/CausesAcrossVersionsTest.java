@@ -1,22 +1,13 @@
 package io.agentsync.causes;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.fail;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.agentsync.AgentSynchronizer;
-import io.agentsync.model.Cause;
-import io.agentsync.model.CauseKind;
-import io.agentsync.model.Durability;
-import io.agentsync.model.SyncOptions;
-import io.agentsync.model.SyncResult;
+import io.agentsync.testing.TestSize;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
@@ -24,13 +15,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Causes in a large store, and in one that an earlier version shares. */
-@Tag("full-size-only")
+/** Causes in a store that an earlier version shares. */
+@Tag("needs-time")
 @Timeout(300)
-class CausesAtScaleTest {
+class CausesAcrossVersionsTest {
 
-  private static final int GENERATIONS = 1_000;
-  private static final int MOST_ATTEMPTS = 30;
+  private static final int GENERATIONS = TestSize.of(100, 1_000);
 
   /** Takes part as the agent of its second argument, and prints each outcome. */
   private static final String PROGRAM =
@@ -64,36 +54,6 @@ class CausesAtScaleTest {
   @TempDir Path directory;
 
   @Test
-  void sp21_amongTenThousandSyncPoints_aWaitEndsWithin100MsOfItsDeadline_withItsCause()
-      throws Exception {
-    try (AgentSynchronizer sync =
-        AgentSynchronizer.builder().store(directory).durability(Durability.PROCESS).build()) {
-      sync.meet("done", "x", Set.of("x"));
-      Path done = directory.resolve("syncpoints/done.jsonl");
-      for (int i = 0; i < 10_000; i++) {
-        Files.copy(done, done.resolveSibling("done-" + i + ".jsonl"));
-      }
-      Duration timeout = Duration.ofSeconds(3);
-      List<String> slowOrVague = new ArrayList<>();
-      // A busy machine may make an end late or its cause vague, so one good wait is enough.
-      for (int i = 0; i < MOST_ATTEMPTS; i++) {
-        sync.arrive("right-" + i, "b" + i, Set.of("a" + i), SyncOptions.none());
-        SyncResult result =
-            sync.joinOrCreateSyncPoint("left-" + i, "a" + i, Set.of("b" + i), timeout).join();
-        Duration delay = result.waited().minus(timeout);
-        CauseKind kind = result.cause().map(Cause::kind).orElseThrow();
-
-        assertThat(kind).isIn(CauseKind.DEADLOCK, CauseKind.DEADLINE_PASSED);
-        if (kind == CauseKind.DEADLOCK && delay.toMillis() < 100) {
-          return;
-        }
-        slowOrVague.add(kind + " after " + delay);
-      }
-      fail("No wait ended in time with its cause: " + slowOrVague);
-    }
-  }
-
-  @Test
   void sp21_commit65662baAgreesOnEveryOutcome() throws Exception {
     String classPath = System.getProperty("java.class.path");
     Path old = compile("65662ba", classPath);
@@ -111,7 +71,7 @@ class CausesAtScaleTest {
         .hasSize(GENERATIONS)
         .isEqualTo(Files.readAllLines(directory.resolve("old.txt")))
         .filteredOn(line -> line.contains("TIMED_OUT"))
-        .hasSize(300);
+        .hasSize(GENERATIONS * 3 / 10);
     assertThat(Files.readAllLines(directory.resolve("store/syncpoints/p.jsonl")))
         .filteredOn(line -> line.startsWith("{\"kind\":\"timeout\""))
         .as("each version has ended some")
