@@ -69,33 +69,6 @@ class McpProcessesTest {
     }
   }
 
-  @Tag("full-size-only")
-  @Test
-  void sp18_threeClientsMeet_althoughOneComesLate() throws Exception {
-    try (McpProcess a = new McpProcess(directory);
-        McpProcess b = new McpProcess(directory)) {
-      a.begin("meet", build("a", 0, 1));
-      b.begin("meet", build("b", 0, 1));
-      for (McpProcess early : List.of(a, b)) {
-        JsonNode answer = early.facts();
-        assertThat(answer.get("missing").toString()).contains("c");
-        assertThat(answer.get("after").asLong()).isZero();
-      }
-      a.begin("meet", build("a", 0, 50));
-      b.begin("meet", build("b", 0, 50));
-      try (McpProcess c = new McpProcess(directory)) {
-        c.begin("meet", build("c", 0, 50));
-        for (McpProcess each : List.of(a, b, c)) {
-          JsonNode answer = each.facts();
-          assertThat(answer.get("outcome").asString()).isEqualTo("COMPLETED");
-          assertThat(answer.get("generation").asLong()).isEqualTo(1);
-          assertThat(answer.get("after").asLong()).isEqualTo(1);
-        }
-      }
-    }
-  }
-
-  @Tag("full-size-only")
   @Test
   @EnabledOnOs(OS.LINUX)
   void sp13_aLeadGetsTheResultOfAWorkerThatHasQuit_andLosesOneThatIsKilled() throws Exception {

@@ -78,7 +78,6 @@ class DatabaseUrlToolTest {
   }
 
   @Test
-  @Tag("full-size-only")
   void everySubcommandLogsIn_andNeitherShowsNorStoresThePassword() throws Exception {
     LocalPostgres.run(
         location -> {

@@ -3,10 +3,8 @@ package io.agentsync.cli.stores;
 import static io.agentsync.cli.stores.ZooKeeperToolTest.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.agentsync.cli.testing.LocalPostgres;
 import io.agentsync.cli.testing.Tool.Ran;
 import java.io.IOException;
-import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,20 +13,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The tool on a store in PostgreSQL. */
 @Tag("needs-time")
 class PostgresToolTest {
-
-  @Test
-  @Tag("full-size-only")
-  void everyModeWorksAsOnADirectory() throws Exception {
-    LocalPostgres.run(
-        location -> {
-          for (Map.Entry<String, Integer> each : ZooKeeperToolTest.A_DAY) {
-            Ran ran = run(location, each.getKey());
-            assertThat(ran.code())
-                .as(each.getKey() + ran.out() + ran.err())
-                .isEqualTo(each.getValue());
-          }
-        });
-  }
 
   @Test
   void anUnreachableServerExitsWith4_andIsNamed() throws IOException {

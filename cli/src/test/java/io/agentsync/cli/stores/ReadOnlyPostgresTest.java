@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class ReadOnlyPostgresTest {
 
   @Test
-  @Tag("full-size-only")
+  @Tag("needs-time")
   void readingWorks_andWritingOrAMissingSchemaExitsWith4() throws Exception {
     LocalPostgres.run(
         location -> {

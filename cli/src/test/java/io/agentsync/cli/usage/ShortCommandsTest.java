@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,7 +23,7 @@ import tools.jackson.databind.json.JsonMapper;
 class ShortCommandsTest {
 
   private static final List<String> AGENTS = List.of("a", "b", "c");
-  private static final int GENERATIONS = 3;
+  private static final int GENERATIONS = TestSize.of(2, 3);
 
   @TempDir Path directory;
 
@@ -76,7 +77,7 @@ class ShortCommandsTest {
     }
   }
 
-  @Tag("full-size-only")
+  @Tag("needs-time")
   @Test
   void sp18_theyMeetInTheSameGenerations_whateverHappensToTheirCommands() throws Exception {
     long seed = TestSize.SEED;
@@ -93,7 +94,9 @@ class ShortCommandsTest {
     }
 
     for (Agent agent : agents) {
-      assertThat(agent.completed).as("%s, seed %d", agent.name, seed).containsExactly(1L, 2L, 3L);
+      assertThat(agent.completed)
+          .as("%s, seed %d", agent.name, seed)
+          .isEqualTo(LongStream.rangeClosed(1, GENERATIONS).boxed().toList());
     }
   }
 }
