@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Agents hang in another JVM, and this one reads from the store what they are doing. */
-@Tag("full-size-only")
+@Tag("needs-time")
 @Timeout(120)
 @DisabledOnOs(OS.WINDOWS)
 class HungAgentsTest {
@@ -129,6 +129,7 @@ class HungAgentsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"-Dall.modules", "--limit-modules=java.base"})
+  @Tag("full-size-only")
   void tellsComputingFromTheNetwork_alsoWithoutJavaManagement(String option) throws Exception {
     try (Jvm jvm = new Jvm(directory, "compute socket", option)) {
       jvm.awaitDescription("compute", "its thread compute is computing.*");
@@ -138,6 +139,7 @@ class HungAgentsTest {
   }
 
   @Test
+  @Tag("full-size-only")
   void reportsTimeLostToGarbageCollection() throws Exception {
     try (Jvm jvm = new Jvm(directory, "gc", "-XX:+UseSerialGC")) {
       jvm.awaitDescription(

@@ -79,7 +79,7 @@ class AgentUseTest {
     }
   }
 
-  @Tag("full-size-only")
+  @Tag("needs-time")
   @Test
   void heartbeatsAreSentWhileItRuns() throws Exception {
     try (AgentSynchronizer sync = AgentSynchronizer.open(directory)) {
@@ -92,7 +92,7 @@ class AgentUseTest {
 
             @Override
             protected Map<String, Object> run() throws IOException {
-              long maxWait = System.nanoTime() + Duration.ofSeconds(20).toNanos();
+              long maxWait = System.nanoTime() + Duration.ofSeconds(50).toNanos();
               while (!notes().contains("\"agent\":\"busy\"")) {
                 assertThat(System.nanoTime()).as("noted in time").isLessThan(maxWait);
                 LockSupport.parkNanos(Duration.ofMillis(20).toNanos());

@@ -164,7 +164,6 @@ class ProgressTest {
   }
 
   @Test
-  @Tag("full-size-only")
   void everyStyleOfAgentIsSampled_unlessSamplingIsOff() throws Exception {
     CountDownLatch done = new CountDownLatch(1);
     Worker worker =

@@ -81,7 +81,7 @@ class ExecEvidenceTest {
   }
 
   @Test
-  @Tag("full-size-only")
+  @Tag("needs-time")
   @NeedsProc
   void aCommandThatReadsItsInputIsReported() throws IOException {
     Process exec = new ProcessBuilder(Tool.command(store, "exec", "a", "--", "cat")).start();
@@ -93,7 +93,7 @@ class ExecEvidenceTest {
   }
 
   @Test
-  @Tag("full-size-only")
+  @Tag("needs-time")
   @NeedsProc
   void aChildThatReadsFromItsParentIsNotBlamedOnStandardInput() throws IOException {
     String script =

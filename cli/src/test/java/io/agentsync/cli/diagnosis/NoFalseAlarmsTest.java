@@ -43,7 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code full} for five minutes, or a duration such as {@code PT30S}. {@code agentsync.seed} varies
  * the pauses.
  */
-@Tag("full-size-only")
+@Tag("needs-time")
 @Timeout(value = 1, unit = TimeUnit.HOURS)
 class NoFalseAlarmsTest {
 

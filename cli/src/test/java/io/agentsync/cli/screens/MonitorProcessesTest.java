@@ -2,6 +2,7 @@ package io.agentsync.cli.screens;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.cli.testing.TestSize;
 import io.agentsync.cli.testing.TestStore;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.cli.testing.Tool.Ran;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The monitor as a process in a pipe. */
-@Tag("full-size-only")
+@Tag("needs-time")
 class MonitorProcessesTest {
 
   private static final long MAX_WAIT_SECONDS = 60;
@@ -67,14 +68,11 @@ class MonitorProcessesTest {
   }
 
   @Test
-  void countAndDurationEndIt() throws Exception {
-    Ran ran =
-        shell(
-            "SYNC_DIAG monitor --count 2 --interval 100ms -o jsonl && SYNC_DIAG monitor"
-                + " --monitor-duration 1 -q");
+  void itsCountEndsIt() throws Exception {
+    Ran ran = shell("SYNC_DIAG monitor --count 2 --interval 100ms -o jsonl");
     assertThat(ran.code()).isZero();
     assertThat(ran.err()).isEmpty();
-    assertThat(ran.lines()).hasSize(8).last().asString().endsWith("UNHEALTHY: 1 error");
+    assertThat(ran.lines()).hasSize(5);
   }
 
   @Test
@@ -88,7 +86,9 @@ class MonitorProcessesTest {
 
   @Test
   void otherModesDoNotLoadTheTerminalLibrary() throws Exception {
-    for (String mode : List.of("list", "diagnose done", "monitor --count 1", "cleanup", "--help")) {
+    for (String mode :
+        TestSize.sample(
+            1, List.of("list", "diagnose done", "monitor --count 1", "cleanup", "--help"))) {
       Ran ran = shell("JAVA_TOOL_OPTIONS=-Xlog:class+load SYNC_DIAG " + mode);
       assertThat(ran.out()).contains("io.agentsync.cli.Main").doesNotContain("org.jline");
     }

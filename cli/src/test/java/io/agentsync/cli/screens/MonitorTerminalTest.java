@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The monitor on a real terminal, provided by tmux. At its end, the terminal is restored. */
-@Tag("full-size-only")
+@Tag("needs-time")
 class MonitorTerminalTest {
 
   private static final long MAX_WAIT_SECONDS = 60;
@@ -150,6 +150,7 @@ class MonitorTerminalTest {
   }
 
   @Test
+  @Tag("full-size-only")
   void theEndOfItsDurationRestoresTheTerminal() throws Exception {
     start("--monitor-duration", "3");
     awaitGivenBack(0);
