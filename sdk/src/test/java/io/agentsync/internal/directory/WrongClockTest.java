@@ -11,6 +11,7 @@ import io.agentsync.journal.Space;
 import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.Durability;
 import io.agentsync.model.Moment;
+import io.agentsync.testing.TestSize;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -80,11 +81,15 @@ class WrongClockTest {
           new Use("cleaned weekly", day -> true, day -> day % 7 == 3),
           new Use("off for two months", day -> day < 50 || day >= 110, day -> true));
 
-  static Stream<Arguments> lives() {
-    return CLOCKS.stream().flatMap(clock -> USES.stream().map(use -> Arguments.of(clock, use)));
+  static List<Arguments> lives() {
+    return TestSize.sample(
+        3,
+        CLOCKS.stream()
+            .flatMap(clock -> USES.stream().map(use -> Arguments.of(clock, use)))
+            .toList());
   }
 
-  @Tag("full-size-only")
+  @Tag("needs-time")
   @ParameterizedTest
   @MethodSource("lives")
   void w03_historyIsNeverDeletedMuchTooEarly_andGoesInTheEnd(Clock clock, Use use)

@@ -19,6 +19,7 @@ import io.agentsync.model.Durability;
 import io.agentsync.model.RegistrySurvey;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.SyncState;
+import io.agentsync.testing.TestSize;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +41,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * agent that was deregistered can be registered again.
  */
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-@Tag("full-size-only")
+@Tag("needs-time")
 class ForgedAgentRecordsTest {
 
   private static final String MINE = "MINE";
@@ -125,7 +126,7 @@ class ForgedAgentRecordsTest {
 
   private static void assertHarmless(List<Forged> records, Consumer<Scene> play) {
     List<String> harmed = new ArrayList<>();
-    for (Forged forged : records) {
+    for (Forged forged : TestSize.sample(10, records)) {
       try (Scene scene = new Scene(forged)) {
         play.accept(scene);
       } catch (RuntimeException | AssertionError | StackOverflowError e) {

@@ -18,6 +18,7 @@ import io.agentsync.model.Moment;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.testing.TestSize;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -37,7 +38,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Other programs write records, too, and any field of theirs may hold any value. Whatever it is,
  * everything that reads the store keeps working, and every wait ends by its deadline.
  */
-@Tag("full-size-only")
+@Tag("needs-time")
 class ForgedRecordsTest {
 
   private static final String NONCE = "NONCE";
@@ -197,13 +198,12 @@ class ForgedRecordsTest {
 
   private static void assertHarmless(String kind, Consumer<Scene> play) {
     List<String> harmed = new ArrayList<>();
-    for (Forged forged : ALL) {
-      if (forged.kind().equals(kind)) {
-        try (Scene scene = new Scene(forged)) {
-          play.accept(scene);
-        } catch (RuntimeException | AssertionError | StackOverflowError e) {
-          harmed.add(forged + ": " + e);
-        }
+    List<Forged> ofKind = ALL.stream().filter(it -> it.kind().equals(kind)).toList();
+    for (Forged forged : TestSize.sample(5, ofKind)) {
+      try (Scene scene = new Scene(forged)) {
+        play.accept(scene);
+      } catch (RuntimeException | AssertionError | StackOverflowError e) {
+        harmed.add(forged + ": " + e);
       }
     }
     assertThat(harmed).isEmpty();
