@@ -16,6 +16,7 @@ import io.agentsync.model.Durability;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Moment;
 import io.agentsync.model.TimeSource;
+import io.agentsync.testing.TestSize;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -41,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RegistryProcessesTest {
 
   private static final int PROCESSES = 4;
-  private static final int AGENTS = 250;
+  private static final int AGENTS = TestSize.of(20, 250);
 
   @TempDir Path directory;
   private final List<Crowd> crowds = new ArrayList<>();
@@ -70,9 +71,8 @@ class RegistryProcessesTest {
     }
   }
 
-  @Tag("full-size-only")
   @Test
-  void r01_aThousandAgentsOfFourProcessesComeWorkAndLeave() throws Exception {
+  void r01_theAgentsOfFourProcessesComeWorkAndLeave() throws Exception {
     for (int i = 0; i < PROCESSES; i++) {
       start("p" + i, AGENTS);
     }

@@ -84,7 +84,7 @@ class ModuleTest {
         .endsWith("7 pages");
   }
 
-  @Tag("full-size-only")
+  @Tag("needs-time")
   @ParameterizedTest
   @CsvSource({"'', cannot be written", "opens demo to io.agentsync;, cannot be read"})
   void aPackageThatIsNotOpenIsReportedWithALineThatFixesIt(String opens, String failure)

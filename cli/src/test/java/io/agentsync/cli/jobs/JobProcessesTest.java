@@ -194,7 +194,6 @@ class JobProcessesTest {
 
   @ParameterizedTest
   @CsvSource({"yes", "while echo line; do sleep 1; done"})
-  @Tag("full-size-only")
   void aSkippedWorkerEndsAnEndlessPipeline(String writer) throws Exception {
     run("deliver g --agent w");
     assertExit(0, start(writer + " | " + WORKER));

@@ -74,7 +74,6 @@ class LauncherTest {
     return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
   }
 
-  @Tag("full-size-only")
   @Test
   void severalAtOnceBuildOnce() throws Exception {
     maven(BUILDS);
@@ -113,7 +112,6 @@ class LauncherTest {
     assertThat(said(start())).contains("[ERROR] no network\n").doesNotContain("noise");
   }
 
-  @Tag("full-size-only")
   @Test
   void theInstalledToolWorksWithoutTheCheckout() throws Exception {
     maven(BUILDS);

@@ -2,6 +2,7 @@ package io.agentsync.cli.usage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.cli.testing.TestSize;
 import io.agentsync.cli.testing.TestStore;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.cli.testing.Tool.Ran;
@@ -59,7 +60,7 @@ class OptionsTest {
         .containsAll(expected);
   }
 
-  @Tag("full-size-only")
+  @Tag("needs-time")
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -90,17 +91,19 @@ class OptionsTest {
       Tool tool = Tool.in(Map.of()).at(Instant.now());
       String store = "--store " + directory;
       for (String option :
-          List.of(
-              "-q",
-              "-v",
-              "--json",
-              "-o plain",
-              "--output=json",
-              "--color never",
-              "--color=always",
-              "--no-input",
-              "--run r",
-              "-V")) {
+          TestSize.sample(
+              2,
+              List.of(
+                  "-q",
+                  "-v",
+                  "--json",
+                  "-o plain",
+                  "--output=json",
+                  "--color never",
+                  "--color=always",
+                  "--no-input",
+                  "--run r",
+                  "-V"))) {
         Ran before = tool.run("%s %s %s".formatted(store, option, subcommand).split(" "));
         Ran after = tool.run("%s %s %s".formatted(subcommand, option, store).split(" "));
         assertThat(after.code()).as(option).isEqualTo(before.code()).isNotEqualTo(2);

@@ -86,7 +86,7 @@ class ProcessesTest {
     }
   }
 
-  @Tag("full-size-only")
+  @Tag("needs-time")
   @Test
   void threeProcessesCompleteTwoGenerations() throws Exception {
     for (int generation = 1; generation <= 2; generation++) {
