@@ -47,7 +47,6 @@ class TrimmedScriptsTest {
             bin.resolve("work"), "#!/bin/sh\necho $1 >>calls; echo about $1; [ $1 != broken ]\n"));
   }
 
-  @Tag("full-size-only")
   @Test
   void everyInputOfAStepInALoopStays_evenIfTheFirstWasOnlyReplayed() throws Exception {
     resume(STEPS, "old a");
@@ -69,7 +68,6 @@ class TrimmedScriptsTest {
   }
 
   /** Such records do not name their run, so only the program's journal tells what the run was. */
-  @Tag("full-size-only")
   @Test
   void aLoopOfAnEarlierVersionStays_afterItsRunHasBeenTrimmed() throws Exception {
     resume(BATCHES, "a b c");
