@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.agentsync.cli.testing.LocalEnsemble;
 import io.agentsync.cli.testing.LocalPostgres;
 import io.agentsync.cli.testing.ShortPath;
+import io.agentsync.cli.testing.TestSize;
 import io.agentsync.cli.upgrade.MixedTeam.Signal;
 import io.agentsync.cli.upgrade.MixedTeam.While;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -43,37 +45,46 @@ class RollingUpgradeTest {
   @ValueSource(strings = {WITHOUT_PAYLOADS, RELEASE})
   void sp23_aTeamStaysInStepInADirectory(String release) throws Exception {
     MemberBuild old = MemberBuild.released(release, scratch);
-    assertStaysInStep(directory.resolve("store").toString(), old, CURRENT);
+    assertStaysInStep(directory.resolve("store").toString(), old, restarts(old));
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {WITHOUT_PAYLOADS, RELEASE})
-  @Tag("full-size-only")
+  @MethodSource("releasesOnServers")
   void sp23_aTeamStaysInStepOnPostgres(String release) throws Exception {
     MemberBuild old = MemberBuild.released(release, scratch);
     LocalPostgres.run(
-        location -> assertStaysInStep(location + "?session-timeout=6s", old, CURRENT));
+        location ->
+            assertStaysInStep(location + "?session-timeout=6s", old, restartsOnServers(old)));
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {WITHOUT_PAYLOADS, RELEASE})
-  @Tag("full-size-only")
+  @MethodSource("releasesOnServers")
   void sp23_aTeamStaysInStepOnZooKeeper(String release) throws Exception {
     MemberBuild old = MemberBuild.released(release, scratch);
-    assertStaysInStep(LocalEnsemble.freshLocation(Duration.ofSeconds(6)), old, CURRENT);
+    assertStaysInStep(
+        LocalEnsemble.freshLocation(Duration.ofSeconds(6)), old, restartsOnServers(old));
+  }
+
+  static List<String> releasesOnServers() {
+    return TestSize.FULL ? List.of(WITHOUT_PAYLOADS, RELEASE) : List.of(RELEASE);
+  }
+
+  /** The first two include both signals, and a cleanup by each version while a member is down. */
+  private static List<Restart> restartsOnServers(MemberBuild old) {
+    return TestSize.FULL ? restarts(old) : restarts(old).subList(0, 2);
   }
 
   /** Stops an old member in each of the four ways, and rolls one member back. */
-  private static List<Restart> restarts(MemberBuild old, MemberBuild upgraded) {
+  private static List<Restart> restarts(MemberBuild old) {
     return List.of(
-        new Restart("crawler", Signal.TERM, While.WAITING, upgraded),
-        new Restart("scorer", Signal.KILL, While.WAITING, upgraded),
+        new Restart("crawler", Signal.TERM, While.WAITING, CURRENT),
+        new Restart("scorer", Signal.KILL, While.WAITING, CURRENT),
         new Restart("crawler", Signal.KILL, While.WAITING, old),
-        new Restart("publisher", Signal.KILL, While.WORKING, upgraded),
-        new Restart("crawler", Signal.TERM, While.WORKING, upgraded));
+        new Restart("publisher", Signal.KILL, While.WORKING, CURRENT),
+        new Restart("crawler", Signal.TERM, While.WORKING, CURRENT));
   }
 
-  private void assertStaysInStep(String store, MemberBuild old, MemberBuild upgraded)
+  private void assertStaysInStep(String store, MemberBuild old, List<Restart> restarts)
       throws Exception {
     try (MixedTeam team = new MixedTeam(store, directory)) {
       for (String member : LedgerMember.TEAM) {
@@ -82,16 +93,16 @@ class RollingUpgradeTest {
       team.awaitRounds(2);
 
       boolean oldFirst = true;
-      for (Restart restart : restarts(old, upgraded)) {
+      for (Restart restart : restarts) {
         // The versions take turns at cleaning up while a member is down and while the team runs.
         team.stop(restart.member(), restart.signal(), restart.doing());
-        assertThat(team.cleanUp(oldFirst ? old : upgraded))
+        assertThat(team.cleanUp(oldFirst ? old : CURRENT))
             .as("The cleanup has to remove the completed phases, or it would prove nothing")
             .contains("collect", "publish");
         team.start(restart.member(), restart.as());
         team.release();
         team.awaitRounds(2);
-        var unused = team.cleanUp(oldFirst ? upgraded : old);
+        var unused = team.cleanUp(oldFirst ? CURRENT : old);
         team.awaitRounds(2);
         oldFirst = !oldFirst;
       }
