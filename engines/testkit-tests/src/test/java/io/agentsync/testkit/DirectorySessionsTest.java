@@ -14,10 +14,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What other processes know of a live session if its files are deleted, or from a container. */
+@Tag("needs-time")
 class DirectorySessionsTest {
 
   private static final List<String> CONTAINER =

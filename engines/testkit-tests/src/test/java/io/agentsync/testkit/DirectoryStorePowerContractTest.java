@@ -4,9 +4,11 @@ import io.agentsync.journal.Engines;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.Durability;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Syncing and removing journals is what durability {@code power} changes; the rest is the same. */
+@Tag("needs-time")
 class DirectoryStorePowerContractTest
     implements ReadContract,
         RemovalContract,
