@@ -138,7 +138,7 @@ public final class PhaseWaits {
   }
 
   private Retries retriesAt(String place) {
-    return new Retries(agent, context.scope().inLog(place));
+    return new Retries(agent, context.scope().inLog(place), context.timeForReaders());
   }
 
   private StoreSession session() {

@@ -1,10 +1,10 @@
 package io.agentsync.internal.barrier;
 
 import io.agentsync.internal.session.StoreErrors;
-import io.agentsync.internal.session.context.Ticker;
 import io.agentsync.internal.syncpoint.PhaseAttempt;
 import io.agentsync.internal.thread.Threads;
 import io.agentsync.model.StoreException;
+import io.agentsync.model.TimeSource;
 import io.agentsync.model.text.LoggerNames;
 import java.time.Duration;
 import org.slf4j.Logger;
@@ -19,11 +19,14 @@ final class Retries {
 
   private final String agent;
   private final String place;
+  private final TimeSource time;
   private long failures;
-  private long attemptBegan = Ticker.SYSTEM.nanos();
+  private long attemptBegan;
   private long interval = SHORTEST_PAUSE.toNanos();
 
-  Retries(String agent, String place) {
+  Retries(String agent, String place, TimeSource time) {
+    this.time = time;
+    this.attemptBegan = time.now().nanos();
     this.agent = agent;
     this.place = place;
   }
@@ -53,10 +56,10 @@ final class Retries {
           failures,
           reason);
     }
-    long left = attemptBegan + interval - Ticker.SYSTEM.nanos();
+    long left = interval - Math.max(0, time.now().nanos() - attemptBegan);
     Threads.pauseInterruptibly(Duration.ofNanos(Math.max(SHORTEST_PAUSE.toNanos(), left)));
     interval = Math.min(2 * interval, PhaseAttempt.LONGEST_INTERVAL.toNanos());
-    attemptBegan = Ticker.SYSTEM.nanos();
+    attemptBegan = time.now().nanos();
   }
 
   void succeeded() {
