@@ -12,9 +12,7 @@ import io.agentsync.cli.render.DroppedDetails;
 import io.agentsync.internal.machine.InheritedDescriptors;
 import io.agentsync.model.AgentConflictException;
 import io.agentsync.model.AgentInfo;
-import io.agentsync.model.AgentStatus;
 import io.agentsync.model.AgentSyncException;
-import io.agentsync.model.Liveness;
 import io.agentsync.model.report.Stop;
 import io.agentsync.model.text.ExitCodes;
 import io.agentsync.model.text.Scope;
@@ -27,7 +25,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** Runs a command once for {@code exec} or {@code step}, as an agent until it exits. */
@@ -129,7 +126,7 @@ public final class CommandRun {
       }
       Set<String> capabilities = settings.capabilities();
       Optional<AgentInfo> earlier =
-          capabilities.isEmpty() ? Optional.empty() : registration(registry);
+          capabilities.isEmpty() ? Optional.empty() : CommandRegistration.read(registry, agent);
       Process process =
           worker.isPresent()
               ? worker.get().start(settings.role(), capabilities, builder, this::signaled)
@@ -137,22 +134,23 @@ public final class CommandRun {
       started.complete(process);
       result.onGroupSignal(this::signaled);
       stderr.commandStarted(process, detail -> registry.recordStderr(process, detail));
-      Optional<AgentInfo> first = registration(registry);
-      DroppedDetails.between(earlier, first)
+      CommandRegistration registration =
+          new CommandRegistration(registry, agent, worker.isPresent());
+      DroppedDetails.between(earlier, registration.first())
           .ifPresent(it -> call.messages().printError("warning: " + it.sentence()));
-      Optional<Stop> stop = await(process, () -> sendHeartbeat(registry, first));
+      Optional<Stop> stop = await(process, registration::sendHeartbeat);
       wasStopped = stop.isPresent();
       finishOutput(process, wasStopped);
       if (wasStopped || (signal.name().isPresent() && leavesUndone())) {
         ExitCode stored =
             worker.map(it -> it.deliverIfFinished(process.exitValue())).orElse(ExitCode.DONE);
-        recordEnd(registry, first, any -> registry.deregisterAgent(agent));
+        recordEnd(registration::deregister);
         ExitCode stopped = stop.map(ExecJob::codeOf).orElse(ExitCode.INTERRUPTED);
         return (stored == ExitCode.STORE ? stored : stopped).code();
       }
       // The delivery comes first, so that a lead never finds the worker gone without it.
       int code = worker.map(it -> it.deliver(process.exitValue())).orElse(process.exitValue());
-      recordEnd(registry, first, info -> recordExit(registry, info, process));
+      recordEnd(() -> registration.recordExit(process, stderr::detail));
       return code;
     } catch (IOException e) {
       call.messages().printError("cannot start the command: " + e.getMessage());
@@ -248,62 +246,14 @@ public final class CommandRun {
     }
   }
 
-  /** Sends a heartbeat, unless the command has taken over the registration and sends its own. */
-  private void sendHeartbeat(SynchronizedAgentRegistry registry, Optional<AgentInfo> first) {
+  private void recordEnd(Runnable update) {
     try {
-      if (registration(registry).filter(info -> isOwn(info, first)).isPresent()) {
-        registry.heartbeat(agent);
-      }
-    } catch (AgentSyncException e) {
-      // The command does not depend on the store. The next heartbeat may succeed.
-    }
-  }
-
-  private Optional<AgentInfo> registration(SynchronizedAgentRegistry registry) {
-    try {
-      return registry.getAgent(agent);
-    } catch (AgentSyncException e) {
-      // The command is already running, so a store failure must not stop the wait for it.
-      return Optional.empty();
-    }
-  }
-
-  private void recordExit(SynchronizedAgentRegistry registry, AgentInfo info, Process process) {
-    int code = process.exitValue();
-    if (code != 0 && info.status() != AgentStatus.ERROR) {
-      registry.recordExit(agent, code, stderr.detail(code));
-    }
-    if (!registry.handOver(process) && code == 0) {
-      registry.deregisterAgent(agent);
-    }
-  }
-
-  private void recordEnd(
-      SynchronizedAgentRegistry registry, Optional<AgentInfo> first, Consumer<AgentInfo> update) {
-    try {
-      registry.getAgent(agent).filter(info -> isOver(info, first)).ifPresent(update);
+      update.run();
     } catch (AgentConflictException e) {
       // A process that the command started has just registered the agent itself.
     } catch (AgentSyncException e) {
       call.messages()
           .printError("cannot record that %s has exited: %s".formatted(agent, e.getMessage()));
     }
-  }
-
-  /** Returns false if another process, such as a daemon, has since taken over the agent ID. */
-  private boolean isOver(AgentInfo info, Optional<AgentInfo> first) {
-    return info.liveness() == Liveness.DEAD || isOwn(info, first);
-  }
-
-  /** A command that updates its worker's profile registers it again, but exec still holds it. */
-  private boolean isOwn(AgentInfo info, Optional<AgentInfo> first) {
-    return first
-        .filter(
-            it ->
-                it.registeredAt().equals(info.registeredAt())
-                    || (settings.gatherId().isPresent()
-                        && it.process().isPresent()
-                        && it.process().equals(info.process())))
-        .isPresent();
   }
 }

@@ -1,0 +1,93 @@
+package io.agentsync.cli.runner;
+
+import io.agentsync.SynchronizedAgentRegistry;
+import io.agentsync.model.AgentInfo;
+import io.agentsync.model.AgentStatus;
+import io.agentsync.model.AgentSyncException;
+import io.agentsync.model.ErrorDetail;
+import io.agentsync.model.Liveness;
+import java.util.Optional;
+import java.util.function.IntFunction;
+
+/** The registration of a command that has been started, which another process may take over. */
+public final class CommandRegistration {
+  private final SynchronizedAgentRegistry registry;
+  private final String agent;
+  private final boolean isWorker;
+  private final Optional<AgentInfo> first;
+
+  /**
+   * Reads the registration of a command that has just been started.
+   *
+   * @param isWorker whether the command delivers to a gather
+   */
+  public CommandRegistration(SynchronizedAgentRegistry registry, String agent, boolean isWorker) {
+    this.registry = registry;
+    this.agent = agent;
+    this.isWorker = isWorker;
+    this.first = read(registry, agent);
+  }
+
+  static Optional<AgentInfo> read(SynchronizedAgentRegistry registry, String agent) {
+    try {
+      return registry.getAgent(agent);
+    } catch (AgentSyncException e) {
+      // The command may already be running, so a store failure must not stop the wait for it.
+      return Optional.empty();
+    }
+  }
+
+  Optional<AgentInfo> first() {
+    return first;
+  }
+
+  /** Sends a heartbeat, unless the command has taken over the registration and sends its own. */
+  public void sendHeartbeat() {
+    try {
+      if (read(registry, agent).filter(this::isOwn).isPresent()) {
+        registry.heartbeat(agent);
+      }
+    } catch (AgentSyncException e) {
+      // The command does not depend on the store. The next heartbeat may succeed.
+    }
+  }
+
+  /**
+   * Records the exit of the command.
+   *
+   * @param detail returns what the command has printed, given its exit code
+   */
+  public void recordExit(Process process, IntFunction<ErrorDetail> detail) {
+    AgentInfo info = ended().orElse(null);
+    if (info == null) {
+      return;
+    }
+    int code = process.exitValue();
+    if (code != 0 && info.status() != AgentStatus.ERROR) {
+      registry.recordExit(agent, code, detail.apply(code));
+    }
+    if (!registry.handOver(process) && code == 0) {
+      registry.deregisterAgent(agent);
+    }
+  }
+
+  /** Records that the command has ended, without its exit code. */
+  public void deregister() {
+    if (ended().isPresent()) {
+      registry.deregisterAgent(agent);
+    }
+  }
+
+  /** Returns nothing if another process, such as a daemon, has since taken over the agent ID. */
+  private Optional<AgentInfo> ended() {
+    return registry.getAgent(agent).filter(it -> it.liveness() == Liveness.DEAD || isOwn(it));
+  }
+
+  /** A command that updates its worker's profile registers it again, but exec still holds it. */
+  private boolean isOwn(AgentInfo info) {
+    AgentInfo own = first.orElse(null);
+    return own != null
+        && (own.registeredAt().equals(info.registeredAt())
+            || (isWorker && own.process().isPresent() && own.process().equals(info.process())));
+  }
+}
