@@ -97,8 +97,7 @@ class HealthSituationsTest {
     // Days in which nothing else happens need few checks.
     Duration step = pause.compareTo(Duration.ofHours(6)) > 0 ? Duration.ofHours(6) : CRON;
     for (Duration left = pause; left.compareTo(Duration.ZERO) > 0; left = left.minus(step)) {
-      time.advance(Collections.min(List.of(left, step)));
-      site.catchUp();
+      site.pass(Collections.min(List.of(left, step)));
       cron(site, monitor);
     }
   }

@@ -3,37 +3,35 @@ package io.agentsync.cli.health;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.agentsync.Agent;
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.Phases;
 import io.agentsync.SyncJob;
 import io.agentsync.cli.testing.SituationMaker;
 import io.agentsync.cli.testing.SwitchedEngine;
 import io.agentsync.cli.testing.Tool;
+import io.agentsync.internal.follow.ActivityJournals;
 import io.agentsync.journal.Engines;
-import io.agentsync.model.AgentStatus;
-import io.agentsync.model.AgentSyncException;
+import io.agentsync.journal.Journal;
+import io.agentsync.journal.JournalStore;
 import io.agentsync.model.Durability;
 import io.agentsync.model.Durations;
 import io.agentsync.model.ManualTime;
-import io.agentsync.model.SyncResult;
+import io.agentsync.model.SyncStatus;
+import io.agentsync.model.text.Scope;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
@@ -43,6 +41,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 final class Site implements AutoCloseable {
 
   static final List<String> TEAM = List.of("crawler", "publisher", "scorer");
+
+  static final List<String> PHASES = List.of("collect", "publish");
+  static final String BARRIER = "meeting";
+  static final Duration TIMEOUT = Duration.ofHours(1);
+
+  /** Longer than a wait takes to lose an agent. */
+  static final Duration GRACE = Duration.ofSeconds(16);
 
   final ManualTime time;
   final AgentSynchronizer operator;
@@ -54,20 +59,21 @@ final class Site implements AutoCloseable {
   final Tool checker;
 
   private final Path store;
-  private final Map<String, Running> running = new TreeMap<>();
-  private final Map<String, Future<SyncResult>> waits = new HashMap<>();
-  private final ExecutorService threads = Executors.newCachedThreadPool();
+  private final Map<String, SiteAgent> running = new TreeMap<>();
   private final Set<String> progressing = new HashSet<>();
   private volatile boolean diskFull;
   private AutoCloseable cleanupLock = () -> {};
 
-  private record Running(
-      AgentSynchronizer sync, AtomicBoolean killed, Agent agent, Optional<Phases> phases) {}
+  private SiteAgent.Kind kind = SiteAgent.Kind.CLASSES;
+  private boolean hasPhases = true;
+  private Scope scope = Scope.NONE;
+  private AgentSynchronizer view;
 
   Site(Path directory, ManualTime time) {
     this.time = time;
     this.store = directory.resolve("store");
     this.operator = open(new AtomicBoolean());
+    this.view = operator;
     this.tool = toolAt(operator.location(), directory);
     this.checker = toolAt(SwitchedEngine.location(store, () -> true, () -> diskFull), directory);
   }
@@ -83,7 +89,7 @@ final class Site implements AutoCloseable {
         .store(SwitchedEngine.location(store, killed::get, () -> diskFull))
         .durability(Durability.PROCESS)
         .sampling(false)
-        .timeout(Duration.ofHours(1))
+        .timeout(TIMEOUT)
         .time(time)
         .build();
   }
@@ -93,11 +99,14 @@ final class Site implements AutoCloseable {
     time.advance(Duration.ofMillis(100));
     List<String> words = List.of(step.split(" ", -1));
     switch (words.get(0)) {
-      case "work" -> work();
-      case "unwatched" -> {
-        time.advance(Durations.parse(words.get(1)).orElseThrow());
-        catchUp();
+      case "as" -> kind = SiteAgent.Kind.valueOf(words.get(1).toUpperCase(Locale.ROOT));
+      case "without" -> hasPhases = false;
+      case "in" -> {
+        scope = Scope.ofJob(words.get(2));
+        view = operator.in(scope);
       }
+      case "work" -> work();
+      case "unwatched" -> pass(Durations.parse(words.get(1)).orElseThrow());
       case "disk" -> diskFull = words.get(1).equals("full");
       case "job" -> runJob(words.get(1), words.get(2));
       case "cleanup-begins" ->
@@ -114,68 +123,67 @@ final class Site implements AutoCloseable {
         }
       }
     }
+    settle();
+    if (!hasPhases && !words.get(0).equals("unwatched")) {
+      // Otherwise, the kind of an agent that has ended would decide in which step the barrier
+      // fails.
+      pass(GRACE);
+    }
   }
 
   private void play(String name, String action, String argument) throws Exception {
     switch (action) {
       case "starts" -> start(name);
-      case "arrives" -> arrive(name);
-      case "stops" -> end(name).sync().close();
-      case "dies" -> kill(end(name));
-      case "throws" -> fail(name, argument);
-      case "announces" -> agent(name).doing("a step", Durations.parse(argument).orElseThrow());
+      case "arrives" -> agent(name).arrive();
+      case "returns" -> agent(name).finish();
+      case "stops" -> agent(name).stop();
+      case "dies" -> agent(name).kill();
+      case "throws" -> agent(name).fail(argument);
+      case "announces" -> agent(name).announce(Durations.parse(argument).orElseThrow());
       case "progresses" -> progressing.add(name);
       case "asks" -> ask(name);
       case "deadlocks" -> deadlock(name);
       default -> throw new IllegalArgumentException(action);
     }
+    settle();
   }
 
-  private Agent agent(String name) {
-    return Objects.requireNonNull(running.get(name), name).agent();
+  SiteAgent agent(String name) {
+    return Objects.requireNonNull(running.get(name), name);
   }
 
-  private void start(String name) throws InterruptedException {
-    AtomicBoolean killed = new AtomicBoolean();
-    AgentSynchronizer sync = open(killed);
-    Agent agent = sync.agent(name).join();
-    Optional<Phases> phases =
-        TEAM.contains(name)
-            ? Optional.of(agent.joinPhases(Set.copyOf(TEAM), "collect", "publish"))
-            : Optional.empty();
-    running.put(name, new Running(sync, killed, agent, phases));
+  private void start(String name) {
+    running.put(
+        name, new SiteAgent(name, kind, hasPhases && TEAM.contains(name), scope, this::open));
   }
 
-  private Running end(String name) {
-    progressing.remove(name);
-    waits.remove(name);
-    return Objects.requireNonNull(running.remove(name), name);
+  static String payload(String member, String phase, long round) {
+    return "%s-%s-%d".formatted(member, phase, round);
   }
 
-  private static void kill(Running process) {
-    process.killed().set(true);
-    try {
-      process.sync().close();
-    } catch (AgentSyncException expected) {
-      // Like a killed process, it could not deregister.
-    }
+  /** Returns the operator's view of the job that the agents work in, if there is one. */
+  AgentSynchronizer view() {
+    return view;
   }
 
-  /** Records the exception as a SynchronizedAgent does. */
-  private void fail(String name, String error) {
-    Running process = end(name);
-    process.sync().registry().updateAgentStatus(name, AgentStatus.ERROR, error);
-    kill(process);
+  Set<String> running() {
+    return running.keySet();
+  }
+
+  List<String> waiting() {
+    return running.keySet().stream().filter(it -> agent(it).isBusy()).toList();
   }
 
   /** Writes the sample that the agent's process would. {@link RealFaultsTest} has a real one. */
   private void deadlock(String name) throws IOException {
-    Instant registered = operator.registry().getAgent(name).orElseThrow().registeredAt();
+    Instant registered = view.registry().getAgent(name).orElseThrow().registeredAt();
     String sample =
-        "\n{\"kind\":\"sample\",\"at\":\"%s\",\"registeredAt\":\"%s\",\"lastProgress\":\"%1$s\",\"thread\":{\"name\":\"main\",\"state\":\"DEADLOCKED\",\"lockOwners\":[\"pool-1\"]}}\n"
+        "{\"kind\":\"sample\",\"at\":\"%s\",\"registeredAt\":\"%s\",\"lastProgress\":\"%1$s\",\"thread\":{\"name\":\"main\",\"state\":\"DEADLOCKED\",\"lockOwners\":[\"pool-1\"]}}"
             .formatted(time.now().wall(), registered);
-    Path journal = Files.createDirectories(store.resolve("activity")).resolve(name + ".jsonl");
-    Files.writeString(journal, sample, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+    try (JournalStore files = Engines.open(store.toString(), Durability.PROCESS);
+        Journal journal = files.create(ActivityJournals.in(scope).journal(name))) {
+      journal.append(List.of(sample.getBytes(StandardCharsets.UTF_8)));
+    }
   }
 
   /** Writes the record that the hook of a coding agent would. */
@@ -193,35 +201,49 @@ final class Site implements AutoCloseable {
     return diskFull;
   }
 
-  private void begin(String member) {
-    Phases phases = Objects.requireNonNull(running.get(member), member).phases().orElseThrow();
-    waits.computeIfAbsent(member, any -> threads.submit(phases::advance));
-  }
-
-  private void arrive(String member) throws Exception {
-    begin(member);
-    awaitArrivals();
-  }
-
   /** Lets the team complete its phase. */
   private void work() throws Exception {
-    TEAM.forEach(this::begin);
-    for (Future<SyncResult> wait : waits.values()) {
-      wait.get();
-    }
-    waits.clear();
+    List<String> waiting = waiting();
+    TEAM.stream().filter(it -> !waiting.contains(it)).forEach(it -> agent(it).arrive());
+    SituationMaker.until("the phase has completed", () -> waiting().isEmpty());
     progressing.clear();
   }
 
-  /** After a timeout, that takes a new attempt. */
-  private void awaitArrivals() throws Exception {
+  /** Waits until each agent is idle, has ended, or is waiting in an attempt that has time left. */
+  private void settle() throws Exception {
     SituationMaker.until(
-        waits.keySet() + " are waiting",
-        () ->
-            waits.isEmpty()
-                || operator.listActiveSyncPoints().stream()
-                    .filter(it -> it.deadline().filter(time.now().wall()::isBefore).isPresent())
-                    .anyMatch(it -> it.open() && it.arrived().containsAll(waits.keySet())));
+        "the agents have caught up",
+        () -> {
+          List<String> busy = waiting();
+          for (String name : busy) {
+            if (!agent(name).poll()) {
+              return false;
+            }
+          }
+          return busy.isEmpty()
+              || openWait().filter(it -> it.arrived().containsAll(busy)).isPresent();
+        });
+    running.values().removeIf(it -> !it.isRunning());
+    progressing.retainAll(running.keySet());
+  }
+
+  private Optional<SyncStatus> openWait() {
+    return view.listActiveSyncPoints().stream()
+        .filter(it -> it.open() && it.deadline().filter(time.now().wall()::isBefore).isPresent())
+        .findFirst();
+  }
+
+  /** Lets time pass. The waiting agents first get a second to notice who is gone. */
+  void pass(Duration pause) throws Exception {
+    catchUp();
+    Instant end = time.now().wall().plus(pause);
+    while (time.now().wall().isBefore(end)) {
+      // A member that noticed its deadline much later would begin a new wait.
+      Instant deadline =
+          waiting().isEmpty() ? end : openWait().flatMap(SyncStatus::deadline).orElse(end);
+      time.advance(Duration.between(time.now().wall(), deadline.isBefore(end) ? deadline : end));
+      catchUp();
+    }
   }
 
   private void runJob(String id, String outcome) throws Exception {
@@ -254,22 +276,27 @@ final class Site implements AutoCloseable {
 
   /** Lets the running agents catch up with the clock, after it has been advanced. */
   void catchUp() throws Exception {
-    progressing.forEach(name -> agent(name).doing("at " + time.now().wall()));
-    awaitArrivals();
     time.advance(Duration.ofSeconds(1));
+    progressing.forEach(name -> agent(name).report("at " + time.now().wall()));
+    Optional<String> wait =
+        waiting().isEmpty()
+            ? Optional.empty()
+            : view.listActiveSyncPoints().stream()
+                .filter(SyncStatus::open)
+                .map(SyncStatus::syncId)
+                .findFirst();
     running.forEach(
-        (name, it) -> {
-          Optional<String> waitsAt =
-              it.phases().filter(any -> waits.containsKey(name)).map(Phases::current);
-          SwitchedEngine.beat(it.sync().location(), name, time.now(), waitsAt);
-        });
+        (name, it) ->
+            it.beat(time.now(), wait.filter(any -> it.isBusy() && !progressing.contains(name))));
+    settle();
   }
 
   @Override
   public void close() throws Exception {
     diskFull = false;
-    threads.shutdownNow();
-    running.values().forEach(it -> it.sync().close());
+    for (SiteAgent agent : running.values()) {
+      agent.stop();
+    }
     cleanupLock.close();
     operator.close();
   }

@@ -71,7 +71,7 @@ class VerdictTest {
           """
           indexer stops | indexer | is not running: it stopped or was deregistered 2h
           indexer dies | indexer | is not running: it died, and was last seen 2h
-          indexer throws no-quota | indexer | is not running: it failed 2h ago: no-quota
+          indexer throws no-quota | indexer | is not running: it failed 2h ago: run() failed: java.lang.IllegalStateException: no-quota
           indexer progresses | indexr | no record of it; did you mean "indexer"?
           """)
   void aRequiredAgentSaysHowItHasEnded(String end, String required, String message)

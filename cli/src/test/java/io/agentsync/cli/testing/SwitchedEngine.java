@@ -5,8 +5,10 @@ import io.agentsync.internal.registry.SignsOfLife.CellHeartbeat;
 import io.agentsync.journal.Engines;
 import io.agentsync.journal.Journal;
 import io.agentsync.journal.JournalEngine;
+import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.JournalStore.Session;
+import io.agentsync.journal.Notifier;
 import io.agentsync.model.Durability;
 import io.agentsync.model.Moment;
 import io.agentsync.model.StoreException;
@@ -15,6 +17,8 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -24,6 +28,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +43,7 @@ public final class SwitchedEngine implements JournalEngine {
   private static final Map<String, Client> CLIENTS = new ConcurrentHashMap<>();
 
   private static final Map<String, Session> SESSIONS = new ConcurrentHashMap<>();
+  private static final Map<String, PromptedNotifier> NOTIFIERS = new ConcurrentHashMap<>();
   private static final AtomicLong BEATS = new AtomicLong();
 
   private record Client(Path directory, BooleanSupplier cutOff, BooleanSupplier diskFull) {}
@@ -59,6 +65,22 @@ public final class SwitchedEngine implements JournalEngine {
     CellHeartbeat beat = new CellHeartbeat(BEATS.incrementAndGet(), agent, at, waitsAt);
     byte[] cell = AgentRecordCodec.encode(beat, Session.MAX_NOTE_BYTES);
     Objects.requireNonNull(SESSIONS.get(location)).note(new TreeMap<>(Map.of(0, cell)));
+  }
+
+  /** Has a client check its waits now, instead of within a second. Returns whether it has any. */
+  public static boolean poll(String location) throws InterruptedException {
+    PromptedNotifier notifier = NOTIFIERS.get(location);
+    return notifier != null && notifier.poll();
+  }
+
+  @SuppressWarnings("unchecked")
+  private static Notifier notifier(JournalStore store, Object[] arguments, String location) {
+    Supplier<Collection<JournalName>> awaited =
+        arguments.length > 1 ? (Supplier<Collection<JournalName>>) arguments[1] : List::of;
+    PromptedNotifier notifier =
+        new PromptedNotifier(store.notifier((Session) arguments[0], awaited), awaited);
+    NOTIFIERS.put(location, notifier);
+    return notifier;
   }
 
   private static boolean isHeartbeat(Method method, Object @Nullable [] arguments) {
@@ -88,6 +110,7 @@ public final class SwitchedEngine implements JournalEngine {
             switch (method.getName()) {
               case "location" -> location;
               case "withShortTimeout" -> proxy;
+              case "notifier" -> notifier((JournalStore) target, arguments, location);
               case "writeObstacle" ->
                   Optional.of("the disk is full").filter(any -> client.diskFull().getAsBoolean());
               default -> call(target, method, arguments, location, client);
