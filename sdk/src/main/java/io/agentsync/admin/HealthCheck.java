@@ -17,6 +17,7 @@ import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.Health;
 import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.HealthProblem.Kind;
+import io.agentsync.model.report.HealthProblem.Type;
 import io.agentsync.model.report.Incident;
 import io.agentsync.model.report.Incident.Culprit;
 import io.agentsync.model.report.LeftBehind;
@@ -38,6 +39,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -112,17 +114,20 @@ public record HealthCheck(
   Health judge(String location, Survey found, List<MissingRequiredAgent> missing) {
     List<Incident> incidents = new ArrayList<>();
     List<Incident> muted = new ArrayList<>();
+    Map<ScopedName, AgentTrouble> crashed = new HashMap<>();
+    found.agents().stream()
+        .filter(it -> it.severity() == Severity.ERROR)
+        .forEach(it -> crashed.put(it.name(), it));
     addWaits(found, incidents, muted);
+    incidents.replaceAll(it -> Incidents.withErrors(it, crashed));
     List<Explanation> alarms =
         incidents.stream().flatMap(it -> it.problem().explanation().stream()).toList();
-    unexplained(agentsBesides(found, missing), alarms)
-        .map(Incidents::ofAgent)
-        .forEach(incidents::add);
+    incidents.addAll(ofAgents(unexplained(agentsBesides(found, missing), alarms).toList()));
 
     Map<ScopedName, Severity> named = new HashMap<>();
     incidents.forEach(it -> namesAnAgentFirst(it, named));
     for (MissingRequiredAgent agent : missing) {
-      Incident incident = Incidents.ofMissing(agent);
+      Incident incident = Incidents.withErrors(Incidents.ofMissing(agent), crashed);
       if (hasJustStopped(agent.stoppedAt())) {
         muted.add(incident);
       } else if (namesAnAgentFirst(incident, named)) {
@@ -171,9 +176,36 @@ public record HealthCheck(
     }
   }
 
+  /** A service may run each request as a block with a new name, so equal errors are one problem. */
+  private static List<Incident> ofAgents(List<AgentTrouble> agents) {
+    List<Incident> incidents = new ArrayList<>();
+    Map<String, List<AgentTrouble>> blocks = new LinkedHashMap<>();
+    for (AgentTrouble agent : agents) {
+      if (agent.type() == Type.FAILED_BLOCK) {
+        blocks.computeIfAbsent(agent.errorKey(), any -> new ArrayList<>()).add(agent);
+      } else {
+        incidents.add(Incidents.ofAgent(agent, List.of()));
+      }
+    }
+    for (List<AgentTrouble> alike : blocks.values()) {
+      incidents.add(
+          Incidents.ofAgent(alike.get(0), alike.stream().skip(1).map(AgentTrouble::id).toList()));
+    }
+    return incidents;
+  }
+
+  /**
+   * Returns whether a block has failed too long ago. It may never run again, so it needs no later
+   * success.
+   */
+  boolean hasForgotten(AgentTrouble agent) {
+    return agent.type() == Type.FAILED_BLOCK && exceeds(agent.endedAt().orElse(now), forgetAfter);
+  }
+
   /** Leaves out the agents whose trouble another problem describes better. */
   private List<AgentTrouble> agentsBesides(Survey found, List<MissingRequiredAgent> missing) {
     List<AgentTrouble> agents = new ArrayList<>(found.agents());
+    agents.removeIf(this::hasForgotten);
     for (QuietProgram program : found.standstill().programs()) {
       if (severity(program) != Severity.INFO) {
         // The missing heartbeats of a suspended program are the same problem.
@@ -250,6 +282,10 @@ public record HealthCheck(
     Map<ScopedName, Instant> named = new HashMap<>();
     for (Explanation each : alarms) {
       Cause cause = each.cause();
+      if (cause.kind() == CauseKind.LEFT && !cause.over()) {
+        // This would hide the exception of a block that has failed before the wait began.
+        continue;
+      }
       // An agent may have ended since a wait for it failed.
       if (!cause.over() || CauseTraits.of(cause.kind()).is(Trait.ABOUT_THE_AGENT)) {
         // A later run may have used the name again.
@@ -323,14 +359,14 @@ public record HealthCheck(
 
   static HealthProblem ofCause(Explanation found, Severity severity) {
     Cause cause = found.cause();
-    String topic = cause.kind() == CauseKind.DAMAGED ? "damaged" : "";
+
     return new HealthProblem(
         Kind.SYNC_POINT,
         cause.syncId(),
         found.scope(),
         severity,
         found.words().message(),
-        topic,
+        cause.kind() == CauseKind.DAMAGED ? Type.DAMAGE : Type.CAUSE,
         cause.agents(),
         Optional.of(found),
         SameReason.of(found),
@@ -344,7 +380,7 @@ public record HealthCheck(
         point.scope(),
         finding.severity(),
         finding.message(),
-        finding.code(),
+        Type.FINDING,
         finding.agents(),
         Optional.empty(),
         finding.code(),

@@ -8,6 +8,7 @@ import io.agentsync.model.report.AgentTrouble;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.HealthProblem.Kind;
+import io.agentsync.model.report.HealthProblem.Type;
 import io.agentsync.model.report.Incident;
 import io.agentsync.model.report.Incident.Condition;
 import io.agentsync.model.report.Incident.Culprit;
@@ -20,9 +21,12 @@ import io.agentsync.model.report.Standstill.QuietTeam;
 import io.agentsync.model.report.Standstill.StuckAgent;
 import io.agentsync.model.report.Team;
 import io.agentsync.model.report.WaitStatus;
+import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Programs;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.Text;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +38,8 @@ import java.util.stream.Collectors;
 
 /** Turns health problems into incidents. */
 final class Incidents {
+
+  private static final int RECOGNIZABLE = 100;
 
   private Incidents() {}
 
@@ -60,7 +66,7 @@ final class Incidents {
     Optional<Instant> endedAt =
         problem.failedAt().filter(any -> waits.stream().noneMatch(Incidents::isRetried));
     List<Culprit> culprits =
-        endedAt.isEmpty() && problem.topic().isEmpty() ? culprits(problem) : List.of();
+        endedAt.isEmpty() && problem.type() == Type.CAUSE ? culprits(problem) : List.of();
     return new Incident(
         problem, problem.scope(), marks, signs(problem, waits), endedAt, errors, culprits);
   }
@@ -95,7 +101,14 @@ final class Incidents {
         };
     String error = SameReason.ofError(found.gist(), found.scope()).strip();
     return problem.agents().stream()
-        .map(it -> new Culprit(ScopedName.ofAgent(it, found.scope()), condition, error))
+        .map(
+            it ->
+                new Culprit(
+                    ScopedName.ofAgent(it, found.scope()),
+                    condition,
+                    error,
+                    false,
+                    found.stoppedAt()))
         .toList();
   }
 
@@ -138,15 +151,26 @@ final class Incidents {
 
   static Incident ofStore(String location, String message) {
     ScopedName store = new ScopedName(location, Scope.NONE);
-    return ongoing(Kind.STORE, store, Scope.NONE, Severity.ERROR, "", message, List.of());
+    return ongoing(Kind.STORE, store, Scope.NONE, Severity.ERROR, Type.STORE, message, List.of());
   }
 
   static Incident ofMissing(MissingRequiredAgent agent) {
     List<Culprit> culprits =
         List.of(
-            new Culprit(agent.name(), agent.crashed() ? Condition.CRASHED : Condition.MISSING, ""));
+            new Culprit(
+                agent.name(),
+                agent.crashed() ? Condition.CRASHED : Condition.MISSING,
+                "",
+                true,
+                agent.stoppedAt()));
     return ongoing(
-        Kind.AGENT, agent.name(), Scope.NONE, Severity.ERROR, "", agent.message(), culprits);
+        Kind.AGENT,
+        agent.name(),
+        Scope.NONE,
+        Severity.ERROR,
+        Type.AGENT_DOWN,
+        agent.message(),
+        culprits);
   }
 
   static Incident ofStuck(StuckAgent agent, Severity severity) {
@@ -155,7 +179,7 @@ final class Incidents {
         agent.name(),
         agent.worksIn(),
         severity,
-        HealthProblem.STUCK,
+        Type.STUCK,
         agent.message(),
         List.of(running(agent.name())));
   }
@@ -167,7 +191,7 @@ final class Incidents {
         new ScopedName(quiet.team().phase(), scope),
         scope,
         severity,
-        HealthProblem.QUIET,
+        Type.QUIET,
         quiet.message(now),
         quiet.running().stream().map(it -> running(ScopedName.ofAgent(it, scope))).toList());
   }
@@ -178,13 +202,13 @@ final class Incidents {
         program.name(),
         program.name().scope(),
         severity,
-        HealthProblem.QUIET,
+        Type.QUIET,
         program.message(now),
         List.of(running(program.name())));
   }
 
   private static Culprit running(ScopedName agent) {
-    return new Culprit(agent, Condition.STUCK, "");
+    return new Culprit(agent, Condition.STUCK, "", true, Optional.empty());
   }
 
   private static Incident ongoing(
@@ -192,7 +216,7 @@ final class Incidents {
       ScopedName name,
       Scope run,
       Severity severity,
-      String topic,
+      Type type,
       String message,
       List<Culprit> culprits) {
     HealthProblem problem =
@@ -202,15 +226,67 @@ final class Incidents {
             name.scope(),
             severity,
             Text.quote(message),
-            topic,
+            type,
             Set.of(),
             Optional.empty(),
-            topic,
+            type.key(),
             Optional.empty());
     return new Incident(problem, run, Set.of(), Set.of(), Optional.empty(), Map.of(), culprits);
   }
 
-  static Incident ofAgent(AgentTrouble agent) {
+  /**
+   * Adds the errors of an incident's agents, so that it shows them, and is recognized by them
+   * whether or not anyone is waiting.
+   *
+   * @param crashed the agents that have failed or died
+   */
+  static Incident withErrors(Incident incident, Map<ScopedName, AgentTrouble> crashed) {
+    HealthProblem problem = incident.problem();
+    Map<String, String> errors = new TreeMap<>(incident.errors());
+    boolean died = problem.cause().filter(it -> it.kind() == CauseKind.DIED).isPresent();
+    for (String id :
+        died
+            ? problem.agents()
+            : problem.kind() == Kind.AGENT ? Set.of(problem.id()) : Set.<String>of()) {
+      AgentTrouble agent = crashed.get(ScopedName.ofAgent(id, problem.scope()));
+      if (agent != null && agent.since().isBefore(problem.failedAt().orElse(Instant.MAX))) {
+        errors.putAll(clueBesides(problem, agent));
+      }
+    }
+    List<Culprit> culprits = new ArrayList<>();
+    for (Culprit each : incident.culprits()) {
+      AgentTrouble agent = crashed.get(each.name());
+      culprits.add(agent != null && each.condition() == Condition.CRASHED ? culprit(agent) : each);
+    }
+    return new Incident(
+        problem,
+        incident.run(),
+        incident.marks(),
+        incident.signs(),
+        incident.endedAt(),
+        errors,
+        culprits);
+  }
+
+  private static Map<String, String> clueBesides(HealthProblem problem, AgentTrouble agent) {
+    String clue = agent.clue().orElse("");
+    // A message may have shortened the error.
+    String start =
+        clue.substring(0, Math.min(clue.length(), RECOGNIZABLE)).lines().findFirst().orElse("");
+    return problem.message().toString().contains(start) ? Map.of() : Map.of(agent.id(), clue);
+  }
+
+  private static Culprit culprit(AgentTrouble agent) {
+    Condition condition = agent.severity() == Severity.ERROR ? Condition.CRASHED : Condition.STUCK;
+    return new Culprit(agent.name(), condition, agent.errorKey(), true, agent.endedAt());
+  }
+
+  /**
+   * Describes an agent.
+   *
+   * @param alike the other agents that have failed with the same error
+   */
+  static Incident ofAgent(AgentTrouble agent, List<String> alike) {
     Optional<Scope> fails =
         Optional.of(agent.worksIn())
             .filter(any -> agent.concern() == AgentTrouble.Concern.FAILS_ITS_JOB);
@@ -227,8 +303,11 @@ final class Incidents {
             agent.id(),
             agent.name().scope(),
             agent.severity(),
-            Text.of(Text.quote(agent.message()), run),
-            "",
+            Text.of(
+                Text.quote(agent.message()),
+                run,
+                alike.isEmpty() ? "" : " (so did %s)".formatted(Phrases.some(alike))),
+            agent.type(),
             Set.of(),
             Optional.empty(),
             agent.reason(),
@@ -236,18 +315,16 @@ final class Incidents {
     // An agent outside runs is a problem until it is restarted or removed.
     Optional<Instant> endedAt = agent.endedAt().filter(any -> agent.worksIn().run().isPresent());
     boolean failed = agent.severity() == Severity.ERROR;
-    Culprit culprit =
-        new Culprit(
-            agent.name(),
-            failed ? Condition.CRASHED : Condition.STUCK,
-            failed && !agent.died() ? agent.reason() : "");
+    // Runs share their agents, and a program fails once in each of its runs.
+    boolean lasts =
+        endedAt.isEmpty() || (agent.worksIn().isJob() && !Programs.standsForProgram(agent.id()));
     return new Incident(
         problem,
         agent.worksIn(),
         Set.of(agent.mark()),
         failed ? Set.of(blaming(Set.of())) : Set.of(),
         endedAt,
-        agent.errorLine().map(line -> Map.of(agent.id(), line)).orElse(Map.of()),
-        endedAt.isEmpty() ? List.of(culprit) : List.of());
+        clueBesides(problem, agent),
+        lasts ? List.of(culprit(agent)) : List.of());
   }
 }

@@ -6,6 +6,7 @@ import io.agentsync.model.report.Incident.Condition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
+import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -37,8 +39,23 @@ public final class KnownProblems {
    * @param pause how long a problem must be gone to count as ended
    * @param relapse replaces {@code pause} for a problem that has already come back once within this
    *     time
+   * @param lasting how long a problem that comes back before its end was reported must last to be
+   *     reported again
    */
-  public record Patience(Duration failure, Duration pause, Duration relapse) {}
+  public record Delays(Duration failure, Duration pause, Duration relapse, Duration lasting) {}
+
+  /** How a problem compares with what has been reported. */
+  public enum Change {
+    NONE,
+    WORSE,
+    NEW
+  }
+
+  /** Among the causes of a problem that is gone, although its end has not been reported yet. */
+  private static final String PAUSED = "paused";
+
+  /** Among the causes of a problem that has come back from such a pause, without a report. */
+  private static final String RETURNED = "returned";
 
   /**
    * A problem found by the current poll.
@@ -50,6 +67,7 @@ public final class KnownProblems {
    * @param culprits what is wrong with the agents that are causing it now
    * @param failedAt when the wait failed, or empty if agents are still waiting
    * @param message the description to use when reporting that the problem has ended
+   * @param sharedByError whether other agents with the same error have the same problem
    */
   public record Current(
       String place,
@@ -58,7 +76,13 @@ public final class KnownProblems {
       Set<String> agents,
       List<Fingerprint> culprits,
       Optional<Instant> failedAt,
-      String message) {
+      String message,
+      boolean sharedByError) {
+
+    private Current asWarning() {
+      return new Current(
+          place, places, Severity.WARNING, agents, culprits, failedAt, message, sharedByError);
+    }
 
     private Set<String> keys() {
       return culprits.stream().flatMap(Fingerprint::keys).collect(Collectors.toSet());
@@ -72,8 +96,10 @@ public final class KnownProblems {
    * @param place the agent's own place
    * @param source where the error was read, because each source words it in its own way
    * @param error the key of its error, or an empty string
+   * @param downSince when the agent ended, if that is known
    */
-  public record Fingerprint(String place, Condition condition, String source, String error) {
+  public record Fingerprint(
+      String place, Condition condition, String source, String error, Optional<Instant> downSince) {
 
     private static final String AGENT = "@";
 
@@ -89,7 +115,7 @@ public final class KnownProblems {
     }
 
     private boolean addsTo(Set<String> known) {
-      if (known.stream().noneMatch(it -> it.startsWith(AGENT))) {
+      if (!known.contains(agent())) {
         // An earlier version has saved other keys, or none.
         return false;
       }
@@ -108,7 +134,11 @@ public final class KnownProblems {
     }
 
     private String errorKey() {
-      return key(source + " " + error);
+      return place + errorOfAnyAgent();
+    }
+
+    private String errorOfAnyAgent() {
+      return ": " + source + " " + error;
     }
 
     private String key(String fact) {
@@ -124,7 +154,8 @@ public final class KnownProblems {
    * @param agents the agents that have caused it
    * @param causes the keys of each {@link Fingerprint} that it has had, or what an older version
    *     has saved
-   * @param told when it was reported or, for a failure, when the reported failure occurred
+   * @param told when it was reported or has come back or, for a failure, when the reported failure
+   *     occurred
    * @param seen when it was last seen
    * @param ended whether its end has been reported
    * @param relapsed whether it has come back after ending
@@ -155,12 +186,27 @@ public final class KnownProblems {
       return new Known(severity, agents, all, told, seen, ended, relapsed, message);
     }
 
+    private boolean isHeldBack() {
+      return causes.contains(PAUSED) || causes.contains(RETURNED);
+    }
+
+    private boolean awaitsAllClear() {
+      return !ended && !message.isEmpty();
+    }
+
+    private Known heldBack(String how, Instant since) {
+      Set<String> marked = new HashSet<>(causes);
+      marked.removeAll(Set.of(PAUSED, RETURNED));
+      marked.add(how);
+      return new Known(severity, agents, marked, since, seen, ended, relapsed, message);
+    }
+
     private boolean covers(Fingerprint agent, Severity now) {
-      return !ended
-          && !message.isEmpty()
+      return awaitsAllClear()
           && severity.compareTo(now) >= 0
           && causes.contains(agent.agent())
-          && !agent.addsTo(causes);
+          && !agent.addsTo(causes)
+          && (!isHeldBack() || causes.contains(agent.key(agent.condition().name())));
     }
 
     private boolean isAboutOnly(Set<String> others) {
@@ -176,7 +222,15 @@ public final class KnownProblems {
     private Known noMilderThan(Known other) {
       return severity.compareTo(other.severity) >= 0
           ? this
-          : new Known(other.severity, agents, causes, told, seen, ended, relapsed, other.message);
+          : new Known(
+              other.severity,
+              agents,
+              causes,
+              told,
+              seen,
+              ended,
+              relapsed,
+              other.message.isEmpty() ? message : other.message);
     }
 
     private Known end() {
@@ -184,7 +238,7 @@ public final class KnownProblems {
     }
   }
 
-  private final Patience delays;
+  private final Delays delays;
   private final Map<String, Known> known;
   private final Set<String> present = new HashSet<>();
   private final Set<String> presentAgents = new HashSet<>();
@@ -194,23 +248,23 @@ public final class KnownProblems {
    *
    * @param known the value of {@link #all} from an earlier instance, or an empty map
    */
-  public KnownProblems(Patience delays, Map<String, Known> known) {
+  public KnownProblems(Delays delays, Map<String, Known> known) {
     this.delays = delays;
     this.known = new HashMap<>(known);
   }
 
   /**
-   * Records a problem, and returns whether it should be reported because it is new, has become
-   * worse, involves another agent or has another error. An ongoing problem that spreads or moves to
-   * other places is not new, but a failure at another place is.
+   * Records a problem, and returns whether it should be reported. It is new if it involves another
+   * agent or has another error. An ongoing problem that spreads or moves to other places is not
+   * new, but a failure at another place is.
    */
-  public boolean add(Current problem, Instant now) {
+  public Change add(Current problem, Instant now) {
+    if (isSharedWithAnother(problem, now) || isBriefRelapse(problem, now)) {
+      return Change.NONE;
+    }
     boolean failed = problem.failedAt().isPresent();
-    Predicate<String> news = place -> isNew(known.get(place), problem);
-    boolean isNew =
-        failed
-            ? problem.places().stream().anyMatch(news)
-            : problem.places().stream().allMatch(news) && !areKnown(problem);
+    Change change = compare(problem);
+    boolean isNew = change != Change.NONE;
     Set<String> agents =
         problem.culprits().stream().map(Fingerprint::agent).collect(Collectors.toSet());
     presentAgents.addAll(agents);
@@ -225,12 +279,85 @@ public final class KnownProblems {
       // Report the end of a problem once, no matter how many places it affects.
       boolean named = failed || (isNew && place.equals(problem.place()));
       Known before = known.get(place);
+      if (before != null && before.isHeldBack()) {
+        // Its all-clear is still owed, unless this report takes its place.
+        if (!isNew && before.awaitsAllClear()) {
+          continue;
+        }
+        before = before.end();
+      }
       Known next = next(before, problem, isNew, named ? problem.message() : "", now);
       boolean first = present.add(place);
       // A milder problem at the same place must not make the worse one seem new in the next poll.
       known.put(place, first || before == null ? next : next.noMilderThan(before));
     }
-    return isNew;
+    return change;
+  }
+
+  /** Compares a problem with the reported ones, without recording it. */
+  public Change compare(Current problem) {
+    if (!isNews(problem)) {
+      return Change.NONE;
+    }
+    Current milder = problem.asWarning();
+    boolean reportedHere =
+        problem.places().stream().map(known::get).anyMatch(it -> it != null && it.awaitsAllClear());
+    return areKnown(milder) || (reportedHere && !isNews(milder)) ? Change.WORSE : Change.NEW;
+  }
+
+  private boolean isNews(Current problem) {
+    Predicate<String> news =
+        place -> {
+          Known before = known.get(place);
+          return before == null || before.isHeldBack() || isNew(before, problem);
+        };
+    return problem.failedAt().isPresent()
+        ? problem.places().stream().anyMatch(news)
+        : problem.places().stream().allMatch(news) && !areKnown(problem);
+  }
+
+  /** Keeps the report about another agent with the same error open, if there is one. */
+  private boolean isSharedWithAnother(Current problem, Instant now) {
+    if (!problem.sharedByError()) {
+      return false;
+    }
+    Fingerprint agent = problem.culprits().get(0);
+    Predicate<Known> same =
+        it ->
+            it.awaitsAllClear()
+                && !it.isHeldBack()
+                && !it.causes().contains(agent.agent())
+                && it.causes().stream().anyMatch(key -> key.endsWith(agent.errorOfAnyAgent()));
+    keepIf((place, its) -> same.test(its), now);
+    return known.values().stream().anyMatch(same);
+  }
+
+  /** Notes the return of a problem whose all-clear is being held back, unless it has lasted. */
+  private boolean isBriefRelapse(Current problem, Instant now) {
+    for (Map.Entry<String, Known> entry : known.entrySet()) {
+      String place = entry.getKey();
+      Known its = entry.getValue();
+      if (!its.isHeldBack() || !its.awaitsAllClear() || !isSame(problem, place, its)) {
+        continue;
+      }
+      Instant back = its.causes().contains(RETURNED) ? its.told() : now;
+      Instant since =
+          problem.culprits().stream()
+              .flatMap(it -> it.downSince().stream())
+              .reduce(back, BinaryOperator.minBy(Comparator.naturalOrder()));
+      if (since.plus(delays.lasting()).isAfter(now)) {
+        known.put(place, its.heldBack(RETURNED, since).at(now));
+        present.add(place);
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private boolean isSame(Current problem, String place, Known earlier) {
+    return problem.culprits().isEmpty()
+        ? problem.places().contains(place) && !isNew(earlier, problem)
+        : problem.culprits().stream().allMatch(it -> earlier.covers(it, problem.severity()));
   }
 
   /** Returns whether each agent of a problem has been reported for the same thing elsewhere. */
@@ -239,12 +366,12 @@ public final class KnownProblems {
         && problem.culprits().stream()
             .allMatch(
                 agent ->
-                    known.values().stream().anyMatch(it -> it.covers(agent, problem.severity())));
+                    known.values().stream()
+                        .anyMatch(it -> !it.isHeldBack() && it.covers(agent, problem.severity())));
   }
 
-  private boolean isNew(@Nullable Known before, Current problem) {
-    return before == null
-        || before.ended()
+  private boolean isNew(Known before, Current problem) {
+    return before.ended()
         || problem.severity().compareTo(before.severity()) > 0
         || !before.agents().containsAll(problem.agents())
         || problem.culprits().stream().anyMatch(it -> it.addsTo(before.causes()))
@@ -313,6 +440,9 @@ public final class KnownProblems {
           }
         });
     ended.forEach((place, its) -> known.put(place, its.end()));
+    known.replaceAll(
+        (place, its) ->
+            its.ended() || present.contains(place) ? its : its.heldBack(PAUSED, its.told()));
     known.values().removeIf(its -> its.ended() && !its.seen().plus(delays.relapse()).isAfter(now));
     present.clear();
     presentAgents.clear();
@@ -328,5 +458,9 @@ public final class KnownProblems {
   /** Returns everything that is remembered, by place. */
   public Map<String, Known> all() {
     return Map.copyOf(known);
+  }
+
+  KnownProblems copy() {
+    return new KnownProblems(delays, known);
   }
 }

@@ -1,7 +1,7 @@
 package io.agentsync.admin;
 
 import io.agentsync.admin.KnownProblems.Current;
-import io.agentsync.admin.KnownProblems.Patience;
+import io.agentsync.admin.KnownProblems.Delays;
 import io.agentsync.model.Cause;
 import io.agentsync.model.Severity;
 import io.agentsync.model.report.Explanation;
@@ -19,11 +19,13 @@ import java.util.stream.Collectors;
 /** Picks out the urgent causes that have not been reported yet. This class is not thread-safe. */
 public final class NewCauses {
 
-  /** A cause that comes back within this time is not reported again. */
+  /**
+   * A cause that comes back within this time is not reported again, unless it then lasts as long.
+   */
   private static final Duration PAUSE = Duration.ofMinutes(1);
 
   private final KnownProblems known =
-      new KnownProblems(new Patience(Duration.ZERO, PAUSE, PAUSE), Map.of());
+      new KnownProblems(new Delays(Duration.ZERO, PAUSE, PAUSE, PAUSE), Map.of());
 
   /** Takes all causes found by one poll and returns the new ones. */
   public List<Cause> among(List<Cause> causes, Instant now) {
@@ -40,7 +42,8 @@ public final class NewCauses {
     for (Explanation each : causes) {
       if (each.cause().urgent()) {
         Current problem = current(each.cause(), each.scope());
-        if (known.add(problem, now) || newPlaces.contains(problem.place())) {
+        if (known.add(problem, now) != KnownProblems.Change.NONE
+            || newPlaces.contains(problem.place())) {
           newPlaces.add(problem.place());
           found.add(each);
         }
@@ -62,6 +65,7 @@ public final class NewCauses {
         Set.of(),
         List.of(),
         cause.over() ? cause.since() : Optional.empty(),
-        cause.message());
+        cause.message(),
+        false);
   }
 }

@@ -5,6 +5,7 @@ import io.agentsync.admin.KnownProblems.Fingerprint;
 import io.agentsync.model.Severity;
 import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.HealthProblem.Kind;
+import io.agentsync.model.report.HealthProblem.Type;
 import io.agentsync.model.report.Incident;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.ShownNames;
@@ -22,17 +23,21 @@ public final class ProblemPlaces {
 
   private static final String UNWRITABLE = "store: unwritable";
 
+  /** Earlier versions have saved other keys for these errors, under the source {@code agent}. */
+  private static final String OWN_ERROR = "ending";
+
   private ProblemPlaces() {}
 
   public static Current current(Incident incident, ShownNames names) {
     HealthProblem problem = incident.problem();
-    String topic = problem.topic().isEmpty() ? "" : TOPIC + problem.topic();
+    String type = problem.type() == Type.FINDING ? problem.reason() : problem.type().key();
+    String topic = type.isEmpty() ? "" : TOPIC + type;
     Function<String, String> key =
         id ->
             problem.kind() == Kind.STORE
                 ? UNWRITABLE
                 : place(problem.kind(), new ScopedName(id, problem.scope()).label()) + topic;
-    String source = problem.kind().noun();
+
     return new Current(
         key.apply(problem.id()),
         problem.ids().stream().map(key).collect(Collectors.toSet()),
@@ -42,21 +47,26 @@ public final class ProblemPlaces {
             .map(
                 it ->
                     new Fingerprint(
-                        place(Kind.AGENT, it.name().label()), it.condition(), source, it.error()))
+                        place(Kind.AGENT, it.name().label()),
+                        it.condition(),
+                        it.ownError() ? OWN_ERROR : Kind.SYNC_POINT.noun(),
+                        it.error(),
+                        it.downSince()))
             .toList(),
         problem.failedAt().filter(any -> incident.endedAt().isPresent()),
-        names.show(problem.message()).toString());
+        names.show(problem.message()).toString(),
+        problem.type() == Type.FAILED_BLOCK);
   }
 
   /** Returns the problem of a store, or a part of it, that cannot be read. */
   public static Current unreadable(String place, String reason) {
     return new Current(
-        place, Set.of(place), Severity.ERROR, Set.of(), List.of(), Optional.empty(), reason);
+        place, Set.of(place), Severity.ERROR, Set.of(), List.of(), Optional.empty(), reason, false);
   }
 
   /** Returns the key of the silence of a program, or of the team at a phase. */
   public static String quiet(String place) {
-    return place + TOPIC + HealthProblem.QUIET;
+    return place + TOPIC + Type.QUIET.key();
   }
 
   public static boolean isQuiet(String place) {
@@ -66,5 +76,11 @@ public final class ProblemPlaces {
   /** Returns the key of a sync point or agent. */
   public static String place(Kind kind, String name) {
     return kind.noun() + " " + name;
+  }
+
+  /** Returns the key of the sync point or agent that has a problem. */
+  public static String subject(String place) {
+    int topic = place.indexOf(TOPIC);
+    return topic < 0 ? place : place.substring(0, topic);
   }
 }

@@ -140,6 +140,7 @@ public final class ReportedReasons {
         repeats++;
       }
     }
+    news.forEach(it -> details.add(place(it.incident())));
     if (recent.isEmpty()) {
       news.set(0, new News(same.get(0), 1 + repeats));
       repeats = 0;
@@ -147,6 +148,16 @@ public final class ReportedReasons {
     reasons.put(
         reason, new Reported(recent.map(Reported::at).orElse(now), details, repeats, latest));
     return news;
+  }
+
+  /** Returns whether the reason of an incident has been reported for this very job or run. */
+  public boolean wasReportedHere(Incident incident) {
+    Reported earlier = reasons.get(incident.reason());
+    return earlier != null && earlier.details().contains(place(incident));
+  }
+
+  private static String place(Incident incident) {
+    return "in " + incident.run().arguments();
   }
 
   /** Returns the repeats that have been held back long enough. Call this after {@link #add}. */

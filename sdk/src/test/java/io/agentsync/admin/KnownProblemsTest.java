@@ -2,9 +2,10 @@ package io.agentsync.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.admin.KnownProblems.Change;
 import io.agentsync.admin.KnownProblems.Current;
+import io.agentsync.admin.KnownProblems.Delays;
 import io.agentsync.admin.KnownProblems.Fingerprint;
-import io.agentsync.admin.KnownProblems.Patience;
 import io.agentsync.model.Severity;
 import io.agentsync.model.report.Incident.Condition;
 import java.time.Duration;
@@ -24,12 +25,21 @@ class KnownProblemsTest {
 
   private final KnownProblems known =
       new KnownProblems(
-          new Patience(Duration.ofHours(12), Duration.ZERO, Duration.ofHours(1)), Map.of());
+          new Delays(
+              Duration.ofHours(12), Duration.ZERO, Duration.ofHours(1), Duration.ofMinutes(1)),
+          Map.of());
   private Instant now = START;
 
   private static Current waiting(Severity severity, Set<String> agents, String... places) {
     return new Current(
-        places[0], Set.of(places), severity, agents, List.of(), Optional.empty(), "2 agents wait");
+        places[0],
+        Set.of(places),
+        severity,
+        agents,
+        List.of(),
+        Optional.empty(),
+        "2 agents wait",
+        false);
   }
 
   private Current failed(String... places) {
@@ -40,14 +50,15 @@ class KnownProblemsTest {
         Set.of("b"),
         List.of(),
         Optional.of(now),
-        "timed out");
+        "timed out",
+        false);
   }
 
   /** Looks every ten minutes, and returns at which looks a problem began or ended. */
   private List<String> told(int checks, IntPredicate isThere) {
     List<String> told = new ArrayList<>();
     for (int check = 0; check < checks; check++) {
-      if (isThere.test(check) && known.add(failed("p"), now)) {
+      if (isThere.test(check) && known.add(failed("p"), now) == Change.NEW) {
         told.add("new " + check);
       }
       if (!known.finish(now).isEmpty()) {
@@ -65,9 +76,9 @@ class KnownProblemsTest {
 
   @Test
   void whatFailsEveryNightIsNewEveryNight() {
-    assertThat(known.add(failed("p"), now)).isTrue();
+    assertThat(known.add(failed("p"), now)).isEqualTo(Change.NEW);
     now = now.plus(Duration.ofDays(1));
-    assertThat(known.add(failed("p"), now)).isTrue();
+    assertThat(known.add(failed("p"), now)).isEqualTo(Change.NEW);
   }
 
   @Test
@@ -78,37 +89,43 @@ class KnownProblemsTest {
 
   @Test
   void aWaitThatHoldsUpMoreSyncPointsIsTheSameProblem() {
-    assertThat(known.add(waiting(Severity.ERROR, Set.of("b"), "p"), now)).isTrue();
-    assertThat(known.add(waiting(Severity.ERROR, Set.of("b"), "a", "p"), now)).isFalse();
+    assertThat(known.add(waiting(Severity.ERROR, Set.of("b"), "p"), now)).isEqualTo(Change.NEW);
+    assertThat(known.add(waiting(Severity.ERROR, Set.of("b"), "a", "p"), now))
+        .isEqualTo(Change.NONE);
   }
 
   @Test
   void eachFailedSyncPointIsAProblem() {
-    assertThat(known.add(failed("p"), now)).isTrue();
-    assertThat(known.add(failed("a", "p"), now)).isTrue();
-    assertThat(known.add(failed("p"), now)).isFalse();
+    assertThat(known.add(failed("p"), now)).isEqualTo(Change.NEW);
+    assertThat(known.add(failed("a", "p"), now)).isEqualTo(Change.NEW);
+    assertThat(known.add(failed("p"), now)).isEqualTo(Change.NONE);
   }
 
   @Test
-  void aWarningThatBecomesAnErrorIsNew() {
-    assertThat(known.add(waiting(Severity.WARNING, Set.of("b"), "p"), now)).isTrue();
-    assertThat(known.add(waiting(Severity.ERROR, Set.of("b"), "p"), now)).isTrue();
-    assertThat(known.add(waiting(Severity.WARNING, Set.of("b"), "p"), now)).isFalse();
-    assertThat(known.add(waiting(Severity.ERROR, Set.of("b"), "p"), now)).isFalse();
+  void aWarningThatBecomesAnErrorIsWorse() {
+    known.add(waiting(Severity.WARNING, Set.of("b"), "p"), now);
+
+    assertThat(known.add(waiting(Severity.ERROR, Set.of("b"), "p"), now)).isEqualTo(Change.WORSE);
+    assertThat(known.add(waiting(Severity.WARNING, Set.of("b"), "p"), now)).isEqualTo(Change.NONE);
+    assertThat(known.add(waiting(Severity.ERROR, Set.of("b"), "p"), now)).isEqualTo(Change.NONE);
   }
 
   @Test
   void anotherMissingAgentIsNew_oneLessIsNot() {
-    assertThat(known.add(waiting(Severity.ERROR, Set.of("b", "c"), "p"), now)).isTrue();
-    assertThat(known.add(waiting(Severity.ERROR, Set.of("c"), "p"), now)).isFalse();
-    assertThat(known.add(waiting(Severity.ERROR, Set.of("d"), "p"), now)).isTrue();
+    assertThat(known.add(waiting(Severity.ERROR, Set.of("b", "c"), "p"), now))
+        .isEqualTo(Change.NEW);
+    assertThat(known.add(waiting(Severity.ERROR, Set.of("c"), "p"), now)).isEqualTo(Change.NONE);
+    assertThat(known.add(waiting(Severity.ERROR, Set.of("d"), "p"), now)).isEqualTo(Change.NEW);
   }
 
   private boolean isNew(String place, Condition condition, String error) {
-    List<Fingerprint> b = List.of(new Fingerprint("agent b", condition, "wait", error));
+    List<Fingerprint> b =
+        List.of(new Fingerprint("agent b", condition, "wait", error, Optional.empty()));
     return known.add(
-        new Current(place, Set.of(place), Severity.ERROR, Set.of("b"), b, Optional.empty(), "b"),
-        now);
+            new Current(
+                place, Set.of(place), Severity.ERROR, Set.of("b"), b, Optional.empty(), "b", false),
+            now)
+        == Change.NEW;
   }
 
   @Test
@@ -144,7 +161,7 @@ class KnownProblemsTest {
 
   @Test
   void whatIsKeptHasNotEnded() {
-    assertThat(known.add(failed("p"), now)).isTrue();
+    assertThat(known.add(failed("p"), now)).isEqualTo(Change.NEW);
     known.finish(now);
     known.keep("p"::equals, now);
     assertThat(known.finish(now)).isEmpty();
@@ -158,6 +175,6 @@ class KnownProblemsTest {
     known.add(waiting(Severity.WARNING, Set.of("b"), "p"), now);
     known.finish(now);
 
-    assertThat(known.add(error, now)).isFalse();
+    assertThat(known.add(error, now)).isEqualTo(Change.NONE);
   }
 }

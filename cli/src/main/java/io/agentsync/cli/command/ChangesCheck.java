@@ -9,9 +9,13 @@ import io.agentsync.admin.HealthCheck;
 import io.agentsync.admin.HealthReports;
 import io.agentsync.admin.KnownProblems;
 import io.agentsync.admin.KnownProblems.Current;
+import io.agentsync.admin.KnownProblems.Delays;
 import io.agentsync.admin.KnownProblems.Known;
-import io.agentsync.admin.KnownProblems.Patience;
-import io.agentsync.admin.ProblemPlaces;
+import io.agentsync.admin.ProblemTracker;
+import io.agentsync.admin.ProblemTracker.Alarm;
+import io.agentsync.admin.ProblemTracker.Changes;
+import io.agentsync.admin.ProblemTracker.Reading;
+import io.agentsync.admin.ProblemTracker.Standing;
 import io.agentsync.admin.ReportedReasons;
 import io.agentsync.admin.ReportedReasons.Example;
 import io.agentsync.admin.ReportedReasons.News;
@@ -29,6 +33,7 @@ import io.agentsync.cli.text.ScopeOption;
 import io.agentsync.model.Problem;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.report.Diagnoses;
+import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.Health;
 import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.HealthProblem.Kind;
@@ -46,9 +51,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -61,10 +68,11 @@ import java.util.stream.Stream;
 final class ChangesCheck {
 
   /**
-   * A flapping problem is reported twice, and then not again until it has been gone for an hour.
+   * A flapping problem is reported twice, and then only if it lasts, or has been gone for an hour.
    */
-  private static final Patience DELAYS =
-      new Patience(ReportedReasons.QUIET, Duration.ZERO, Duration.ofHours(1));
+  private static final Delays DELAYS =
+      new Delays(
+          ReportedReasons.QUIET, Duration.ZERO, Duration.ofHours(1), Explanation.TIME_TO_RESTART);
 
   /** Each check looks back a little beyond the previous one, because clocks differ. */
   private static final Duration OVERLAP = Duration.ofMinutes(5);
@@ -87,6 +95,7 @@ final class ChangesCheck {
   private final Invocation call;
   private final HealthCheck health;
   private final KnownProblems known;
+  private final ProblemTracker tracker;
   private final List<String> lines = new ArrayList<>();
   private final Set<String> diagnoses = new LinkedHashSet<>();
   private final List<HealthProblem> newAgents = new ArrayList<>();
@@ -117,6 +126,7 @@ final class ChangesCheck {
         (missing == null || missing.ended())
             && (state.isPresent() || (memory.exists() && !before.containsKey(STORE)));
     this.known = new KnownProblems(DELAYS, before);
+    this.tracker = new ProblemTracker(known, OVERLAP);
   }
 
   /** Runs the check. Each combination of store, run and limits has its own state file. */
@@ -170,7 +180,7 @@ final class ChangesCheck {
   }
 
   private ExitCode nothingIsReadable(RuntimeException failure) {
-    known.keep(place -> true, health.now());
+
     unreadable(STORE, "could not be read", String.valueOf(failure.getMessage()));
     return ExitCode.STORE;
   }
@@ -188,65 +198,48 @@ final class ChangesCheck {
     HealthReports reports = pass.health();
     Health verdict = reports.verdict(health, diagnosis.toSurvey());
     State last = state.orElse(State.startingAt(health.now().minus(HealthCheck.FORGET_AFTER)));
-    List<Incident> vanished = reports.vanishedSince(last.checked().minus(OVERLAP), waits, problems);
+    Reading read =
+        new Reading(reports, health, diagnosis.toSurvey(), agents.agents(), problems, verdict);
+    Changes changes = tracker.compare(read, last, state.isPresent());
+    verdict.incidents().forEach(this::noteIfUnreported);
+    reportAlarms(changes.alarms(), changes.reasons());
+    state = Optional.of(changes.reasons().finish(changes.complete()));
+    changes.unreadable().forEach(it -> reportUnreadable(it.path() + ": " + it.reason()));
+    changes.ends().stream()
+        .map(new AllClears(diagnosis, verdict, health.now())::line)
+        .forEach(lines::add);
 
-    ReportedReasons reasons = new ReportedReasons(last, health.now());
-    reportNews(verdict, vanished, reasons);
-    reasons.noteEnded(diagnosis.agents());
-    state = Optional.of(reasons.finish(problems.isEmpty()));
-    for (Problem each : problems) {
-      unreadable(each.path(), each.reason(), each.path() + ": " + each.reason());
-    }
-    lines.addAll(
-        new ProblemEnds(before, diagnosis, verdict, health.now())
-            .finish(known, problems.isEmpty()));
-    if (!problems.isEmpty()) {
+    if (!changes.complete()) {
       return ExitCode.STORE;
     }
     return verdict.healthy() ? ExitCode.DONE : ExitCode.FINDINGS;
   }
 
-  private void reportNews(Health verdict, List<Incident> vanished, ReportedReasons reasons) {
-    List<Incident> fresh = new ArrayList<>();
-    for (Incident each : verdict.incidents()) {
-      Current problem = current(each, names);
-      boolean newHere = known.add(problem, health.now());
-      boolean newFailure = reasons.isNewFailure(each);
-      boolean over = each.endedAt().isPresent();
-      // The state file of an older version knows only places.
-      boolean isNew = (over && state.isPresent()) ? newFailure : newHere;
-      Known earlier = before.get(problem.place());
-      boolean reported = wasReported(problem.place());
-      boolean relapse = earlier != null && reported && earlier.ended();
-      if (!reported) {
-        problem.places().stream().filter(it -> !wasReported(it)).forEach(unnamed::add);
-      }
-      if (isNew && each.run().run().isEmpty() && (!over || relapse)) {
-        report(new News(each, 1), "");
-      } else if (isNew) {
-        fresh.add(each);
+  private void noteIfUnreported(Incident incident) {
+    Current problem = current(incident, names);
+    if (!wasReported(problem.place())) {
+      problem.places().stream().filter(it -> !wasReported(it)).forEach(unnamed::add);
+    }
+  }
+
+  /** A first check does not go through the past of a sync point that is used again and again. */
+  private boolean isBeforeFirstCheck(Alarm alarm) {
+    return alarm.standing() == Standing.VANISHED
+        && state.isEmpty()
+        && (alarm.incident().run().run().isEmpty() || !WHOLE_STORE.containsAll(before.keySet()));
+  }
+
+  private void reportAlarms(List<Alarm> alarms, ReportedReasons reasons) {
+    Map<Incident, Alarm> countable = new LinkedHashMap<>();
+    for (Alarm alarm : alarms) {
+      if (!alarm.countable()) {
+        report(alarm, 1);
+      } else if (!isBeforeFirstCheck(alarm)) {
+        countable.put(alarm.incident(), alarm);
       }
     }
-    Map<Incident, String> past = new HashMap<>();
-    for (Incident each : verdict.forgotten()) {
-      past.put(each, "a later run has succeeded");
-      if (reasons.isNewFailure(each)
-          && (state.isPresent() || !before.containsKey(current(each, names).place()))) {
-        fresh.add(each);
-      }
-    }
-    vanished.forEach(it -> past.put(it, "since retried or cleaned up"));
-    boolean knowsNoPlace = WHOLE_STORE.containsAll(before.keySet());
-    for (Incident each : vanished) {
-      // A first check does not go through the past of a sync point that is used again and again.
-      if (reasons.isNewFailure(each)
-          && !known.areKnown(current(each, names))
-          && (state.isPresent() || (knowsNoPlace && each.run().run().isPresent()))) {
-        fresh.add(each);
-      }
-    }
-    for (News news : reasons.add(fresh, this::example)) {
-      report(news, past.getOrDefault(news.incident(), ""));
+    for (News news : reasons.add(List.copyOf(countable.keySet()), this::example)) {
+      report(Objects.requireNonNull(countable.get(news.incident())), news.times());
     }
     for (Reported each : reasons.takeRepeats()) {
       lines.add(
@@ -256,23 +249,27 @@ final class ChangesCheck {
     }
   }
 
-  /** Adds the line for a problem, given why it no longer counts, or else an empty string. */
-  private void report(News news, String past) {
-    HealthProblem problem = news.incident().problem();
+  /** Adds the line for a problem, which stands for some that have not been reported. */
+  private void report(Alarm alarm, long times) {
+    HealthProblem problem = alarm.incident().problem();
+    String past =
+        switch (alarm.standing()) {
+          case COUNTS -> "";
+          case FORGOTTEN -> "a later run has succeeded";
+          case VANISHED -> "since retried or cleaned up";
+        };
     lines.add(
-        "New: "
+        (alarm.worse() ? "Worse: " : "New: ")
             + HealthRow.of(problem, health.now()).sentence(names)
-            + errors(news.incident())
+            + errors(alarm.incident())
             + (past.isEmpty() ? "" : " (%s), which no longer counts".formatted(past))
-            + (news.times() > 1
-                ? " (the latest of %d with this reason)".formatted(news.times())
-                : "")
+            + (times > 1 ? " (the latest of %d with this reason)".formatted(times) : "")
             + HealthCheck.afterRateLimit(problem, waits).map("; "::concat).orElse(""));
     if (!past.isEmpty()) {
-      pastCommands.add(example(news.incident()).command());
+      pastCommands.add(example(alarm.incident()).command());
       return;
     }
-    named.addAll(current(news.incident(), names).places());
+    named.addAll(current(alarm.incident(), names).places());
     if (problem.kind() == Kind.AGENT) {
       newAgents.add(problem);
     } else if (problem.kind() == Kind.STORE || problem.isQuiet()) {
@@ -324,10 +321,14 @@ final class ChangesCheck {
   }
 
   private void unreadable(String place, String reason, String sentence) {
-    if (known.add(ProblemPlaces.unreadable(place, reason), health.now())) {
-      lines.add("New: " + sentence);
-      otherCommands.add("doctor");
+    if (tracker.nothingIsReadable(place, reason, health.now())) {
+      reportUnreadable(sentence);
     }
+  }
+
+  private void reportUnreadable(String sentence) {
+    lines.add("New: " + sentence);
+    otherCommands.add("doctor");
   }
 
   private void print() {

@@ -18,17 +18,25 @@ import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.AgentPlaces;
+import io.agentsync.model.report.AgentTrouble;
+import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.PastAgents;
 import io.agentsync.model.report.Roster;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.ShownNames;
+import io.agentsync.model.report.Survey;
 import io.agentsync.model.report.Team;
 import io.agentsync.model.report.WaitStatus;
+import io.agentsync.model.text.FreeText;
 import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Programs;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.Text;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -94,8 +102,13 @@ final class RegistryCommand extends Subcommand<ExitCode> {
       boolean needsWaits =
           survey.agents().stream()
               .anyMatch(it -> !it.scope().isJob() || PastAgents.hasEnded(it.info()));
-      List<WaitStatus> waits =
-          needsWaits && (inRun || call.forPeople()) ? reports.survey().points() : List.of();
+      Survey found = null;
+      if (call.forPeople() && (needsWaits || survey.agents().isEmpty())) {
+        found = reports.surveyWithAgents();
+      } else if (needsWaits && inRun) {
+        found = reports.survey();
+      }
+      List<WaitStatus> waits = found == null ? List.of() : found.points();
       List<AgentEntry> own = AgentPlaces.in(waits).select(survey.agents(), call.scope());
       List<AgentEntry> wanted = own.stream().filter(this::wanted).toList();
       ProgressMark progress = new ProgressReader(reports, call.now()).ofAgents(wanted);
@@ -132,6 +145,9 @@ final class RegistryCommand extends Subcommand<ExitCode> {
                 "Not shown: %s outside this run"
                     .formatted(Phrases.count(survey.agents().size() - own.size(), "agent")));
       }
+      if (found != null) {
+        printErrors(found.agents(), shown, own.size() == wanted.size() && !inRun);
+      }
       adviseOn(
           shown.stream().filter(it -> !selection.isOfLibrary(it)).toList(),
           past,
@@ -139,6 +155,38 @@ final class RegistryCommand extends Subcommand<ExitCode> {
       adviseOnPrograms(selection);
       return call.messages().printProblems(survey.problems());
     }
+  }
+
+  /**
+   * The table has room only for the start of an error, and has no row for a block that has thrown.
+   */
+  private void printErrors(List<AgentTrouble> agents, List<AgentEntry> shown, boolean withBlocks) {
+    Set<ScopedName> rows = shown.stream().map(AgentEntry::name).collect(Collectors.toSet());
+    Map<String, List<String>> byError = new LinkedHashMap<>();
+    for (AgentTrouble agent : agents) {
+      boolean wanted =
+          agent.type() == HealthProblem.Type.FAILED_BLOCK
+              ? withBlocks
+              : rows.contains(agent.name());
+      if (wanted
+          && agent.clue().isPresent()
+          && agent.concern() != AgentTrouble.Concern.NONE
+          && !Programs.standsForProgram(agent.id())) {
+        byError
+            .computeIfAbsent(agent.clue().get(), any -> new ArrayList<>())
+            .add(agent.name().label());
+      }
+    }
+    byError.entrySet().stream()
+        .limit(BusyStore.EXAMPLES)
+        .forEach(
+            it ->
+                call.messages()
+                    .printNote(
+                        Text.of(
+                            Phrases.some(it.getValue()),
+                            " failed: ",
+                            Text.quote(FreeText.inOneLine(it.getKey())))));
   }
 
   /** Says what to do about the agents that {@code stats --check} reports. */

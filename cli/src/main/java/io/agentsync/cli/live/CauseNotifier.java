@@ -1,14 +1,12 @@
 package io.agentsync.cli.live;
 
-import io.agentsync.admin.HealthReports;
+import io.agentsync.admin.ProblemTracker;
 import io.agentsync.cli.live.NewProblems.Notice;
 import io.agentsync.cli.monitor.PollResult;
 import io.agentsync.cli.text.ScopeOption;
 import io.agentsync.internal.machine.UserShell;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Durations;
-import io.agentsync.model.report.Health;
-import io.agentsync.model.report.Survey;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -65,8 +63,8 @@ public final class CauseNotifier {
   /**
    * Takes the verdict of a poll, and runs the command for each problem that is new or due again.
    */
-  void check(HealthReports reports, Survey found, Health verdict, Instant now) {
-    send(problems.check(reports, found, verdict, now), now);
+  void check(ProblemTracker.Reading read) {
+    send(problems.check(read), read.check().now());
   }
 
   /** Does the same for a poll that could not read the store. */

@@ -1,13 +1,14 @@
 package io.agentsync.cli.live;
 
 import io.agentsync.admin.HealthCheck;
-import io.agentsync.admin.HealthReports;
 import io.agentsync.admin.KnownProblems;
-import io.agentsync.admin.KnownProblems.Current;
-import io.agentsync.admin.KnownProblems.Known;
-import io.agentsync.admin.KnownProblems.Patience;
+import io.agentsync.admin.KnownProblems.Delays;
 import io.agentsync.admin.ProblemPlaces;
-import io.agentsync.admin.ReportedReasons;
+import io.agentsync.admin.ProblemTracker;
+import io.agentsync.admin.ProblemTracker.Alarm;
+import io.agentsync.admin.ProblemTracker.Changes;
+import io.agentsync.admin.ProblemTracker.Reading;
+import io.agentsync.admin.ProblemTracker.Standing;
 import io.agentsync.admin.ReportedReasons.State;
 import io.agentsync.cli.stats.HealthRow;
 import io.agentsync.model.Cause;
@@ -17,18 +18,14 @@ import io.agentsync.model.Remedy;
 import io.agentsync.model.Severity;
 import io.agentsync.model.report.AgentTrouble;
 import io.agentsync.model.report.Explanation;
-import io.agentsync.model.report.Health;
 import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.Incident;
 import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.Survey;
-import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -58,64 +55,38 @@ final class NewProblems {
       String remedy,
       String place) {}
 
-  /** A problem that comes back within this time is not reported again. */
+  /**
+   * A problem that comes back within this time is not reported again, unless it then lasts as long.
+   */
   private static final Duration PAUSE = Duration.ofMinutes(1);
 
   /** Each check looks back a little beyond the previous one, because clocks differ. */
   private static final Duration OVERLAP = Duration.ofSeconds(10);
 
+  private static final int MOST_ERRORS = 3;
+
   private final KnownProblems known =
-      new KnownProblems(new Patience(Duration.ZERO, PAUSE, PAUSE), Map.of());
+      new KnownProblems(new Delays(Duration.ZERO, PAUSE, PAUSE, PAUSE), Map.of());
+  private final ProblemTracker tracker = new ProblemTracker(known, OVERLAP);
   private @Nullable State last;
 
   /** Takes the verdict of one poll, and returns what no earlier call has returned. */
-  List<Notice> check(HealthReports reports, Survey found, Health verdict, Instant now) {
-    ShownNames names = ShownNames.of(found.points());
-    Set<Problem> unreadable = new LinkedHashSet<>(found.standstill().unreadable());
-    State before = last == null ? State.startingAt(now) : last;
-    List<Incident> vanished =
-        reports.vanishedSince(before.checked().minus(OVERLAP), found.points(), unreadable);
-    ReportedReasons failures = new ReportedReasons(before, now);
-
+  List<Notice> check(Reading read) {
+    Instant now = read.check().now();
+    ShownNames names = ShownNames.of(read.found().points());
+    Changes changes = tracker.compare(read, last == null ? State.startingAt(now) : last, true);
     List<Notice> notices = new ArrayList<>();
-    for (Incident each : verdict.incidents()) {
-      Current problem = ProblemPlaces.current(each, names);
-      boolean newHere = known.add(problem, now);
-      boolean newFailure = failures.isNewFailure(each);
-      if (each.endedAt().isPresent() ? newFailure : newHere) {
-        Explanation cause = each.problem().explanation().orElse(null);
-        notices.add(
-            cause == null
-                ? withoutCause(each, found, names, problem.place(), now)
-                : of(cause, names, problem.place()));
+    for (Alarm alarm : changes.alarms()) {
+      if (alarm.standing() == Standing.COUNTS) {
+        String place = ProblemPlaces.current(alarm.incident(), names).place();
+        notices.add(of(alarm.incident(), read.found(), names, place, now));
+      } else if (alarm.standing() == Standing.VANISHED && last != null) {
+        notices.add(of(alarm.incident(), read.found(), names, "", now));
       }
     }
-    for (Incident each : vanished) {
-      if (failures.isNewFailure(each)
-          && last != null
-          && !known.areKnown(ProblemPlaces.current(each, names))) {
-        notices.add(of(each.problem().explanation().orElseThrow(), names, ""));
-      }
-    }
-    unreadable.forEach(it -> notices.addAll(ifNew(it, now)));
-    Set<String> undecided = new HashSet<>();
-    verdict.muted().forEach(it -> undecided.addAll(ProblemPlaces.current(it, names).places()));
-    // An agent in a crash loop may be running again, but the wait for it is still the same.
-    Map<String, Known> told = known.all();
-    for (WaitStatus wait : found.points()) {
-      String place = ProblemPlaces.place(HealthProblem.Kind.SYNC_POINT, wait.name().label());
-      Known earlier = told.get(place);
-      if (earlier != null
-          && wait.status().open()
-          && wait.status().startedAt().filter(it -> !it.isAfter(earlier.told())).isPresent()) {
-        undecided.add(place);
-      }
-    }
-    known.keep(undecided::contains, now);
-    failures.noteEnded(found.agents());
+    changes.unreadable().forEach(it -> notices.add(of(it, it.path())));
     // A file that stays unreadable must not make each poll look back further.
-    last = new State(now, failures.finish(unreadable.isEmpty()).counted(), Map.of());
-    known.finish(now);
+    last = new State(now, changes.reasons().finish(changes.complete()).counted(), Map.of());
     return notices;
   }
 
@@ -128,17 +99,10 @@ final class NewProblems {
 
   /** Notes that the store could not be read at all, and returns that problem if it is new. */
   List<Notice> failed(Problem problem, Instant now) {
-    known.keep(place -> true, now);
-    // The place and the reason can change from one attempt to the next.
-    boolean isNew = known.add(ProblemPlaces.unreadable("store", problem.reason()), now);
-    known.finish(now);
-    return isNew ? List.of(of(problem, "store")) : List.of();
-  }
 
-  private List<Notice> ifNew(Problem problem, Instant now) {
-    return known.add(ProblemPlaces.unreadable(problem.path(), problem.reason()), now)
-        ? List.of(of(problem, problem.path()))
-        : List.of();
+    // The place and the reason can change from one attempt to the next.
+    boolean isNew = tracker.nothingIsReadable("store", problem.reason(), now);
+    return isNew ? List.of(of(problem, "store")) : List.of();
   }
 
   private static Notice of(Problem problem, String place) {
@@ -146,11 +110,24 @@ final class NewProblems {
     return new Notice(Scope.NONE, message, Optional.empty(), Set.of(), Set.of(), "", place);
   }
 
-  private static Notice of(Explanation found, ShownNames names, String place) {
+  private static String errors(Incident incident) {
+    return incident.errors().values().stream()
+        .distinct()
+        .limit(MOST_ERRORS)
+        .map("; "::concat)
+        .collect(Collectors.joining());
+  }
+
+  private static Notice of(
+      Incident incident, Survey survey, ShownNames names, String place, Instant now) {
+    Explanation found = incident.problem().explanation().orElse(null);
+    if (found == null) {
+      return withoutCause(incident, survey, names, place, now);
+    }
     Cause cause = found.cause();
     return new Notice(
         found.scope(),
-        names.show(found.words().message()).toString(),
+        names.show(found.words().message()) + errors(incident),
         Optional.of(cause.kind()),
         cause.agents(),
         cause.syncIds(),
@@ -161,16 +138,14 @@ final class NewProblems {
   private static Notice withoutCause(
       Incident incident, Survey found, ShownNames names, String place, Instant now) {
     HealthProblem problem = incident.problem();
-    String message =
-        HealthRow.of(problem, now).sentence(names)
-            + incident.errors().values().stream().map("; "::concat).collect(Collectors.joining());
+    String message = HealthRow.of(problem, now).sentence(names) + errors(incident);
     if (problem.kind() != HealthProblem.Kind.AGENT) {
       Set<String> ids = problem.kind() == HealthProblem.Kind.STORE ? Set.of() : problem.ids();
       return new Notice(
           incident.run(), message, Optional.empty(), problem.agents(), ids, "", place);
     }
     Optional<CauseKind> kind =
-        problem.topic().isEmpty()
+        problem.type() != HealthProblem.Type.STUCK && !problem.isQuiet()
             ? found.agents().stream()
                 .filter(it -> it.id().equals(problem.id()) && incident.marks().contains(it.mark()))
                 .findFirst()

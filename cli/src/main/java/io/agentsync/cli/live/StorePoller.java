@@ -2,6 +2,7 @@ package io.agentsync.cli.live;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.admin.HealthCheck;
+import io.agentsync.admin.ProblemTracker;
 import io.agentsync.admin.Reports;
 import io.agentsync.cli.monitor.PollResult;
 import io.agentsync.cli.render.ProgressMark;
@@ -68,8 +69,18 @@ public final class StorePoller {
       List<AgentEntry> agents = agents(reports, survey);
       ProgressMark progress = new ProgressReader(reports, time.now().wall()).ofAgents(agents);
       Instant now = time.now().wall();
-      Health health = reports.health().verdict(HealthCheck.usual(now), survey);
-      notifier.ifPresent(it -> it.check(reports.health(), survey, health, now));
+      HealthCheck check = HealthCheck.usual(now);
+      Health health = reports.health().verdict(check, survey);
+      notifier.ifPresent(
+          it ->
+              it.check(
+                  new ProblemTracker.Reading(
+                      reports.health(),
+                      check,
+                      survey,
+                      agents,
+                      survey.standstill().unreadable(),
+                      health)));
       boolean unused = survey.points().isEmpty() && agents.isEmpty() && health.healthy();
       return new PollResult.Snapshot(
           now, survey, agents, progress, diagnosis, Optional.of(health).filter(any -> !unused));

@@ -5,6 +5,7 @@ import io.agentsync.cli.text.TextStyle;
 import io.agentsync.cli.text.TimeText;
 import io.agentsync.cli.text.Tone;
 import io.agentsync.model.report.AgentTrouble;
+import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Text;
 import java.time.Instant;
@@ -33,20 +34,27 @@ record UnhealthyAgentLines(String store, List<AgentTrouble> agents) {
               style.paint(Tone.BAD, Text.of("! ", agent.name().asAgent(), what))
                   + style.plain(when)));
       agent
-          .errorLine()
+          .clue()
+          .filter(it -> !agent.message().contains(it))
           .ifPresent(it -> lines.addAll(style.wrap(style.paint(Tone.MUTED, "  " + it))));
     }
     if (agents.size() > most) {
       lines.add("and %d more, which --all shows".formatted(agents.size() - most));
     }
     lines.add("");
-    lines.addAll(
-        AdviceLines.of(
-            "",
-            Text.of(
-                "To see the agents: ",
-                Text.syncDiag(agents.get(0).name().scope(), "registry").withStore(store)),
-            style));
+    if (agents.stream().allMatch(it -> it.type() == HealthProblem.Type.FAILED_BLOCK)) {
+      lines.addAll(
+          style.wrap(
+              "Fix the error, and run the agent again. The failure also stops counting once a cleanup with --stale-agents removes it."));
+    } else {
+      lines.addAll(
+          AdviceLines.of(
+              "",
+              Text.of(
+                  "To see the agents: ",
+                  Text.syncDiag(agents.get(0).name().scope(), "registry").withStore(store)),
+              style));
+    }
     lines.add("");
     return lines;
   }

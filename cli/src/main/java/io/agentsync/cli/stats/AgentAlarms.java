@@ -41,7 +41,7 @@ public final class AgentAlarms {
    * The story of a run may miss an agent that none of its waits names, but its diagnosis cannot.
    */
   public static String command(HealthProblem agent, Scope checked) {
-    if (!agent.topic().isEmpty()) {
+    if (agent.type() != HealthProblem.Type.AGENT_DOWN) {
       return "diagnose" + ScopeOption.of(agent.scope());
     }
     return agent

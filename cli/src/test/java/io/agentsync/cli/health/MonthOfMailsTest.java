@@ -207,7 +207,7 @@ class MonthOfMailsTest {
                     .collect(Collectors.joining(", ")))
             .as("seed %d, %s: %s", SEED, fault, own)
             // A wait that times out just before the repair shares its mail with the all-clear.
-            .matches("New, (New, |New\\+)?Resolved");
+            .matches("New, (Worse, |Worse\\+)?Resolved");
         assertThat(own.get(0).tick())
             .as("%s: %s", fault, own)
             .isLessThanOrEqualTo(fault.counts() + 1);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.admin.HealthCheck;
+import io.agentsync.admin.ProblemTracker;
 import io.agentsync.admin.Reports;
 import io.agentsync.cli.live.NewProblems.Notice;
 import io.agentsync.model.AgentStatus;
@@ -49,7 +50,14 @@ class NewProblemsTest {
     Reports reports = store.admin().reports().inOnePass();
     Survey found = reports.surveyWithAgents().forPeople();
     Health verdict = reports.health().verdict(HealthCheck.usual(now), found);
-    return problems.check(reports.health(), found, verdict, now);
+    return problems.check(
+        new ProblemTracker.Reading(
+            reports.health(),
+            HealthCheck.usual(now),
+            found,
+            reports.agents().agents(),
+            found.standstill().unreadable(),
+            verdict));
   }
 
   private void fail(Scope job, String agent) {
@@ -132,6 +140,21 @@ class NewProblemsTest {
     assertThat(problems.failed(new Problem("db", "refused"), now)).hasSize(1);
     assertThat(problems.failed(new Problem("db", "timed out"), later)).isEmpty();
     now = later;
+    assertThat(poll()).isEmpty();
+  }
+
+  @Test
+  void aProblemIsNotRepeatedAfterItsJournalWasUnreadable() throws IOException {
+    fail(Scope.NONE, "w");
+    poll();
+    Path journal = directory.resolve("agents/w.jsonl");
+    Path away = Files.move(journal, directory.resolve("away"));
+    Files.createDirectory(journal);
+    now = now.plus(Duration.ofMinutes(5));
+    assertThat(poll()).singleElement().matches(it -> it.message().contains("w.jsonl"));
+    Files.delete(journal);
+    Files.move(away, journal);
+
     assertThat(poll()).isEmpty();
   }
 }

@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param deaths how many of its last runs in a row have ended that way
  * @param message the words that follow its name
  * @param errorLine the error that it has printed or thrown, unless the message shows that
+ * @param clue its error in any case or, if it has failed and none is stored, where to look for it
  * @param reason equal for troubles with the {@link SameReason}
  * @param leftBehind for a job's program, the waits whose problems are only part of its failure,
  *     each with the number of its generation
@@ -24,6 +25,7 @@ import java.util.Optional;
 public record AgentTrouble(
     String id,
     Scope worksIn,
+    HealthProblem.Type type,
     Concern concern,
     Instant since,
     Optional<Instant> endedAt,
@@ -32,6 +34,7 @@ public record AgentTrouble(
     Severity severity,
     String message,
     Optional<String> errorLine,
+    Optional<String> clue,
     String reason,
     Map<String, Long> leftBehind) {
 
@@ -54,11 +57,17 @@ public record AgentTrouble(
     return name().label() + " @" + since;
   }
 
+  /** Returns a key that is equal for the same error, or an empty string if it has none. */
+  public String errorKey() {
+    return clue.isEmpty() ? "" : reason + " " + SameReason.ofError(clue.get(), worksIn);
+  }
+
   AgentTrouble diedDuring(WaitStatus wait) {
     String stage = wait.status().syncId();
     return new AgentTrouble(
         id,
         worksIn,
+        type,
         concern,
         since,
         endedAt,
@@ -67,6 +76,7 @@ public record AgentTrouble(
         severity,
         "died during " + stage + Programs.afterDeath(deaths),
         errorLine,
+        clue,
         reason,
         Map.of(stage, wait.decisiveGeneration()));
   }

@@ -14,8 +14,6 @@ import java.util.Set;
  * One sync point or agent that is not healthy, or the store itself.
  *
  * @param severity {@code WARNING} or {@code ERROR}
- * @param topic distinguishes the problems that one sync point or agent can have at the same time;
- *     empty for its wait
  * @param agents the agents that cause the problem of a sync point
  * @param explanation present if the problem is the cause of a wait
  * @param reason equal for problems with the {@link SameReason}
@@ -27,17 +25,47 @@ public record HealthProblem(
     Scope scope,
     Severity severity,
     Text message,
-    String topic,
+    Type type,
     Set<String> agents,
     Optional<Explanation> explanation,
     String reason,
     Optional<Scope> fails) {
 
-  /** The topic of a quiet program or team. It is part of a state file's format. */
-  public static final String QUIET = "quiet";
+  /** What is wrong. */
+  public enum Type {
+    /** The cause of a wait. */
+    CAUSE(""),
+    /** A sync point's journal is damaged. */
+    DAMAGE("damaged"),
+    /** Any other finding about a wait. Its code is the problem's reason. */
+    FINDING(""),
+    /** An agent has failed, died or stopped responding, or is required and not running. */
+    AGENT_DOWN(""),
+    /** A block outside jobs and runs has thrown, which has also deregistered its agent. */
+    FAILED_BLOCK(""),
+    /** An agent keeps crashing, even if it is running at the moment. */
+    CRASH_LOOP(""),
+    /** An agent is deadlocked, or its step is overdue. */
+    STUCK("stuck"),
+    /** A program or a team makes no progress. */
+    QUIET("quiet"),
+    /** The store is missing, or cannot be written. */
+    STORE("");
 
-  /** The topic of an agent that is deadlocked, or whose step is overdue. */
-  public static final String STUCK = "stuck";
+    private final String key;
+
+    Type(String key) {
+      this.key = key;
+    }
+
+    /**
+     * Tells apart the problems that one sync point or agent can have at the same time. It is part
+     * of a state file's format.
+     */
+    public String key() {
+      return key;
+    }
+  }
 
   /** What is unhealthy. */
   public enum Kind {
@@ -53,7 +81,7 @@ public record HealthProblem(
 
   /** Returns whether agents are blocked by the store, a deadlock or an overdue step. */
   public boolean blocksWithoutWait() {
-    return kind == Kind.STORE || topic.equals(STUCK);
+    return kind == Kind.STORE || type == Type.STUCK;
   }
 
   public Optional<Cause> cause() {
@@ -86,6 +114,6 @@ public record HealthProblem(
 
   /** Returns whether this is a program or a team that has been quiet for too long. */
   public boolean isQuiet() {
-    return topic.equals(QUIET);
+    return type == Type.QUIET;
   }
 }

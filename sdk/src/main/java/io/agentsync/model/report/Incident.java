@@ -18,7 +18,8 @@ import java.util.TreeSet;
  *     before. A failure is no news if one of its signs has been reported.
  * @param endedAt when it happened, if it is over
  * @param errors further errors by agent, which the problem's message does not show
- * @param culprits the agents that are causing it; empty if it is over, except for a phase
+ * @param culprits the agents that are causing it; empty if it is over, except for a phase or a
+ *     job's agent
  */
 public record Incident(
     HealthProblem problem,
@@ -34,8 +35,15 @@ public record Incident(
    * long as it lasts.
    *
    * @param error the key of its error ({@link SameReason}), or an empty string
+   * @param ownError whether the error is from the agent's own records, and not from a wait's cause
+   * @param downSince when the agent ended, if that is known
    */
-  public record Culprit(ScopedName name, Condition condition, String error) {}
+  public record Culprit(
+      ScopedName name,
+      Condition condition,
+      String error,
+      boolean ownError,
+      Optional<Instant> downSince) {}
 
   /** What is known of an agent that is causing a problem. */
   public enum Condition {

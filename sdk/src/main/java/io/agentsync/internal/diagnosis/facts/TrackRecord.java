@@ -124,6 +124,7 @@ public record TrackRecord(
     Map<String, Instant> agents = new HashMap<>();
     for (Generation generation : generations) {
       if (generation instanceof Barrier barrier) {
+        agents.keySet().removeAll(barrier.arrived());
         barrier.leftOut().forEach(it -> agents.put(it, barrier.end().orElseThrow().at().wall()));
       }
     }

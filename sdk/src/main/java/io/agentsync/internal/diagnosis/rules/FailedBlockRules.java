@@ -10,6 +10,7 @@ import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.rules.Sightings.Sighting;
 import io.agentsync.internal.registry.AgentFailure;
 import io.agentsync.internal.syncpoint.End;
+import io.agentsync.model.text.Scope;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
@@ -120,9 +121,27 @@ public final class FailedBlockRules {
     AgentEnd end = agent.at().registry().end(agent.id());
     return end.departed()
         .filter(time -> end.thrown().filter(it -> it.run().equals(run)).isPresent())
-        .filter(time -> run.isPresent() || !time.isBefore(agent.waitBegan()))
+        .filter(
+            time ->
+                run.isPresent()
+                    || !time.isBefore(agent.waitBegan())
+                    || hasLeftItsPartners(agent, end, time))
         .filter(time -> agent.lastSighting().filter(it -> it.at().isAfter(time)).isEmpty())
         .map(time -> end);
+  }
+
+  /**
+   * Outside runs, an exception from before a wait may belong to other work, unless its partners are
+   * the same.
+   */
+  private static boolean hasLeftItsPartners(MissingAgent agent, AgentEnd end, Instant threw) {
+    if (agent.at().gather().isPresent() || end.thrown().orElseThrow().passedOn().isPresent()) {
+      return false;
+    }
+    return agent.at().registry().isPhase(Scope.NONE, agent.here().syncId())
+        || agent.here().arrived().stream()
+            .map(agent::other)
+            .anyMatch(it -> it.registered().isPresent() && !it.startedAfter(threw));
   }
 
   private static RootCause cause(MissingAgent agent, AgentEnd end) {

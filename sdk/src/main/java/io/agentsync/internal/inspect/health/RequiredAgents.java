@@ -16,7 +16,6 @@ import io.agentsync.model.report.MissingRequiredAgent;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,11 +24,6 @@ import java.util.Set;
 
 /** Says what has become of the agents that should be running. */
 public record RequiredAgents(StoreView store, TimeSource time, Scope scope) {
-
-  /** A deployment does not explain more clean exits than this within {@link #RECENT}. */
-  private static final int MOST_EXITS = 4;
-
-  private static final Duration RECENT = Duration.ofMinutes(10);
 
   public List<MissingRequiredAgent> missing(Set<String> required) {
     if (required.isEmpty()) {
@@ -42,10 +36,10 @@ public record RequiredAgents(StoreView store, TimeSource time, Scope scope) {
     for (String id : required) {
       Liveness liveness = agents.agent(id).map(AgentInfo::liveness).orElse(Liveness.DEAD);
       long exits = agents.latest(id).map(this::recentExits).orElse(0L);
-      if (exits > MOST_EXITS) {
+      if (exits >= CrashLoops.FEWEST_ENDINGS) {
         String words =
             "keeps exiting: it has stopped %d times in the last %s"
-                .formatted(exits, Phrases.time(RECENT));
+                .formatted(exits, Phrases.time(CrashLoops.RECENT));
         missing.add(
             new MissingRequiredAgent(
                 ScopedName.ofAgent(id, scope), Optional.empty(), false, words));
@@ -58,7 +52,7 @@ public record RequiredAgents(StoreView store, TimeSource time, Scope scope) {
   }
 
   private long recentExits(JobAgent agent) {
-    Instant since = time.now().wall().minus(RECENT);
+    Instant since = time.now().wall().minus(CrashLoops.RECENT);
     return agent.stints().stream()
         .filter(it -> it.hasFinished() && it.lastSign(Optional.empty()).isAfter(since))
         .count();
@@ -101,12 +95,18 @@ public record RequiredAgents(StoreView store, TimeSource time, Scope scope) {
       return failed
           .thrown()
           .map(AgentFailure::error)
-          .or(failed::action)
+          .or(() -> failed.action().map(it -> withErrorLine(it, failed)))
           .or(() -> Optional.of("ERROR"));
     }
     return ending instanceof Ending.PassedOn it
         ? Optional.of(it.thrown().error())
         : Optional.empty();
+  }
+
+  private static String withErrorLine(String action, Ending.Failed failed) {
+    return failed.isException()
+        ? action
+        : action + failed.detail().errorLine().map(": "::concat).orElse("");
   }
 
   private String ago(Instant then) {

@@ -1,6 +1,5 @@
 package io.agentsync.internal.inspect.health;
 
-import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.internal.evidence.AgentFacts;
 import io.agentsync.internal.evidence.Subject;
 import io.agentsync.internal.inspect.ArchivedWaits;
@@ -13,35 +12,30 @@ import io.agentsync.internal.judge.JobJudge;
 import io.agentsync.internal.judge.JobVerdict;
 import io.agentsync.internal.judge.JobWait;
 import io.agentsync.internal.judge.Program;
-import io.agentsync.internal.judge.ProgramText;
-import io.agentsync.internal.registry.AgentFailure;
 import io.agentsync.internal.registry.Ending;
 import io.agentsync.internal.registry.JobAgent;
+import io.agentsync.internal.registry.Stint;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
-import io.agentsync.model.AgentInfo;
-import io.agentsync.model.Liveness;
-import io.agentsync.model.Severity;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.report.AgentTrouble;
 import io.agentsync.model.report.AgentTrouble.Concern;
-import io.agentsync.model.report.SameReason;
+import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.text.Programs;
 import io.agentsync.model.text.Scope;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Finds the agents that have failed, died or stopped responding, and asks the judge which of them
@@ -55,6 +49,8 @@ final class TroubledAgents {
   private final Scope covered;
   private final JobIndex jobs;
   private final List<AgentTrouble> ofJobs = new ArrayList<>();
+
+  private final List<AgentTrouble> loops = new ArrayList<>();
 
   /** The current waits of the runs that have troubled agents. */
   private final Map<Scope, List<Subject>> waitsOfRuns = new HashMap<>();
@@ -78,6 +74,9 @@ final class TroubledAgents {
       if (!troubled.isEmpty() || agents.stream().anyMatch(Program::mayHaveFailed)) {
         addJob(troubled, read.diagnoser().verdict(scope));
       }
+      if (jobs.cancellation(scope).isEmpty()) {
+        agents.stream().filter(TroubledAgents::isSupervised).forEach(this::noteLoop);
+      }
       return;
     }
     read.subjects()
@@ -94,6 +93,22 @@ final class TroubledAgents {
 
   private static List<JobAgent> troubled(List<JobAgent> agents) {
     return agents.stream().filter(it -> it.ending().needsAttention()).toList();
+  }
+
+  /**
+   * A job's workers and its program have their own rules, and an agent that is down fails its job.
+   */
+  private static boolean isSupervised(JobAgent agent) {
+    return agent.ending() instanceof Ending.Running
+        && agent.latest().gather().isEmpty()
+        && !Programs.standsForProgram(agent.name());
+  }
+
+  private void noteLoop(JobAgent agent) {
+    List<Stint> crashes = CrashLoops.of(agent, time.now().wall());
+    if (!crashes.isEmpty()) {
+      loops.add(AgentTroubles.ofLoop(agent, crashes));
+    }
   }
 
   private void noteWorkers(Gather gather) {
@@ -113,31 +128,14 @@ final class TroubledAgents {
     verdict.working().forEach(it -> concerns.put(it.name(), Concern.UNHEALTHY));
     Program program = verdict.program().filter(Program::hasFailed).orElse(null);
     if (program != null) {
-      ofJobs.add(ofProgram(program, verdict, concerns.getOrDefault(Programs.AGENT, Concern.NONE)));
+      ofJobs.add(
+          AgentTroubles.ofProgram(
+              program, verdict, concerns.getOrDefault(Programs.AGENT, Concern.NONE)));
     }
     troubled.stream()
         .filter(it -> program == null || !it.name().equals(Programs.AGENT))
-        .forEach(it -> ofJobs.add(trouble(it, concerns.getOrDefault(it.name(), Concern.NONE))));
-  }
-
-  private static AgentTrouble ofProgram(Program program, JobVerdict verdict, Concern concern) {
-    JobAgent agent = program.agent();
-    ProgramText text = new ProgramText(program, verdict.leftBehind());
-    Map<String, Long> leftBehind = new TreeMap<>();
-    verdict.leftBehind().forEach(it -> leftBehind.put(it.id(), it.status().decisiveGeneration()));
-    return new AgentTrouble(
-        agent.name(),
-        agent.scope(),
-        concern,
-        agent.latest().from(),
-        Optional.of(agent.lastSign()),
-        program.ending() instanceof Ending.Died,
-        agent.deathsInARow(),
-        Severity.ERROR,
-        text.failure(),
-        text.errorLine(),
-        SameReason.ofError(text.error().orElse(Liveness.DEAD.name()), agent.scope()),
-        leftBehind);
+        .forEach(
+            it -> ofJobs.add(AgentTroubles.of(it, concerns.getOrDefault(it.name(), Concern.NONE))));
   }
 
   private JobVerdict judge(Scope scope, List<Subject> waits, List<JobAgent> agents) {
@@ -150,19 +148,61 @@ final class TroubledAgents {
 
   /** Returns the agents that all runs share, followed by the agents of jobs. */
   List<AgentTrouble> finish(Examination examination) {
-    if (covered.isJob()) {
-      return ofJobs;
-    }
-    AgentFacts registry = examination.sharedAgents();
+    List<AgentTrouble> all =
+        new ArrayList<>(covered.isJob() ? List.of() : ofShared(examination.sharedAgents()));
+    all.addAll(ofJobs);
+    Set<ScopedName> reported =
+        all.stream()
+            .filter(it -> it.concern() != Concern.NONE)
+            .map(AgentTrouble::name)
+            .collect(Collectors.toSet());
+    loops.stream().filter(it -> !reported.contains(it.name())).forEach(all::add);
+    return all;
+  }
+
+  private List<AgentTrouble> ofShared(AgentFacts registry) {
+    Map<String, JobAgent> latest = new TreeMap<>();
+    registry.scopes().stream()
+        .flatMap(it -> registry.unfinishedIn(it).stream())
+        .forEach(
+            it ->
+                latest.merge(
+                    it.name(),
+                    it,
+                    BinaryOperator.maxBy(Comparator.comparing(part -> part.latest().from()))));
+    latest.values().forEach(this::noteLoop);
+    Set<String> failedBlocks = failedBlocks(latest.values());
+
     Map<Scope, List<JobAgent>> shared = new HashMap<>();
     registry.scopes().forEach(it -> shared.put(it, troubled(registry.unfinishedIn(it))));
     Map<Scope, Set<String>> failed = failuresOfRuns(shared);
-    Stream<AgentTrouble> outside =
-        shared.values().stream()
-            .flatMap(List::stream)
-            .sorted(Comparator.comparing(JobAgent::name).thenComparing(JobAgent::lastSign))
-            .map(it -> trouble(it, concernOfShared(it, failed.getOrDefault(it.scope(), Set.of()))));
-    return Stream.concat(outside, ofJobs.stream()).toList();
+    return shared.values().stream()
+        .flatMap(List::stream)
+        .sorted(Comparator.comparing(JobAgent::name).thenComparing(JobAgent::lastSign))
+        .map(
+            it ->
+                AgentTroubles.of(
+                    it,
+                    failedBlocks.contains(it.name()) && it.scope().run().isEmpty()
+                        ? Concern.UNHEALTHY
+                        : concernOfShared(it, failed.getOrDefault(it.scope(), Set.of()))))
+        .toList();
+  }
+
+  /** Returns the blocks outside runs that have thrown, and for which no gather answers. */
+  private Set<String> failedBlocks(Collection<JobAgent> agents) {
+    List<Subject> gathers =
+        waitsOfRuns.getOrDefault(Scope.NONE, List.of()).stream()
+            .filter(it -> it.gather().isPresent())
+            .toList();
+    List<JobAgent> thrown =
+        agents.stream()
+            .filter(it -> it.scope().run().isEmpty() && it.latest().gather().isEmpty())
+            .filter(it -> it.latest().end().isPresent() && it.ending().isFailure())
+            .toList();
+    return judge(Scope.NONE, gathers, thrown).failed().stream()
+        .map(JobAgent::name)
+        .collect(Collectors.toSet());
   }
 
   /** A shared agent that stays registered is a problem, whatever its run has made of it. */
@@ -222,48 +262,5 @@ final class TroubledAgents {
                         && it.latest().gather().stream().allMatch(ids::contains)))
         .map(JobAgent::name)
         .collect(Collectors.toSet());
-  }
-
-  private static AgentTrouble trouble(JobAgent agent, Concern concern) {
-    Ending ending = agent.ending();
-    Optional<Ending.Failed> error =
-        ending instanceof Ending.Failed it ? Optional.of(it) : agent.latest().reportedError();
-    Optional<String> thrown = error.flatMap(Ending.Failed::thrown).map(AgentFailure::error);
-    Optional<String> action = error.flatMap(Ending.Failed::action);
-    String message;
-    if (error.isEmpty()) {
-      message =
-          agent
-              .info()
-              .map(it -> it.liveness() + ": " + it.evidence())
-              .orElse("DEAD: its process is no longer running");
-    } else {
-      message =
-          thrown
-              .map("threw "::concat)
-              .orElse("reported status ERROR" + action.map(": "::concat).orElse(""));
-    }
-    if (action.flatMap(StoredReasons::exitCode).isPresent()) {
-      // Unlike an exception, an exit code does not say where it happened.
-      message += agent.latest().actionBeforeError().map(" (last action: %s)"::formatted).orElse("");
-    }
-    // The exceptions of this library have several lines.
-    String line = message.replaceAll("\\s*\\R\\s*", " ");
-    Liveness liveness = agent.info().map(AgentInfo::liveness).orElse(Liveness.DEAD);
-    return new AgentTrouble(
-        agent.name(),
-        agent.scope(),
-        concern,
-        agent.latest().from(),
-        Optional.of(agent.lastSign()).filter(any -> ending.isFailure()),
-        ending instanceof Ending.Died,
-        agent.deathsInARow(),
-        error.isPresent() || ending.isFailure() ? Severity.ERROR : Severity.WARNING,
-        line,
-        error.flatMap(it -> it.detail().errorLine()).filter(it -> !line.contains(it)),
-        error.isEmpty()
-            ? liveness.name()
-            : SameReason.ofError(thrown.or(() -> action).orElse(""), agent.scope()),
-        Map.of());
   }
 }

@@ -1,0 +1,135 @@
+package io.agentsync.internal.inspect.health;
+
+import io.agentsync.internal.diagnosis.reason.StoredReasons;
+import io.agentsync.internal.judge.JobVerdict;
+import io.agentsync.internal.judge.Program;
+import io.agentsync.internal.judge.ProgramText;
+import io.agentsync.internal.registry.AgentFailure;
+import io.agentsync.internal.registry.Ending;
+import io.agentsync.internal.registry.JobAgent;
+import io.agentsync.internal.registry.Stint;
+import io.agentsync.model.AgentInfo;
+import io.agentsync.model.Liveness;
+import io.agentsync.model.Severity;
+import io.agentsync.model.report.AgentTrouble;
+import io.agentsync.model.report.AgentTrouble.Concern;
+import io.agentsync.model.report.HealthProblem.Type;
+import io.agentsync.model.report.SameReason;
+import io.agentsync.model.text.ExitCodes;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Describes what is wrong with the agents that {@link TroubledAgents} finds. */
+final class AgentTroubles {
+  private AgentTroubles() {}
+
+  static AgentTrouble ofProgram(Program program, JobVerdict verdict, Concern concern) {
+    JobAgent agent = program.agent();
+    ProgramText text = new ProgramText(program, verdict.leftBehind());
+    Map<String, Long> leftBehind = new TreeMap<>();
+    verdict.leftBehind().forEach(it -> leftBehind.put(it.id(), it.status().decisiveGeneration()));
+    return new AgentTrouble(
+        agent.name(),
+        agent.scope(),
+        Type.AGENT_DOWN,
+        concern,
+        agent.latest().from(),
+        Optional.of(agent.lastSign()),
+        program.ending() instanceof Ending.Died,
+        agent.deathsInARow(),
+        Severity.ERROR,
+        text.failure(),
+        text.errorLine(),
+        text.errorLine(),
+        SameReason.ofError(text.error().orElse(Liveness.DEAD.name()), agent.scope()),
+        leftBehind);
+  }
+
+  static AgentTrouble of(JobAgent agent, Concern concern) {
+    Ending ending = agent.ending();
+    Optional<Ending.Failed> error =
+        ending instanceof Ending.Failed it ? Optional.of(it) : agent.latest().reportedError();
+    Optional<String> thrown = error.flatMap(Ending.Failed::thrown).map(AgentFailure::error);
+    Optional<String> action = error.flatMap(Ending.Failed::action);
+    String message;
+    if (error.isEmpty()) {
+      message =
+          agent
+              .info()
+              .map(it -> it.liveness() + ": " + it.evidence())
+              .orElse("DEAD: its process is no longer running");
+    } else {
+      message =
+          thrown
+              .map("threw "::concat)
+              .orElse("reported status ERROR" + action.map(": "::concat).orElse(""));
+    }
+    if (action.flatMap(StoredReasons::exitCode).isPresent()) {
+      // Unlike an exception, an exit code does not say where it happened.
+      message += agent.latest().actionBeforeError().map(" (last action: %s)"::formatted).orElse("");
+    }
+    // The exceptions of this library have several lines.
+    String line = message.replaceAll("\\s*\\R\\s*", " ");
+    Liveness liveness = agent.info().map(AgentInfo::liveness).orElse(Liveness.DEAD);
+    return new AgentTrouble(
+        agent.name(),
+        agent.scope(),
+        agent.info().isEmpty() && agent.scope().run().isEmpty()
+            ? Type.FAILED_BLOCK
+            : Type.AGENT_DOWN,
+        concern,
+        agent.latest().from(),
+        Optional.of(agent.lastSign()).filter(any -> ending.isFailure()),
+        ending instanceof Ending.Died,
+        agent.deathsInARow(),
+        error.isPresent() || ending.isFailure() ? Severity.ERROR : Severity.WARNING,
+        line,
+        error.flatMap(it -> it.detail().errorLine()).filter(it -> !line.contains(it)),
+        error.flatMap(AgentTroubles::clue),
+        error.isEmpty()
+            ? liveness.name()
+            : SameReason.ofError(thrown.or(() -> action).orElse(""), agent.scope()),
+        Map.of());
+  }
+
+  /** Describes a crash loop by its latest crash, so that it is recognized as the same problem. */
+  static AgentTrouble ofLoop(JobAgent agent, List<Stint> crashes) {
+    AgentTrouble last =
+        of(
+            new JobAgent(agent.name(), agent.scope(), crashes.subList(0, 1), agent.info()),
+            Concern.UNHEALTHY);
+    String message =
+        "keeps crashing: it has died or failed %d times in a row; the last time, it %s"
+            .formatted(crashes.size(), last.died() ? "died" : last.message());
+    return new AgentTrouble(
+        agent.name(),
+        agent.scope(),
+        Type.CRASH_LOOP,
+        Concern.UNHEALTHY,
+        agent.latest().from(),
+        Optional.empty(),
+        /* died= */ false,
+        0,
+        Severity.ERROR,
+        message,
+        last.errorLine(),
+        last.clue(),
+        last.reason(),
+        Map.of());
+  }
+
+  private static Optional<String> clue(Ending.Failed failed) {
+    Long code = failed.action().flatMap(StoredReasons::exitCode).orElse(null);
+    if (failed.detail().errorLine().isPresent()) {
+      return failed.detail().errorLine();
+    }
+    if (code == null || ExitCodes.isSignal(code)) {
+      return failed.error();
+    }
+    return Optional.of(
+        "no error is stored, so check the command's own output or log"
+            + (failed.detail().stderrNotKept() ? " (`exec --keep-stderr` stores the error)" : ""));
+  }
+}

@@ -1,0 +1,62 @@
+package io.agentsync.internal.inspect.health;
+
+import io.agentsync.internal.registry.Ending;
+import io.agentsync.internal.registry.JobAgent;
+import io.agentsync.internal.registry.Stint;
+import io.agentsync.model.AgentStatus;
+import io.agentsync.model.SyncFailedException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Recognizes an agent that its supervisor restarts so quickly that a check rarely finds it down.
+ */
+final class CrashLoops {
+  /** Neither bad luck nor a deployment explains so many endings within {@link #RECENT}. */
+  static final int FEWEST_ENDINGS = 5;
+
+  static final Duration RECENT = Duration.ofMinutes(10);
+
+  private CrashLoops() {}
+
+  /** Returns the recent crashes, the latest first, or none if they are too few to be a loop. */
+  static List<Stint> of(JobAgent agent, Instant now) {
+    List<Stint> stints = agent.stints();
+    List<Stint> crashes = new ArrayList<>();
+    for (int i = stints.size() - 1; i >= 0; i--) {
+      Stint stint = stints.get(i);
+      Ending ending = stint.ending(agent.info());
+      if (ending instanceof Ending.Running || wasHandedOver(stint)) {
+        continue;
+      }
+      // A death has no time of its own, and the last record may be hours older.
+      boolean restarted = ending instanceof Ending.Died && i + 1 < stints.size();
+      Instant at = restarted ? stints.get(i + 1).from() : stint.lastSign(agent.info());
+      if (ending instanceof Ending.Finished || at.plus(RECENT).isBefore(now)) {
+        break;
+      }
+      if (isCrash(stint, ending)) {
+        crashes.add(stint);
+      }
+    }
+    return crashes.size() < FEWEST_ENDINGS ? List.of() : crashes;
+  }
+
+  private static boolean wasHandedOver(Stint stint) {
+    return stint.end().flatMap(it -> it.registration()).isPresent();
+  }
+
+  private static boolean isCrash(Stint stint, Ending ending) {
+    if (ending instanceof Ending.Failed failed) {
+      // This is how an execution outside a job records that it has passed on a failed wait.
+      return !failed
+          .detail()
+          .rootException()
+          .equals(Optional.of(SyncFailedException.class.getName()));
+    }
+    return ending instanceof Ending.Died && stint.last().status() != AgentStatus.INACTIVE;
+  }
+}
