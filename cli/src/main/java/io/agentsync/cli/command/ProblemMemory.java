@@ -21,7 +21,6 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -154,7 +153,7 @@ final class ProblemMemory implements AutoCloseable {
   /** Returns the saved problems, or none if the file is damaged, so that all are reported again. */
   Map<String, Known> read() {
     try {
-      Places saved = places(Files.readString(file));
+      Places saved = places(new StateFile(file).read());
       return saved.version() == VERSION ? saved.problems() : Map.of();
     } catch (IOException | IllegalArgumentException e) {
       return Map.of();
@@ -175,7 +174,7 @@ final class ProblemMemory implements AutoCloseable {
   /** Returns the saved reasons, unless the file is damaged or was written by an older version. */
   Optional<ReportedReasons.State> readReasons() {
     try {
-      String text = Files.readString(file);
+      String text = new StateFile(file).read();
       return places(text).version() == VERSION
           ? Optional.of(JsonText.read(text, Reasons.class).reasons())
           : Optional.empty();
@@ -195,7 +194,11 @@ final class ProblemMemory implements AutoCloseable {
             reasons.isPresent()
                 ? new Saved(VERSION, problems, reasons.get())
                 : new Places(VERSION, problems));
-    OutputFile.replace(file, List.of(text.getBytes(StandardCharsets.UTF_8)));
+    try {
+      new StateFile(file).write(text);
+    } catch (CommandException e) {
+      throw unusable(e.getMessage() + ". Until it can, every check repeats its report");
+    }
   }
 
   @Override

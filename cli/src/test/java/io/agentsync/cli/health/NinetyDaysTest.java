@@ -1,6 +1,7 @@
 package io.agentsync.cli.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
 
 import io.agentsync.cli.health.ResearchService.Unit;
 import io.agentsync.cli.testing.LocalPostgres;
@@ -141,7 +142,8 @@ class NinetyDaysTest {
           states.add(
               below(directory.resolve("sync-diag")).stream()
                   .filter(Files::isRegularFile)
-                  .mapToLong(it -> it.toFile().length())
+                  // The spaces at the end are a reserve, which would hide any growth.
+                  .mapToLong(it -> contentOf(it.toFile()).strip().length())
                   .sum());
         }
       }

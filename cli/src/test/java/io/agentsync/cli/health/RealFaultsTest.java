@@ -62,14 +62,36 @@ class RealFaultsTest {
         cat /dev/zero >disk/other 2>/dev/null
         "$@" --store view/store stats -o nagios
         """;
+
+    assertThat(withOwnMounts(script))
+        .containsSubsequence("AGENT-SYNC OK", "AGENT-SYNC CRITICAL", "the disk is full");
+  }
+
+  private String withOwnMounts(String script) throws Exception {
     List<String> command = new ArrayList<>(List.of("unshare", "-rm", "sh", "-c", script, "sh"));
     command.addAll(Tool.java(Main.class.getName()));
-
     String output = output(command);
-
     assumeTrue(output.contains("mounted"), "needs a mount namespace");
-    assertThat(output)
-        .containsSubsequence("AGENT-SYNC OK", "AGENT-SYNC CRITICAL", "the disk is full");
+    return output;
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void aFullDiskThatHoldsTheStateFileIsOneMailAndOneAllClear() throws Exception {
+    String script =
+        """
+        mkdir disk && mount -t tmpfs -o size=4m none disk || exit
+        echo mounted
+        export XDG_STATE_HOME=$PWD/disk
+        set -- "$@" --store disk/store
+        "$@" arrive p --agent a --with a -q
+        "$@" stats --changes
+        for check in 1 2; do cat /dev/zero >>disk/other 2>/dev/null; "$@" stats --changes; done
+        rm disk/other
+        "$@" stats --changes
+        """;
+
+    assertThat(withOwnMounts(script)).containsOnlyOnce("New:").containsOnlyOnce("Resolved:");
   }
 
   @ParameterizedTest
