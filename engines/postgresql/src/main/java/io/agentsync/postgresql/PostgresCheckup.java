@@ -47,24 +47,55 @@ record PostgresCheckup(Database database, Schema schema) {
       FROM pg_stat_activity
       """;
 
-  /** Hosting services use this setting to stop all writes once a database has filled its disk. */
+  /**
+   * Hosting services use this setting to stop all writes once a database has filled its disk. A
+   * connection follows the server's setting, but keeps the database's and its role's from its
+   * login, so those come from the catalog.
+   */
   private static final String READ_ONLY_FOR_ALL =
       """
-      SELECT setting = 'on' AND source IN ('database', 'configuration file', 'command line', 'global')
+      WITH configured AS (
+        SELECT DISTINCT ON (setrole) setrole, split_part(it, '=', 2) ~* '^(on|t|y|1)' AS read_only
+        FROM pg_db_role_setting, unnest(setconfig) it
+        WHERE split_part(it, '=', 1) = 'default_transaction_read_only'
+          AND setdatabase IN (0, (SELECT oid FROM pg_database WHERE datname = current_database()))
+        ORDER BY setrole, setdatabase DESC)
+      SELECT coalesce((SELECT read_only FROM configured WHERE setrole = 0),
+          setting = 'on' AND source IN ('configuration file', 'command line'))
+        AND NOT (setting = 'off' AND source IN ('client', 'session'))
         AND NOT pg_is_in_recovery()
-        AND NOT EXISTS (SELECT FROM pg_db_role_setting, unnest(setconfig) it
-                        WHERE setrole <> 0 AND it ~* '^default_transaction_read_only=(off|false|no|0)$')
+        AND NOT EXISTS (SELECT FROM configured JOIN pg_roles exempt ON exempt.oid = setrole
+                        WHERE NOT read_only AND rolcanlogin AND (%s))
       FROM pg_settings WHERE name = 'default_transaction_read_only'
+      """;
+
+  /**
+   * Whether a role has been given the store's tables, or is running agents. A hosting service's own
+   * role may write to every table, so the privilege alone says nothing.
+   */
+  private static final String USES_THE_STORE =
+      """
+      EXISTS (SELECT FROM pg_class, aclexplode(coalesce(relacl, acldefault('r', relowner)))
+              WHERE pg_class.oid = 'records'::regclass AND privilege_type = 'INSERT'
+                AND (grantee = exempt.oid
+                  OR NOT rolsuper AND (grantee = 0 OR pg_has_role(exempt.oid, grantee, 'USAGE'))))
+      OR EXISTS (SELECT FROM pg_locks JOIN pg_stat_activity USING (pid)
+                   JOIN session ON process = (classid::bigint << 32 | objid::bigint)
+                 WHERE locktype = 'advisory' AND mode = 'ExclusiveLock' AND usesysid = exempt.oid)
       """;
 
   private static final String RUN_SCRIPT =
       "have the owner of the tables (or of the database, if there are no tables yet) run the script that sync-diag doctor --sql prints";
 
-  /** Costs a request only on a connection that is read-only itself. */
+  /** Asks each time, because a database can become read-only while a connection is open. */
   Optional<String> readOnlyForAll() {
-    return database.call(it -> it.isReadOnly() && it.is(READ_ONLY_FOR_ALL))
+    return database.call(
+            it ->
+                it.is(
+                    READ_ONLY_FOR_ALL.formatted(
+                        schema.exists(it) ? USES_THE_STORE : "rolname = session_user")))
         ? Optional.of(
-            "the database is read-only for every role. Check its disk, and turn default_transaction_read_only off, so that agents can write")
+            "the database is read-only for every role that uses the store. Check its disk, and turn default_transaction_read_only off, so that agents can write")
         : Optional.empty();
   }
 
