@@ -56,12 +56,18 @@ import io.agentsync.model.TimeSource;
 import io.agentsync.model.UnknownSyncPointException;
 import io.agentsync.model.UnreadableSyncPointException;
 import io.agentsync.model.report.Audience;
+import io.agentsync.model.report.Diagnoses;
 import io.agentsync.model.report.ExplainedGather;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.FanOutStage;
+import io.agentsync.model.report.Health;
 import io.agentsync.model.report.PlainAdvice;
 import io.agentsync.model.report.Progress;
 import io.agentsync.model.report.ShownNames;
+import io.agentsync.model.report.Standstill;
+import io.agentsync.model.report.Survey;
+import io.agentsync.model.report.UnwritableStore;
+import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Scope;
 import java.time.Duration;
@@ -141,6 +147,20 @@ public final class StoreAdmin {
   /** Returns what keeps all agents from writing to the store, as far as its engine can tell. */
   public Optional<String> writeObstacle() {
     return store instanceof WriteObstacles engine ? engine.writeObstacle() : Optional.empty();
+  }
+
+  /** Returns the verdict of the health check on one wait, given a {@link #writeObstacle}. */
+  public Health verdictOn(WaitDiagnosis wait, String obstacle) {
+    Survey alone =
+        new Survey(
+            Optional.empty(),
+            List.of(wait.point()),
+            wait.explanations(),
+            List.of(),
+            List.of(),
+            List.of(wait),
+            Standstill.ofUnwritable(obstacle));
+    return HealthCheck.ofDiagnosis(time.now().wall()).judge(store.location(), alone, List.of());
   }
 
   /** Returns what tells this store from the others that processes on this machine may use. */
@@ -289,7 +309,12 @@ public final class StoreAdmin {
 
   /** Diagnoses all sync points, reading the registry only once. */
   public StoreDiagnosis diagnoseAll() {
-    return reports.diagnoseAll().toStoreDiagnosis();
+    Diagnoses found = reports.diagnoseAll();
+    StoreDiagnosis ofWaits = found.toStoreDiagnosis();
+    String obstacle = found.standstill().unwritable().orElse(null);
+    return obstacle == null
+        ? ofWaits
+        : new UnwritableStore(obstacle).addTo(ofWaits, store.location());
   }
 
   /** Checks that the store's location is suitable and that all of its records can be read. */
@@ -414,7 +439,7 @@ public final class StoreAdmin {
 
   /** Diagnoses a sync point. One that has been cleaned up is diagnosed from its history. */
   public SyncDiagnosis diagnose(String syncId) {
-    return reports.diagnose(syncId).toSyncDiagnosis();
+    return withWriteObstacle(reports.diagnose(syncId).toSyncDiagnosis());
   }
 
   /**
@@ -424,7 +449,12 @@ public final class StoreAdmin {
    * @throws UnknownSyncPointException if there is no such generation
    */
   public SyncDiagnosis diagnose(String syncId, long generation) {
-    return reports.diagnose(syncId, generation).toSyncDiagnosis();
+    return withWriteObstacle(reports.diagnose(syncId, generation).toSyncDiagnosis());
+  }
+
+  private SyncDiagnosis withWriteObstacle(SyncDiagnosis found) {
+    String obstacle = writeObstacle().orElse(null);
+    return obstacle == null ? found : new UnwritableStore(obstacle).addTo(found);
   }
 
   /** Like {@link #survey}, but throws the first read error as a {@link StoreException}. */

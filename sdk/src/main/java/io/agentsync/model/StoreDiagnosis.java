@@ -8,7 +8,8 @@ import java.util.List;
  * @param syncPoints the diagnosis of each sync point, sorted by run and ID, starting with those
  *     that have no run
  * @param blockers the agents that are blocking several others, most serious first
- * @param problems the read errors that prevented other sync points from being diagnosed
+ * @param problems the read errors that prevented other sync points from being diagnosed, and the
+ *     store itself if agents cannot write to it
  * @param causes the causes of current and failed waits, most serious first
  */
 public record StoreDiagnosis(

@@ -29,6 +29,7 @@ import io.agentsync.model.report.Diagnoses;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.LeftBehind;
 import io.agentsync.model.report.ShownNames;
+import io.agentsync.model.report.UnwritableStore;
 import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Text;
@@ -114,6 +115,7 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
       ProgressMark progress =
           new ProgressReader(synchronizer.admin().reports(), call.now())
               .ofDiagnoses(List.of(diagnosis));
+      Optional<String> obstacle = synchronizer.admin().writeObstacle();
       DiagnosisReport report =
           new DiagnosisReport(
               synchronizer.location(),
@@ -121,7 +123,10 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
               diagnosis,
               progress,
               call.verbose(),
-              synchronizer.admin().writeObstacle());
+              obstacle,
+              obstacle.isEmpty()
+                  ? Optional.empty()
+                  : Optional.of(synchronizer.admin().verdictOn(diagnosis, obstacle.get())));
       call.answers().print(report);
       report.unwritable().ifPresent(this::printUnwritable);
       if (earlier) {
@@ -185,10 +190,10 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
     return fixed(found.waits(), found.explanations(), code);
   }
 
-  /** The plain format has no line for the reason, and JSON has it only in each sync point. */
+  /** The formats for programs have the reason only in each sync point, and there may be none. */
   private void printUnwritable(String reason) {
     if (!call.forPeople()) {
-      call.messages().printError("agents cannot write to the store: " + reason);
+      call.messages().printError(new UnwritableStore(reason).sentence());
     }
   }
 

@@ -16,6 +16,7 @@ import io.agentsync.cli.render.WaitingFor;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Names;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.Standstill;
 import io.agentsync.model.report.Survey;
 import io.agentsync.model.report.WaitStatus;
 import java.time.Instant;
@@ -83,7 +84,7 @@ final class ListCommand extends Subcommand<ExitCode> {
       boolean unfiltered = states.isEmpty() && agent.isEmpty();
       Survey survey =
           call.forReader(
-              call.forPeople() && unfiltered ? reports.surveyWithAgents() : reports.survey());
+              call.forPeople() && states.isEmpty() ? reports.surveyWithAgents() : reports.survey());
       Instant now = call.now();
       List<WaitStatus> sorted = order.sort(survey.points(), survey.explanations(), now);
       boolean byProblems = order == SyncPointOrder.PROBLEMS;
@@ -103,7 +104,10 @@ final class ListCommand extends Subcommand<ExitCode> {
               survey.problems(),
               summarize,
               survey.points(),
-              unfiltered && !call.scope().isJob() && !call.verbose());
+              unfiltered && !call.scope().isJob() && !call.verbose(),
+              survey.standstill().cleanedUp().stream()
+                  .filter(it -> agent.isEmpty() || it.members().contains(agent.get()))
+                  .toList());
       call.answers().print(list);
       if (shown.size() < matching.size()) {
         call.messages()
@@ -111,7 +115,11 @@ final class ListCommand extends Subcommand<ExitCode> {
                 "Showing %d of %d sync points because of --limit"
                     .formatted(shown.size(), matching.size()));
       }
-      return new ListFooter(call, list, HealthCheck.deadAgents(survey), survey.standstill())
+      return new ListFooter(
+              call,
+              list,
+              unfiltered ? HealthCheck.deadAgents(survey) : List.of(),
+              unfiltered ? survey.standstill() : Standstill.NONE)
           .print(
               survey.points().isEmpty()
                   ? new EmptyReport(call, synchronizer).noSyncPoints()

@@ -12,6 +12,7 @@ import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.Standstill;
 import io.agentsync.model.report.Standstill.StuckAgent;
+import io.agentsync.model.report.UnwritableStore;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
@@ -32,7 +33,7 @@ record ListFooter(
 
   /** Prints the footer, including each unreadable item from the list or {@code further} once. */
   ExitCode print(CharSequence ifEmpty, List<Problem> further) {
-    if (list.points().isEmpty()) {
+    if (list.isEmpty()) {
       call.messages().printNote(ifEmpty);
     } else {
       next()
@@ -61,7 +62,7 @@ record ListFooter(
   private void noteStandstill() {
     standstill
         .unwritable()
-        .ifPresent(it -> call.messages().printNote("The store cannot be written: " + it + "."));
+        .ifPresent(it -> call.messages().printNote(new UnwritableStore(it).sentence()));
     long number =
         standstill.besides(list.causes()).agents().stream()
             .filter(StuckAgent::isDeadlocked)

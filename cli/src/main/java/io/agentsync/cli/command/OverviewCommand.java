@@ -61,7 +61,8 @@ final class OverviewCommand extends Subcommand<ExitCode> {
               survey.problems(),
               true,
               points,
-              !call.scope().isJob() && !call.verbose());
+              !call.scope().isJob() && !call.verbose(),
+              survey.standstill().cleanedUp());
       ProgressMark progress =
           new ProgressReader(reports, call.now()).ofCauses(survey.explanations());
       StatsReport stats =

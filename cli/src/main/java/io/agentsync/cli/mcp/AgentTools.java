@@ -27,6 +27,7 @@ import io.agentsync.model.report.Diagnoses;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.Roster;
 import io.agentsync.model.report.Survey;
+import io.agentsync.model.report.UnwritableStore;
 import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.report.WaitRepair;
 import io.agentsync.model.report.WaitStatus;
@@ -198,7 +199,7 @@ final class AgentTools {
   private String status() {
     Instant now = now();
     Reports reports = synchronizer.admin().reports().inOnePass();
-    Survey points = reports.survey();
+    Survey points = reports.surveyWithAgents();
     List<Explanation> causes = CheckIns.optional(points.explanations());
     List<WaitStatus> shown =
         SyncPointOrder.PROBLEMS.sort(points.points(), causes, now).stream()
@@ -212,18 +213,36 @@ final class AgentTools {
     String store = synchronizer.location();
     List<Problem> problems =
         Stream.concat(points.problems().stream(), registry.problems().stream()).toList();
-    return text(
-        "There are no sync points or agents yet.",
-        problems,
-        new ListReport(store, now, causes, shown, List.of()),
-        new RegistryReport(
-            store, now, running, progress().ofAgents(running), Optional.empty(), List.of()));
+    return storeNote(points.standstill().unwritable())
+        + text(
+            "There are no sync points or agents yet.",
+            problems,
+            new ListReport(
+                store,
+                now,
+                causes,
+                shown,
+                List.of(),
+                true,
+                shown,
+                true,
+                points.standstill().cleanedUp()),
+            new RegistryReport(
+                store, now, running, progress().ofAgents(running), Optional.empty(), List.of()));
+  }
+
+  /** Returns a line if agents cannot write to the store, or else an empty string. */
+  static String storeNote(Optional<String> obstacle) {
+    return obstacle.isEmpty()
+        ? ""
+        : new UnwritableStore(obstacle.get()).sentence() + " " + UnwritableStore.CAVEAT + "\n";
   }
 
   private String diagnose(ToolArguments arguments) {
     WaitDiagnosis diagnosis =
         CheckIns.optional(
             synchronizer.admin().reports().diagnose(arguments.syncPoint(), arguments.generation()));
+    Optional<String> obstacle = synchronizer.admin().writeObstacle();
     return text(
         "",
         diagnosis.problems(),
@@ -233,7 +252,8 @@ final class AgentTools {
             diagnosis,
             progress().ofDiagnoses(List.of(diagnosis)),
             false,
-            synchronizer.admin().writeObstacle()));
+            obstacle,
+            obstacle.map(it -> synchronizer.admin().verdictOn(diagnosis, it))));
   }
 
   private String diagnoseAll() {

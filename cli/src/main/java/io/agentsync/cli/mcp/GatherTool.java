@@ -302,7 +302,8 @@ final class GatherTool {
     return new ToolAnswer(notes + answer.text(), Optional.of(json), false);
   }
 
-  private static ToolAnswer answer(GatherAnswer answer, String notes) {
+  private ToolAnswer answer(GatherAnswer answer, String ofCall) {
+    String notes = ofCall + AgentTools.storeNote(synchronizer.admin().writeObstacle());
     return new ToolAnswer(notes + answer.text(), Optional.of(answer.json(notes)), false);
   }
 

@@ -222,13 +222,15 @@ final class MeetTool {
         now());
   }
 
-  private ToolAnswer complete(String agent, String notes, MeetAnswer answer) {
+  private ToolAnswer complete(String agent, String ofCall, MeetAnswer answer) {
+    String notes = ofCall;
     if (answer.result().isPresent()) {
       Arrival arrival = new Arrival(agent, answer.point().syncId(), answer.point().generation());
       unanswered.remove(arrival);
       news.remove(arrival);
     } else {
       news(agent, answer.point()).markReported(answer.explanations());
+      notes += AgentTools.storeNote(synchronizer.admin().writeObstacle());
     }
     return new ToolAnswer(notes + answer.text(), Optional.of(answer.json(notes)), false);
   }

@@ -31,7 +31,7 @@ public record MonitorNotice(Instant at, String event, String message, JsonFields
   /** Returns the lines that tell people where each team is. */
   public static List<MonitorNotice> teams(MonitorState state, Instant at) {
     TextStyle whole = new TextStyle(false, true, OptionalInt.empty());
-    return new TeamLines(state.points(), state.causes(), at)
+    return new TeamLines(state.points(), state.cleanedUpTeams(), state.causes(), at)
         .lines(whole).stream()
             .map(line -> new MonitorNotice(at, "team", line, new JsonFields()))
             .toList();

@@ -6,6 +6,7 @@ import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.Health;
 import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.report.Team;
 import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.report.WaitStatus;
 import java.util.ArrayList;
@@ -80,6 +81,10 @@ public record MonitorState(
   /** Returns all sync points of the newest snapshot. */
   public List<WaitStatus> points() {
     return seen.map(snapshot -> snapshot.survey().points()).orElse(List.of());
+  }
+
+  List<Team> cleanedUpTeams() {
+    return seen.map(snapshot -> snapshot.survey().standstill().cleanedUp()).orElse(List.of());
   }
 
   /** Returns why agents are waiting, or why their waits failed, the worst first. */

@@ -251,7 +251,13 @@ public final class MonitorView {
     if (diagnosis.isPresent()) {
       DiagnosisReport report =
           new DiagnosisReport(
-              state.store(), now, diagnosis.get(), state.progress(), false, Optional.empty());
+              state.store(),
+              now,
+              diagnosis.get(),
+              state.progress(),
+              false,
+              Optional.empty(),
+              Optional.empty());
       return DiagnosisText.lines(report, style.within(size.columns())).stream()
           .flatMap(line -> TextWrapper.of(line, size.columns()).stream())
           .toList();

@@ -22,6 +22,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -76,7 +77,7 @@ public record DiagnosesReport(
     TextStyle style = ofTerminal.naming(ShownNames.of(points));
     List<String> lines = style.pageOf(store);
     lines.addAll(StandstillLines.ofStore(standstill.unwritable(), style));
-    lines.addAll(new TeamLines(points, causes, now).paragraph(style));
+    lines.addAll(new TeamLines(points, standstill.cleanedUp(), causes, now).paragraph(style));
     CauseSections sections = new CauseSections(causes, points, now, style);
     ShortScopes scopes = ShortScopes.of(points, style);
     boolean manyRuns = new BusyStore(points).hasManyRuns();
@@ -155,6 +156,7 @@ public record DiagnosesReport(
 
   public boolean isEmpty() {
     return diagnoses.isEmpty()
+        && standstill.cleanedUp().isEmpty()
         && health.problems().isEmpty()
         && new StandstillLines(standstill, now).isEmpty();
   }
@@ -208,7 +210,10 @@ public record DiagnosesReport(
 
   private List<DiagnosisReport> each() {
     return diagnoses.stream()
-        .map(it -> new DiagnosisReport(store, now, it, progress, verbose, standstill.unwritable()))
+        .map(
+            it ->
+                new DiagnosisReport(
+                    store, now, it, progress, verbose, standstill.unwritable(), Optional.empty()))
         .toList();
   }
 }

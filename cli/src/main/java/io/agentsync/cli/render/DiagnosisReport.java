@@ -6,6 +6,8 @@ import io.agentsync.cli.text.TextStyle;
 import io.agentsync.model.Finding;
 import io.agentsync.model.Participant;
 import io.agentsync.model.SyncDiagnosis;
+import io.agentsync.model.report.Health;
+import io.agentsync.model.report.UnwritableStore;
 import io.agentsync.model.report.WaitDiagnosis;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -17,6 +19,7 @@ import java.util.Optional;
  *
  * @param verbose whether to show whole stacks, and every worker of a gather
  * @param unwritable why agents cannot write to the store
+ * @param health the verdict for the last line, if the wait alone does not decide it
  */
 public record DiagnosisReport(
     String store,
@@ -24,21 +27,21 @@ public record DiagnosisReport(
     WaitDiagnosis diagnosis,
     ProgressMark progress,
     boolean verbose,
-    Optional<String> unwritable)
+    Optional<String> unwritable,
+    Optional<Health> health)
     implements Report {
 
   public DiagnosisReport {
     progress = progress.in(diagnosis.point().scope());
   }
 
-  /** No sync point is healthy in a store that agents cannot write to. */
   public boolean healthy() {
-    return diagnosis.healthy() && unwritable.isEmpty();
+    return summary().healthy();
   }
 
-  /** An unwritable store is the only error, because a late agent may just be unable to arrive. */
-  private Verdict unlessUnwritable(Verdict ofWait) {
-    return unwritable.isPresent() ? new Verdict(1, 0, false) : ofWait;
+  private SyncDiagnosis summary() {
+    SyncDiagnosis ofWait = diagnosis.toSyncDiagnosis();
+    return unwritable.isEmpty() ? ofWait : new UnwritableStore(unwritable.get()).addTo(ofWait);
   }
 
   @Override
@@ -46,10 +49,14 @@ public record DiagnosisReport(
     List<String> lines = style.pageOf(store);
     lines.addAll(StandstillLines.ofStore(unwritable, style));
     lines.addAll(
-        new TeamLines(List.of(diagnosis.point()), diagnosis.explanations(), now).paragraph(style));
+        new TeamLines(List.of(diagnosis.point()), List.of(), diagnosis.explanations(), now)
+            .paragraph(style));
     lines.addAll(DiagnosisText.lines(this, style));
     lines.add("");
-    Verdict verdict = unlessUnwritable(Verdict.of(diagnosis.causes(), List.of(diagnosis)));
+    Verdict verdict = Verdict.of(diagnosis.causes(), List.of(diagnosis));
+    if (health.isPresent()) {
+      verdict = verdict.counting(health.get());
+    }
     lines.addAll(style.wrap(style.paint(verdict.tone(), verdict.sentence())));
     return lines;
   }
@@ -59,7 +66,8 @@ public record DiagnosisReport(
     List<String> lines = new ArrayList<>();
     String id = diagnosis.status().syncId();
     lines.add("point\t" + ModelFields.plain(diagnosis.point()));
-    for (Finding finding : diagnosis.findings()) {
+    List<Finding> findings = summary().findings();
+    for (Finding finding : findings) {
       lines.add(
           PlainLine.of(
               "finding",
@@ -70,7 +78,7 @@ public record DiagnosisReport(
               finding.evidence(),
               finding.remedy()));
     }
-    Verdict verdict = unlessUnwritable(Verdict.of(diagnosis.findings()));
+    Verdict verdict = Verdict.of(findings);
     lines.add(PlainLine.of("verdict", id, verdict.word(), verdict.errors(), verdict.warnings()));
     return lines;
   }
@@ -81,14 +89,12 @@ public record DiagnosisReport(
   }
 
   JsonFields content() {
-    SyncDiagnosis summary = diagnosis.toSyncDiagnosis();
-    List<String> issues = new ArrayList<>(summary.issues());
-    unwritable.ifPresent(obstacle -> issues.add(0, StandstillLines.cannotBeWritten(obstacle)));
+    SyncDiagnosis summary = summary();
     return new JsonFields()
         .put("syncPoint", ModelFields.json(diagnosis.point()))
-        .put("healthy", healthy())
-        .put("findings", diagnosis.findings().stream().map(DiagnosisReport::finding).toList())
-        .put("issues", issues)
+        .put("healthy", summary.healthy())
+        .put("findings", summary.findings().stream().map(DiagnosisReport::finding).toList())
+        .put("issues", summary.issues())
         .put("recommendations", summary.recommendations())
         .put("participants", diagnosis.participants().stream().map(this::participant).toList())
         .put("problems", ModelFields.json(diagnosis.problems()))

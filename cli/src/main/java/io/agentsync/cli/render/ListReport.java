@@ -37,6 +37,7 @@ import java.util.function.Predicate;
  * @param summarize whether the table may summarize the ended sync points if there are many
  * @param all the sync points before any filter, among which short names have to be unique
  * @param sumsUpJobs whether one line stands for the completed stages of all jobs
+ * @param cleanedUp the running teams whose phases a cleanup has removed
  */
 public record ListReport(
     String store,
@@ -46,7 +47,8 @@ public record ListReport(
     List<Problem> problems,
     boolean summarize,
     List<WaitStatus> all,
-    boolean sumsUpJobs)
+    boolean sumsUpJobs,
+    List<Team> cleanedUp)
     implements Report {
 
   /** From this width on, the rows of jobs and runs keep their state, their name and their age. */
@@ -72,17 +74,27 @@ public record ListReport(
       List<Explanation> causes,
       List<WaitStatus> points,
       List<Problem> problems) {
-    this(store, now, causes, points, problems, true, points, true);
+    this(store, now, causes, points, problems, true, points, true, List.of());
+  }
+
+  /** Returns whether the table has nothing to show. */
+  public boolean isEmpty() {
+    return points.isEmpty() && cleanedUp.isEmpty();
   }
 
   @Override
   public List<String> table(TextStyle ofTerminal) {
     TextStyle style = ofTerminal.naming(ShownNames.of(all));
-    if (points.isEmpty()) {
+    if (isEmpty()) {
       return List.of();
     }
     List<String> lines = style.pageOf(store);
-    lines.addAll(new TeamLines(all, causes, now).paragraph(style));
+    TeamLines teams = new TeamLines(all, cleanedUp, causes, now);
+    if (points.isEmpty()) {
+      lines.addAll(teams.lines(style));
+      return lines;
+    }
+    lines.addAll(teams.paragraph(style));
     BusyStore order = new BusyStore(points);
     List<Explanation> news = new RoutineWaits(all, causes).otherCauses();
     if (!news.isEmpty()) {

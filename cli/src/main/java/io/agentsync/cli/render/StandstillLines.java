@@ -7,6 +7,7 @@ import io.agentsync.model.report.Standstill;
 import io.agentsync.model.report.Standstill.QuietTeam;
 import io.agentsync.model.report.Standstill.StuckAgent;
 import io.agentsync.model.report.Team;
+import io.agentsync.model.report.UnwritableStore;
 import io.agentsync.model.text.Text;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -24,13 +25,9 @@ record StandstillLines(Standstill found, Instant now) {
     if (obstacle.isEmpty()) {
       return List.of();
     }
-    String headline = "! " + cannotBeWritten(obstacle.get());
+    String headline = "! " + new UnwritableStore(obstacle.get()).sentence();
     List<String> lines = new ArrayList<>(style.wrap(style.paint(Tone.BAD, headline), 2));
-    lines.addAll(
-        style.wrap(
-            style.plain(
-                "  Until then, an agent that seems to be late may only be unable to arrive."),
-            2));
+    lines.addAll(style.wrap(style.plain("  " + UnwritableStore.CAVEAT), 2));
     lines.add("");
     return lines;
   }
@@ -97,9 +94,5 @@ record StandstillLines(Standstill found, Instant now) {
     }
     return "No errors or warnings, but "
         + (found.teams().isEmpty() ? "a step is overdue" : "a team is quiet");
-  }
-
-  static String cannotBeWritten(String obstacle) {
-    return "The store cannot be written: " + obstacle + ".";
   }
 }

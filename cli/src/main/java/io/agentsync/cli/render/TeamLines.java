@@ -24,11 +24,15 @@ public final class TeamLines {
   private static final int MOST_NAMES = 4;
 
   private final List<WaitStatus> points;
+  private final List<Team> cleanedUp;
   private final List<Explanation> causes;
   private final Instant now;
 
-  public TeamLines(List<WaitStatus> points, List<Explanation> causes, Instant now) {
+  /** Takes the teams of some sync points, and the teams whose phases a cleanup has removed. */
+  public TeamLines(
+      List<WaitStatus> points, List<Team> cleanedUp, List<Explanation> causes, Instant now) {
     this.points = points;
+    this.cleanedUp = cleanedUp;
     this.causes = causes;
     this.now = now;
   }
@@ -41,6 +45,7 @@ public final class TeamLines {
   /** Returns the same for a few teams, and counts the others. */
   public List<String> lines(int most, TextStyle style) {
     List<Team> teams = new ArrayList<>(Team.among(points));
+    teams.addAll(cleanedUp);
     // Each finished job leaves a team behind, which is news only in a report on that job.
     if (teams.stream().map(Team::scope).distinct().count() > 1) {
       teams.removeIf(it -> it.scope().isJob() && !it.isActive());

@@ -137,7 +137,45 @@ class VerdictTest {
       throws Exception {
     play(steps + "; disk full", Duration.ofMinutes(1));
 
-    assertThat(run(line).err()).contains("cannot write to the store", "the disk is full");
+    assertThat(run(line).err()).contains("store cannot be written", "the disk is full");
+  }
+
+  @Test
+  void theLibraryFindsAFullDisk() throws Exception {
+    play("all starts; work; crawler arrives; disk full", Duration.ofMinutes(1));
+
+    assertThat(
+            List.of(
+                site.operator.diagnoseSyncIssues("publish"),
+                site.operator.diagnoseSyncIssues("publish", 0),
+                site.operator.diagnoseAll().syncPoints().get(0)))
+        .allMatch(it -> !it.healthy() && it.findings().get(0).code().equals("unwritable-store"));
+  }
+
+  @Test
+  void theLibraryFindsAFullDiskWithoutASyncPoint() throws Exception {
+    play("all starts; disk full", Duration.ofMinutes(1));
+
+    assertThat(site.operator.diagnoseAll().problems())
+        .anyMatch(it -> it.reason().contains("the disk is full"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"diagnose", "diagnose publish"})
+  void aCrashStillCountsOnAFullDisk(String line) throws Exception {
+    play("all starts; work; crawler arrives; scorer dies; disk full", Duration.ofSeconds(1));
+
+    assertThat(run(line).out()).contains("UNHEALTHY: 2 errors");
+  }
+
+  @Test
+  void aCodingAgentThatAsksForTheStatusLearnsOfAFullDisk() throws Exception {
+    play("all starts; disk full", Duration.ofMinutes(1));
+    String call =
+        """
+        {"jsonrpc": "2.0", "id": 1, "method": "tools/call", "params": {"name": "status"}}""";
+
+    assertThat(site.checker.serve(call).out()).contains("cannot be written");
   }
 
   @Test

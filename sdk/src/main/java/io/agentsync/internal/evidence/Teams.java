@@ -18,6 +18,7 @@ import io.agentsync.model.report.PhaseStatus;
 import io.agentsync.model.report.Team;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Scope;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -50,7 +51,7 @@ public final class Teams {
    */
   public static List<Team> cleanedUp(StoreView store, Scope scope, List<WaitStatus> waits) {
     Space space = SyncSpaces.syncPoints(scope);
-    Map<String, PhaseStatus> removed = new HashMap<>();
+    Map<String, PhaseStatus> removed;
     try {
       Set<String> phases = new HashSet<>(PhaseMarks.in(store, space));
       waits.stream()
@@ -60,13 +61,7 @@ public final class Teams {
                 phases.remove(it.status().syncId());
                 it.team().ifPresent(team -> team.phases().forEach(phases::remove));
               });
-      StoreView batch = store.prefetch(phases.stream().map(space::journal).toList());
-      for (String id : phases) {
-        if (SyncPointJournals.KIND.expectedHead(batch, space.journal(id))
-            instanceof SyncRecord.Head head) {
-          removed.put(id, PhaseAttempt.statusAt(head));
-        }
-      }
+      removed = tombstones(store, space, phases);
     } catch (StoreUnreachableException e) {
       throw e;
     } catch (StoreException e) {
@@ -79,6 +74,35 @@ public final class Teams {
         .distinct()
         .map(it -> Team.of(scope, it, removed))
         .toList();
+  }
+
+  /** Derives a team again with its tombstones, which may be ahead of a phase from the history. */
+  public static Team withRemovedPhases(StoreView store, Team team, List<Subject> subjects) {
+    Map<String, PhaseStatus> known;
+    try {
+      known = tombstones(store, SyncSpaces.syncPoints(team.scope()), team.phases());
+    } catch (StoreUnreachableException e) {
+      throw e;
+    } catch (StoreException e) {
+      // The statistics and doctor report a damaged tombstone.
+      return team;
+    }
+    subjects.forEach(it -> statusOf(it).ifPresent(its -> known.put(it.name().id(), its)));
+    Team whole = Team.of(team.scope(), team.phases(), known);
+    return team.running() ? whole : whole.stopped();
+  }
+
+  private static Map<String, PhaseStatus> tombstones(
+      StoreView store, Space space, Collection<String> phases) {
+    Map<String, PhaseStatus> removed = new HashMap<>();
+    StoreView batch = store.prefetch(phases.stream().map(space::journal).toList());
+    for (String id : phases) {
+      if (SyncPointJournals.KIND.expectedHead(batch, space.journal(id))
+          instanceof SyncRecord.Head head) {
+        removed.put(id, PhaseAttempt.statusAt(head));
+      }
+    }
+    return removed;
   }
 
   private static List<String> phasesAt(Subject subject) {

@@ -129,7 +129,11 @@ public final class StoreInspector {
     Subject subject = read.subjects().get(read.subjects().size() - 1);
     List<Explanation> causes =
         read.causes().stream().filter(it -> it.cause().concerns(subject.status())).toList();
-    return read.diagnoser().diagnose(subject, causes, cleanedUp.get(), audience);
+    WaitDiagnosis found = read.diagnoser().diagnose(subject, causes, cleanedUp.get(), audience);
+    Team team = found.point().team().orElse(null);
+    return team != null && cleanedUp.get() && !team.scope().isJob()
+        ? found.withTeam(Teams.withRemovedPhases(store, team, read.subjects()))
+        : found;
   }
 
   /** Diagnoses one generation of a sync point; the newest if {@code generation} is 0. */

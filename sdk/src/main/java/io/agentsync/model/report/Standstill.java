@@ -14,16 +14,23 @@ import java.util.Set;
  *
  * @param unwritable why no agent can write to the store, as a lowercase clause
  * @param unreadable the journals and folders that cannot be read
+ * @param cleanedUp the running teams that no wait shows, because a cleanup has removed their phases
  */
 public record Standstill(
     Optional<String> unwritable,
     List<Problem> unreadable,
     List<StuckAgent> agents,
     List<QuietTeam> teams,
-    List<QuietProgram> programs) {
+    List<QuietProgram> programs,
+    List<Team> cleanedUp) {
 
   public static final Standstill NONE =
-      new Standstill(Optional.empty(), List.of(), List.of(), List.of(), List.of());
+      new Standstill(Optional.empty(), List.of(), List.of(), List.of(), List.of(), List.of());
+
+  public static Standstill ofUnwritable(String obstacle) {
+    return new Standstill(
+        Optional.of(obstacle), List.of(), List.of(), List.of(), List.of(), List.of());
+  }
 
   /** Leaves out the agents that one of some open waits is missing, whose causes describe them. */
   public Standstill besides(List<Explanation> causes) {
@@ -33,7 +40,7 @@ public record Standstill(
         .forEach(
             it -> it.cause().agents().forEach(id -> named.add(ScopedName.ofAgent(id, it.scope()))));
     List<StuckAgent> others = agents.stream().filter(it -> !named.contains(it.name())).toList();
-    return new Standstill(unwritable, unreadable, others, teams, programs);
+    return new Standstill(unwritable, unreadable, others, teams, programs, cleanedUp);
   }
 
   /**

@@ -83,6 +83,19 @@ public record WaitDiagnosis(
         errorDetails);
   }
 
+  /** Returns this diagnosis of a phase with a fuller description of its team. */
+  public WaitDiagnosis withTeam(Team team) {
+    return new WaitDiagnosis(
+        point.in(team, point.phase().orElseThrow()),
+        participants,
+        explanations,
+        remarks,
+        unexplained,
+        problems,
+        missed,
+        errorDetails);
+  }
+
   WaitDiagnosis withExplanations(List<Explanation> others) {
     return new WaitDiagnosis(
         point, participants, others, remarks, unexplained, problems, missed, errorDetails);

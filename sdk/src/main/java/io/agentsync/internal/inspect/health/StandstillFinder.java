@@ -41,7 +41,12 @@ final class StandstillFinder {
   private final List<Team> teams;
 
   StandstillFinder(
-      Examination read, Roster roster, Scope covered, List<WaitStatus> waits, Instant now) {
+      Examination read,
+      Roster roster,
+      Scope covered,
+      List<WaitStatus> waits,
+      List<Team> cleanedUp,
+      Instant now) {
     this.now = now;
     this.waits = waits;
     this.running =
@@ -51,11 +56,7 @@ final class StandstillFinder {
             .toList();
     this.activities = read.activities(running.stream().map(AgentEntry::name).toList());
     this.teams = new ArrayList<>(Team.among(waits));
-    running.stream()
-        .map(AgentEntry::worksIn)
-        .filter(it -> !it.isJob())
-        .distinct()
-        .forEach(scope -> teams.addAll(read.cleanedUpTeams(scope, waits)));
+    teams.addAll(cleanedUp);
   }
 
   private static boolean isRunning(AgentEntry agent) {

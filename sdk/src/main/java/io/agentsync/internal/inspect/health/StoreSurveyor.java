@@ -12,8 +12,10 @@ import io.agentsync.internal.inspect.SubjectReader;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.Space;
+import io.agentsync.model.Liveness;
 import io.agentsync.model.Problem;
 import io.agentsync.model.TimeSource;
+import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.AgentTrouble;
 import io.agentsync.model.report.Audience;
 import io.agentsync.model.report.Diagnoses;
@@ -22,13 +24,19 @@ import io.agentsync.model.report.QuietProgram;
 import io.agentsync.model.report.Roster;
 import io.agentsync.model.report.Standstill;
 import io.agentsync.model.report.Survey;
+import io.agentsync.model.report.Team;
 import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.report.WaitStatus;
+import io.agentsync.model.text.Scope;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -238,15 +246,37 @@ public final class StoreSurveyor {
 
     Standstill standstill(List<WaitStatus> waits) {
       Roster roster = examination.roster();
+      List<Team> cleanedUp = cleanedUpTeams(roster, waits);
       StandstillFinder finder =
-          new StandstillFinder(examination, roster, jobs.covered(), waits, time.now().wall());
+          new StandstillFinder(
+              examination, roster, jobs.covered(), waits, cleanedUp, time.now().wall());
       List<Problem> unreadable =
           Stream.concat(problems.stream(), roster.problems().stream())
               .filter(it -> !it.unused())
               .distinct()
               .toList();
       return new Standstill(
-          writeObstacle.get(), unreadable, finder.agents(), finder.teams(), quiet);
+          writeObstacle.get(), unreadable, finder.agents(), finder.teams(), quiet, cleanedUp);
+    }
+
+    /** A job is cleaned up only as a whole, and never while one of its agents is running. */
+    private List<Team> cleanedUpTeams(Roster roster, List<WaitStatus> waits) {
+      Map<Scope, Set<String>> running = new LinkedHashMap<>();
+      for (AgentEntry agent : roster.agents()) {
+        Scope scope = agent.worksIn();
+        if (!scope.isJob()
+            && agent.info().liveness() != Liveness.DEAD
+            && (jobs.covered().run().isEmpty() || jobs.covered().equals(scope))) {
+          running.computeIfAbsent(scope, any -> new HashSet<>()).add(agent.info().agentId());
+        }
+      }
+      List<Team> teams = new ArrayList<>();
+      running.forEach(
+          (scope, names) ->
+              examination.cleanedUpTeams(scope, waits).stream()
+                  .filter(it -> !Collections.disjoint(it.members(), names))
+                  .forEach(teams::add));
+      return teams;
     }
 
     List<AgentTrouble> troubledAgents() {
