@@ -58,6 +58,7 @@ class RemediesTest {
           "died-waiting",
           "damaged-records",
           "unreadable-registry",
+          "unwritable-store",
           "forced-through",
           "excused-agents",
           "extended-deadline",

@@ -29,6 +29,7 @@ import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.Standstill;
 import io.agentsync.model.report.Standstill.StuckAgent;
 import io.agentsync.model.report.Survey;
+import io.agentsync.model.report.UnwritableStore;
 import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.CauseTraits;
@@ -142,10 +143,8 @@ public record HealthCheck(
 
     String unwritable = found.standstill().unwritable().orElse(null);
     if (unwritable != null) {
-      // An agent that cannot write can neither arrive nor report, so it is not to blame.
-      incidents.stream().filter(Incident::isStandstill).forEach(muted::add);
-      incidents.removeIf(Incident::isStandstill);
-      incidents.add(0, Incidents.ofStore(location, unwritable));
+      new UnwritableStore(unwritable)
+          .overrule(message -> Incidents.ofStore(location, message), incidents, muted);
     }
     return new Health(incidents, muted, List.of(), found.standstill().unreadable().size());
   }

@@ -98,7 +98,7 @@ public final class ArriveCommand extends Subcommand<ExitCode> {
     if (call.forPeople() && !call.quiet()) {
       List<CharSequence> lines = new ArrayList<>();
       new TimelyRead(synchronizer, rest)
-          .of(() -> synchronizer.diagnoseSyncIssues(id))
+          .of(() -> synchronizer.admin().reports().diagnose(id).toSyncDiagnosis())
           .flatMap(CauseLines::urgent)
           .map(cause -> cause.summary().get(0))
           .ifPresent(why -> lines.add("Reason: " + why));

@@ -229,7 +229,7 @@ public final class WaitCommand extends Subcommand<ExitCode> {
       return synchronizer.getSyncStatus(id.syncId());
     } catch (UnknownSyncPointException e) {
       // Only the diagnosis knows sync points that were cleaned up.
-      return synchronizer.diagnoseSyncIssues(id.syncId()).status();
+      return synchronizer.admin().reports().diagnose(id.syncId()).status();
     }
   }
 
