@@ -63,7 +63,7 @@ final class UndecidedProblems {
     agents.forEach(it -> readable.add(place(Kind.AGENT, it.name().label())));
     found.points().forEach(this::noteWait);
     found.agents().forEach(this::noteAgent);
-    Team.among(found.points()).forEach(this::noteTeam);
+    found.teams().forEach(this::noteTeam);
     for (Incident each : verdict.muted()) {
       Current problem = ProblemPlaces.current(each, ShownNames.STORED);
       undecided.addAll(problem.places());

@@ -151,7 +151,7 @@ final class RegistryCommand extends Subcommand<ExitCode> {
       adviseOn(
           shown.stream().filter(it -> !selection.isOfLibrary(it)).toList(),
           past,
-          Team.among(waits));
+          found == null ? List.of() : found.teams());
       adviseOnPrograms(selection);
       return call.messages().printProblems(survey.problems());
     }

@@ -29,6 +29,7 @@ import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.report.WaitStatus.Standing;
 import io.agentsync.model.text.GatherWords;
 import io.agentsync.model.text.Scope;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -207,10 +208,12 @@ public record Subject(
    */
   public JobWait forJudge(boolean canceled, Moment now, Predicate<String> dead) {
     Subject wait = decisive();
+    Map<String, Instant> leftOut = new HashMap<>(past.leftOut());
+    leftOut.keySet().removeAll(status.arrived());
     return new JobWait(
         wait.describe(canceled, now, Audience.ANYONE),
         wait.newest,
-        past.leftOut(),
+        leftOut,
         dead,
         wait.newest.filter(it -> DeadlineClock.hasOutlastedItsWaits(it, now)).isPresent());
   }

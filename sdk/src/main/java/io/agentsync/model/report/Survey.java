@@ -7,6 +7,7 @@ import io.agentsync.model.StoreSurvey;
 import io.agentsync.model.SyncStatus;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The barriers and gathers of a run or a store.
@@ -35,6 +36,14 @@ public record Survey(
 
   public List<Cause> causes() {
     return Explanation.causes(explanations);
+  }
+
+  /**
+   * Includes the running teams whose phases a cleanup has removed, if the survey has looked for
+   * them.
+   */
+  public List<Team> teams() {
+    return Stream.concat(Team.among(points).stream(), standstill.cleanedUp().stream()).toList();
   }
 
   public StoreSurvey toStoreSurvey() {
