@@ -155,7 +155,7 @@ public record HealthCheck(
     found.points().forEach(it -> waits.put(it.name(), it));
     for (Explanation each :
         leftBehind.others(Explanation.stillRelevant(found.explanations(), found.points()))) {
-      Severity severity = severity(each.cause());
+      Severity severity = severity(each);
       // In a job, only the members of a team are expected to restart after a clean stop.
       WaitStatus wait = waits.get(new ScopedName(each.cause().syncId(), each.scope()));
       boolean justStopped =
@@ -326,14 +326,15 @@ public record HealthCheck(
             || agent.liveness() == Liveness.SUSPECT);
   }
 
-  private Severity severity(Cause cause) {
+  private Severity severity(Explanation found) {
+    Cause cause = found.cause();
     if (cause.over()) {
       return cause.severity();
     }
-    if (cause.severity() == Severity.ERROR || exceeds(cause, failAfter)) {
+    if (cause.severity() == Severity.ERROR || exceeds(found, failAfter)) {
       return Severity.ERROR;
     }
-    return exceeds(cause, warnAfter) ? Severity.WARNING : cause.severity();
+    return exceeds(found, warnAfter) ? Severity.WARNING : cause.severity();
   }
 
   private Severity severity(QuietProgram program) {
@@ -348,8 +349,8 @@ public record HealthCheck(
     return exceeds(since, warnAfter) ? Severity.WARNING : Severity.INFO;
   }
 
-  private boolean exceeds(Cause cause, Optional<Duration> limit) {
-    return cause.since().isPresent() && exceeds(cause.since().get(), limit);
+  private boolean exceeds(Explanation found, Optional<Duration> limit) {
+    return found.countsFrom().isPresent() && exceeds(found.countsFrom().get(), limit);
   }
 
   private boolean exceeds(Instant since, Optional<Duration> limit) {

@@ -7,11 +7,11 @@ import io.agentsync.internal.inspect.health.StoreSurveyor;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.Space;
-import io.agentsync.model.AgentActivity;
 import io.agentsync.model.Arguments;
 import io.agentsync.model.Names;
 import io.agentsync.model.SyncRepair;
 import io.agentsync.model.TimeSource;
+import io.agentsync.model.report.Activities;
 import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.Crashes;
 import io.agentsync.model.report.Diagnoses;
@@ -111,7 +111,7 @@ public final class Reports {
   }
 
   /** Returns the activities of agents in any jobs. */
-  public Map<ScopedName, AgentActivity> activities(Collection<ScopedName> agents) {
+  public Activities activities(Collection<ScopedName> agents) {
     return inspector.agents().activities(agents);
   }
 

@@ -3,6 +3,7 @@ package io.agentsync.cli.live;
 import io.agentsync.admin.Reports;
 import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.model.AgentActivity;
+import io.agentsync.model.report.Activities;
 import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.ScopedName;
@@ -41,7 +42,9 @@ public record ProgressReader(Reports reports, Instant now) {
 
   /** Reads the activities of the agents behind the causes, but not where agents are waiting. */
   public ProgressMark ofCauses(List<Explanation> causes) {
-    return new ProgressMark(now, reports.activities(agentsOf(causes)), Map.of(), Scope.NONE);
+    Activities read = reports.activities(agentsOf(causes));
+    return new ProgressMark(
+        now, read.byAgent(), Map.of(), Scope.NONE, List.of(), List.of(), Set.of(), read.sleeps());
   }
 
   private static List<ScopedName> agentsOf(List<Explanation> causes) {
@@ -52,7 +55,8 @@ public record ProgressReader(Reports reports, Instant now) {
   }
 
   private ProgressMark read(Collection<ScopedName> ids) {
-    Map<ScopedName, AgentActivity> activities = reports.activities(ids);
+    Activities read = reports.activities(ids);
+    Map<ScopedName, AgentActivity> activities = read.byAgent();
     Set<Scope> registries =
         activities.keySet().stream().map(ScopedName::scope).collect(Collectors.toSet());
     // Finding the waits reads every sync point, which a store without agents should not pay for.
@@ -61,6 +65,13 @@ public record ProgressReader(Reports reports, Instant now) {
     }
     Whereabouts found = reports.waitingAgents(registries);
     return new ProgressMark(
-        now, activities, found.waiting(), Scope.NONE, found.gathers(), found.teams(), Set.of());
+        now,
+        activities,
+        found.waiting(),
+        Scope.NONE,
+        found.gathers(),
+        found.teams(),
+        Set.of(),
+        read.sleeps());
   }
 }

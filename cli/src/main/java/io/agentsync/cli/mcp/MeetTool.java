@@ -16,6 +16,7 @@ import io.agentsync.model.UnknownSyncPointException;
 import io.agentsync.model.WhichGenerationException;
 import io.agentsync.model.report.CheckIns;
 import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.Sleeps;
 import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.text.Text;
 import java.time.Duration;
@@ -135,9 +136,10 @@ final class MeetTool {
   }
 
   /** Returns by how much the deadline of an open generation falls short of a timeout. */
-  private static Duration lacking(SyncStatus point, Duration timeout) {
+  private Duration lacking(SyncStatus point, Duration timeout) {
     return point.open() && point.startedAt().isPresent() && point.deadline().isPresent()
-        ? Duration.between(point.deadline().get(), point.startedAt().get().plus(timeout))
+        ? Duration.between(
+            point.deadline().get(), Sleeps.skipSinceStart(point, now()).orElseThrow().plus(timeout))
         : Duration.ZERO;
   }
 

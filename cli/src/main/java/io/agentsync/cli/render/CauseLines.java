@@ -150,7 +150,7 @@ public final class CauseLines {
     return ": %s for %s"
         .formatted(
             onlyProgram ? "program waiting" : Phrases.count(waiting, "agent") + " waiting",
-            TimeText.length(Duration.between(cause.since().get(), now)));
+            TimeText.length(Duration.between(found.countsFrom().orElseThrow(), now)));
   }
 
   /** Returns the cause with its evidence, the waits that it leads to, and what to do. */

@@ -7,10 +7,10 @@ import io.agentsync.cli.text.TimeText;
 import io.agentsync.cli.text.Tone;
 import io.agentsync.model.Cause;
 import io.agentsync.model.Severity;
-import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.JobList;
 import io.agentsync.model.report.JobOutcome;
 import io.agentsync.model.report.JobSummary;
+import io.agentsync.model.report.Sleeps;
 import io.agentsync.model.text.Phrases;
 import java.time.Duration;
 import java.time.Instant;
@@ -140,7 +140,8 @@ record JobsScreen(JobList list, ShortScopes ids, Instant now, TextStyle style) {
           at(job),
           Table.cell(
               TimeText.since(
-                  job.at().flatMap(SyncStatus::startedAt).orElse(job.latestStart()), now)),
+                  job.at().flatMap(it -> Sleeps.skipSinceStart(it, now)).orElse(job.latestStart()),
+                  now)),
           Table.cell(job.at().map(it -> ListColumns.left(it, now)).orElse("-")),
           whyCell(same.size() > 1 ? same.size() + style.times() : "", job).atLeast(LEAST_REASON));
     }

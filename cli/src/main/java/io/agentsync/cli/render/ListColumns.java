@@ -14,7 +14,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 
 /**
  * Defines the table of sync points that {@code list} and {@code monitor} share, so that both show
@@ -75,13 +74,9 @@ public record ListColumns(
     columns.add(new Column<>("ARRIVED", row -> arrived(row.first())));
     columns.add(
         new Column<>("WAITING FOR", row -> besideRun(row, waits.cell(row.first(), style.names()))));
-    columns.add(column("SINCE", point -> Table.cell(since(point))));
+    columns.add(new Column<>("SINCE", row -> Table.cell(since(row.first()))));
     columns.add(new Column<>("LEFT", row -> Table.cell(left(row.first()))));
     return Table.of(columns, rows);
-  }
-
-  private static Column<Row> column(String header, Function<SyncStatus, Table.Cell> cell) {
-    return new Column<>(header, row -> cell.apply(row.first().status()));
   }
 
   private static Table.Cell generation(WaitStatus point) {
@@ -123,9 +118,14 @@ public record ListColumns(
         : Table.names(row.alike().stream().map(point -> point.status().syncId()).toList());
   }
 
-  private String since(SyncStatus point) {
+  private String since(WaitStatus wait) {
+    SyncStatus point = wait.status();
     return SyncPointOrder.since(point)
-        .map(then -> point.open() ? TimeText.since(then, now) : TimeText.ago(then, now))
+        .map(
+            then ->
+                point.open()
+                    ? TimeText.since(wait.sleeps().skipSince(then), now)
+                    : TimeText.ago(then, now))
         .orElse("-");
   }
 

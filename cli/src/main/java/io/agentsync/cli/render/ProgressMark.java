@@ -12,6 +12,7 @@ import io.agentsync.model.ProcessEvidence;
 import io.agentsync.model.ThreadEvidence;
 import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.report.Sleeps;
 import io.agentsync.model.report.Team;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.CauseTraits;
@@ -44,7 +45,8 @@ public record ProgressMark(
     Scope scope,
     List<WaitStatus> gathers,
     List<Team> teams,
-    Set<ScopedName> suspended) {
+    Set<ScopedName> suspended,
+    Sleeps sleeps) {
 
   /** The word that the diagnosis uses for such an agent. */
   public static final String SUSPENDED = CauseTraits.of(CauseKind.STOPPED).label(true);
@@ -54,7 +56,7 @@ public record ProgressMark(
       Map<ScopedName, AgentActivity> activities,
       Map<ScopedName, String> waits,
       Scope scope) {
-    this(readAt, activities, waits, scope, List.of(), List.of(), Set.of());
+    this(readAt, activities, waits, scope, List.of(), List.of(), Set.of(), Sleeps.NONE);
   }
 
   public static final ProgressMark NONE =
@@ -65,11 +67,11 @@ public record ProgressMark(
 
   /** Returns the progress of the agents of a job, or of those outside jobs. */
   public ProgressMark in(Scope other) {
-    return new ProgressMark(readAt, activities, waits, other, gathers, teams, suspended);
+    return new ProgressMark(readAt, activities, waits, other, gathers, teams, suspended, sleeps);
   }
 
   public ProgressMark withSuspended(Set<ScopedName> agents) {
-    return new ProgressMark(readAt, activities, waits, scope, gathers, teams, agents);
+    return new ProgressMark(readAt, activities, waits, scope, gathers, teams, agents, sleeps);
   }
 
   /** Returns whether an agent's process is suspended, which matters more than what it was doing. */
@@ -132,7 +134,9 @@ public record ProgressMark(
   public boolean stalled(AgentInfo agent) {
     return expectsProgress(agent)
         && of(agent.agentId())
-            .filter(activity -> !activity.lastProgress().plus(STALLED_AFTER).isAfter(readAt))
+            .filter(
+                activity ->
+                    !sleeps.skipSince(activity.lastProgress()).plus(STALLED_AFTER).isAfter(readAt))
             .isPresent();
   }
 
@@ -189,7 +193,7 @@ public record ProgressMark(
 
   private Optional<String> worded(AgentInfo agent, String stalled, String recent, String current) {
     return of(agent.agentId())
-        .map(AgentActivity::lastProgress)
+        .map(activity -> sleeps.skipSince(activity.lastProgress()))
         .map(
             last ->
                 last.plusSeconds(1).isAfter(readAt) && expectsProgress(agent)

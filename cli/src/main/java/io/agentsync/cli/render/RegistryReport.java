@@ -286,7 +286,10 @@ public record RegistryReport(
 
   private Optional<Boolean> stale(AgentEntry agent) {
     return staleAfter.map(
-        limit -> Duration.between(agent.info().lastSeen(), now).compareTo(limit) >= 0);
+        limit ->
+            Duration.between(progress.sleeps().skipSince(agent.info().lastSeen()), now)
+                    .compareTo(limit)
+                >= 0);
   }
 
   private List<Column<AgentEntry>> columns(TextStyle style) {

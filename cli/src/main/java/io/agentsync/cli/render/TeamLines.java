@@ -5,6 +5,7 @@ import io.agentsync.cli.text.TimeText;
 import io.agentsync.cli.text.Tone;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.report.Sleeps;
 import io.agentsync.model.report.Team;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Phrases;
@@ -15,6 +16,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Says where each team is, above the sync points that are its phases. */
@@ -97,9 +99,14 @@ public final class TeamLines {
       return "no member is running";
     }
     if (team.waitingSince().isPresent() && !team.missing().isEmpty()) {
+      Sleeps sleeps =
+          points.stream()
+              .filter(it -> it.team().equals(Optional.of(team)))
+              .map(WaitStatus::sleeps)
+              .reduce(Sleeps.NONE, Sleeps::and);
       return "waiting %s for %s"
           .formatted(
-              TimeText.since(team.waitingSince().get(), now),
+              TimeText.since(sleeps.skipSince(team.waitingSince().get()), now),
               waits.withReasons(team.scope(), team.missing()));
     }
     return team.phaseBegan()

@@ -171,7 +171,7 @@ public record StatsReport(
   private Optional<Instant> waitingSince() {
     return points.stream()
         .filter(new WaitingFor(points, causes)::hasWaitingAgents)
-        .flatMap(point -> point.status().startedAt().stream())
+        .flatMap(point -> point.countsFrom().stream())
         .min(Comparator.naturalOrder());
   }
 

@@ -107,6 +107,7 @@ final class Site implements AutoCloseable {
       }
       case "work" -> work();
       case "unwatched" -> pass(Durations.parse(words.get(1)).orElseThrow());
+      case "sleep" -> time.sleep(Durations.parse(words.get(1)).orElseThrow());
       case "disk" -> diskFull = words.get(1).equals("full");
       case "job" -> runJob(words.get(1), words.get(2));
       case "cleanup-begins" ->

@@ -112,7 +112,7 @@ class JobReadersRoundTripsTest {
     Reports reports = reports();
     List<ScopedName> agents =
         inFewRoundTrips(reports::agents).agents().stream().map(AgentEntry::name).toList();
-    assertThat(inFewRoundTrips(() -> reports.activities(agents))).hasSize(JOBS);
+    assertThat(inFewRoundTrips(() -> reports.activities(agents).byAgent())).hasSize(JOBS);
   }
 
   @Test

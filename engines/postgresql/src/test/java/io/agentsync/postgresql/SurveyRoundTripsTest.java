@@ -170,7 +170,7 @@ class SurveyRoundTripsTest {
                                 names("dead-").stream()
                                     .map(id -> new ScopedName(id, Scope.NONE))
                                     .toList()))
-                .keySet())
+                .byAgent())
         .hasSize(MANY);
   }
 

@@ -169,7 +169,7 @@ public final class StartedCommands {
       target = new Registered(command.agent());
     }
     if (handle.sampling() && target.lastHeartbeat().isPresent()) {
-      target.write(Survivors.sample(survivor, time.now().wall()));
+      target.write(Survivors.sample(survivor, time.now()));
     }
     return heir.isPresent();
   }

@@ -91,7 +91,7 @@ public final class ActivityRecordCodec {
       return begin(out, "queued", it)
           .put("caller", it.caller())
           .put("session", it.session())
-          .put("since", Timestamps.write(it.since()))
+          .timeWithClock("since", it.since())
           .putIfTrue("over", it.over());
     }
     if (record instanceof Rejected it) {
@@ -105,22 +105,22 @@ public final class ActivityRecordCodec {
   private static FieldWriter begin(FieldWriter out, String kind, ActivityRecord record) {
     return out.put("kind", kind)
         .put("registeredAt", Timestamps.write(record.registeredAt()))
-        .put("at", Timestamps.write(record.at()));
+        .at(record.written());
   }
 
   private static ActivityRecord read(FieldReader in) throws DamagedRecordException {
     return switch (in.text("kind")) {
-      case "sample" -> new Sampled(in.time("registeredAt"), in.time("at"), sample(in));
+      case "sample" -> new Sampled(in.time("registeredAt"), in.moment(), sample(in));
       case "stderr" ->
           new Printed(in.time("registeredAt"), in.time("at"), ErrorDetailCodec.read(in));
-      case "arrived" -> new Arrived(in.time("registeredAt"), in.time("at"));
+      case "arrived" -> new Arrived(in.time("registeredAt"), in.moment());
       case "queued" ->
           new Queued(
               in.time("registeredAt"),
               in.time("at"),
               in.text("caller"),
               in.text("session"),
-              in.time("since"),
+              in.timeWithClock("since"),
               in.flag("over"));
       case "rejected" ->
           new Rejected(
@@ -130,7 +130,7 @@ public final class ActivityRecordCodec {
   }
 
   private static FieldWriter sample(FieldWriter out, ActivitySample it) {
-    out.put("lastProgress", Timestamps.write(it.lastProgress()));
+    out.timeWithClock("lastProgress", it.progressed());
     out.putIfTrue("progressing", it.progressing()).put("steps", it.earlierSteps());
     out.put("longestStepMillis", Math.max(0, it.longestEarlierStep().toMillis()));
     out.putIfTrue("selfReported", it.selfReported()).putIfTrue("stopped", it.stopped());
@@ -141,7 +141,7 @@ public final class ActivityRecordCodec {
 
   private static ActivitySample sample(FieldReader in) throws DamagedRecordException {
     return new ActivitySample(
-        in.time("lastProgress"),
+        in.timeWithClock("lastProgress"),
         in.flag("progressing"),
         in.optionalCount("steps").orElse(0),
         in.optionalMillis("longestStepMillis").orElse(Duration.ZERO),

@@ -279,8 +279,8 @@ public final class AgentRecordCodec {
           ? Optional.empty()
           : Optional.of(
               new ReportedProgress(
-                  progress.time("at"),
-                  progress.time("actionSince"),
+                  progress.moment(),
+                  progress.timeWithClock("actionSince"),
                   expected(progress),
                   progress.countOrZero("steps"),
                   progress.optionalMillis("longestStepMillis").orElse(Duration.ZERO)));
@@ -290,8 +290,8 @@ public final class AgentRecordCodec {
   }
 
   private static void progress(FieldWriter out, ReportedProgress it) {
-    out.begin("progress").put("at", Timestamps.write(it.at()));
-    out.put("actionSince", Timestamps.write(it.actionSince()));
+    out.begin("progress").at(it.lastReport());
+    out.timeWithClock("actionSince", it.lastAction());
     out.put("expectedMillis", it.expected().map(Duration::toMillis)).put("steps", it.steps());
     out.put("longestStepMillis", it.longestStep().toMillis()).end();
   }

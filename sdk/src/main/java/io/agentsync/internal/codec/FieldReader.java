@@ -8,6 +8,7 @@ import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Moment;
 import io.agentsync.model.Names;
 import io.agentsync.model.Timeouts;
+import io.agentsync.model.report.Sleeps;
 import io.agentsync.model.text.StoredPayload;
 import java.time.Duration;
 import java.time.Instant;
@@ -361,6 +362,18 @@ abstract class FieldReader {
   /** Returns the moment in an object. */
   Moment moment(String name) throws DamagedRecordException {
     return present(name, findObject(name)).moment();
+  }
+
+  /** Reads what {@link FieldWriter#timeWithClock} writes. An invalid clock is ignored. */
+  Moment timeWithClock(String name) throws DamagedRecordException {
+    Instant time = time(name);
+    try {
+      FieldReader clock = findObject(name + "Clock");
+      Moment found = clock == null ? null : clock.findMoment();
+      return found != null && found.wall().equals(time) ? found : Sleeps.wallOnly(time);
+    } catch (DamagedRecordException notUnderstood) {
+      return Sleeps.wallOnly(time);
+    }
   }
 
   Optional<Moment> optionalMoment() throws DamagedRecordException {

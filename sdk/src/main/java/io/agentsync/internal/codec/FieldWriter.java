@@ -133,6 +133,12 @@ final class FieldWriter extends ValueWriter {
     return begin(name).at(at).end();
   }
 
+  /** Writes a field whose released form is a plain time, and its other clock in a second field. */
+  FieldWriter timeWithClock(String name, Moment at) {
+    put(name, Timestamps.write(at.wall()));
+    return at.domain().isPresent() ? at(name + "Clock", at) : this;
+  }
+
   FieldWriter at(Moment at) {
     put("at", Timestamps.write(at.wall()));
     if (at.domain().isPresent()) {

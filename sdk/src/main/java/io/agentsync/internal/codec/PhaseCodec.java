@@ -41,7 +41,7 @@ final class PhaseCodec {
       return;
     }
     out.begin("phase").put("phases", state.phases()).put("members", state.members());
-    state.completedAt().ifPresent(at -> out.time("completedAt", at));
+    state.completedAt().ifPresent(at -> out.timeWithClock("completedAt", at));
     state
         .takeover()
         .ifPresent(
@@ -72,7 +72,9 @@ final class PhaseCodec {
       return new PhaseState(
           phases(in),
           in.agents("members"),
-          in.find("completedAt") == null ? Optional.empty() : Optional.of(in.time("completedAt")),
+          in.find("completedAt") == null
+              ? Optional.empty()
+              : Optional.of(in.timeWithClock("completedAt")),
           takeover == null
               ? Optional.empty()
               : Optional.of(new Takeover(takeover.agents("from"), takeover.positive("round"))),

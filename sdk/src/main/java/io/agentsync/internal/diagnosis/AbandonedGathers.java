@@ -88,15 +88,17 @@ public final class AbandonedGathers {
       Advice again =
           Advice.runAgain(Action.nextRun(found.scope(), inProgram.containsAll(it.syncIds())))
               .after(NO_REPAIR);
-      return Explanation.of(calm, found.words(), found.scope(), List.of(again), found.key());
+      return Explanation.of(calm, found.words(), found.scope(), List.of(again), found.key())
+          .with(found.sleeps());
     }
     return new Explanation(
-        calm,
-        found.words(),
-        found.scope(),
-        found.advice(),
-        found.key(),
-        found.secondary(),
-        found.gist());
+            calm,
+            found.words(),
+            found.scope(),
+            found.advice(),
+            found.key(),
+            found.secondary(),
+            found.gist())
+        .with(found.sleeps());
   }
 }

@@ -35,6 +35,7 @@ import io.agentsync.model.Severity;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.CauseWords;
 import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.Sleeps;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Text;
 import java.time.Duration;
@@ -220,34 +221,34 @@ public final class RootCauses {
   private static Stream<Instant> halfTimes(Facts at, Set<String> agents) {
     Duration each = at.gather().flatMap(Gather::eachWithin).orElse(null);
     return each == null
-        ? Stream.of(halfTime(at.status()))
-        : starts(at, agents).map(start -> start.plus(each.dividedBy(2)));
+        ? Stream.of(halfTime(at.status(), at.now()))
+        : starts(at, agents).map(start -> at.skipSleep(start).plus(each.dividedBy(2)));
   }
 
   /** Returns the start times of the given agents that a gather is still missing. */
-  private static Stream<Instant> starts(Facts at, Set<String> agents) {
+  private static Stream<Moment> starts(Facts at, Set<String> agents) {
     return agents.stream()
         .filter(at.status().missing()::contains)
-        .flatMap(it -> at.gather().orElseThrow().startTimeOf(it).stream())
-        .map(Moment::wall);
+        .flatMap(it -> at.gather().orElseThrow().startTimeOf(it).stream());
   }
 
   /** Returns since when a cause has held up a wait. A queue that moves holds up nothing (G-16). */
-  private static Optional<Instant> since(Root root, Facts at) {
+  private static Optional<Moment> since(Root root, Facts at) {
     if (!at.renewed()) {
-      return at.status().startedAt();
+      return at.start();
     }
-    Optional<Instant> idleSince =
-        at.gather().flatMap(Gather::lastWork).map(Moment::wall).or(at.status()::startedAt);
+    Optional<Moment> idleSince = at.gather().flatMap(Gather::lastWork).or(at::start);
     if (root.cause().reason() instanceof AwaitingThread queue) {
       return queue.ahead() > 0 ? Optional.empty() : idleSince;
     }
-    return starts(at, involved(root.where())).min(Comparator.naturalOrder()).or(() -> idleSince);
+    return starts(at, involved(root.where()))
+        .min(Comparator.comparing(Moment::wall))
+        .or(() -> idleSince);
   }
 
   /** Returns the time halfway between the start of a wait and its deadline. */
-  private static Instant halfTime(SyncStatus wait) {
-    return wait.startedAt()
+  private static Instant halfTime(SyncStatus wait, Instant now) {
+    return Sleeps.skipSinceStart(wait, now)
         .flatMap(
             start ->
                 wait.deadline().map(end -> start.plus(Duration.between(start, end).dividedBy(2))))
@@ -538,6 +539,10 @@ public final class RootCauses {
                   + Phrases.count(where.syncIds().size() - MOST_WAITS, "more sync point")));
     }
     CauseWords words = new CauseWords(text.message(), text.evidence(), waits);
+    Optional<Moment> since =
+        where.syncIds().stream()
+            .flatMap(id -> since(root, point(id)).stream())
+            .min(Comparator.comparing(Moment::wall));
     Cause cause =
         words.toCause(
             root.cause().kind(),
@@ -547,9 +552,7 @@ public final class RootCauses {
             blockedBy(where),
             where.syncIds(),
             where.syncId(),
-            where.syncIds().stream()
-                .flatMap(id -> since(root, point(id)).stream())
-                .min(Comparator.naturalOrder()),
+            since.map(Moment::wall),
             false);
     Explanation found =
         Explanation.of(
@@ -559,7 +562,8 @@ public final class RootCauses {
                 new Remedies(this::point).of(text, where),
                 root.cause().identity(root.severity()))
             .withGist(root.cause().reason().gist())
-            .withStop(root.cause().reason().cleanStop());
+            .withStop(root.cause().reason().cleanStop())
+            .with(Sleeps.between(since.stream().toList(), first.moment()));
     return root.cause().is(Trait.SECONDARY) && !cause.urgent() ? found.asSecondary() : found;
   }
 

@@ -31,12 +31,14 @@ import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.Liveness;
+import io.agentsync.model.Moment;
 import io.agentsync.model.Problem;
 import io.agentsync.model.RegistrySurvey;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.report.Crashes;
 import io.agentsync.model.report.QuietProgram.NextRun;
 import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.report.Sleeps;
 import io.agentsync.model.text.Scope;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -202,6 +204,11 @@ public final class AgentFacts implements Facts.Registry {
   @Override
   public Optional<AgentActivity> activity(String id) {
     return agent(id).flatMap(it -> activities(id).of(it, all.registration(journal(id))));
+  }
+
+  @Override
+  public List<Moment> moments(String id) {
+    return activities.moments(id);
   }
 
   @Override
@@ -373,6 +380,14 @@ public final class AgentFacts implements Facts.Registry {
       }
 
       @Override
+      public List<Moment> moments(String id) {
+        return history(id)
+            .registration(then)
+            .map(held -> activities(id).momentsAsOf(then, id, held))
+            .orElse(List.of());
+      }
+
+      @Override
       public Optional<Sampled> sample(String id) {
         return history(id)
             .registration(then)
@@ -460,7 +475,7 @@ public final class AgentFacts implements Facts.Registry {
   }
 
   /** Returns the running callers that are waiting for the name of a job's program. */
-  List<NextRun> runsBehind(String program) {
+  List<NextRun> runsBehind(String program, Moment now) {
     List<Queued> queued = activities(program).queued(program);
     return all.read(
         List.of(journal(program)),
@@ -470,7 +485,7 @@ public final class AgentFacts implements Facts.Registry {
               .flatMap(
                   it ->
                       statuses.living(List.of(it.session())).stream()
-                          .map(process -> new NextRun(process, it.since())))
+                          .map(process -> new NextRun(process, Sleeps.skip(it.since(), now))))
               .toList();
         },
         List.of());

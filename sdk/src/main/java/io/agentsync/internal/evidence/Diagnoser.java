@@ -37,6 +37,7 @@ import io.agentsync.model.report.Audience;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.QuietProgram;
 import io.agentsync.model.report.Remark;
+import io.agentsync.model.report.Sleeps;
 import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Scope;
@@ -205,7 +206,7 @@ public final class Diagnoser {
   /** Returns a job's program if it is running, and nothing is happening in the job. */
   public Optional<QuietProgram> quietProgram(Scope scope) {
     return scope.isJob() && canceled.isEmpty()
-        ? new JobSilence(scope, agents, now.wall()).find(this::waits)
+        ? new JobSilence(scope, agents, now).find(this::waits)
         : Optional.empty();
   }
 
@@ -390,14 +391,16 @@ public final class Diagnoser {
       Facts.Registry registry,
       Optional<Instant> then,
       Set<String> died) {
-    Instant time = then.orElse(now.wall());
+    Moment moment = then.map(it -> momentAt(it, wait)).orElse(now);
+    Instant time = moment.wall();
     // The arrivals of a wait that ends at that time all count, whatever their clocks say.
-    Instant due = wait.end().map(End::due).or(() -> SyncStatuses.deadline(wait)).orElse(time);
+    Instant due =
+        wait.end().map(End::due).or(() -> SyncStatuses.deadline(wait, moment)).orElse(time);
     Optional<WaitingAgents> waiting =
         WaitingAgents.asOf(name.id(), wait, then.filter(due::isAfter).orElse(Instant.MAX));
     // A gather misses its workers whether or not a lead is waiting.
     boolean gather = wait instanceof Gather;
-    Instant began = wait.waitingSince().orElse(wait.openedAt()).wall();
+    Moment began = wait.waitingSince().orElse(wait.openedAt());
     SyncStatus status =
         new SyncStatus(
             name.id(),
@@ -408,12 +411,12 @@ public final class Diagnoser {
             gather ? wait.waiting() : waiting.map(WaitingAgents::waiting).orElse(Set.of()),
             gather ? wait.missing() : waiting.map(WaitingAgents::missing).orElse(Set.of()),
             wait.excused(),
-            Optional.of(began),
+            Optional.of(began.wall()),
             Optional.empty(),
             Optional.of(due),
             Optional.empty(),
             wait.spec().timeout(),
-            Duration.between(began, time),
+            Duration.between(Sleeps.skip(began, moment), time),
             Optional.empty(),
             Optional.empty());
     return new Facts(
@@ -431,10 +434,19 @@ public final class Diagnoser {
         wait.spec().quorum().isPresent(),
         past,
         died,
-        time,
+        moment,
         wait.asGather(),
         List.of(),
         SyncSpaces.scopeOf(name.space()));
+  }
+
+  /** Finds the monotonic time of a time during a wait, by counting back from the wait's end. */
+  private Moment momentAt(Instant time, Generation wait) {
+    Moment last = wait.end().map(End::at).orElse(now);
+    // Counting back across a sleep would lead to a time before the wait.
+    return time.isBefore(Sleeps.skip(wait.openedAt(), last))
+        ? Sleeps.wallOnly(time)
+        : Sleeps.countBack(last, time);
   }
 
   /** Copies of a lead share its outcome, and do no harm (G-3). */
@@ -477,7 +489,7 @@ public final class Diagnoser {
         newest.flatMap(generation -> generation.spec().quorum()).isPresent(),
         subject.past(),
         newest.filter(Generation::open).map(agents::died).orElse(Set.of()),
-        now.wall(),
+        now,
         gather,
         subject.torn(),
         subject.scope());

@@ -5,9 +5,11 @@ import io.agentsync.internal.registry.Ending;
 import io.agentsync.internal.registry.JobAgent;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
+import io.agentsync.model.Moment;
 import io.agentsync.model.report.QuietProgram;
 import io.agentsync.model.report.QuietProgram.NextRun;
 import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.report.Sleeps;
 import io.agentsync.model.text.Programs;
 import io.agentsync.model.text.Scope;
 import java.time.Instant;
@@ -17,7 +19,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Finds out whether nothing is happening in a job whose program is running. */
-record JobSilence(Scope job, AgentFacts agents, Instant now) {
+record JobSilence(Scope job, AgentFacts agents, Moment now) {
 
   Optional<QuietProgram> find(Supplier<List<JobWait>> ofJob) {
     List<AgentInfo> running =
@@ -41,8 +43,12 @@ record JobSilence(Scope job, AgentFacts agents, Instant now) {
     if (waits.stream().anyMatch(JobWait::hasLiveCaller)) {
       return Optional.empty();
     }
-    List<Instant> changes = waits.stream().flatMap(it -> it.lastChange().stream()).toList();
-    Instant since = new Silence(now).since(running, agents::activity, changes).orElse(null);
+    List<Instant> changes =
+        waits.stream()
+            .flatMap(it -> it.lastChange().map(it.status().sleeps()::skipSince).stream())
+            .toList();
+    Silence silence = new Silence(now.wall(), id -> Sleeps.between(agents.moments(id), now));
+    Instant since = silence.since(running, agents::activity, changes).orElse(null);
     if (since == null) {
       return Optional.empty();
     }
@@ -54,7 +60,7 @@ record JobSilence(Scope job, AgentFacts agents, Instant now) {
             since,
             agents.activity(program.agentId()).flatMap(Silence::evidence),
             programs.stream()
-                .flatMap(it -> agents.runsBehind(it.agentId()).stream())
+                .flatMap(it -> agents.runsBehind(it.agentId(), now).stream())
                 .min(Comparator.comparing(NextRun::since))));
   }
 }

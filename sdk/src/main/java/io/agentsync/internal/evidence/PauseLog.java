@@ -6,6 +6,7 @@ import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.ShownNames;
+import io.agentsync.model.report.Sleeps;
 import io.agentsync.model.text.Text;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,7 +35,7 @@ final class PauseLog {
 
   /** Returns the time from which pauses are logged for a wait. */
   static Instant startFor(SyncStatus point, Instant now) {
-    return point.startedAt().orElse(now).plus(LEAST_WAIT);
+    return Sleeps.skipSinceStart(point, now).orElse(now).plus(LEAST_WAIT);
   }
 
   void log(Subject subject, RootCauses causes, Instant now) {

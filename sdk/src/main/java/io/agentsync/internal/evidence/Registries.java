@@ -12,13 +12,16 @@ import io.agentsync.journal.JournalName;
 import io.agentsync.journal.Space;
 import io.agentsync.model.AgentActivity;
 import io.agentsync.model.AgentInfo;
+import io.agentsync.model.Moment;
 import io.agentsync.model.Problem;
 import io.agentsync.model.RegistrySurvey;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.TimeSource;
+import io.agentsync.model.report.Activities;
 import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.Roster;
 import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.report.Sleeps;
 import io.agentsync.model.text.Programs;
 import io.agentsync.model.text.Scope;
 import java.util.ArrayList;
@@ -192,13 +195,15 @@ public final class Registries {
   }
 
   /** Returns the activities of agents that have been read, without reading the agents again. */
-  public Map<ScopedName, AgentActivity> activities(List<ScopedName> agents) {
+  public Activities activities(List<ScopedName> agents) {
     store.prefetch(activityJournalsOf(agents));
     Map<ScopedName, AgentActivity> found = new HashMap<>();
+    List<Moment> moments = new ArrayList<>();
     for (ScopedName agent : agents) {
       in(agent.scope()).activity(agent.id()).ifPresent(it -> found.put(agent, it));
+      moments.addAll(in(agent.scope()).moments(agent.id()));
     }
-    return found;
+    return new Activities(found, Sleeps.between(moments, time.now()));
   }
 
   private static List<JournalName> activityJournalsOf(Collection<ScopedName> agents) {

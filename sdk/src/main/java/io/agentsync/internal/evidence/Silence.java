@@ -4,6 +4,7 @@ import io.agentsync.model.AgentActivity;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.ProcessEvidence;
 import io.agentsync.model.ThreadEvidence;
+import io.agentsync.model.report.Sleeps;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -13,8 +14,11 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The rule by which a job's program or a team is quiet. */
-public record Silence(Instant now) {
+/**
+ * The rule by which a job's program or a team is quiet. All its times {@linkplain Sleeps skip the
+ * sleep}.
+ */
+public record Silence(Instant now, Function<String, Sleeps> sleepsOfAgent) {
 
   /** A shorter pause is ordinary, and may end before the agents have even been sampled. */
   private static final Duration SHORTEST = Duration.ofSeconds(10);
@@ -23,7 +27,7 @@ public record Silence(Instant now) {
    * Returns since when nothing has happened, or empty if something is happening.
    *
    * @param running the agents that are running; not empty
-   * @param changes when the waits of these agents last changed
+   * @param changes when the waits of these agents last changed, with the sleep skipped
    */
   public Optional<Instant> since(
       List<AgentInfo> running,
@@ -35,7 +39,7 @@ public record Silence(Instant now) {
       if (activity == null || isWaiting(agent) || isRecent(activity.lastProgress())) {
         return Optional.empty();
       }
-      signs.add(activity.lastProgress());
+      signs.add(sleepsOfAgent.apply(agent.agentId()).skipSince(activity.lastProgress()));
       announcedEnd(activity).ifPresent(signs::add);
     }
     return Optional.of(Collections.max(signs)).filter(it -> !isRecent(it));
@@ -51,8 +55,11 @@ public record Silence(Instant now) {
   }
 
   /** Returns when an agent has said that its step would end. */
-  public static Optional<Instant> announcedEnd(AgentActivity activity) {
-    return activity.step().flatMap(step -> step.expected().map(step.since()::plus));
+  public Optional<Instant> announcedEnd(AgentActivity activity) {
+    Sleeps sleeps = sleepsOfAgent.apply(activity.agentId());
+    return activity
+        .step()
+        .flatMap(step -> step.expected().map(sleeps.skipSince(step.since())::plus));
   }
 
   /** Returns what the samples show an agent doing, as a lowercase clause. */

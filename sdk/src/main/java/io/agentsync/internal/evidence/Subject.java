@@ -9,6 +9,7 @@ import io.agentsync.internal.follow.JournalReader.Reading;
 import io.agentsync.internal.judge.JobWait;
 import io.agentsync.internal.syncpoint.Barrier;
 import io.agentsync.internal.syncpoint.DeadlineClock;
+import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.FanOutStages;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherSnapshot;
@@ -25,6 +26,7 @@ import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.Audience;
+import io.agentsync.model.report.Sleeps;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.report.WaitStatus.Standing;
 import io.agentsync.model.text.GatherWords;
@@ -117,7 +119,7 @@ public record Subject(
     for (Generation generation : generations) {
       BiConsumer<String, Moment> see =
           (agent, at) ->
-              seen.put(agent, new Sighting(name.id(), scope, at.wall(), Optional.of(generation)));
+              seen.put(agent, new Sighting(name.id(), scope, at, Optional.of(generation)));
       if (generation instanceof Gather gather) {
         gather
             .workersSeen()
@@ -125,8 +127,7 @@ public record Subject(
                 (worker, at) ->
                     seen.put(
                         worker,
-                        new Sighting(
-                            name.id(), scope, at.wall(), Optional.empty(), Optional.of(gather))));
+                        new Sighting(name.id(), scope, at, Optional.empty(), Optional.of(gather))));
       }
       generation
           .missing()
@@ -177,7 +178,17 @@ public record Subject(
         Optional.empty(),
         setbacks,
         newest.flatMap(Generation::asPhase).map(PhaseAttempt::status),
-        Optional.empty());
+        Optional.empty(),
+        Sleeps.between(startAndLastChange(), now));
+  }
+
+  private List<Moment> startAndLastChange() {
+    List<Moment> moments = new ArrayList<>();
+    newest.flatMap(Generation::waitingSince).ifPresent(moments::add);
+    newest.flatMap(Generation::asPhase).map(PhaseAttempt::waitingSince).ifPresent(moments::add);
+    newest.flatMap(Generation::end).map(End::at).ifPresent(moments::add);
+    gather().map(Gather::changedAt).ifPresent(moments::add);
+    return moments;
   }
 
   /**

@@ -19,6 +19,7 @@ import io.agentsync.model.Moment;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.report.Sleeps;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -541,7 +542,10 @@ public final class WaitExplainer {
     Stream<Instant> graceEnds =
         ofFailure.filter(it -> it.kind() == CauseKind.DEADLINE_PASSED).isPresent()
             ? Stream.empty()
-            : Stream.of(point.status().startedAt().orElse(now.wall()).plus(Facts.STARTUP_GRACE));
+            : Stream.of(
+                Sleeps.skipSinceStart(point.status(), now.wall())
+                    .orElse(now.wall())
+                    .plus(Facts.STARTUP_GRACE));
     Instant validUntil =
         Stream.of(
                 graceEnds,

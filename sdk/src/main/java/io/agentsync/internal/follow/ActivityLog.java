@@ -63,7 +63,7 @@ public final class ActivityLog {
     if (last != null && last.registeredAt().equals(registeredAt) && last.sample().equals(sample)) {
       return true;
     }
-    Sampled next = new Sampled(registeredAt, time.now().wall(), sample);
+    Sampled next = new Sampled(registeredAt, time.now(), sample);
     if (append(agent, next)) {
       written.put(agent, next);
       return true;

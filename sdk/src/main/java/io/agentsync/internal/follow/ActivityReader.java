@@ -5,6 +5,7 @@ import io.agentsync.internal.registry.ActivityRecord;
 import io.agentsync.internal.registry.ActivityRecord.Printed;
 import io.agentsync.internal.registry.ActivityRecord.Queued;
 import io.agentsync.internal.registry.ActivityRecord.Sampled;
+import io.agentsync.internal.registry.AgentLiveness;
 import io.agentsync.internal.registry.RecordedActivity;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.view.StoreView;
@@ -12,11 +13,15 @@ import io.agentsync.journal.JournalStore;
 import io.agentsync.model.AgentActivity;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.ErrorDetail;
+import io.agentsync.model.Liveness;
+import io.agentsync.model.Moment;
 import io.agentsync.model.ProcessEvidence;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.TimeSource;
+import io.agentsync.model.report.Sleeps;
 import io.agentsync.model.text.Scope;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -44,6 +49,8 @@ public final class ActivityReader {
   private final TimeSource time;
   private final Scope scope;
   private final AgentReader agents;
+  private final SignsOfLifeReader heartbeats;
+  private final Map<String, List<Moment>> moments = new HashMap<>();
   private final Map<String, List<ActivityRecord>> records = new HashMap<>();
   private final Map<String, Optional<Registration>> registrations = new HashMap<>();
   private final Map<String, Boolean> suspended = new HashMap<>();
@@ -67,6 +74,7 @@ public final class ActivityReader {
     this.scope = scope;
     this.store = store;
     this.time = time;
+    this.heartbeats = new SignsOfLifeReader(store);
     this.agents = new AgentReader(store, time, scope);
   }
 
@@ -116,9 +124,50 @@ public final class ActivityReader {
 
   /** Returns the activity of an agent whose liveness has been judged already. */
   public Optional<AgentActivity> of(AgentInfo agent) {
-    return registration(agent.agentId())
-        .map(held -> RecordedActivity.of(held, records(agent.agentId())))
-        .map(it -> it.activity(agent, it.progressing() && isSuspended(agent), time.now().wall()));
+    Registration held = registration(agent.agentId()).orElse(null);
+    if (held == null) {
+      return Optional.empty();
+    }
+    RecordedActivity known = RecordedActivity.of(held, records(agent.agentId()));
+    Moment now = time.now();
+    List<Moment> events = new ArrayList<>(known.moments());
+    events.add(held.since());
+    events.add(lastSeen(agent, held, now));
+    moments.put(agent.agentId(), events);
+    boolean stopped = known.progressing() && isSuspended(agent);
+    return Optional.of(known.activity(agent, stopped, Sleeps.between(events, now), now.wall()));
+  }
+
+  /** Returns the moments behind the times in an agent's activity, once that has been read. */
+  public List<Moment> moments(String agent) {
+    return moments.getOrDefault(agent, List.of());
+  }
+
+  /** Returns the moments behind the times of {@link #asOf}. */
+  public List<Moment> momentsAsOf(Instant then, String agent, Registration held) {
+    return recordedBy(then, agent, held).moments();
+  }
+
+  /**
+   * Reading a heartbeat again may cost a request, so this does so only if a sleep may have followed
+   * it.
+   */
+  private Moment lastSeen(AgentInfo agent, Registration held, Moment now) {
+    boolean slept = Sleeps.skip(held.lastSeen(), now).isAfter(held.lastSeen().wall());
+    if (!slept
+        || agent.liveness() == Liveness.DEAD
+        || agent.lastSeen().plus(AgentLiveness.LATE).isAfter(now.wall())) {
+      return held.lastSeen();
+    }
+    try {
+      Moment beat = heartbeats.of(agent.agentId(), held).lastSeen(held);
+      // The first heartbeat after the sleep may have replaced the one that the caller has read.
+      return new Moment(agent.lastSeen(), beat.domain(), beat.nanos());
+    } catch (StoreException e) {
+      LoggerFactory.getLogger(ActivityReader.class)
+          .debug("The heartbeat of agent {} cannot be read.", agent.agentId(), e);
+      return held.lastSeen();
+    }
   }
 
   /** Returns the same without reading the agent's journal again, if the registration is its own. */
@@ -131,9 +180,12 @@ public final class ActivityReader {
 
   /** Returns the activity at an earlier time, given the agent and its registration at that time. */
   public AgentActivity asOf(Instant then, AgentInfo agent, Registration held) {
-    List<ActivityRecord> known =
-        records(agent.agentId()).stream().filter(record -> !record.at().isAfter(then)).toList();
-    return RecordedActivity.of(held, known).activity(agent, false, then);
+    return recordedBy(then, agent.agentId(), held).activity(agent, false, Sleeps.NONE, then);
+  }
+
+  private RecordedActivity recordedBy(Instant then, String agent, Registration held) {
+    return RecordedActivity.of(
+        held, records(agent).stream().filter(record -> !record.at().isAfter(then)).toList());
   }
 
   /** Returns the sample that currently describes a registered agent. */

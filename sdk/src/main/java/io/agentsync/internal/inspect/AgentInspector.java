@@ -7,11 +7,14 @@ import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.model.AgentActivity;
 import io.agentsync.model.Liveness;
+import io.agentsync.model.Moment;
 import io.agentsync.model.TimeSource;
+import io.agentsync.model.report.Activities;
 import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.Crashes;
 import io.agentsync.model.report.Roster;
 import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.report.Sleeps;
 import io.agentsync.model.report.Team;
 import io.agentsync.model.text.Scope;
 import java.util.Collection;
@@ -76,15 +79,17 @@ public record AgentInspector(StoreView store, TimeSource time, SubjectReader sub
   }
 
   /** Returns the activities of agents, without those that are not registered or cannot be read. */
-  public Map<ScopedName, AgentActivity> activities(Collection<ScopedName> agents) {
+  public Activities activities(Collection<ScopedName> agents) {
     Map<ScopedName, AgentActivity> found = new HashMap<>();
     List<String> shared =
         agents.stream().filter(it -> !it.scope().isJob()).map(ScopedName::id).toList();
-    new ActivityReader(store, time, Scope.NONE)
+    ActivityReader reader = new ActivityReader(store, time, Scope.NONE);
+    reader
         .readAll(shared)
         .forEach((id, activity) -> found.put(new ScopedName(id, Scope.NONE), activity));
     List<ScopedName> inJobs = agents.stream().filter(it -> it.scope().isJob()).toList();
-    found.putAll(registriesOf(inJobs).activities(inJobs));
-    return found;
+    List<Moment> moments = shared.stream().flatMap(id -> reader.moments(id).stream()).toList();
+    return new Activities(found, Sleeps.between(moments, time.now()))
+        .and(registriesOf(inJobs).activities(inJobs));
   }
 }

@@ -12,13 +12,15 @@ import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.Space;
-import io.agentsync.model.AgentActivity;
 import io.agentsync.model.Cause;
+import io.agentsync.model.Moment;
 import io.agentsync.model.Problem;
 import io.agentsync.model.TimeSource;
+import io.agentsync.model.report.Activities;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.Roster;
 import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.report.Sleeps;
 import io.agentsync.model.report.Team;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Scope;
@@ -101,8 +103,13 @@ public final class Examination {
   }
 
   /** Returns the activities of some agents of the {@link #roster}. */
-  public Map<ScopedName, AgentActivity> activities(List<ScopedName> names) {
+  public Activities activities(List<ScopedName> names) {
     return agents.activities(names);
+  }
+
+  /** Measures how long the machine has slept since some events. */
+  public Sleeps sleepsSince(List<Moment> events) {
+    return Sleeps.between(events, time.now());
   }
 
   /** Returns the teams of a run, or of no run, that have no phase among the given waits. */

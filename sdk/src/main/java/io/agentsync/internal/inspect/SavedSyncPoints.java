@@ -8,11 +8,11 @@ import io.agentsync.internal.inspect.KnownSyncPoints.Known;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.Space;
+import io.agentsync.model.Moment;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.text.Scope;
 import java.nio.ByteBuffer;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -28,7 +28,7 @@ record SavedSyncPoints(SurveyFiles files) {
    *
    * @param seen when each agent arrived, in the order of their names
    */
-  private record Point(long version, SyncStatus status, List<Instant> seen) {}
+  private record Point(long version, SyncStatus status, List<Moment> seen) {}
 
   private record Points(List<Point> all) {}
 
@@ -48,7 +48,7 @@ record SavedSyncPoints(SurveyFiles files) {
   private static Known restored(Space space, Point point) {
     String id = point.status().syncId();
     Scope scope = SyncSpaces.scopeOf(space);
-    Iterator<Instant> times = point.seen().iterator();
+    Iterator<Moment> times = point.seen().iterator();
     Map<String, Sighting> seen = new HashMap<>();
     for (String agent : point.status().arrived()) {
       seen.put(agent, new Sighting(id, scope, times.next(), Optional.empty()));
@@ -83,7 +83,7 @@ record SavedSyncPoints(SurveyFiles files) {
         point.version(),
         subject.status(),
         subject.status().arrived().stream()
-            .map(it -> Objects.requireNonNull(subject.seen().get(it)).at())
+            .map(it -> Objects.requireNonNull(subject.seen().get(it)).moment())
             .toList());
   }
 

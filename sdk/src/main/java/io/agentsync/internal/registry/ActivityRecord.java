@@ -1,6 +1,8 @@
 package io.agentsync.internal.registry;
 
 import io.agentsync.model.ErrorDetail;
+import io.agentsync.model.Moment;
+import io.agentsync.model.report.Sleeps;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,12 +20,33 @@ public sealed interface ActivityRecord {
   /** Returns when the record was written. */
   Instant at();
 
+  /** Returns the same time, with the monotonic clock if the record can be a sign of progress. */
+  default Moment written() {
+    return Sleeps.wallOnly(at());
+  }
+
   /** The agent's process has taken a sample. */
-  record Sampled(Instant registeredAt, Instant at, ActivitySample sample)
-      implements ActivityRecord {}
+  record Sampled(Instant registeredAt, Moment written, ActivitySample sample)
+      implements ActivityRecord {
+
+    public Sampled(Instant registeredAt, Instant at, ActivitySample sample) {
+      this(registeredAt, Sleeps.wallOnly(at), sample);
+    }
+
+    @Override
+    public Instant at() {
+      return written.wall();
+    }
+  }
 
   /** The agent has arrived at a sync point, or has finished waiting there. */
-  record Arrived(Instant registeredAt, Instant at) implements ActivityRecord {}
+  record Arrived(Instant registeredAt, Moment written) implements ActivityRecord {
+
+    @Override
+    public Instant at() {
+      return written.wall();
+    }
+  }
 
   /** The agent tried to arrive, and was rejected before anything was recorded. */
   record Rejected(Instant registeredAt, Instant at, String syncId, String reason)
@@ -36,7 +59,7 @@ public sealed interface ActivityRecord {
    * @param over whether the caller has stopped waiting
    */
   record Queued(
-      Instant registeredAt, Instant at, String caller, String session, Instant since, boolean over)
+      Instant registeredAt, Instant at, String caller, String session, Moment since, boolean over)
       implements ActivityRecord {
 
     /** Returns the callers that have not recorded the end of their wait, the oldest first. */

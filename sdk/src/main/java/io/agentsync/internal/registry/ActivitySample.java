@@ -1,7 +1,9 @@
 package io.agentsync.internal.registry;
 
+import io.agentsync.model.Moment;
 import io.agentsync.model.ProcessEvidence;
 import io.agentsync.model.ThreadEvidence;
+import io.agentsync.model.report.Sleeps;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -10,7 +12,7 @@ import java.util.Optional;
  * What an agent's own process has observed about the agent. A sample describes a state, and stays
  * valid until the next sample, or until the agent reports a new action or status.
  *
- * @param lastProgress when the agent last made progress
+ * @param progressed when the agent last made progress
  * @param progressing whether the agent keeps making progress. Its process then promises to write
  *     another sample when that stops, so readers take the latest sign of life as progress.
  * @param earlierSteps how many steps the agent has completed
@@ -19,7 +21,7 @@ import java.util.Optional;
  * @param stopped whether a Java agent was interrupted or shut down in this state
  */
 public record ActivitySample(
-    Instant lastProgress,
+    Moment progressed,
     boolean progressing,
     int earlierSteps,
     Duration longestEarlierStep,
@@ -28,7 +30,7 @@ public record ActivitySample(
     boolean selfReported,
     boolean stopped) {
 
-  /** Creates a sample that holds only observations. */
+  /** Creates a sample that holds only observations, and only the wall-clock time. */
   public ActivitySample(
       Instant lastProgress,
       boolean progressing,
@@ -37,7 +39,7 @@ public record ActivitySample(
       Optional<ThreadEvidence> thread,
       Optional<ProcessEvidence> processes) {
     this(
-        lastProgress,
+        Sleeps.wallOnly(lastProgress),
         progressing,
         earlierSteps,
         longestEarlierStep,
@@ -47,9 +49,13 @@ public record ActivitySample(
         false);
   }
 
+  public Instant lastProgress() {
+    return progressed.wall();
+  }
+
   public ActivitySample asStopped() {
     return new ActivitySample(
-        lastProgress,
+        progressed,
         progressing,
         earlierSteps,
         longestEarlierStep,

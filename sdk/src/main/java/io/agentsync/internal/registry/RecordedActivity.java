@@ -8,8 +8,11 @@ import io.agentsync.model.AgentActivity.RejectedArrival;
 import io.agentsync.model.AgentActivity.Step;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Liveness;
+import io.agentsync.model.Moment;
+import io.agentsync.model.report.Sleeps;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +29,7 @@ import java.util.stream.Stream;
 public record RecordedActivity(
     ReportedProgress reported,
     Optional<Sampled> sampled,
-    Optional<Instant> arrived,
+    Optional<Moment> arrived,
     Optional<Rejected> rejected) {
 
   /** Fewer steps than this say too little about how long the agent usually takes. */
@@ -38,7 +41,7 @@ public record RecordedActivity(
   /** Selects the records that belong to a registration, and keeps the latest of each kind. */
   public static RecordedActivity of(Registration registration, List<ActivityRecord> records) {
     Optional<Sampled> sampled = Optional.empty();
-    Optional<Instant> arrived = Optional.empty();
+    Optional<Moment> arrived = Optional.empty();
     Optional<Rejected> rejected = Optional.empty();
     for (ActivityRecord record : records) {
       if (record.registeredAt().toEpochMilli() != registration.since().wall().toEpochMilli()) {
@@ -49,7 +52,7 @@ public record RecordedActivity(
       } else if (record instanceof Rejected rejection) {
         rejected = Optional.of(rejection);
       } else if (record instanceof Arrived) {
-        arrived = Optional.of(record.at());
+        arrived = Optional.of(record.written());
         rejected = Optional.empty();
       }
     }
@@ -62,7 +65,7 @@ public record RecordedActivity(
   }
 
   private Instant lastReport() {
-    return latest(reported.at(), arrived.orElse(Instant.MIN));
+    return latest(reported.at(), arrived.map(Moment::wall).orElse(Instant.MIN));
   }
 
   /** Returns whether the latest sample says that the agent keeps making progress. */
@@ -75,12 +78,12 @@ public record RecordedActivity(
    *
    * @param suspended whether the agent's process is known to be suspended
    */
-  public AgentActivity activity(AgentInfo agent, boolean suspended, Instant now) {
+  public AgentActivity activity(AgentInfo agent, boolean suspended, Sleeps sleeps, Instant now) {
     boolean running = !suspended && agent.liveness() != Liveness.DEAD;
     Instant lastReport = lastReport();
     Instant lastProgress =
         sampled
-            .map(it -> latest(lastReport, sampledProgress(it, agent, running, now)))
+            .map(it -> latest(lastReport, sampledProgress(it, agent, running, sleeps, now)))
             .orElse(lastReport);
     // A sample of continuing progress is not repeated, so it stays true after a report.
     Optional<ActivitySample> current =
@@ -101,7 +104,7 @@ public record RecordedActivity(
 
   /** Continuing progress counts for as long as the process that reported it is known to run. */
   private static Instant sampledProgress(
-      Sampled sampled, AgentInfo agent, boolean running, Instant now) {
+      Sampled sampled, AgentInfo agent, boolean running, Sleeps sleeps, Instant now) {
     if (!sampled.sample().progressing()) {
       return sampled.sample().lastProgress();
     }
@@ -109,12 +112,12 @@ public record RecordedActivity(
       return sampled.at();
     }
     Instant heard = latest(sampled.at(), agent.lastSeen());
-    return heard.plus(SAMPLER_TRUSTED).isBefore(now) ? heard : now;
+    return sleeps.skipSince(heard).plus(SAMPLER_TRUSTED).isBefore(now) ? heard : now;
   }
 
   /** An arrival ends the step, so the agent cannot be late with it anymore. */
   private Step step(String action) {
-    boolean ended = arrived.filter(at -> !at.isBefore(reported.actionSince())).isPresent();
+    boolean ended = arrived.filter(at -> !at.wall().isBefore(reported.actionSince())).isPresent();
     return new Step(action, reported.actionSince(), reported.expected().filter(any -> !ended));
   }
 
@@ -139,5 +142,13 @@ public record RecordedActivity(
 
   private static Instant latest(Instant one, Instant other) {
     return one.isAfter(other) ? one : other;
+  }
+
+  /** Returns the recorded moments that the times of an {@link #activity} can come from. */
+  public List<Moment> moments() {
+    List<Moment> moments = new ArrayList<>(List.of(reported.lastReport(), reported.lastAction()));
+    arrived.ifPresent(moments::add);
+    sampled.ifPresent(it -> moments.addAll(List.of(it.written(), it.sample().progressed())));
+    return moments;
   }
 }

@@ -73,7 +73,7 @@ public record Registration(
 
   /** Returns the progress that the agent has reported. The registration itself counts too. */
   public ReportedProgress reported() {
-    return progress.orElseGet(() -> ReportedProgress.since(since.wall()));
+    return progress.orElseGet(() -> ReportedProgress.since(since));
   }
 
   /** Returns the run that the agent was registered for. */
@@ -167,7 +167,7 @@ public record Registration(
             need,
             proposal,
             lastSeen,
-            Optional.of(ReportedProgress.since(at.wall())),
+            Optional.of(ReportedProgress.since(at)),
             detail);
   }
 

@@ -1,6 +1,8 @@
 package io.agentsync.internal.registry;
 
 import io.agentsync.internal.registry.AgentRecord.StatusChange;
+import io.agentsync.model.Moment;
+import io.agentsync.model.report.Sleeps;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -8,15 +10,15 @@ import java.util.Optional;
 /**
  * The progress that an agent's own journal shows: its actions and its changes of status.
  *
- * @param at when the agent last reported an action or changed its status
- * @param actionSince when it last reported an action
+ * @param lastReport when the agent last reported an action or changed its status
+ * @param lastAction when it last reported an action
  * @param expected how long it said that this action should take
  * @param steps how many times it has reported progress
  * @param longestStep the longest time between two of those reports
  */
 public record ReportedProgress(
-    Instant at,
-    Instant actionSince,
+    Moment lastReport,
+    Moment lastAction,
     Optional<Duration> expected,
     long steps,
     Duration longestStep) {
@@ -25,21 +27,28 @@ public record ReportedProgress(
   private static final Duration LONGEST_STEP = Duration.ofDays(3650);
 
   /** Returns the progress of an agent that has reported nothing since the given time. */
-  static ReportedProgress since(Instant time) {
+  static ReportedProgress since(Moment time) {
     return new ReportedProgress(time, time, Optional.empty(), 0, Duration.ZERO);
   }
 
   /** Returns the progress after another report. A new status ends the expectation of a step. */
   ReportedProgress after(StatusChange change) {
-    Instant now = change.at().wall();
-    Duration step =
-        Duration.ofMillis(
-            Math.min(now.toEpochMilli() - at.toEpochMilli(), LONGEST_STEP.toMillis()));
+    Moment now = change.at();
+    long millis = now.wall().toEpochMilli() - Sleeps.skip(lastReport, now).toEpochMilli();
+    Duration step = Duration.ofMillis(Math.min(millis, LONGEST_STEP.toMillis()));
     return new ReportedProgress(
         now,
-        change.action().isPresent() ? now : actionSince,
+        change.action().isPresent() ? now : lastAction,
         change.expected(),
         steps + 1,
         step.compareTo(longestStep) > 0 ? step : longestStep);
+  }
+
+  public Instant at() {
+    return lastReport.wall();
+  }
+
+  public Instant actionSince() {
+    return lastAction.wall();
   }
 }

@@ -3,6 +3,7 @@ package io.agentsync.internal.rerun;
 import io.agentsync.internal.registry.ActivityRecord.Queued;
 import io.agentsync.internal.session.StoreSession;
 import io.agentsync.journal.JournalName;
+import io.agentsync.model.Moment;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +16,7 @@ public final class QueuedRun implements AutoCloseable {
   private final StoreSession session;
   private final JournalName program;
   private final Instant registeredAt;
-  private final Instant since;
+  private final Moment since;
   private final String caller;
   private @Nullable String recordedSession;
 
@@ -24,7 +25,7 @@ public final class QueuedRun implements AutoCloseable {
     this.session = session;
     this.program = program;
     this.registeredAt = registeredAt;
-    this.since = session.context.time().now().wall();
+    this.since = session.context.time().now();
     this.caller = session.newOperationId();
   }
 

@@ -269,7 +269,7 @@ final class AgentWatch {
     shown = thread;
     stored =
         new ActivitySample(
-            lastProgress.wall(),
+            lastProgress,
             progressing,
             calls.steps(),
             calls.longestStep(),

@@ -180,7 +180,7 @@ final class CommandState {
     Optional<ProcessEvidence> evidence = Optional.of(evidence(working, tree, blocked));
     sample =
         new ActivitySample(
-            lastProgress.wall(), working, pauses, longestPause, Optional.empty(), evidence);
+            lastProgress, working, pauses, longestPause, Optional.empty(), evidence, false, false);
   }
 
   private ProcessEvidence evidence(boolean working, ProcessTree tree, List<Blocked> blocked) {

@@ -4,11 +4,11 @@ import io.agentsync.internal.machine.ProcessProbe;
 import io.agentsync.internal.machine.ProcessUsage;
 import io.agentsync.internal.machine.ProcessUsage.Role;
 import io.agentsync.internal.registry.ActivitySample;
+import io.agentsync.model.Moment;
 import io.agentsync.model.ProcessEvidence;
 import io.agentsync.model.ProcessEvidence.Blocked;
 import io.agentsync.model.ProcessEvidence.Wait;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -52,7 +52,7 @@ public final class Survivors {
   }
 
   /** Returns the sample that says that a command has left a process running. */
-  public static ActivitySample sample(ProcessUsage survivor, Instant now) {
+  public static ActivitySample sample(ProcessUsage survivor, Moment now) {
     String program = survivor.role().isTool() ? "sync-diag" : survivor.program();
     List<Blocked> named =
         List.of(new Blocked(program, survivor.pid(), Wait.OTHER, "still running"));
@@ -60,6 +60,6 @@ public final class Survivors {
     ProcessEvidence evidence =
         new ProcessEvidence(false, Duration.ZERO, unknown, unknown, unknown, named, true);
     return new ActivitySample(
-        now, false, 0, Duration.ZERO, Optional.empty(), Optional.of(evidence));
+        now, false, 0, Duration.ZERO, Optional.empty(), Optional.of(evidence), false, false);
   }
 }

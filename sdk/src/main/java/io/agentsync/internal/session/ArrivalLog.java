@@ -191,7 +191,7 @@ public final class ArrivalLog {
     handle
         .present()
         .ifPresent(session -> session.agents().activity().arrivals().endStep(journalOf(agent)));
-    record(agent, since -> new Arrived(since, time.now().wall()));
+    record(agent, since -> new Arrived(since, time.now()));
   }
 
   private boolean record(String agent, Function<Instant, ActivityRecord> record) {

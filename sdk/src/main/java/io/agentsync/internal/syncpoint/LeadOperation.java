@@ -226,7 +226,7 @@ public record LeadOperation(
   public Optional<Extend> renewal(Gather open, Duration left, Moment now, Supplier<String> ids) {
     Duration whole = request.plan().timeout();
     Duration half = whole.dividedBy(2);
-    // Reports go by the wall clock, which keeps running while the machine is suspended.
+    // Other machines report by the wall clock, which keeps running while this one is suspended.
     if (left.compareTo(half) > 0
         && SyncStatuses.deadline(open).orElseThrow().isAfter(now.wallAfter(half))) {
       return Optional.empty();

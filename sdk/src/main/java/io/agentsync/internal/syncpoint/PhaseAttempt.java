@@ -237,11 +237,7 @@ public final class PhaseAttempt {
     if (barrier.completed()) {
       return isPhase()
           ? new PhaseState(
-              before.phases(),
-              members(),
-              Optional.of(end.at().wall()),
-              takeover(),
-              Optional.empty())
+              before.phases(), members(), Optional.of(end.at()), takeover(), Optional.empty())
           : PhaseState.NONE;
     }
 
@@ -273,7 +269,7 @@ public final class PhaseAttempt {
         before.phases(),
         members(),
         completed ? round : round - 1,
-        completed ? barrier.end().map(end -> end.at().wall()) : before.completedAt(),
+        completed ? barrier.end().map(End::at) : before.completedAt(),
         !completed,
         firstAttempt(),
         isOver() ? Optional.empty() : Optional.of(waitingSince().wall()),

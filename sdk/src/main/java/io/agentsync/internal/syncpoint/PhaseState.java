@@ -20,7 +20,7 @@ import java.util.Set;
 public record PhaseState(
     List<String> phases,
     Set<String> members,
-    Optional<Instant> completedAt,
+    Optional<Moment> completedAt,
     Optional<Takeover> takeover,
     Optional<FailedAttempts> failed) {
 

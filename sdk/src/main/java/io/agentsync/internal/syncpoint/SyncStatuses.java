@@ -2,6 +2,7 @@ package io.agentsync.internal.syncpoint;
 
 import io.agentsync.model.Moment;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.Sleeps;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -36,7 +37,7 @@ public final class SyncStatuses {
         generation.excused(),
         start.map(Moment::wall),
         end.map(End::at).map(Moment::wall),
-        deadline(generation),
+        deadline(generation, until),
         end.map(End::outcome),
         generation.spec().timeout(),
         start.map(from -> from.elapsedUntil(until)).orElse(Duration.ZERO),
@@ -81,7 +82,14 @@ public final class SyncStatuses {
     return new Barrier(point, "", spec, true, now);
   }
 
-  /** Returns when a generation times out; empty if no deadline runs. */
+  /** Returns when a generation times out, which each sleep of the machine so far has put off. */
+  public static Optional<Instant> deadline(Generation generation, Moment now) {
+    return generation.deadlines().stream()
+        .map(it -> Sleeps.wallOnly(Sleeps.skip(it.from(), now)).wallAfter(it.after()))
+        .min(Comparator.naturalOrder());
+  }
+
+  /** Returns when a generation times out if the machine never sleeps; empty if no deadline runs. */
   public static Optional<Instant> deadline(Generation generation) {
     return generation.deadlines().stream()
         .map(deadline -> deadline.from().wallAfter(deadline.after()))

@@ -22,6 +22,7 @@ import java.util.stream.Collectors;
  * @param secondary whether it is likely to follow from another cause
  * @param gist the error or exit code, which {@link SameReason} compares
  * @param stoppedAt when its agent has stopped, if the cause is only that it has stopped cleanly
+ * @param sleeps the machine's sleep since the agents began to wait
  */
 public record Explanation(
     Cause cause,
@@ -31,7 +32,8 @@ public record Explanation(
     String key,
     boolean secondary,
     String gist,
-    Optional<Instant> stoppedAt) {
+    Optional<Instant> stoppedAt,
+    Sleeps sleeps) {
 
   /** An agent that has stopped cleanly within this time may only be restarting. */
   public static final Duration TIME_TO_RESTART = Duration.ofMinutes(1);
@@ -44,7 +46,7 @@ public record Explanation(
       String key,
       boolean secondary,
       String gist) {
-    this(cause, words, scope, advice, key, secondary, gist, Optional.empty());
+    this(cause, words, scope, advice, key, secondary, gist, Optional.empty(), Sleeps.NONE);
   }
 
   public Explanation {
@@ -93,12 +95,14 @@ public record Explanation(
         key,
         secondary,
         gist,
-        stoppedAt);
+        stoppedAt,
+        sleeps);
   }
 
   public Explanation withoutCommands() {
     return of(cause, words, scope, advice.stream().filter(it -> !it.hasCommand()).toList(), key)
-        .withGist(gist);
+        .withGist(gist)
+        .with(sleeps);
   }
 
   /** Returns the two lines of {@link Cause#summary}, with their parts. */
@@ -107,11 +111,20 @@ public record Explanation(
   }
 
   public Explanation withGist(String other) {
-    return new Explanation(cause, words, scope, advice, key, secondary, other, stoppedAt);
+    return new Explanation(cause, words, scope, advice, key, secondary, other, stoppedAt, sleeps);
   }
 
   public Explanation withStop(Optional<Instant> at) {
-    return new Explanation(cause, words, scope, advice, key, secondary, gist, at);
+    return new Explanation(cause, words, scope, advice, key, secondary, gist, at, sleeps);
+  }
+
+  public Explanation with(Sleeps measured) {
+    return new Explanation(cause, words, scope, advice, key, secondary, gist, stoppedAt, measured);
+  }
+
+  /** Returns the time from which to measure how long the agents have been waiting. */
+  public Optional<Instant> countsFrom() {
+    return cause.since().map(sleeps::skipSince);
   }
 
   /** Returns whether this is a failure that is over. A gather can fail in any state (G-15). */
@@ -120,7 +133,7 @@ public record Explanation(
   }
 
   public Explanation asSecondary() {
-    return new Explanation(cause, words, scope, advice, key, true, gist, stoppedAt);
+    return new Explanation(cause, words, scope, advice, key, true, gist, stoppedAt, sleeps);
   }
 
   /** Returns whether the cause affects a wait. */

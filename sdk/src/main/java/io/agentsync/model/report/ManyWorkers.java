@@ -93,13 +93,14 @@ final class ManyWorkers {
             it.since(),
             it.over());
     return new Explanation(
-        cause.with(it.remedies()),
-        words,
-        found.scope(),
-        found.advice(),
-        found.key(),
-        found.secondary(),
-        found.gist());
+            cause.with(it.remedies()),
+            words,
+            found.scope(),
+            found.advice(),
+            found.key(),
+            found.secondary(),
+            found.gist())
+        .with(found.sleeps());
   }
 
   /** Leaves out the findings about a stage that only list the workers of its causes again. */

@@ -1,5 +1,6 @@
 package io.agentsync.model.report;
 
+import io.agentsync.model.Moment;
 import io.agentsync.model.Names;
 import java.time.Instant;
 import java.util.List;
@@ -12,7 +13,7 @@ import java.util.Set;
  * @param phases all phases of the team, in order; empty if no arrival has named them
  * @param members the agents that its newest attempt requires, apart from any that have been removed
  * @param completed how many rounds it has completed
- * @param completedAt when the last of them completed
+ * @param completion when the last of them completed
  * @param attempted whether an agent has arrived for the next round
  * @param firstAttempt the generation that began the round of its newest generation
  * @param waitingSince when the wait for the next round began, unless that wait was aborted
@@ -23,7 +24,7 @@ public record PhaseStatus(
     List<String> phases,
     Set<String> members,
     long completed,
-    Optional<Instant> completedAt,
+    Optional<Moment> completion,
     boolean attempted,
     long firstAttempt,
     Optional<Instant> waitingSince,
@@ -45,5 +46,9 @@ public record PhaseStatus(
   /** Returns the round of its newest generation. */
   public long round() {
     return attempted ? completed + 1 : completed;
+  }
+
+  public Optional<Instant> completedAt() {
+    return completion.map(Moment::wall);
   }
 }

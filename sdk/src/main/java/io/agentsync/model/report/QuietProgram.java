@@ -7,7 +7,8 @@ import java.util.Optional;
 
 /**
  * A job's program that makes no progress while it is in none of its stages. No wait can explain it,
- * because nothing is waiting. That alone is not a problem, since a program may rightly be idle.
+ * because nothing is waiting. That alone is not a problem, since a program may rightly be idle. Its
+ * times {@linkplain Sleeps skip the sleep}, so they are not timestamps.
  *
  * @param name the agent that stands for the program
  * @param since when anything last happened in the job

@@ -46,7 +46,8 @@ public record Standstill(
   /**
    * A running agent that is deadlocked, or has overrun the time that it announced for a step.
    *
-   * @param overdueSince when the announced time ended; empty for a deadlock
+   * @param overdueSince when the announced time ended, {@linkplain Sleeps skipping the sleep};
+   *     empty for a deadlock
    * @param message the words that follow its name
    */
   public record StuckAgent(
@@ -62,6 +63,7 @@ public record Standstill(
    * team may rightly be idle.
    *
    * @param running its members that are running
+   * @param since when anything last happened, {@linkplain Sleeps skipping the sleep}
    * @param evidence what the samples show one of them doing, as a lowercase clause
    */
   public record QuietTeam(

@@ -1,5 +1,6 @@
 package io.agentsync.model.report;
 
+import io.agentsync.model.Moment;
 import io.agentsync.model.Names;
 import io.agentsync.model.report.PhaseStatus.Takeover;
 import io.agentsync.model.text.Scope;
@@ -21,7 +22,7 @@ import java.util.stream.IntStream;
  * @param phases the IDs of its sync points, in order; they identify the team within its scope
  * @param members the agents of its latest attempt, sorted; empty if there has been none
  * @param position the first phase that it has not completed
- * @param phaseBegan when the phase before that completed, if the store still knows
+ * @param phaseStart when the phase before that completed, if the store still knows
  * @param waitingSince when the first member finished the current phase, across all attempts
  * @param missing the members that the others are waiting for
  * @param leftOut the members without which it has completed the previous phase, so they may still
@@ -34,7 +35,7 @@ public record Team(
     List<String> phases,
     Set<String> members,
     PhasePosition position,
-    Optional<Instant> phaseBegan,
+    Optional<Moment> phaseStart,
     Optional<Instant> waitingSince,
     Set<String> missing,
     Set<String> leftOut,
@@ -90,7 +91,7 @@ public record Team(
         phases,
         Names.sorted(members),
         position,
-        previous.flatMap(PhaseStatus::completedAt),
+        previous.flatMap(PhaseStatus::completion),
         current.flatMap(PhaseStatus::waitingSince),
         current.map(PhaseStatus::missing).orElse(Set.of()),
         previous.map(PhaseStatus::leftOut).orElse(Set.of()),
@@ -130,6 +131,10 @@ public record Team(
     return position.round();
   }
 
+  public Optional<Instant> phaseBegan() {
+    return phaseStart.map(Moment::wall);
+  }
+
   /** Returns whether the team has members, and none of them is in a list. */
   public boolean isStrangerTo(Set<String> list) {
     return !members.isEmpty() && Collections.disjoint(members, list);
@@ -154,7 +159,7 @@ public record Team(
         phases,
         members,
         position,
-        phaseBegan,
+        phaseStart,
         waitingSince,
         missing,
         leftOut,

@@ -6,6 +6,7 @@ import io.agentsync.model.SyncStatus;
 import io.agentsync.model.text.GatherWords;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.WaitKind;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -22,6 +23,7 @@ import java.util.Set;
  * @param setbacks the latest earlier generations of a barrier that did not complete, oldest first
  * @param phase present if the barrier is a phase of a team
  * @param team that team, if the report has read the other phases too
+ * @param sleeps the machine's sleep since the start of the wait, and since its last change
  */
 public record WaitStatus(
     SyncStatus status,
@@ -35,7 +37,13 @@ public record WaitStatus(
     Optional<Explanation> death,
     List<SyncStatus> setbacks,
     Optional<PhaseStatus> phase,
-    Optional<Team> team) {
+    Optional<Team> team,
+    Sleeps sleeps) {
+
+  /** Returns the time from which to measure how long the wait has lasted. */
+  public Optional<Instant> countsFrom() {
+    return status.startedAt().map(sleeps::skipSince);
+  }
 
   public WaitStatus in(Team its, PhaseStatus asPhase) {
     return new WaitStatus(
@@ -50,7 +58,8 @@ public record WaitStatus(
         death,
         setbacks,
         Optional.of(asPhase),
-        Optional.of(its));
+        Optional.of(its),
+        sleeps);
   }
 
   public WaitStatus withDeath(Explanation event) {
@@ -66,7 +75,8 @@ public record WaitStatus(
         Optional.of(event),
         setbacks,
         phase,
-        team);
+        team,
+        sleeps);
   }
 
   public WaitStatus(
@@ -87,7 +97,8 @@ public record WaitStatus(
         Optional.empty(),
         List.of(),
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        Sleeps.NONE);
   }
 
   /** Says whether anyone still needs the agents that are missing. */
@@ -130,7 +141,8 @@ public record WaitStatus(
         death,
         setbacks,
         phase,
-        team);
+        team,
+        sleeps);
   }
 
   /** Returns the number of the generation whose outcome counts for the job (G-15). */

@@ -9,6 +9,7 @@ import io.agentsync.internal.registry.ActivityRecord.Rejected;
 import io.agentsync.internal.registry.ActivityRecord.Sampled;
 import io.agentsync.internal.registry.ActivitySample;
 import io.agentsync.internal.registry.AgentRecord.StatusChange;
+import io.agentsync.model.ManualTime;
 import io.agentsync.model.ProcessEvidence;
 import io.agentsync.model.ProcessEvidence.Blocked;
 import io.agentsync.model.ThreadEvidence;
@@ -52,7 +53,7 @@ class ActivityRecordCodecTest {
                         Duration.ofSeconds(3),
                         Optional.empty(),
                         Optional.of(processes))),
-                new Arrived(AT, AT),
+                new Arrived(AT, new ManualTime().now()),
                 new Rejected(AT, AT, "p", "its payload is empty")))
         .toList();
   }

@@ -65,7 +65,7 @@ class AgentRecordCodecTest {
             AT,
             Optional.of(
                 new ReportedProgress(
-                    AT.wall(), AT.wall(), Optional.of(Duration.ofMinutes(2)), 7, Duration.ZERO)));
+                    AT, AT, Optional.of(Duration.ofMinutes(2)), 7, Duration.ZERO)));
     return Stream.of(
         Head.FIRST,
         new Head(2, 3, Optional.of(standing), Optional.of(AT)),

@@ -40,7 +40,7 @@ class PhaseCodecTest {
           new PhaseState(
               PHASES,
               Set.of("a", "b"),
-              Optional.of(NOON),
+              Optional.of(AT),
               Optional.of(new Takeover(Set.of("x"), 7)),
               Optional.of(
                   new FailedAttempts(

@@ -26,6 +26,7 @@ import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.Audience;
 import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.Sleeps;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.CauseTraits;
 import io.agentsync.model.text.Scope;
@@ -412,7 +413,7 @@ class DiagnosisTest {
             false,
             TrackRecord.NONE,
             died,
-            Instant.EPOCH.plusSeconds(60),
+            Sleeps.wallOnly(Instant.EPOCH.plusSeconds(60)),
             Optional.empty(),
             List.of(),
             Scope.NONE);

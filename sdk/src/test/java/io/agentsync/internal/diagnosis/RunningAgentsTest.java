@@ -33,6 +33,7 @@ import io.agentsync.model.SyncStatus;
 import io.agentsync.model.ThreadEvidence;
 import io.agentsync.model.ThreadEvidence.State;
 import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.Sleeps;
 import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.time.Instant;
@@ -95,7 +96,14 @@ class RunningAgentsTest {
                 NOW,
                 NOW,
                 new ActivitySample(
-                    b.progress, still, 0, Duration.ZERO, b.thread, b.processes, true, false)));
+                    Sleeps.wallOnly(b.progress),
+                    still,
+                    0,
+                    Duration.ZERO,
+                    b.thread,
+                    b.processes,
+                    true,
+                    false)));
   }
 
   @Test
@@ -163,7 +171,10 @@ class RunningAgentsTest {
   void anArrivalElsewhereEndsThePauseAndTheStep() {
     b.longest(1).expecting(10);
     sightings.add(
-        Map.of("b", new Sighting("q", Scope.NONE, NOW.minusSeconds(20), Optional.empty())));
+        Map.of(
+            "b",
+            new Sighting(
+                "q", Scope.NONE, Sleeps.wallOnly(NOW.minusSeconds(20)), Optional.empty())));
 
     assertThat(live().urgent()).isFalse();
   }
@@ -385,7 +396,7 @@ class RunningAgentsTest {
             false,
             past,
             Set.of(),
-            NOW,
+            Sleeps.wallOnly(NOW),
             Optional.empty(),
             List.of(),
             Scope.NONE);

@@ -16,11 +16,13 @@ import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.Liveness;
+import io.agentsync.model.Moment;
 import io.agentsync.model.Participant;
 import io.agentsync.model.Problem;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.Action;
+import io.agentsync.model.report.Sleeps;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.WaitKind;
 import java.time.Duration;
@@ -49,7 +51,7 @@ import java.util.TreeSet;
  * @param quorum whether a number of agents decides, and not all of them
  * @param past what its earlier generations show
  * @param died the agents that have arrived, and have died since
- * @param now that moment
+ * @param moment that moment
  * @param gather the gather, if this is one
  * @param torn what is left of failed writes
  */
@@ -68,7 +70,7 @@ public record Facts(
     boolean quorum,
     TrackRecord past,
     Set<String> died,
-    Instant now,
+    Moment moment,
     Optional<Gather> gather,
     List<Problem> torn,
     Scope scope) {
@@ -119,6 +121,11 @@ public record Facts(
     /** Returns the progress of a registered agent, and the evidence of what it is doing. */
     default Optional<AgentActivity> activity(String id) {
       return Optional.empty();
+    }
+
+    /** Returns the moments behind the times in an {@link #activity} that has been read. */
+    default List<Moment> moments(String id) {
+      return List.of();
     }
 
     /** Returns the sample behind the {@link #activity} of an agent. */
@@ -175,6 +182,23 @@ public record Facts(
     public AgentEnd(Optional<Instant> departed, Optional<Instant> failed, Optional<String> action) {
       this(departed, failed, action, Optional.empty());
     }
+  }
+
+  public Instant now() {
+    return moment.wall();
+  }
+
+  /** Returns the time from which to measure how long ago an event was; see {@link Sleeps}. */
+  public Instant skipSleep(Moment event) {
+    return Sleeps.skip(event, moment);
+  }
+
+  /** Returns when the wait began. The status of an open wait has measured the time since. */
+  public Optional<Moment> start() {
+    long nanos = Sleeps.countBack(moment, now().minus(status.waited())).nanos();
+    return status
+        .startedAt()
+        .map(it -> status.open() ? new Moment(it, moment.domain(), nanos) : Sleeps.wallOnly(it));
   }
 
   public WaitKind kind() {
@@ -248,7 +272,7 @@ public record Facts(
     }
     return gather
         .flatMap(it -> it.startTimeOf(agent))
-        .map(start -> Duration.between(start.wall(), now))
+        .map(start -> Duration.between(skipSleep(start), now()))
         .orElse(Duration.ZERO);
   }
 

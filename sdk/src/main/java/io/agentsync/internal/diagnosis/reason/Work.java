@@ -6,7 +6,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a running agent is doing.
+ * What a running agent is doing. The times of its progress and its step are only for measuring:
+ * they have been moved forward by the machine's sleep since.
  *
  * @param progress when it last made progress
  * @param stepBegan when it reported its current step
@@ -67,7 +68,7 @@ public record Work(
         Optional.empty());
   }
 
-  Work withSign(LastSign other) {
+  public Work withSign(LastSign other) {
     return new Work(
         other, activity, progress, stepBegan, expected, longest, rejected, sample, error);
   }

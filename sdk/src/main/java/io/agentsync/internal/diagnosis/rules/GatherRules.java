@@ -59,7 +59,7 @@ public final class GatherRules {
             .at()
             .gather()
             .flatMap(Gather::lastWork)
-            .filter(it -> it.wall().isAfter(recently))
+            .filter(it -> worker.at().skipSleep(it).isAfter(recently))
             .isPresent();
     return Math.max(worker.runningWorkers(), moving ? 1 : 0);
   }
@@ -232,7 +232,7 @@ public final class GatherRules {
 
   /** Returns when a gather will have been unchanged for long enough to doubt its workers. */
   public static Optional<Instant> quietFrom(Facts at) {
-    return at.gather().map(it -> it.changedAt().wall().plus(MissingAgent.REACTION));
+    return at.gather().map(it -> at.skipSleep(it.changedAt()).plus(MissingAgent.REACTION));
   }
 
   /** Returns the workers that have started or delivered although the lead named others. */

@@ -12,8 +12,10 @@ import io.agentsync.internal.syncpoint.End;
 import io.agentsync.model.AgentActivity;
 import io.agentsync.model.AgentActivity.Step;
 import io.agentsync.model.AgentInfo;
+import io.agentsync.model.Moment;
 import io.agentsync.model.ProcessEvidence;
 import io.agentsync.model.ThreadEvidence;
+import io.agentsync.model.report.Sleeps;
 import io.agentsync.model.text.Phrases;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,7 +31,7 @@ import java.util.stream.Stream;
  *
  * @param at the sync point
  */
-public record ProgressRules(AgentInfo agent, AgentActivity known, Facts at) {
+public record ProgressRules(AgentInfo agent, AgentActivity known, Sleeps sleeps, Facts at) {
 
   /** After a pause this long, the waiting processes log what the agent is doing. */
   public static final Duration NOTEWORTHY_PAUSE = Duration.ofSeconds(10);
@@ -52,8 +54,15 @@ public record ProgressRules(AgentInfo agent, AgentActivity known, Facts at) {
       return Optional.empty();
     }
     Sighting wait = agent.lastSighting().filter(seen -> seen.workerOf().isEmpty()).orElse(null);
+    List<Moment> moments = new ArrayList<>(agent.at().registry().moments(agent.id()));
+    if (wait != null) {
+      moments.add(wait.moment());
+      wait.endBy(agent.horizon())
+          .ifPresent(end -> moments.add(Sleeps.countBack(end.at(), end.due())));
+      known = including(wait, known, agent);
+    }
     return Optional.of(
-        new ProgressRules(info, wait == null ? known : including(wait, known, agent), agent.at()));
+        new ProgressRules(info, known, Sleeps.between(moments, agent.at().moment()), agent.at()));
   }
 
   /** Counts an agent's last wait as progress. With sampling off, only the sync point records it. */
@@ -87,8 +96,10 @@ public record ProgressRules(AgentInfo agent, AgentActivity known, Facts at) {
     return new Work(
         sign,
         activity(),
-        Optional.of(known.lastProgress()),
-        known.step().map(Step::since),
+        // The text recognizes an agent of which nothing is known by progress that equals its start.
+        Optional.of(
+            hasProgressed() || activity() != Activity.UNKNOWN ? quietFrom() : known.lastProgress()),
+        known.step().map(Step::since).map(sleeps::skipSince),
         known.step().flatMap(Step::expected),
         known.longestEarlierStep(),
         known.rejectedArrival().map(it -> it.syncId() + ": " + it.reason()),
@@ -125,7 +136,7 @@ public record ProgressRules(AgentInfo agent, AgentActivity known, Facts at) {
   private String ageOfSample() {
     return at.registry()
         .sample(agent.agentId())
-        .map(it -> ", " + Phrases.since(it.at(), at.now()) + " earlier")
+        .map(it -> ", " + Phrases.since(at.skipSleep(it.written()), at.now()) + " earlier")
         .orElse("");
   }
 
@@ -152,7 +163,7 @@ public record ProgressRules(AgentInfo agent, AgentActivity known, Facts at) {
           case NO_EVIDENCE ->
               sampled == Activity.UNKNOWN
                   && hasProgressed()
-                  && (isRecent(known.lastProgress(), agent.agentId(), at) || keepsItsPace());
+                  && (isRecent(quietFrom(), agent.agentId(), at) || keepsItsPace());
           // Every call that hangs began recently at first, so that alone means nothing.
           case SLOW_OR_HUNG ->
               sampled == Activity.STALLED ? pause().compareTo(Work.RECENT) <= 0 : keepsItsPace();
@@ -192,7 +203,11 @@ public record ProgressRules(AgentInfo agent, AgentActivity known, Facts at) {
   }
 
   private Duration pause() {
-    return Duration.between(known.lastProgress(), at.now());
+    return Duration.between(quietFrom(), at.now());
+  }
+
+  private Instant quietFrom() {
+    return sleeps.skipSince(known.lastProgress());
   }
 
   Optional<Alarm> alarm() {
@@ -217,7 +232,7 @@ public record ProgressRules(AgentInfo agent, AgentActivity known, Facts at) {
   }
 
   private Optional<Instant> stepDue() {
-    return known.step().flatMap(step -> step.expected().map(step.since()::plus));
+    return known.step().flatMap(step -> step.expected().map(sleeps.skipSince(step.since())::plus));
   }
 
   private Optional<Instant> pauseIsUnusualFrom() {
@@ -226,7 +241,7 @@ public record ProgressRules(AgentInfo agent, AgentActivity known, Facts at) {
         .map(
             longest ->
                 Collections.max(List.of(LEAST_UNUSUAL_PAUSE, longest.multipliedBy(UNUSUAL_FACTOR))))
-        .map(known.lastProgress()::plus);
+        .map(quietFrom()::plus);
   }
 
   /**
@@ -236,6 +251,6 @@ public record ProgressRules(AgentInfo agent, AgentActivity known, Facts at) {
     boolean pausing = sampled().outlook().compareTo(Activity.Outlook.NO_EVIDENCE) > 0;
     return Stream.concat(
         alarmDue().stream(),
-        pausing ? Stream.of(known.lastProgress().plus(NOTEWORTHY_PAUSE)) : Stream.empty());
+        pausing ? Stream.of(quietFrom().plus(NOTEWORTHY_PAUSE)) : Stream.empty());
   }
 }

@@ -13,6 +13,7 @@ import io.agentsync.internal.diagnosis.reason.Work;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Severity;
+import io.agentsync.model.report.Sleeps;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -57,7 +58,7 @@ final class RunningAgentRules {
     return agent
         .registered()
         .filter(info -> info.liveness() == Liveness.SUSPECT)
-        .map(info -> agent.warning(new NoHeartbeat(work(agent))));
+        .map(info -> agent.warning(noHeartbeat(agent, info)));
   }
 
   /** Applies if the agent has missed a few heartbeats, which is no reason for an alarm yet. */
@@ -65,7 +66,14 @@ final class RunningAgentRules {
     return agent
         .registered()
         .filter(info -> info.liveness() == Liveness.LATE)
-        .map(info -> agent.info(new NoHeartbeat(work(agent))));
+        .map(info -> agent.info(noHeartbeat(agent, info)));
+  }
+
+  /** The length of the silence leaves out a sleep, as the agent's liveness does. */
+  private static NoHeartbeat noHeartbeat(MissingAgent agent, AgentInfo info) {
+    Work work = work(agent);
+    Sleeps sleeps = Sleeps.between(agent.at().registry().moments(agent.id()), agent.at().moment());
+    return new NoHeartbeat(work.withSign(work.sign().withTime(sleeps.skipSince(info.lastSeen()))));
   }
 
   /** Applies to any other registered agent. */
@@ -80,7 +88,8 @@ final class RunningAgentRules {
         .map(
             seen -> {
               Activity activity =
-                  ProgressRules.isRecent(seen.at(), agent.id(), agent.at())
+                  ProgressRules.isRecent(
+                          agent.at().skipSleep(seen.moment()), agent.id(), agent.at())
                       ? Activity.ADVANCING
                       : Activity.UNKNOWN;
               return agent.info(new Busy(Timing.IN_TIME, Work.of(seen.sign(), activity)));

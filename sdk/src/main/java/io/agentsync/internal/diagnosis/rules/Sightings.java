@@ -8,6 +8,7 @@ import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncStatuses;
+import io.agentsync.model.Moment;
 import io.agentsync.model.text.Scope;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -146,13 +147,17 @@ public final class Sightings {
   public record Sighting(
       String syncId,
       Scope scope,
-      Instant at,
+      Moment moment,
       Optional<Generation> generation,
       Optional<Gather> workerOf) {
 
     /** Creates the sighting of an agent that is not a worker there. */
-    public Sighting(String syncId, Scope scope, Instant at, Optional<Generation> generation) {
+    public Sighting(String syncId, Scope scope, Moment at, Optional<Generation> generation) {
       this(syncId, scope, at, generation, Optional.empty());
+    }
+
+    public Instant at() {
+      return moment.wall();
     }
 
     /** Returns the cause with which its wait ended. In a gather, that may be a failed worker. */
@@ -161,7 +166,7 @@ public final class Sightings {
     }
 
     LastSign sign() {
-      return LastSign.seen(Optional.of(at), Optional.of(syncId));
+      return LastSign.seen(Optional.of(at()), Optional.of(syncId));
     }
 
     /** Returns the end of its generation, if that came before a time. */

@@ -10,9 +10,11 @@ import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Names;
 import io.agentsync.model.ThreadEvidence;
+import io.agentsync.model.report.Activities;
 import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.Roster;
 import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.report.Sleeps;
 import io.agentsync.model.report.Standstill.QuietTeam;
 import io.agentsync.model.report.Standstill.StuckAgent;
 import io.agentsync.model.report.Team;
@@ -35,6 +37,8 @@ import java.util.function.Function;
 final class StandstillFinder {
 
   private final Instant now;
+  private final Silence silence;
+  private final Sleeps sincePhasesBegan;
   private final List<AgentEntry> running;
   private final Map<ScopedName, AgentActivity> activities;
   private final List<WaitStatus> waits;
@@ -54,9 +58,13 @@ final class StandstillFinder {
             .filter(it -> covered.run().isEmpty() || covered.equals(it.worksIn()))
             .filter(StandstillFinder::isRunning)
             .toList();
-    this.activities = read.activities(running.stream().map(AgentEntry::name).toList());
+    Activities found = read.activities(running.stream().map(AgentEntry::name).toList());
+    this.activities = found.byAgent();
+    this.silence = new Silence(now, any -> found.sleeps());
     this.teams = new ArrayList<>(Team.among(waits));
     teams.addAll(cleanedUp);
+    this.sincePhasesBegan =
+        read.sleepsSince(teams.stream().flatMap(it -> it.phaseStart().stream()).toList());
   }
 
   private static boolean isRunning(AgentEntry agent) {
@@ -84,7 +92,7 @@ final class StandstillFinder {
   }
 
   private Optional<StuckAgent> overdue(AgentEntry agent, AgentActivity activity) {
-    Instant end = Silence.announcedEnd(activity).orElse(now);
+    Instant end = silence.announcedEnd(activity).orElse(now);
     if (!end.isBefore(now) || Silence.isWaiting(agent.info())) {
       return Optional.empty();
     }
@@ -136,8 +144,9 @@ final class StandstillFinder {
     List<AgentInfo> infos = members.stream().map(AgentEntry::info).toList();
     Set<String> names = Names.sorted(infos.stream().map(AgentInfo::agentId).toList());
     String first = names.iterator().next();
-    return new Silence(now)
-        .since(infos, activity, team.phaseBegan().stream().toList())
+    return silence
+        .since(
+            infos, activity, team.phaseBegan().map(sincePhasesBegan::skipSince).stream().toList())
         .map(
             since ->
                 new QuietTeam(

@@ -149,7 +149,8 @@ final class JobFactsReader {
             Optional.empty(),
             wait.setbacks(),
             wait.phase(),
-            wait.team())
+            wait.team(),
+            wait.sleeps())
         : wait;
   }
 
