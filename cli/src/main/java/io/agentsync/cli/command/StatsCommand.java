@@ -110,7 +110,7 @@ final class StatsCommand extends Subcommand<Object> {
   @Option(
       names = "--changes",
       description =
-          "Print only the problems that have appeared or been resolved since the last check"
+          "Print only the problems that are new, worse or resolved since the last check"
               + " with this option, and each reason only once in 12 hours. A missing store is"
               + " reported once. Implies --check.")
   boolean changes;

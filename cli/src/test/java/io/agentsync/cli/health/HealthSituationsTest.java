@@ -74,6 +74,9 @@ class HealthSituationsTest {
             site.catchUp();
             cron(site, monitor);
             seen.addAll(outputs(site, monitor));
+          } else if (step.contains(" says ")) {
+            String[] parts = step.split(" says ", 2);
+            assertThat(output(parts[0], site)).contains(parts[1]);
           } else if (step.startsWith("later ")) {
             pass(Durations.parse(step.substring("later ".length())).orElseThrow(), site, monitor);
           } else {
@@ -91,6 +94,14 @@ class HealthSituationsTest {
     assertThat("> " + String.join(" | ", seen))
         .as("The mails were %s, and the notifications %s", mails, Files.readAllLines(inbox))
         .isEqualTo(lines.get(lines.size() - 1));
+  }
+
+  private String output(String source, Site site) {
+    if (source.equals("mail")) {
+      return String.join("", mails);
+    }
+    Tool.Ran ran = site.checker.run(source.split(" ", -1));
+    return ran.out() + ran.err();
   }
 
   private void pass(Duration pause, Site site, PolledMonitor monitor) throws Exception {

@@ -149,7 +149,7 @@ class NewProblemsTest {
     poll();
     Path journal = directory.resolve("agents/w.jsonl");
     Path away = Files.move(journal, directory.resolve("away"));
-    Files.createDirectory(journal);
+    Files.writeString(journal, "\n{\"kind\":\"journal\",\"version\":99}\n");
     now = now.plus(Duration.ofMinutes(5));
     assertThat(poll()).singleElement().matches(it -> it.message().contains("w.jsonl"));
     Files.delete(journal);
