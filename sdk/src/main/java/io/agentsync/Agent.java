@@ -3,7 +3,6 @@ package io.agentsync;
 import io.agentsync.internal.agent.Deliveries;
 import io.agentsync.internal.agent.JoinedAgent;
 import io.agentsync.internal.barrier.Barriers;
-import io.agentsync.internal.barrier.PhaseWaits;
 import io.agentsync.internal.lead.GatherLead;
 import io.agentsync.internal.synchronizer.ScopeContext;
 import io.agentsync.model.AgentSyncException;
@@ -165,11 +164,7 @@ public final class Agent implements AutoCloseable {
    * @param agents the team, to which this agent is added if necessary
    */
   public Phases joinPhases(Set<String> agents, String... phases) throws InterruptedException {
-    return Phases.join(
-        new PhaseWaits(
-            context, name, joined::requireOpen, (phase, wait) -> joined.cancelOnClose(wait)),
-        agents,
-        phases);
+    return Phases.join(joined.phaseWaits(), agents, phases);
   }
 
   /**
@@ -259,7 +254,7 @@ public final class Agent implements AutoCloseable {
    */
   @Override
   public void close() {
-    joined.close(Optional.empty());
+    joined.close();
   }
 
   /**

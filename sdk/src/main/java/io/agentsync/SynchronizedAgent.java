@@ -276,7 +276,16 @@ public abstract class SynchronizedAgent {
           }
         };
     return Phases.join(
-        new PhaseWaits(synchronizer.context, name, requireExecuting, results::remember),
+        new PhaseWaits(
+            synchronizer.context,
+            name,
+            requireExecuting,
+            (phase, calls) -> {
+              if (joined != null) {
+                joined.joinsTeam(phase);
+              }
+            },
+            results::remember),
         agents,
         phases);
   }

@@ -4,6 +4,7 @@ import io.agentsync.internal.clock.StoreClock;
 import io.agentsync.internal.codec.RejectionText;
 import io.agentsync.internal.command.StoreIdentity;
 import io.agentsync.internal.delivery.Courier;
+import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.internal.engine.WriteObstacles;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.AgentReader;
@@ -38,6 +39,7 @@ import io.agentsync.model.Arguments;
 import io.agentsync.model.Check;
 import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.CleanupReport;
+import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Names;
 import io.agentsync.model.Problem;
@@ -166,6 +168,16 @@ public final class StoreAdmin {
   /** Returns what tells this store from the others that processes on this machine may use. */
   public StoreIdentity identity() {
     return new StoreIdentity(store);
+  }
+
+  /** Records the exit code of an agent's command that has obeyed a request to stop. */
+  public void recordStop(String agent, int exitCode, ErrorDetail detail) {
+    handle
+        .session()
+        .agents()
+        .updates()
+        .commandStopped(
+            AgentJournals.of(scope(), agent), StoredReasons.exitAction(exitCode), detail);
   }
 
   /** Returns the run or job that this instance covers. */

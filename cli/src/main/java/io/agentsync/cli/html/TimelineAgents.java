@@ -55,6 +55,9 @@ record TimelineAgents(
     if (agent.canceled()) {
       return "its job was canceled";
     }
+    if (agent.stopped()) {
+      return "stopped";
+    }
     if (progress.isSuspended(agent)) {
       return ProgressMark.SUSPENDED;
     }

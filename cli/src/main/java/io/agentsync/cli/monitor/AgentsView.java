@@ -110,7 +110,7 @@ record AgentsView(
   }
 
   private boolean calm(AgentEntry agent) {
-    if (agent.canceled()) {
+    if (agent.calledOff()) {
       return true;
     }
     return agent.info().liveness() != Liveness.DEAD
@@ -125,7 +125,7 @@ record AgentsView(
   }
 
   private String symbol(AgentEntry agent) {
-    if (agent.canceled()) {
+    if (agent.calledOff()) {
       return SyncPointMark.CANCELED.symbol(style);
     }
     if (isPast(agent)) {
@@ -163,6 +163,9 @@ record AgentsView(
   private String does(AgentEntry agent) {
     if (agent.canceled()) {
       return "its job was canceled";
+    }
+    if (agent.stopped()) {
+      return "stopped";
     }
     if (agent.info().liveness() == Liveness.DEAD && agent.info().status() == AgentStatus.ERROR) {
       return "failed" + agent.info().lastAction().map(": "::concat).orElse("");

@@ -103,7 +103,7 @@ final class ChangeDetector {
   }
 
   private static boolean dead(AgentEntry agent) {
-    return !agent.canceled() && agent.info().liveness() == Liveness.DEAD;
+    return !agent.calledOff() && agent.info().liveness() == Liveness.DEAD;
   }
 
   private void compareSyncPoints() {

@@ -1,5 +1,6 @@
 package io.agentsync.cli.runner;
 
+import io.agentsync.AgentSynchronizer;
 import io.agentsync.SynchronizedAgentRegistry;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
@@ -11,6 +12,7 @@ import java.util.function.IntFunction;
 
 /** The registration of a command that has been started, which another process may take over. */
 public final class CommandRegistration {
+  private final AgentSynchronizer synchronizer;
   private final SynchronizedAgentRegistry registry;
   private final String agent;
   private final boolean isWorker;
@@ -21,8 +23,9 @@ public final class CommandRegistration {
    *
    * @param isWorker whether the command delivers to a gather
    */
-  public CommandRegistration(SynchronizedAgentRegistry registry, String agent, boolean isWorker) {
-    this.registry = registry;
+  public CommandRegistration(AgentSynchronizer synchronizer, String agent, boolean isWorker) {
+    this.synchronizer = synchronizer;
+    this.registry = synchronizer.registry();
     this.agent = agent;
     this.isWorker = isWorker;
     this.first = read(registry, agent);
@@ -52,19 +55,30 @@ public final class CommandRegistration {
     }
   }
 
+  /** Returns false if a stop leaves work undone that a job, a run or a gather is counting on. */
+  public boolean canStopCleanly() {
+    return !isWorker && synchronizer.run().isEmpty();
+  }
+
   /**
    * Records the exit of the command.
    *
+   * @param stopped whether it {@link #canStopCleanly}, and has ended with a signal that this
+   *     process has received too
    * @param detail returns what the command has printed, given its exit code
    */
-  public void recordExit(Process process, IntFunction<ErrorDetail> detail) {
+  public void recordExit(Process process, boolean stopped, IntFunction<ErrorDetail> detail) {
     AgentInfo info = ended().orElse(null);
     if (info == null) {
       return;
     }
     int code = process.exitValue();
     if (code != 0 && info.status() != AgentStatus.ERROR) {
-      registry.recordExit(agent, code, detail.apply(code));
+      if (stopped) {
+        synchronizer.admin().recordStop(agent, code, detail.apply(code));
+      } else {
+        registry.recordExit(agent, code, detail.apply(code));
+      }
     }
     if (!registry.handOver(process) && code == 0) {
       registry.deregisterAgent(agent);

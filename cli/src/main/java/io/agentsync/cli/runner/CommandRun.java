@@ -135,7 +135,7 @@ public final class CommandRun {
       result.onGroupSignal(this::signaled);
       stderr.commandStarted(process, detail -> registry.recordStderr(process, detail));
       CommandRegistration registration =
-          new CommandRegistration(registry, agent, worker.isPresent());
+          new CommandRegistration(synchronizer, agent, worker.isPresent());
       DroppedDetails.between(earlier, registration.first())
           .ifPresent(it -> call.messages().printError("warning: " + it.sentence()));
       Optional<Stop> stop = await(process, registration::sendHeartbeat);
@@ -150,7 +150,8 @@ public final class CommandRun {
       }
       // The delivery comes first, so that a lead never finds the worker gone without it.
       int code = worker.map(it -> it.deliver(process.exitValue())).orElse(process.exitValue());
-      recordEnd(() -> registration.recordExit(process, stderr::detail));
+      boolean stopped = registration.canStopCleanly() && signal.explainsExitOf(process);
+      recordEnd(() -> registration.recordExit(process, stopped, stderr::detail));
       return code;
     } catch (IOException e) {
       call.messages().printError("cannot start the command: " + e.getMessage());

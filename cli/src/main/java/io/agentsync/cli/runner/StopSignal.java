@@ -4,6 +4,7 @@ import io.agentsync.model.text.ExitCodes;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -23,10 +24,12 @@ final class StopSignal {
 
   private final AtomicReference<@Nullable String> first = new AtomicReference<>();
   private final CountDownLatch received = new CountDownLatch(1);
+  private final Set<String> all = ConcurrentHashMap.newKeySet();
 
   /** Notes a signal, such as {@code INT}, and returns whether it is the first. */
   boolean note(String name) {
     boolean isFirst = first.compareAndSet(null, name);
+    all.add("SIG" + name);
     received.countDown();
     return isFirst;
   }
@@ -41,5 +44,14 @@ final class StopSignal {
       return received.await(DELAY.toMillis(), TimeUnit.MILLISECONDS);
     }
     return name().isPresent();
+  }
+
+  /**
+   * Like {@link #hasStopped}, but only if the exit code stands for a signal that this process has
+   * received.
+   */
+  boolean explainsExitOf(Process ended) throws InterruptedException {
+    return hasStopped(ended)
+        && ExitCodes.signalName(ended.exitValue()).filter(all::contains).isPresent();
   }
 }

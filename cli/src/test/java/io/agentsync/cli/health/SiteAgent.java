@@ -67,6 +67,7 @@ final class SiteAgent {
   private volatile @Nullable CommandRegistration exec;
   private volatile @Nullable Exception unexpected;
   private volatile boolean ending;
+  private volatile boolean signaled;
   private BiConsumer<String, Duration> announce = (action, expected) -> {};
   private Consumer<String> report = action -> {};
 
@@ -152,12 +153,14 @@ final class SiteAgent {
     Process command =
         registry.startAgent(name, "", new ProcessBuilder("sh", "-c", "read c; exit $c"));
     try {
-      CommandRegistration registration = new CommandRegistration(registry, name, false);
+      CommandRegistration registration = new CommandRegistration(sync, name, false);
       exec = registration;
       ErrorDetail printed = follow(command);
       command.waitFor();
       registration.recordExit(
-          command, code -> sync.run().isPresent() ? printed : ErrorDetail.STDERR_NOT_KEPT);
+          command,
+          signaled && registration.canStopCleanly(),
+          code -> sync.run().isPresent() ? printed : ErrorDetail.STDERR_NOT_KEPT);
     } finally {
       command.destroyForcibly();
     }
@@ -253,6 +256,7 @@ final class SiteAgent {
    */
   void stop() throws InterruptedException {
     ending = true;
+    signaled = true;
     if (kind != Kind.COMMANDS) {
       root.close();
     }

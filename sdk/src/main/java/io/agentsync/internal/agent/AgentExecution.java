@@ -135,6 +135,14 @@ public final class AgentExecution {
     }
   }
 
+  /** See {@link AgentLease#joinsTeam}. */
+  public void joinsTeam(String firstPhase) {
+    AgentLease held = lease;
+    if (held != null) {
+      held.joinsTeam(firstPhase);
+    }
+  }
+
   public boolean isNeeded() {
     List<Need> needs = List.copyOf(ofGathers);
     return needs.isEmpty() ? ofJob.isNeeded() : needs.stream().anyMatch(Need::isNeeded);
@@ -181,6 +189,7 @@ public final class AgentExecution {
       agent.setup();
       stage = Stage.RUN;
       result = agent.run();
+      held.noteReturn();
     } catch (Throwable failure) {
       endWith(failure);
       inSpiteOf(failure, agent::cleanup);
@@ -259,6 +268,7 @@ public final class AgentExecution {
     }
     AgentLease held = lease == null ? register() : lease;
     if (wasStopped(failure)) {
+      held.noteStop();
       held.recordStop();
       held.deregister();
     } else if (failure instanceof CommandFailure) {

@@ -1,5 +1,6 @@
 package io.agentsync.internal.agent;
 
+import io.agentsync.internal.barrier.PhaseWaits;
 import io.agentsync.internal.registry.AgentFailure;
 import io.agentsync.internal.session.AgentLease;
 import io.agentsync.internal.session.RunningWorkers.Run;
@@ -10,9 +11,11 @@ import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Delivery;
 import io.agentsync.model.text.FreeText;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +37,9 @@ public final class JoinedAgent {
   public final CompletableFuture<Boolean> delivered = new CompletableFuture<>();
 
   private final AtomicBoolean closed = new AtomicBoolean();
+
+  /** By the first phase of each team. */
+  private final Map<String, PhaseWaits> teams = new ConcurrentHashMap<>();
 
   public JoinedAgent(ScopeContext context, String name, AgentLease lease, Need need) {
     this.waits = new AgentWaits(context);
@@ -75,9 +81,13 @@ public final class JoinedAgent {
               lease.recordStop();
             }
           });
+      if (isStop(thrown, Failures.Interrupt.STOPS)) {
+        lease.noteStop();
+      }
       Failures.inSpiteOf(thrown, () -> close(failure(thrown)));
       throw thrown;
     }
+    lease.noteReturn();
     close(Optional.empty());
     return result;
   }
@@ -160,6 +170,29 @@ public final class JoinedAgent {
     }
   }
 
+  /** Returns the calls by which this agent is a member of a team. */
+  public PhaseWaits phaseWaits() {
+    return new PhaseWaits(
+        context, name, this::requireOpen, this::joinsTeam, (phase, wait) -> cancelOnClose(wait));
+  }
+
+  private void joinsTeam(String firstPhase, PhaseWaits calls) {
+    teams.put(firstPhase, calls);
+    lease.joinsTeam(firstPhase);
+  }
+
+  /** Closes the agent for a caller whose exception, if there is one, cannot be seen from here. */
+  public void close() {
+
+    if (lease.stopped()
+        || isInShutdown()
+        || Thread.currentThread().isInterrupted()
+        || teams.values().stream().anyMatch(PhaseWaits::isCutShort)) {
+      lease.noteStop();
+    }
+    close(Optional.empty());
+  }
+
   public void close(Optional<AgentFailure> failure) {
     delivered.complete(true);
     if (closed.compareAndSet(false, true)) {
@@ -168,6 +201,16 @@ public final class JoinedAgent {
         waits.close();
         lease.deregister(failure);
       }
+    }
+  }
+
+  /** An application's shutdown hook may close its agent before the library's hook has begun. */
+  private static boolean isInShutdown() {
+    try {
+      Runtime.getRuntime().removeShutdownHook(Thread.currentThread());
+      return false;
+    } catch (IllegalStateException exiting) {
+      return true;
     }
   }
 

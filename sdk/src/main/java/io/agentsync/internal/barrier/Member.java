@@ -67,6 +67,7 @@ public final class Member {
       throws InterruptedException {
     Set<String> list = new TreeSet<>(team);
     list.add(waits.agent());
+    waits.joining.accept(phases.get(0), waits);
     TeamFinder finder = new TeamFinder(waits.context, waits.agent(), phases, list);
     waits.requireOwnName();
     Found found = outlastOldTeam(waits, finder, waits.retrying(finder::join));

@@ -6,6 +6,7 @@ import io.agentsync.internal.syncpoint.PhaseAttempt;
 import io.agentsync.internal.syncpoint.PhaseCall;
 import io.agentsync.internal.thread.Threads;
 import io.agentsync.model.AgentSyncException;
+import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.SyncFailedException;
 import io.agentsync.model.SyncOutcome;
@@ -29,23 +30,29 @@ public final class PhaseWaits {
   final ScopeContext context;
   private final String agent;
   private final Runnable requireOpen;
+  final BiConsumer<String, PhaseWaits> joining;
   private final BiConsumer<String, CompletableFuture<SyncResult>> begun;
   private final OwnName name;
+  private volatile boolean cutShort;
 
   /**
    * Prepares the calls of an agent.
    *
    * @param requireOpen throws if the agent has ended
+   * @param joining receives the first phase of the team that the agent is about to join, and this
+   *     object
    * @param begun receives each wait with its sync point, so that the agent's end can withdraw it
    */
   public PhaseWaits(
       ScopeContext context,
       String agent,
       Runnable requireOpen,
+      BiConsumer<String, PhaseWaits> joining,
       BiConsumer<String, CompletableFuture<SyncResult>> begun) {
     this.context = context;
     this.agent = agent;
     this.requireOpen = requireOpen;
+    this.joining = joining;
     this.begun = begun;
     this.name = new OwnName(context, agent);
   }
@@ -77,8 +84,29 @@ public final class PhaseWaits {
         });
   }
 
+  /**
+   * Returns whether the latest wait was interrupted or withdrawn, or has not ended. Any thread may
+   * ask.
+   */
+  public boolean isCutShort() {
+    return cutShort;
+  }
+
   /** Waits until a round of a phase has completed. */
   SyncResult meet(String phase, Set<String> awaited, PhaseCall call) throws InterruptedException {
+    cutShort = true;
+    try {
+      SyncResult result = attemptUntilCompleted(phase, awaited, call);
+      cutShort = false;
+      return result;
+    } catch (SyncFailedException | InvalidRequestException e) {
+      cutShort = false;
+      throw e;
+    }
+  }
+
+  private SyncResult attemptUntilCompleted(String phase, Set<String> awaited, PhaseCall call)
+      throws InterruptedException {
     Retries retries = retriesAt(phase + " in round " + call.round());
     Runnable unmute = () -> {};
     try {

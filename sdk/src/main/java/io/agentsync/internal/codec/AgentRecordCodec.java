@@ -9,6 +9,7 @@ import io.agentsync.internal.registry.AgentRecord.Heartbeat;
 import io.agentsync.internal.registry.AgentRecord.Register;
 import io.agentsync.internal.registry.AgentRecord.Removed;
 import io.agentsync.internal.registry.AgentRecord.StatusChange;
+import io.agentsync.internal.registry.AgentStop;
 import io.agentsync.internal.registry.Assignment;
 import io.agentsync.internal.registry.Profile;
 import io.agentsync.internal.registry.Registration;
@@ -22,6 +23,7 @@ import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Moment;
 import io.agentsync.model.Proposal;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -162,10 +164,11 @@ public final class AgentRecordCodec {
               in.moment(),
               expected(in),
               in.optionalFlag("processEnded"),
-              ErrorDetailCodec.read(in));
+              ErrorDetailCodec.read(in),
+              in.optionalFlag("stopped"));
       case "beat" -> new Heartbeat(in.id("op"), in.id("registration"), in.moment());
       case "deregister" ->
-          new Deregister(in.id("op"), in.id("registration"), in.moment(), failure(in));
+          new Deregister(in.id("op"), in.id("registration"), in.moment(), failure(in), stop(in));
       case "removed" ->
           new Removed(
               in.id("op"),
@@ -192,12 +195,14 @@ public final class AgentRecordCodec {
       out.at(it.at()).put("expectedMillis", it.expected().map(Duration::toMillis));
       out.putIfTrue("processEnded", it.processEnded());
       ErrorDetailCodec.write(out, it.detail());
+      out.putIfTrue("stopped", it.stopped());
     } else if (record instanceof Heartbeat it) {
       out.put("kind", "beat").put("op", it.op()).put("registration", it.registration()).at(it.at());
     } else if (record instanceof Deregister it) {
       out.put("kind", "deregister").put("op", it.op()).put("registration", it.registration());
       out.at(it.at());
       it.failure().ifPresent(failure -> failure(out, failure));
+      it.stop().ifPresent(stop -> out.put("stopped", true).putIfAny("teams", stop.teams()));
     } else if (record instanceof Removed it) {
       out.put("kind", "removed").put("op", it.op()).put("after", it.after());
       out.put("rotated", it.rotated()).putIfTrue("seal", it.seal()).at(it.at());
@@ -240,7 +245,8 @@ public final class AgentRecordCodec {
         proposal(in),
         in.moment(),
         progress(in),
-        ErrorDetailCodec.read(in));
+        ErrorDetailCodec.read(in),
+        in.optionalFlag("stopped"));
   }
 
   private static void registration(FieldWriter out, Registration it) {
@@ -257,6 +263,7 @@ public final class AgentRecordCodec {
     out.at(it.lastSeen());
     it.progress().ifPresent(progress -> progress(out, progress));
     ErrorDetailCodec.write(out, it.detail());
+    out.putIfTrue("stopped", it.stopped());
   }
 
   /**
@@ -319,6 +326,17 @@ public final class AgentRecordCodec {
     out.put("passedOn", it.passedOn());
     ErrorDetailCodec.write(out, it.detail());
     out.putIfTrue("command", it.ofCommand()).end();
+  }
+
+  /** An invalid value is ignored, for the same reason as in {@link #expected}. */
+  private static Optional<AgentStop> stop(FieldReader in) throws DamagedRecordException {
+    if (!in.optionalFlag("stopped")) {
+      return Optional.empty();
+    }
+    List<?> teams = in.find("teams") instanceof List<?> list ? list : List.of();
+    return Optional.of(
+        new AgentStop(
+            teams.stream().filter(String.class::isInstance).map(String.class::cast).toList()));
   }
 
   private static Optional<AgentProcess> process(FieldReader in) throws DamagedRecordException {

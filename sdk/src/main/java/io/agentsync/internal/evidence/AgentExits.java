@@ -36,20 +36,20 @@ final class AgentExits {
     this.store = store;
   }
 
-  /** Returns the exits, oldest first, without successful commands and requested stops. */
+  /** Returns the exits, oldest first, without successful commands. A requested stop is no crash. */
   List<AgentExit> in(Collection<Change> history) {
     List<AgentExit> exits = new ArrayList<>();
     Registration running = null;
-    Instant departed = null;
+    Change departed = null;
     for (Change change : history) {
       Registration next = change.registration().orElse(null);
       Instant at = change.at().wall();
       if (next == null) {
-        departed = departed == null ? at : departed;
+        departed = departed == null ? change : departed;
         continue;
       }
       if (running != null && departed != null) {
-        if (!running.session().equals(next.session())) {
+        if (running.session().isEmpty() || !running.session().equals(next.session())) {
           left(running, departed).ifPresent(exits::add);
         }
       } else if (running != null
@@ -72,11 +72,14 @@ final class AgentExits {
     return exits;
   }
 
-  /** Only a session deregisters its agents whether or not its process has succeeded. */
-  private static Optional<AgentExit> left(Registration held, Instant at) {
-    return held.session()
-        .filter(any -> code(held).isEmpty() && !wasQueued(held))
-        .map(any -> new AgentExit(held.since().wall(), at, false, Optional.empty()));
+  /** A command that has left without being stopped has succeeded, which a session may not have. */
+  private static Optional<AgentExit> left(Registration held, Change end) {
+    boolean succeeded = held.session().isEmpty() && end.stop().isEmpty();
+    if (succeeded || code(held).isPresent() || wasQueued(held)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new AgentExit(held.since().wall(), end.at().wall(), false, Optional.empty()));
   }
 
   /** A worker that was waiting for its turn has had no part in the crash of its process. */

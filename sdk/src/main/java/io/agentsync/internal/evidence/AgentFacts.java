@@ -100,8 +100,11 @@ public final class AgentFacts implements Facts.Registry {
   /** Takes all agents, with their proposals. */
   void take(RegistrySurvey survey) {
     for (AgentInfo agent : survey.agents()) {
-      agents.put(agent.agentId(), Optional.of(agent));
-      agent.proposal().ifPresent(any -> proposing.add(agent));
+      boolean present = !all.hasStopped(journal(agent.agentId()));
+      agents.put(agent.agentId(), present ? Optional.of(agent) : Optional.empty());
+      if (present && agent.proposal().isPresent()) {
+        proposing.add(agent);
+      }
     }
     names = Set.copyOf(agents.keySet());
     survey.problems().stream().filter(problem -> !problem.unused()).forEach(problems::add);
@@ -304,6 +307,7 @@ public final class AgentFacts implements Facts.Registry {
         () ->
             registrations
                 .computeIfAbsent(id, reader::registration)
+                .filter(held -> !held.stopped())
                 .flatMap(held -> reader.info(id, held, sessions)),
         Optional.empty());
   }

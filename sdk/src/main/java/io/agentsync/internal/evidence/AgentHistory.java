@@ -7,6 +7,7 @@ import io.agentsync.internal.registry.AgentFailure;
 import io.agentsync.internal.registry.AgentLiveness;
 import io.agentsync.internal.registry.AgentProcess;
 import io.agentsync.internal.registry.AgentState;
+import io.agentsync.internal.registry.AgentStop;
 import io.agentsync.internal.registry.Assignment;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.registry.Registration.Need;
@@ -42,9 +43,26 @@ final class AgentHistory {
     List<AgentState> journals =
         AgentJournals.readAll(new JournalReader<>(AgentJournals.KIND, store), agent);
     AgentHistory history = new AgentHistory();
-    journals.forEach(journal -> journal.changes().forEach(history::add));
+    boolean stopped = false;
+    for (AgentState journal : journals) {
+      for (AgentState.Change change : journal.changes()) {
+        boolean before = stopped;
+        stopped = change.registration().map(Registration::stopped).orElse(before);
+        if (!stopped) {
+          history.add(change);
+        } else if (!before) {
+          history.add(asDeparture(change));
+        }
+      }
+    }
     history.stints = Stint.of(journals);
     return history;
+  }
+
+  /** A stopped command stays registered, but has left like any other stopped agent. */
+  private static AgentState.Change asDeparture(AgentState.Change stop) {
+    return new AgentState.Change(
+        stop.at(), Optional.empty(), Optional.empty(), Optional.of(new AgentStop(List.of())));
   }
 
   List<Stint> stints() {

@@ -129,7 +129,7 @@ public final class Registries {
                 journal.registration().ifPresent(held -> registrations.put(name, held));
                 List<Stint> stints = Stint.of(List.of(journal));
                 if (name.id().equals(Programs.AGENT)
-                    || !stints.stream().allMatch(Stint::hasFinished)) {
+                    || !stints.stream().allMatch(it -> it.hasFinished() && it.stop().isEmpty())) {
                   unfinished.put(name, stints);
                 }
               })
@@ -156,11 +156,15 @@ public final class Registries {
     for (Scope scope : registries) {
       RegistrySurvey survey = Objects.requireNonNull(surveys.get(scope));
       for (AgentInfo agent : survey.agents()) {
-        Optional<String> run =
-            registration(in(scope).journal(agent.agentId())).flatMap(Registration::run);
+        JournalName name = in(scope).journal(agent.agentId());
+        Optional<String> run = registration(name).flatMap(Registration::run);
         agents.add(
             new AgentEntry(
-                agent, scope, canceled.test(scope), scope.isJob() ? scope : Scope.ofRun(run)));
+                agent,
+                scope,
+                canceled.test(scope),
+                scope.isJob() ? scope : Scope.ofRun(run),
+                hasStopped(name)));
       }
       problems.addAll(survey.problems());
     }
@@ -223,7 +227,15 @@ public final class Registries {
         fetched.putAll(readGroup(group));
       }
     }
-    return fetched.getOrDefault(name, Optional.empty());
+    return hasStopped(name) ? Optional.empty() : fetched.getOrDefault(name, Optional.empty());
+  }
+
+  /**
+   * Returns whether an agent that has been read is a stopped command, which a diagnosis takes for
+   * deregistered.
+   */
+  boolean hasStopped(JournalName name) {
+    return registration(name).filter(Registration::stopped).isPresent();
   }
 
   private Set<JournalName> allNames() {

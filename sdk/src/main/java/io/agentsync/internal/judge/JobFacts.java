@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * Everything that the outcome of a job or run depends on.
  *
  * @param cleanedUp whether the job is in the history, where nothing counts as running
- * @param agents the agents that have taken part; those that have finished may be left out
+ * @param agents the agents that have taken part; those that have returned may be left out
  */
 public record JobFacts(
     boolean canceled, boolean cleanedUp, List<JobWait> waits, List<JobAgent> agents) {

@@ -26,12 +26,21 @@ public final class JobJudge {
   private final Optional<Program> program;
   private final List<JobAgent> running;
   private final boolean abandoned;
+  private final List<JobAgent> stoppedMembers;
 
   private JobJudge(JobFacts job) {
     this.job = job;
     this.program = Program.of(job);
     this.running = job.agents().stream().filter(it -> isRunning(it.ending())).toList();
     this.abandoned = job.gathers().anyMatch(Gather::abandoned);
+    this.stoppedMembers =
+        membersAmong(job.agents().stream().filter(it -> it.latest().stop().isPresent()).toList());
+  }
+
+  private List<JobAgent> membersAmong(List<JobAgent> agents) {
+    return agents.isEmpty()
+        ? agents
+        : agents.stream().filter(new JobTeams(job.waits())::hasMember).toList();
   }
 
   public static JobVerdict judge(JobFacts job) {
@@ -42,7 +51,15 @@ public final class JobJudge {
     if (job.canceled() || anyWait(it -> it.standing() == Standing.CANCELED)) {
       List<JobWait> none = List.of();
       return new JobVerdict(
-          JobOutcome.CANCELED, List.of(), none, List.of(), Optional.empty(), none, none, none);
+          JobOutcome.CANCELED,
+          List.of(),
+          none,
+          List.of(),
+          Optional.empty(),
+          none,
+          none,
+          none,
+          List.of());
     }
     List<JobAgent> failed =
         needed(this::failsTheJob).sorted(Comparator.comparing(JobAgent::lastSign)).toList();
@@ -77,7 +94,15 @@ public final class JobJudge {
       JobOutcome outcome, List<JobAgent> failed, List<JobAgent> working, List<JobWait> harmless) {
     List<JobWait> withoutLead = waits(it -> hasLostItsLead(it) && !harmless.contains(it));
     return new JobVerdict(
-        outcome, failed, withoutLead, working, program, harmless, List.of(), List.of());
+        outcome,
+        failed,
+        withoutLead,
+        working,
+        program,
+        harmless,
+        List.of(),
+        List.of(),
+        stoppedMembers);
   }
 
   /** Returns the verdict on a job in which only the waits that are in use can raise an alarm. */
@@ -91,7 +116,8 @@ public final class JobJudge {
         program,
         waits(it -> !it.hasLiveLead()),
         List.of(),
-        toRedo);
+        toRedo,
+        stoppedMembers);
   }
 
   private JobVerdict afterFailure(Program cause, List<JobAgent> failed) {
@@ -109,7 +135,8 @@ public final class JobJudge {
         program,
         waits(it -> it.isHandled() || it.isUnused()),
         waits(it -> cause.hasLeftBehind(it) && !it.hasLiveLead()),
-        List.of());
+        List.of(),
+        stoppedMembers);
   }
 
   private JobOutcome outcome(boolean anyFailure, boolean anyWorking) {
@@ -129,6 +156,10 @@ public final class JobJudge {
     }
     if (anyWorking || anyWait(it -> it.countsAs(SyncState.READY))) {
       return JobOutcome.RUNNING;
+    }
+    if (!stoppedMembers.isEmpty()) {
+      // A member that was once excused does not count as working.
+      return membersAmong(running).isEmpty() ? JobOutcome.ABANDONED : JobOutcome.RUNNING;
     }
     if (program.isEmpty() && job.agents().stream().anyMatch(this::wasStoppedBeforeItsGather)) {
       return JobOutcome.ABANDONED;

@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param harmless the waits whose problems are no reason for an alarm
  * @param leftBehind the waits whose problems are only part of the program's failure
  * @param toRedo the gathers that the job is waiting to repeat, if that decides (JOB-13)
+ * @param stoppedMembers the current members of its teams whose latest ending is a stop
  */
 public record JobVerdict(
     JobOutcome outcome,
@@ -24,7 +25,8 @@ public record JobVerdict(
     Optional<Program> program,
     List<JobWait> harmless,
     List<JobWait> leftBehind,
-    List<JobWait> toRedo) {
+    List<JobWait> toRedo,
+    List<JobAgent> stoppedMembers) {
 
   /**
    * Returns the program if the job has failed because of the program, and not because of a wait.
@@ -35,6 +37,8 @@ public record JobVerdict(
 
   /** Returns whether a run has ended before its work was done, and left it to the next run. */
   public boolean awaitsNextRun() {
-    return !toRedo.isEmpty() || program.filter(it -> it.wasStopped() || it.hasFailed()).isPresent();
+    return !toRedo.isEmpty()
+        || !stoppedMembers.isEmpty()
+        || program.filter(it -> it.wasStopped() || it.hasFailed()).isPresent();
   }
 }

@@ -91,7 +91,8 @@ public sealed interface AgentRecord {
           updated.flatMap(Registration::proposal),
           at,
           updated.flatMap(Registration::progress),
-          updated.map(Registration::detail).orElse(ErrorDetail.NONE));
+          updated.map(Registration::detail).orElse(ErrorDetail.NONE),
+          false);
     }
   }
 
@@ -103,6 +104,7 @@ public sealed interface AgentRecord {
    * @param proposal its proposal to people; empty if it has none
    * @param expected how long the action should take, if the agent has said so
    * @param processEnded whether the writer has proof that the agent's process has ended
+   * @param stopped whether the error is only the exit code of a command that was told to stop
    */
   record StatusChange(
       String op,
@@ -114,7 +116,8 @@ public sealed interface AgentRecord {
       Moment at,
       Optional<Duration> expected,
       boolean processEnded,
-      ErrorDetail detail)
+      ErrorDetail detail,
+      boolean stopped)
       implements Dated {
     public StatusChange(
         String op,
@@ -136,7 +139,8 @@ public sealed interface AgentRecord {
           at,
           expected,
           processEnded,
-          ErrorDetail.NONE);
+          ErrorDetail.NONE,
+          false);
     }
 
     /** Creates a record that says nothing about the agent's process. */
@@ -171,7 +175,32 @@ public sealed interface AgentRecord {
 
     public StatusChange with(ErrorDetail other) {
       return new StatusChange(
-          op, registration, status, action, needs, proposal, at, expected, processEnded, other);
+          op,
+          registration,
+          status,
+          action,
+          needs,
+          proposal,
+          at,
+          expected,
+          processEnded,
+          other,
+          stopped);
+    }
+
+    StatusChange withStopped(boolean value) {
+      return new StatusChange(
+          op,
+          registration,
+          status,
+          action,
+          needs,
+          proposal,
+          at,
+          expected,
+          processEnded,
+          detail,
+          value);
     }
   }
 
@@ -187,12 +216,22 @@ public sealed interface AgentRecord {
    * Ends a registration.
    *
    * @param failure the exception of the agent's block, if that is why it ends (R-6)
+   * @param stop present if it ends because the agent was stopped
    */
-  record Deregister(String op, String registration, Moment at, Optional<AgentFailure> failure)
+  record Deregister(
+      String op,
+      String registration,
+      Moment at,
+      Optional<AgentFailure> failure,
+      Optional<AgentStop> stop)
       implements Dated {
 
     /** Starts the operation ID if a cleanup ends the registration of a dead agent (JOB-8). */
     public static final String BY_CLEANUP = "cleanup-";
+
+    public Deregister(String op, String registration, Moment at, Optional<AgentFailure> failure) {
+      this(op, registration, at, failure, Optional.empty());
+    }
 
     /** Creates a record without a failure. */
     public Deregister(String op, String registration, Moment at) {

@@ -39,9 +39,13 @@ public final class AgentState implements JournalState<AgentRecord> {
    *
    * @param registration the registration after it; empty if it has ended
    * @param failure the exception with which it has ended, if any
+   * @param stop present if it has ended because the agent was stopped
    */
   public record Change(
-      Moment at, Optional<Registration> registration, Optional<AgentFailure> failure) {}
+      Moment at,
+      Optional<Registration> registration,
+      Optional<AgentFailure> failure,
+      Optional<AgentStop> stop) {}
 
   private final List<Change> changes = new ArrayList<>();
   private final Map<String, Fate> fates = new HashMap<>();
@@ -63,7 +67,12 @@ public final class AgentState implements JournalState<AgentRecord> {
       if (after.orElse(null) != before.orElse(null)) {
         Moment at =
             record instanceof AgentRecord.Dated dated ? dated.at() : after.orElseThrow().lastSeen();
-        changes.add(new Change(at, after, deregistered().flatMap(Deregister::failure)));
+        changes.add(
+            new Change(
+                at,
+                after,
+                deregistered().flatMap(Deregister::failure),
+                deregistered().flatMap(Deregister::stop)));
       }
     }
   }

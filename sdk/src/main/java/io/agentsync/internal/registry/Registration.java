@@ -24,6 +24,7 @@ import java.util.Optional;
  * @param need what the agent needs from a person
  * @param lastSeen the last heartbeat that is a record
  * @param progress what its actions and changes of status add up to; empty if there were none
+ * @param stopped whether its command has ended in a clean stop, although its status is ERROR (R-2)
  */
 public record Registration(
     String op,
@@ -39,7 +40,8 @@ public record Registration(
     Optional<Proposal> proposal,
     Moment lastSeen,
     Optional<ReportedProgress> progress,
-    ErrorDetail detail) {
+    ErrorDetail detail,
+    boolean stopped) {
   public Registration(
       String op,
       long number,
@@ -68,7 +70,8 @@ public record Registration(
         proposal,
         lastSeen,
         progress,
-        ErrorDetail.NONE);
+        ErrorDetail.NONE,
+        false);
   }
 
   /** Returns the progress that the agent has reported. The registration itself counts too. */
@@ -125,6 +128,7 @@ public record Registration(
 
   /** Returns this registration after a change of its status. */
   Registration after(StatusChange change) {
+    boolean repeats = change.status() == status && change.action().isEmpty();
     return new Registration(
         op,
         number,
@@ -139,7 +143,8 @@ public record Registration(
         change.proposal(),
         lastSeen,
         isProgress(change) ? Optional.of(reported().after(change)) : progress,
-        change.status() == status && change.action().isEmpty() ? detail : change.detail());
+        repeats ? detail : change.detail(),
+        repeats ? stopped : change.stopped());
   }
 
   /** A record that only states a need or a proposal is not progress. */
@@ -168,7 +173,8 @@ public record Registration(
             proposal,
             lastSeen,
             Optional.of(ReportedProgress.since(at)),
-            detail);
+            detail,
+            stopped);
   }
 
   /** Returns this registration after a person has given the agent what it needs. */
@@ -193,13 +199,14 @@ public record Registration(
         proposal,
         lastSeen,
         progress,
-        detail);
+        detail,
+        stopped);
   }
 
   Registration seenAt(Moment at) {
     return new Registration(
         op, number, session, slot, process, profile, since, status, action, need, proposal, at,
-        progress, detail);
+        progress, detail, stopped);
   }
 
   /** Something that an agent needs from a person, such as a permission, and since when. */

@@ -97,7 +97,7 @@ public record Stint(Instant from, List<Change> changes, Optional<Change> end, bo
           ? new Ending.PassedOn(lastRecord(), thrown)
           : new Ending.Failed(lastRecord(), Optional.of(thrown), Optional.empty(), thrown.detail());
     }
-    if (end.isPresent() || (current && info.isEmpty())) {
+    if (end.isPresent() || last().stopped() || (current && info.isEmpty())) {
       return new Ending.Finished();
     }
     Liveness now = current ? info.orElseThrow().liveness() : withoutItsEnd();
@@ -155,7 +155,20 @@ public record Stint(Instant from, List<Change> changes, Optional<Change> end, bo
 
   /** Returns whether the records alone show that the agent has finished. */
   public boolean hasFinished() {
-    return !current && ending(Optional.empty()) instanceof Ending.Finished;
+    return (!current || last().stopped()) && ending(Optional.empty()) instanceof Ending.Finished;
+  }
+
+  /**
+   * Like {@link #hasFinished}, without the handovers that are part of each start under {@code
+   * exec}.
+   */
+  public boolean hasLeft() {
+    return hasFinished() && end.flatMap(Change::registration).isEmpty();
+  }
+
+  /** Returns the stop with which the agent was deregistered, if it has recorded one. */
+  public Optional<AgentStop> stop() {
+    return end.flatMap(Change::stop);
   }
 
   /** Others end the registration of a session or a process only once that has died. */
@@ -169,7 +182,7 @@ public record Stint(Instant from, List<Change> changes, Optional<Change> end, bo
   /** Returns the error that the last status reports, whatever has become of the agent. */
   public Optional<Ending.Failed> reportedError() {
     Registration held = last();
-    return held.status() == AgentStatus.ERROR
+    return held.status() == AgentStatus.ERROR && !held.stopped()
         ? Optional.of(
             new Ending.Failed(held.reported().at(), Optional.empty(), held.action(), held.detail()))
         : Optional.empty();
@@ -202,6 +215,10 @@ public record Stint(Instant from, List<Change> changes, Optional<Change> end, bo
   }
 
   private Instant lastRecord() {
+    if (last().stopped()) {
+      // A stopped command stays registered, and may be deregistered much later.
+      return last().reported().at();
+    }
     return end.orElse(changes.get(changes.size() - 1)).at().wall();
   }
 

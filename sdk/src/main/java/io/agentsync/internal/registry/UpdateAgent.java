@@ -47,6 +47,13 @@ public record UpdateAgent(
     return of((op, current, at) -> new Deregister(op, current.op(), at, failure));
   }
 
+  /** Deregisters an agent that was stopped. */
+  public static UpdateAgent stopped(AgentStop stop) {
+    return of(
+        (op, current, at) ->
+            new Deregister(op, current.op(), at, Optional.empty(), Optional.of(stop)));
+  }
+
   /** An agent that reports its status needs nothing from a person. Its proposal stays. */
   public static UpdateAgent status(AgentStatus status, Optional<String> action) {
     return status(status, action, Optional.empty());
@@ -76,6 +83,17 @@ public record UpdateAgent(
                 .with(detail));
   }
 
+  /**
+   * Like {@link #failed}, for a command that was told to stop. In a job or run, that is a failure.
+   */
+  public static UpdateAgent commandStopped(String exit, ErrorDetail detail) {
+    return of(
+        (op, current, at) ->
+            change(op, current, AgentStatus.ERROR, Optional.of(exit), current.proposal(), at)
+                .with(detail)
+                .withStopped(current.run().isEmpty()));
+  }
+
   /** Records that a process has ended, if the agent still is that process. */
   public static UpdateAgent processEnded(AgentProcess process) {
     return of(
@@ -103,7 +121,8 @@ public record UpdateAgent(
     return of(
         (op, current, at) ->
             change(op, current, earlier.status(), earlier.action(), earlier.proposal(), at)
-                .with(earlier.detail()));
+                .with(earlier.detail())
+                .withStopped(earlier.stopped()));
   }
 
   private static StatusChange change(

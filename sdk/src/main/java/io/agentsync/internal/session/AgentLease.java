@@ -2,6 +2,7 @@ package io.agentsync.internal.session;
 
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.registry.AgentFailure;
+import io.agentsync.internal.registry.AgentStop;
 import io.agentsync.internal.registry.Profile;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.session.OngoingWork.Withdrawable;
@@ -18,7 +19,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.UnaryOperator;
 
@@ -38,6 +41,9 @@ public final class AgentLease implements Withdrawable, AutoCloseable {
   private final ReentrantLock lock = new ReentrantLock();
   private volatile boolean registered = true;
   private volatile boolean withdrawn;
+  private volatile boolean returned;
+  private volatile boolean cutShort;
+  private final Set<String> teams = new CopyOnWriteArraySet<>();
 
   private AgentLease(
       RegisteredAgents agents,
@@ -164,6 +170,28 @@ public final class AgentLease implements Withdrawable, AutoCloseable {
     }
   }
 
+  /** Notes that the agent is a member of the team that begins with a phase. */
+  public void joinsTeam(String firstPhase) {
+    teams.add(firstPhase);
+  }
+
+  /** Notes that the agent is being stopped, which its deregistration will say. */
+  public void noteStop() {
+    cutShort = true;
+  }
+
+  /**
+   * Notes that the agent's code has returned on this thread, so a later stop leaves nothing undone.
+   */
+  public void noteReturn() {
+    if (Thread.currentThread().isInterrupted()) {
+      // A loop may answer an interrupt by returning.
+      noteStop();
+    } else {
+      returned = true;
+    }
+  }
+
   /** Ends the registration, if this process still holds it. */
   public void deregister() {
     deregister(Optional.empty());
@@ -174,7 +202,11 @@ public final class AgentLease implements Withdrawable, AutoCloseable {
     lock.lock();
     try {
       if (registered) {
-        agents.leased().deregisterIfHeld(agent, failure);
+        if (cutShort && !returned && failure.isEmpty()) {
+          agents.leased().stopIfHeld(agent, new AgentStop(List.copyOf(teams)));
+        } else {
+          agents.leased().deregisterIfHeld(agent, failure);
+        }
         registered = false;
       }
     } finally {
@@ -194,6 +226,7 @@ public final class AgentLease implements Withdrawable, AutoCloseable {
   @Override
   public void withdraw() {
     withdrawn = true;
+    noteStop();
     recordStop();
     deregister();
   }

@@ -9,8 +9,13 @@ import io.agentsync.model.text.Scope;
  * @param scope the job, or {@link Scope#NONE}
  * @param canceled whether that job was canceled
  * @param worksIn the job or run for which it was registered, or {@link Scope#NONE}
+ * @param stopped whether it is a command that was stopped cleanly, although its status is ERROR
  */
-public record AgentEntry(AgentInfo info, Scope scope, boolean canceled, Scope worksIn) {
+public record AgentEntry(
+    AgentInfo info, Scope scope, boolean canceled, Scope worksIn, boolean stopped) {
+  public AgentEntry(AgentInfo info, Scope scope, boolean canceled, Scope worksIn) {
+    this(info, scope, canceled, worksIn, false);
+  }
 
   public AgentEntry(AgentInfo info, Scope scope, boolean canceled) {
     this(info, scope, canceled, scope);
@@ -19,6 +24,13 @@ public record AgentEntry(AgentInfo info, Scope scope, boolean canceled, Scope wo
   /** Returns an agent outside any job. */
   public static AgentEntry of(AgentInfo info) {
     return new AgentEntry(info, Scope.NONE, false);
+  }
+
+  /**
+   * Returns whether it was told to end, so that its status and liveness are no reason for an alarm.
+   */
+  public boolean calledOff() {
+    return canceled || stopped;
   }
 
   public ScopedName name() {

@@ -72,7 +72,8 @@ public final class AgentPlaces {
         boolean named = !place.scope().shortName(place.id()).equals(place.id());
         selected.add(
             named
-                ? new AgentEntry(agent.info(), agent.scope(), agent.canceled(), place.scope())
+                ? new AgentEntry(
+                    agent.info(), agent.scope(), agent.canceled(), place.scope(), agent.stopped())
                 : agent);
       }
     }

@@ -13,17 +13,20 @@ import io.agentsync.internal.registry.AgentRecord.Heartbeat;
 import io.agentsync.internal.registry.AgentRecord.Register;
 import io.agentsync.internal.registry.AgentRecord.Removed;
 import io.agentsync.internal.registry.AgentRecord.StatusChange;
+import io.agentsync.internal.registry.AgentStop;
 import io.agentsync.internal.registry.Profile;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.registry.Registration.Need;
 import io.agentsync.internal.registry.ReportedProgress;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Domain;
+import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Moment;
 import io.agentsync.model.Proposal;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -91,6 +94,20 @@ class AgentRecordCodecTest {
             Optional.of("permission to run \"x\""),
             Optional.of(PROPOSAL),
             AT),
+        new StatusChange(
+            "c",
+            "r",
+            AgentStatus.ERROR,
+            NONE,
+            NONE,
+            Optional.empty(),
+            AT,
+            Optional.empty(),
+            false,
+            ErrorDetail.NONE,
+            true),
+        new Deregister("d", "r", AT, Optional.empty(), Optional.of(new AgentStop(List.of()))),
+        new Deregister("d", "r", AT, Optional.empty(), Optional.of(new AgentStop(List.of("a")))),
         new Heartbeat("b", "r", AT),
         new Deregister("d", "r", AT),
         new Deregister("d", "r", AT, Optional.of(new AgentFailure("E: \"x\"\ny", NONE, NONE))),

@@ -84,7 +84,8 @@ record JobSummarizer(
                           at(
                               it -> it.countsAs(SyncState.ERROR),
                               it -> "its agents stopped waiting"))
-                  .or(() -> at(it -> it.status().open(), it -> "cleaned up while it was open"));
+                  .or(() -> at(it -> it.status().open(), it -> "cleaned up while it was open"))
+                  .or(this::stoppedMembers);
           case GOOD ->
               at(
                   it ->
@@ -176,6 +177,20 @@ record JobSummarizer(
                     && !isAmong(it, wait -> wait.isUnused() || wait.isHandled()),
             it -> words)
         .or(() -> Optional.of(note(Severity.INFO, words, Set.of())));
+  }
+
+  private Optional<Note> stoppedMembers() {
+    List<String> names =
+        job.verdict().stoppedMembers().stream().map(JobAgent::name).sorted().toList();
+    if (names.isEmpty()) {
+      return Optional.empty();
+    }
+    Text words =
+        Text.of(
+            Text.agents(names),
+            names.size() == 1 ? " was" : " were",
+            " stopped; restart the team to continue");
+    return Optional.of(note(Severity.INFO, words, Set.copyOf(names)));
   }
 
   private Optional<Note> failedProgram() {

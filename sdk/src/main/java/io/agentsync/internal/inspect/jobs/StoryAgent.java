@@ -70,7 +70,7 @@ record StoryAgent(
   private Optional<Fault> fault(Stint stint) {
     Ending ending = name.equals(Programs.AGENT) ? stint.endingOfProgram(info) : stint.ending(info);
     if (ending instanceof Ending.Stopped stopped) {
-      return Optional.of(new Fault(stopped.at(), "was stopped before its end", ErrorDetail.NONE));
+      return Optional.of(stoppedAt(stopped.at()));
     }
     if (ending instanceof Ending.Died died) {
       String step = died.action().map(" (%s)"::formatted).orElse("");
@@ -86,6 +86,10 @@ record StoryAgent(
         .map(it -> new Fault(it.at(), words(it), it.detail()));
   }
 
+  private static Fault stoppedAt(Instant time) {
+    return new Fault(time, "was stopped before its end", ErrorDetail.NONE);
+  }
+
   private static String words(Ending.Failed failed) {
     return failed
         .thrown()
@@ -98,6 +102,11 @@ record StoryAgent(
    * the failure of the job's program.
    */
   List<Fault> faults(List<Work> tries, JobVerdict verdict) {
+    if (part.isPresent() && verdict.stoppedMembers().contains(part.get())) {
+      List<Fault> faults = new ArrayList<>(faults(own, tries));
+      faults.add(stoppedAt(part.get().lastSign()));
+      return faults;
+    }
     Program program = verdict.program().filter(Program::hasFailed).orElse(null);
     if (program == null || part.isEmpty()) {
       return faults(own, tries);

@@ -79,6 +79,11 @@ public final class AgentUpdates {
     return update(agent, UpdateAgent.failed(error, detail)).isPresent();
   }
 
+  /** Does the same for a command that was told to stop. */
+  public boolean commandStopped(JournalName agent, String exit, ErrorDetail detail) {
+    return update(agent, UpdateAgent.commandStopped(exit, detail)).isPresent();
+  }
+
   /** Returns the registration before the update, or empty if there is none. */
   Optional<Registration> update(JournalName agent, UpdateAgent update) {
     held.prepare(List.of(agent));

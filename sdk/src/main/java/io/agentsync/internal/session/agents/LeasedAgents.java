@@ -2,6 +2,7 @@ package io.agentsync.internal.session.agents;
 
 import io.agentsync.internal.follow.SignsOfLifeReader;
 import io.agentsync.internal.registry.AgentFailure;
+import io.agentsync.internal.registry.AgentStop;
 import io.agentsync.internal.registry.Profile;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.registry.UpdateAgent;
@@ -156,6 +157,11 @@ public final class LeasedAgents {
     Write write = new Write(kind, update.datedAt(context.time().now()));
     agents.forEach(agent -> own.update(agent, update));
     pending.write(agents.stream().collect(Collectors.toMap(it -> it, it -> write)));
+  }
+
+  /** Deregisters an agent that was stopped, if this session holds it. */
+  public void stopIfHeld(JournalName agent, AgentStop stop) {
+    pending.write(Map.of(agent, new Write(Kind.DEREGISTRATION, UpdateAgent.stopped(stop))));
   }
 
   /** Ends the registration of an agent, if this session holds it. */
