@@ -320,7 +320,7 @@ public record HealthCheck(
   /** Returns whether an agent has failed or stopped responding. */
   public static boolean isUnhealthy(AgentEntry entry) {
     AgentInfo agent = entry.info();
-    return !entry.canceled()
+    return !entry.calledOff()
         && (agent.status() == AgentStatus.ERROR
             || agent.liveness() == Liveness.DEAD
             || agent.liveness() == Liveness.SUSPECT);

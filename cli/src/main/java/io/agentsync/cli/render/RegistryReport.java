@@ -53,7 +53,7 @@ public record RegistryReport(
     implements Report {
 
   private static final Comparator<AgentEntry> PROBLEMS_FIRST =
-      Comparator.comparing(AgentEntry::canceled)
+      Comparator.comparing(AgentEntry::calledOff)
           .thenComparingInt(agent -> agent.info().status() == AgentStatus.ERROR ? 0 : 1)
           .thenComparing(agent -> LivenessMark.of(agent.info().liveness()))
           .thenComparing(agent -> agent.info().agentId());
@@ -84,7 +84,11 @@ public record RegistryReport(
     this(
         store,
         now,
-        agents.stream().map(it -> new AgentEntry(it.info(), it.scope(), it.canceled())).toList(),
+        agents.stream()
+            .map(
+                it ->
+                    new AgentEntry(it.info(), it.scope(), it.canceled(), it.scope(), it.stopped()))
+            .toList(),
         progress,
         staleAfter,
         problems,
@@ -104,7 +108,8 @@ public record RegistryReport(
                         progress.around(it).withWait(it.info()),
                         it.scope(),
                         it.canceled(),
-                        it.worksIn()))
+                        it.worksIn(),
+                        it.stopped()))
             .sorted(PROBLEMS_FIRST)
             .toList();
   }
@@ -159,7 +164,7 @@ public record RegistryReport(
 
   /** Keeps a stalled agent from being lost among the healthy agents of many jobs. */
   private int urgency(AgentEntry agent) {
-    if (!agent.canceled()
+    if (!agent.calledOff()
         && (agent.info().status() == AgentStatus.ERROR
             || progress.isSuspended(agent)
             || LivenessMark.of(agent.info().liveness()).tone() == Tone.BAD)) {
@@ -373,7 +378,7 @@ public record RegistryReport(
     if (isPast(agent) && !agent.canceled()) {
       return Table.cell(SyncPointMark.ERROR.symbol(style) + " " + liveness);
     }
-    return agent.canceled()
+    return agent.calledOff()
         ? Table.cell(Tone.MUTED, SyncPointMark.CANCELED.symbol(style) + " " + liveness)
         : LivenessMark.of(agent, progress).cell(liveness, style);
   }
@@ -385,8 +390,8 @@ public record RegistryReport(
   }
 
   private Table.Cell status(AgentEntry agent) {
-    if (agent.canceled()) {
-      return Table.cell(Tone.MUTED, "canceled");
+    if (agent.calledOff()) {
+      return Table.cell(Tone.MUTED, agent.canceled() ? "canceled" : "stopped");
     }
     boolean halted =
         progress.isSuspended(agent)

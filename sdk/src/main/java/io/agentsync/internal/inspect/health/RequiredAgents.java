@@ -54,7 +54,7 @@ public record RequiredAgents(StoreView store, TimeSource time, Scope scope) {
   private long recentExits(JobAgent agent) {
     Instant since = time.now().wall().minus(CrashLoops.RECENT);
     return agent.stints().stream()
-        .filter(it -> it.hasFinished() && it.lastSign(Optional.empty()).isAfter(since))
+        .filter(it -> it.hasLeft() && it.lastSign(Optional.empty()).isAfter(since))
         .count();
   }
 
