@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -102,10 +103,13 @@ public final class ProblemTracker {
     Set<Problem> problems = new LinkedHashSet<>(read.problems());
     List<Alarm> alarms = new ArrayList<>();
 
-    for (Incident each : read.verdict().incidents()) {
+    // An error makes a warning about the same agent redundant, so the errors come first.
+    List<Incident> incidents = new ArrayList<>(read.verdict().incidents());
+    incidents.sort(Comparator.comparing((Incident it) -> it.problem().severity()).reversed());
+    for (Incident each : incidents) {
       Current problem = ProblemPlaces.current(each, names);
       Change change = known.add(problem, now);
-      boolean worse = change == Change.WORSE && earlier.compare(problem) == Change.WORSE;
+      boolean worse = change == Change.WORSE;
       boolean newFailure = reasons.isNewFailure(each);
       boolean isNew = each.endedAt().isPresent() && counted ? newFailure : change != Change.NONE;
       if (change != Change.NONE && !each.culprits().isEmpty() && reasons.wasReportedHere(each)) {

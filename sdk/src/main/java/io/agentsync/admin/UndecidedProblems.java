@@ -60,7 +60,9 @@ final class UndecidedProblems {
     this.check = check;
     verdict.forgotten().forEach(it -> recovered.add(it.run()));
     verdict.incidents().forEach(it -> recovered.remove(it.run()));
-    agents.forEach(it -> readable.add(place(Kind.AGENT, it.name().label())));
+    agents.stream()
+        .filter(it -> !it.stopped())
+        .forEach(it -> readable.add(place(Kind.AGENT, it.name().label())));
     found.points().forEach(this::noteWait);
     found.agents().forEach(this::noteAgent);
     found.teams().forEach(this::noteTeam);

@@ -38,7 +38,7 @@ final class AllClears {
     this.names = ShownNames.of(found.waits());
     for (AgentEntry agent : found.roster().agents()) {
       String place = place(Kind.AGENT, agent.name().label());
-      fates.put(place, agent.canceled() ? " (canceled)" : "");
+      fates.put(place, agent.canceled() ? " (canceled)" : agent.stopped() ? " (stopped)" : "");
       agentNames.put(place, agent.name().asAgent());
     }
     found.waits().forEach(it -> fates.put(place(Kind.SYNC_POINT, it.name().label()), fate(it)));
@@ -56,7 +56,10 @@ final class AllClears {
       return "Resolved: " + what + fates.getOrDefault(place, "");
     }
     boolean agent = place.startsWith(place(Kind.AGENT, ""));
-    return "No longer counts: " + what + (agent ? " (no longer registered)" : " (cleaned up)");
+    return "No longer counts: "
+        + what
+        + fates.getOrDefault(
+            ProblemPlaces.subject(place), agent ? " (no longer registered)" : " (cleaned up)");
   }
 
   private String fate(WaitStatus wait) {

@@ -13,10 +13,8 @@ import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Delivery;
 import io.agentsync.model.Names;
 import io.agentsync.model.StoreException;
-import io.agentsync.model.SyncFailedException;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.text.FreeText;
-import io.agentsync.model.text.Throwables;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -279,11 +277,8 @@ public final class AgentExecution {
       // A service would otherwise hold the agent forever. The failure stays on record (JOB-7).
       held.deregister(Optional.of(Failures.ofBlock(failure, context.run())));
     } else {
-      String action = "%s failed: %s".formatted(stage.label, Throwables.withRoot(failure));
-      if (failure instanceof SyncFailedException) {
-        // These line breaks are ours, and the plain format would escape them like a user's.
-        action = FreeText.inOneLine(action);
-      }
+      String action =
+          "%s failed: %s".formatted(stage.label, Failures.ofBlock(failure, context.run()).error());
       held.fail(FreeText.toStore(action, Failures.LONGEST_TEXT), Failures.ofExecution(failure));
     }
   }

@@ -3,14 +3,17 @@ package io.agentsync.internal.evidence;
 import io.agentsync.internal.diagnosis.facts.AgentExit;
 import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.internal.machine.ProcessTable;
+import io.agentsync.internal.registry.AgentFailure;
 import io.agentsync.internal.registry.AgentProcess;
 import io.agentsync.internal.registry.AgentState.Change;
+import io.agentsync.internal.registry.Assignment;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.registry.SignsOfLife.ProcessLife;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.journal.JournalStore.SessionInfo;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
+import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.Moment;
 import io.agentsync.model.text.ExitCodes;
 import java.time.Instant;
@@ -78,8 +81,20 @@ final class AgentExits {
     if (succeeded || code(held).isPresent() || wasQueued(held)) {
       return Optional.empty();
     }
+    // A gather reports the failures of its own workers.
+    Optional<AgentFailure> thrown =
+        end.failure()
+            .filter(
+                it ->
+                    it.passedOn().isEmpty()
+                        && held.profile().assignment().flatMap(Assignment::gather).isEmpty());
     return Optional.of(
-        new AgentExit(held.since().wall(), end.at().wall(), false, Optional.empty()));
+        new AgentExit(
+            held.since().wall(),
+            end.at().wall(),
+            thrown.isPresent(),
+            Optional.empty(),
+            thrown.map(AgentFailure::detail).orElse(ErrorDetail.NONE)));
   }
 
   /** A worker that was waiting for its turn has had no part in the crash of its process. */

@@ -44,6 +44,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -497,7 +498,8 @@ public final class AgentFacts implements Facts.Registry {
 
   /** Returns how often an agent has died or thrown, if it ever has. */
   public Optional<Crashes> crashes(String id) {
-    List<Instant> times = new ArrayList<>();
+    // An exception that has ended its process is among the exits too.
+    Set<Instant> times = new HashSet<>();
     exits(id).stream().filter(AgentExit::crashed).forEach(it -> times.add(it.ended()));
     history(id).changes().stream()
         .filter(it -> it.failure().isPresent())

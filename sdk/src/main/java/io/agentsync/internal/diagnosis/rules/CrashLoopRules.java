@@ -48,7 +48,7 @@ final class CrashLoopRules {
     Death death =
         last.code().isPresent()
             ? new Exited(last.code().get(), sign(last), Optional.empty(), last.detail())
-            : Died.silently(sign(last));
+            : new Died(last.detail().errorLine(), sign(last), Optional.empty());
     return restart(agent, own, crashes)
         .map(start -> agent.warning(new CrashLoop(crashes.size(), death, Optional.of(start))));
   }

@@ -29,7 +29,7 @@ final class CrashLoops {
     for (int i = stints.size() - 1; i >= 0; i--) {
       Stint stint = stints.get(i);
       Ending ending = stint.ending(agent.info());
-      if (ending instanceof Ending.Running || wasHandedOver(stint)) {
+      if (ending instanceof Ending.Running || isNeutral(stint)) {
         continue;
       }
       // A death has no time of its own, and the last record may be hours older.
@@ -45,8 +45,11 @@ final class CrashLoops {
     return crashes.size() < FEWEST_ENDINGS ? List.of() : crashes;
   }
 
-  private static boolean wasHandedOver(Stint stint) {
-    return stint.end().flatMap(it -> it.registration()).isPresent();
+  /** Neither a stop nor a handover shows that the agent works again. */
+  private static boolean isNeutral(Stint stint) {
+    return stint.stop().isPresent()
+        || stint.last().stopped()
+        || (stint.hasFinished() && !stint.hasLeft());
   }
 
   private static boolean isCrash(Stint stint, Ending ending) {
