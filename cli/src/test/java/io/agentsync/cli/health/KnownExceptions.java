@@ -1,0 +1,47 @@
+package io.agentsync.cli.health;
+
+/** The exceptions to the properties of {@link StoriesTest}, which released behavior requires. */
+final class KnownExceptions {
+  private KnownExceptions() {}
+
+  /**
+   * In a job, {@code exec} fails its agent after a signal, so that no lead keeps waiting for it.
+   */
+  static boolean stopIsFailure(Plot.Setting setting) {
+    return setting.isUnderExec() && setting.inJob();
+  }
+
+  /**
+   * Outside a job, {@code exec} leaves standard error to its command, and stores only the exit
+   * code.
+   */
+  static boolean storesNoError(Plot.Setting setting) {
+    return setting.isUnderExec() && !setting.inJob();
+  }
+
+  /**
+   * In a job, a wait that has failed without an agent is the only alarm about that agent (JOB-9).
+   */
+  static boolean waitAnswersFor(Plot.Setting setting, boolean missedAWait) {
+    return setting.inJob() && missedAWait;
+  }
+
+  /**
+   * Outside a job, blocks with the same error are one problem. Other agents stay registered, and
+   * are one each.
+   */
+  static boolean mergesErrors(Plot plot) {
+    return !plot.setting.inJob() && plot.hasSharedAnError();
+  }
+
+  /**
+   * An agent that passes on a failed wait keeps the status {@code ERROR}, unless it is a block, or
+   * a class in a job. So from then on, the kind matters, as it does after two of the exceptions
+   * above.
+   */
+  static boolean kindMatters(Plot plot) {
+    return plot.hasPassedOnAFailure()
+        || mergesErrors(plot)
+        || (stopIsFailure(plot.setting) && plot.hasStoppedAnAgent());
+  }
+}

@@ -1,0 +1,551 @@
+package io.agentsync.cli.health;
+
+import io.agentsync.model.Durations;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * What a story knows about itself: which steps are possible, who is running, which round it is, and
+ * what raises an alarm according to the monitoring guide. It never asks the product.
+ */
+final class Plot {
+  static final String JOB = "doc";
+  static final String CLEANUP = "sync-diag cleanup -q --older-than=0s";
+  static final String DEEP_CLEANUP = CLEANUP + " --history-older-than=0s";
+  static final String STALE_CLEANUP = CLEANUP + " --state=completed,error --stale-agents=0s";
+
+  /** All times are in seconds. */
+  private static final long MINUTE = 60;
+
+  private static final long TIMEOUT = Site.TIMEOUT.toSeconds();
+  private static final long WARN_AFTER = 30 * MINUTE;
+
+  /** Within this time of a threshold, either verdict is right. */
+  private static final long MARGIN = 25;
+
+  enum Shape {
+    TEAM,
+    BARRIER,
+    SERVICE
+  }
+
+  /** What stays the same throughout a story. */
+  record Setting(
+      Shape shape, SiteAgent.Kind kind, boolean inJob, boolean requiresAlive, boolean warns) {
+    List<String> agents() {
+      return shape == Shape.SERVICE ? List.of("indexer", "mailer") : Site.TEAM;
+    }
+
+    Setting withNextKind() {
+      List<SiteAgent.Kind> kinds = List.of(SiteAgent.Kind.values());
+      return new Setting(
+          shape, kinds.get((kinds.indexOf(kind) + 1) % kinds.size()), inJob, requiresAlive, warns);
+    }
+
+    boolean isUnderExec() {
+      return kind == SiteAgent.Kind.COMMANDS && shape != Shape.TEAM;
+    }
+
+    String jobOption() {
+      return inJob ? " --job " + JOB : "";
+    }
+
+    String checkOptions() {
+      return (warns ? " --warn-after 30m" : "")
+          + (requiresAlive ? " --require-alive " + String.join(",", agents()) : "");
+    }
+
+    List<String> opening() {
+      return Stream.of(
+              "as " + kind.name().toLowerCase(Locale.ROOT),
+              inJob ? "in job " + JOB : "",
+              shape == Shape.BARRIER ? "without phases" : "",
+              String.join(",", agents()) + " starts")
+          .filter(it -> !it.isEmpty())
+          .toList();
+    }
+  }
+
+  enum State {
+    WORKING,
+    WAITING,
+    HUNG,
+    RETURNED,
+    STOPPED,
+    FAILED,
+    DIED,
+    PASSED_ON;
+
+    boolean isRunning() {
+      return this == WORKING || this == WAITING || this == HUNG;
+    }
+
+    boolean isCrash() {
+      return this == FAILED || this == DIED;
+    }
+  }
+
+  /**
+   * Something that has to raise an alarm.
+   *
+   * @param agent who is to blame, or an empty string for a wait or the whole team
+   * @param error what the agent has thrown, or an empty string
+   */
+  record Fault(String what, String agent, String error, long since) {}
+
+  private static final class Actor {
+    State state = State.WORKING;
+    long since;
+    String error = "";
+    long announcedUntil = -1;
+
+    /** Whether it was killed while waiting in this phase, so that its arrival is still there. */
+    boolean leftArrival;
+
+    /** Whether an operator has dismissed its last ending. */
+    boolean dismissed;
+
+    /** Whether a wait has failed without it since it last started or completed one. */
+    boolean missedAWait;
+
+    final List<Long> crashes = new ArrayList<>();
+    final List<Long> endings = new ArrayList<>();
+  }
+
+  final Setting setting;
+  private final Map<String, Actor> actors = new TreeMap<>();
+  private final List<Map<String, String>> payloads = new ArrayList<>();
+  private long now;
+  private long lastProgress;
+
+  /** When the first of the agents that are waiting now arrived, or -1. */
+  private long waitingSince = -1;
+
+  /** When an agent first arrived in this phase, even if it has left again, or -1. */
+  private long firstArrival = -1;
+
+  private long failedAt = -1;
+  private boolean phaseHadTrouble;
+  private boolean canceled;
+  private boolean passedOn;
+  private boolean stoppedAny;
+  private boolean sharedAnError;
+
+  Plot(Setting setting) {
+    this.setting = setting;
+    setting.agents().forEach(it -> actors.put(it, new Actor()));
+  }
+
+  /** Returns the plot after some steps, or nothing if one of them is impossible. */
+  static Optional<Plot> after(Setting setting, List<String> steps) {
+    Plot plot = new Plot(setting);
+    for (String step : steps) {
+      if (!plot.possibleSteps().contains(step)) {
+        return Optional.empty();
+      }
+      plot.take(step);
+    }
+    return Optional.of(plot);
+  }
+
+  List<String> possibleSteps() {
+    List<String> steps = new ArrayList<>(List.of("look"));
+    if (waitingSince >= 0 && Math.abs(now - waitingSince - TIMEOUT) < 2 * MINUTE) {
+      return List.of("later 10m");
+    }
+    for (String step : List.of("later 2m", "later 10m", "unwatched 2m", "unwatched 70m")) {
+      if (now < 8 * TIMEOUT
+          && (waitingSince < 0
+              || Math.abs(now + seconds(step) - waitingSince - TIMEOUT) > MINUTE)) {
+        steps.add(step);
+      }
+    }
+    boolean leftovers = actors.values().stream().anyMatch(it -> it.leftArrival);
+    if (!leftovers) {
+      steps.addAll(List.of(CLEANUP, STALE_CLEANUP));
+    }
+    if (canceled) {
+      running().forEach(it -> steps.add(it + " stops"));
+      return steps;
+    }
+    actors.forEach((name, actor) -> actionsOf(actor).forEach(it -> steps.add(name + " " + it)));
+    in(State.DIED).stream()
+        .filter(it -> !actor(it).dismissed)
+        .forEach(it -> steps.add("sync-diag deregister " + it + setting.jobOption()));
+    if (setting.shape() != Shape.SERVICE
+        && in(State.WORKING).size() + in(State.WAITING).size() == actors.size()) {
+      steps.add("work");
+    }
+    if (in(State.WORKING).size() == actors.size()) {
+      steps.add(DEEP_CLEANUP);
+      Stream.of(" stops", " dies", " returns").forEach(it -> steps.add(everyone() + it));
+    }
+    if (!leftovers && !in(State.WAITING).isEmpty()) {
+      steps.add("sync-diag abort " + phase() + setting.jobOption());
+      List<String> missing = where(it -> it.state != State.WAITING);
+      if (missing.size() == 1 && !running().contains(missing.get(0))) {
+        steps.add(
+            "sync-diag excuse %s %s%s".formatted(phase(), missing.get(0), setting.jobOption()));
+      }
+    }
+    if (setting.inJob() && !running().isEmpty()) {
+      steps.add("sync-diag cancel" + setting.jobOption());
+    }
+    return steps;
+  }
+
+  private List<String> actionsOf(Actor actor) {
+    return switch (actor.state) {
+      case WORKING -> {
+        List<String> actions =
+            new ArrayList<>(
+                List.of(
+                    "stops",
+                    "dies",
+                    "throws bad-record",
+                    "throws no-quota",
+                    "deadlocks",
+                    "announces 2h"));
+        if (mayArrive()) {
+          actions.add("arrives");
+        }
+        yield actions;
+      }
+      case WAITING ->
+          actor.leftArrival
+              ? List.of("dies")
+              : setting.shape() == Shape.TEAM ? List.of("stops", "dies") : List.of("stops");
+      case HUNG -> List.of("stops", "dies");
+      default -> List.of("starts");
+    };
+  }
+
+  /**
+   * Leaves out the arrivals whose effect depends on details of the protocol that have their own
+   * tests.
+   */
+  private boolean mayArrive() {
+    return switch (setting.shape()) {
+      case SERVICE -> false;
+      case BARRIER -> !setting.inJob() || running().size() == actors.size();
+      case TEAM ->
+          where(it -> it.leftArrival && !it.state.isRunning()).isEmpty()
+              || where(it -> it.state != State.WAITING && !it.leftArrival).size() > 1;
+    };
+  }
+
+  /** Returns the next steps of the repair, or none once it is complete. */
+  List<String> repair() {
+    List<String> steps = new ArrayList<>();
+    if (possibleSteps().size() == 1) {
+      steps.addAll(possibleSteps());
+    } else if (canceled) {
+      running().forEach(it -> steps.add(it + " stops"));
+    } else if (!in(State.HUNG).isEmpty()) {
+      steps.add(in(State.HUNG).get(0) + " dies");
+    } else {
+      where(it -> !it.state.isRunning()).stream().limit(1).forEach(it -> steps.add(it + " starts"));
+    }
+    return steps;
+  }
+
+  /** Returns the steps after the repair, in which the agents work until every delay has passed. */
+  List<String> aftermath() {
+    if (canceled) {
+      return List.of("look", "unwatched 70m", "look");
+    }
+    String work = setting.shape() == Shape.SERVICE ? everyone() + " announces 2h" : "work";
+    return List.of(work, "unwatched 11m", "look", "unwatched 70m", work, "look");
+  }
+
+  void take(String step) {
+    String[] words = step.split(" ", -1);
+    switch (words[0]) {
+      case "look" -> now += 1;
+      case "later", "unwatched" -> now += seconds(step) + 2;
+      case "work" -> {
+        actors.values().forEach(it -> it.state = State.WAITING);
+        complete();
+      }
+      case "sync-diag" -> operate(step, words);
+      default -> Stream.of(words[0].split(",", -1)).forEach(it -> act(actor(it), step, words));
+    }
+    if (setting.shape() == Shape.BARRIER) {
+      now += step.matches("look|later.*|unwatched.*") ? 0 : Site.GRACE.toSeconds() + 2;
+      if (hasLasted(waitingSince, TIMEOUT)) {
+        failWait();
+      }
+    }
+    if (in(State.WAITING).isEmpty()) {
+      waitingSince = -1;
+    } else if (waitingSince < 0) {
+      waitingSince = now;
+      firstArrival = firstArrival < 0 ? now : firstArrival;
+    }
+    phaseHadTrouble |= firstArrival >= 0 && actors.values().stream().anyMatch(this::mayAlarm);
+  }
+
+  private void act(Actor actor, String step, String[] words) {
+    switch (words[1]) {
+      case "starts" -> {
+        actor.missedAWait = false;
+        if (actor.state == State.DIED) {
+          // The store knows only that it died before this start.
+          actor.endings.set(actor.endings.size() - 1, now);
+        }
+        set(actor, actor.leftArrival ? State.WAITING : State.WORKING);
+        lastProgress = now;
+      }
+      case "arrives" -> {
+        set(actor, State.WAITING);
+        lastProgress = now;
+        if (in(State.WAITING).size() == actors.size()) {
+          complete();
+        }
+      }
+      case "announces" -> {
+        actor.announcedUntil = now + seconds(step);
+        lastProgress = now;
+      }
+      case "deadlocks" -> set(actor, State.HUNG);
+      case "returns" -> end(actor, State.RETURNED);
+      case "stops" -> end(actor, State.STOPPED);
+      case "dies" -> end(actor, State.DIED);
+      default -> {
+        end(actor, State.FAILED);
+        actor.error = words[2];
+        sharedAnError |= where(it -> it.error.equals(actor.error)).size() > 1;
+      }
+    }
+  }
+
+  private void operate(String step, String[] words) {
+    switch (words[1]) {
+      case "abort" -> failWait();
+      case "excuse" -> {
+        actor(words[3]).dismissed |= setting.inJob();
+        complete();
+      }
+      case "deregister" -> dismiss(actor(words[2]));
+      case "cancel" -> {
+        canceled = true;
+        in(State.WAITING).forEach(it -> set(actor(it), State.STOPPED));
+      }
+      default -> {
+        if (step.equals(STALE_CLEANUP)) {
+          where(it -> !it.state.isRunning()).forEach(it -> dismiss(actor(it)));
+          failedAt = -1;
+        }
+      }
+    }
+  }
+
+  private static void dismiss(Actor actor) {
+    actor.dismissed = true;
+    actor.crashes.clear();
+  }
+
+  private void set(Actor actor, State state) {
+    actor.state = state;
+    actor.since = now;
+    actor.error = "";
+    actor.announcedUntil = -1;
+    actor.dismissed = false;
+  }
+
+  private void end(Actor actor, State how) {
+    actor.leftArrival |= actor.state == State.WAITING && how == State.DIED;
+    set(actor, how);
+    actor.endings.add(now);
+    stoppedAny |= how == State.STOPPED;
+    if (how.isCrash()) {
+      actor.crashes.add(now);
+    } else if (how == State.RETURNED) {
+      actor.crashes.clear();
+    }
+    if (setting.shape() == Shape.BARRIER && !in(State.WAITING).isEmpty()) {
+      failWait();
+    }
+  }
+
+  private void failWait() {
+    actors.values().forEach(it -> it.missedAWait |= it.state != State.WAITING);
+    in(State.WAITING).forEach(it -> set(actor(it), State.PASSED_ON));
+    failedAt = now;
+    phaseHadTrouble = true;
+    passedOn = true;
+  }
+
+  private void complete() {
+    Map<String, String> said = new TreeMap<>();
+    for (String name : in(State.WAITING)) {
+      said.put(name, Site.payload(name, phase(), round()));
+      set(actor(name), State.WORKING);
+      actor(name).leftArrival = false;
+      actor(name).missedAWait = false;
+    }
+    payloads.add(said);
+    lastProgress = now;
+    waitingSince = -1;
+    firstArrival = -1;
+    failedAt = -1;
+    phaseHadTrouble = false;
+  }
+
+  /** Returns what has to raise an alarm now. */
+  List<Fault> faults(boolean withOptions) {
+    List<Fault> faults = new ArrayList<>();
+    if (canceled) {
+      return faults;
+    }
+    actors.forEach(
+        (name, it) -> {
+          boolean missed =
+              (withOptions && setting.requiresAlive()) || (waitingSince >= 0 && !it.leftArrival);
+          if (it.state == State.HUNG
+              || (it.state.isCrash()
+                  && !it.dismissed
+                  && !KnownExceptions.waitAnswersFor(setting, it.missedAWait))) {
+            faults.add(new Fault(it.state.name(), name, it.error, it.since));
+          } else if (it.state == State.STOPPED
+              && !it.dismissed
+              && missed
+              && hasLasted(it.since, MINUTE + MARGIN)) {
+            faults.add(new Fault("missing", name, "", it.since));
+          } else if (it.state.isRunning() && recent(it.crashes, 10 * MINUTE - 2 * MARGIN) >= 5) {
+            faults.add(new Fault("crash loop", name, "", it.crashes.get(0)));
+          }
+        });
+    if (failedAt >= 0 && lastProgress <= failedAt - 1) {
+      faults.add(new Fault("failed wait", "", "", failedAt));
+    }
+    if (hasLasted(waitingSince, TIMEOUT + MARGIN)
+        && in(State.STOPPED).isEmpty()
+        && !phaseHadTrouble) {
+      faults.add(new Fault("timeout", "", "", waitingSince));
+    }
+    if (withOptions
+        && setting.warns()
+        && isWorkingTeam()
+        && hasLasted(quietSince(), WARN_AFTER + MARGIN)) {
+      faults.add(new Fault("quiet team", "", "", lastProgress));
+    }
+    return faults;
+  }
+
+  /** Returns whether there is anything that could justify an alarm. */
+  boolean mayAlarm() {
+    long limit = (setting.warns() ? WARN_AFTER : TIMEOUT / 2) - MARGIN;
+    boolean quiet =
+        setting.warns()
+            && setting.shape() == Shape.TEAM
+            && !running().isEmpty()
+            && hasLasted(quietSince(), limit);
+    return !canceled
+        && (phaseHadTrouble
+            || quiet
+            || hasLasted(firstArrival, limit)
+            || actors.values().stream().anyMatch(this::mayAlarm));
+  }
+
+  private boolean mayAlarm(Actor it) {
+    if (recent(it.endings, 10 * MINUTE + MARGIN) >= 5
+        && (setting.requiresAlive() || !it.crashes.isEmpty())) {
+      return true;
+    }
+    boolean missed = setting.requiresAlive() || firstArrival >= 0;
+    return switch (it.state) {
+      case WORKING, WAITING -> setting.warns() && hasLasted(it.announcedUntil, WARN_AFTER - MARGIN);
+      case HUNG -> true;
+      case FAILED, DIED, PASSED_ON -> !it.dismissed || missed || setting.inJob();
+      case STOPPED, RETURNED ->
+          (missed && (it.dismissed || hasLasted(it.since, MINUTE - MARGIN)))
+              || (it.state == State.STOPPED && KnownExceptions.stopIsFailure(setting));
+    };
+  }
+
+  private long quietSince() {
+    return actors.values().stream()
+        .mapToLong(it -> it.announcedUntil)
+        .reduce(lastProgress, Math::max);
+  }
+
+  private long recent(List<Long> times, long window) {
+    return times.stream().filter(it -> !hasLasted(it, window)).count();
+  }
+
+  boolean hasLasted(long since, long seconds) {
+    return since >= 0 && now - since >= seconds;
+  }
+
+  private static long seconds(String step) {
+    return Durations.parse(step.substring(step.lastIndexOf(' ') + 1)).orElseThrow().toSeconds();
+  }
+
+  /** Returns whether every member is working, and the team has completed a phase. */
+  boolean isWorkingTeam() {
+    return setting.shape() == Shape.TEAM
+        && !canceled
+        && !payloads.isEmpty()
+        && in(State.WORKING).size() == actors.size();
+  }
+
+  String phase() {
+    return setting.shape() == Shape.TEAM
+        ? Site.PHASES.get(payloads.size() % Site.PHASES.size())
+        : Site.BARRIER;
+  }
+
+  int round() {
+    return 1 + payloads.size() / Site.PHASES.size();
+  }
+
+  /** Returns the payloads by member, for each completed phase in turn. */
+  List<Map<String, String>> payloads() {
+    return payloads;
+  }
+
+  boolean hasPassedOnAFailure() {
+    return passedOn;
+  }
+
+  boolean hasSharedAnError() {
+    return sharedAnError;
+  }
+
+  boolean hasStoppedAnAgent() {
+    return stoppedAny;
+  }
+
+  /** Returns the agents that have not reached their end, and that no operator has dismissed. */
+  List<String> unfinished() {
+    return where(it -> it.state != State.RETURNED && !it.dismissed);
+  }
+
+  List<String> running() {
+    return where(it -> it.state.isRunning());
+  }
+
+  List<String> in(State state) {
+    return where(it -> it.state == state);
+  }
+
+  private List<String> where(Predicate<Actor> test) {
+    return actors.keySet().stream().filter(it -> test.test(actor(it))).toList();
+  }
+
+  private String everyone() {
+    return String.join(",", actors.keySet());
+  }
+
+  private Actor actor(String name) {
+    return Objects.requireNonNull(actors.get(name), name);
+  }
+}
