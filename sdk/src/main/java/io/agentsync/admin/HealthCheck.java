@@ -17,7 +17,6 @@ import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.Health;
 import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.HealthProblem.Kind;
-import io.agentsync.model.report.HealthProblem.Type;
 import io.agentsync.model.report.Incident;
 import io.agentsync.model.report.Incident.Culprit;
 import io.agentsync.model.report.LeftBehind;
@@ -180,7 +179,7 @@ public record HealthCheck(
     List<Incident> incidents = new ArrayList<>();
     Map<String, List<AgentTrouble>> blocks = new LinkedHashMap<>();
     for (AgentTrouble agent : agents) {
-      if (agent.type() == Type.FAILED_BLOCK) {
+      if (agent.type() == HealthProblem.Type.FAILED_BLOCK) {
         blocks.computeIfAbsent(agent.errorKey(), any -> new ArrayList<>()).add(agent);
       } else {
         incidents.add(Incidents.ofAgent(agent, List.of()));
@@ -198,7 +197,8 @@ public record HealthCheck(
    * success.
    */
   boolean hasForgotten(AgentTrouble agent) {
-    return agent.type() == Type.FAILED_BLOCK && exceeds(agent.endedAt().orElse(now), forgetAfter);
+    return agent.type() == HealthProblem.Type.FAILED_BLOCK
+        && exceeds(agent.endedAt().orElse(now), forgetAfter);
   }
 
   /** Leaves out the agents whose trouble another problem describes better. */
@@ -366,7 +366,7 @@ public record HealthCheck(
         found.scope(),
         severity,
         found.words().message(),
-        cause.kind() == CauseKind.DAMAGED ? Type.DAMAGE : Type.CAUSE,
+        cause.kind() == CauseKind.DAMAGED ? HealthProblem.Type.DAMAGE : HealthProblem.Type.CAUSE,
         cause.agents(),
         Optional.of(found),
         SameReason.of(found),
@@ -380,7 +380,7 @@ public record HealthCheck(
         point.scope(),
         finding.severity(),
         finding.message(),
-        Type.FINDING,
+        HealthProblem.Type.FINDING,
         finding.agents(),
         Optional.empty(),
         finding.code(),

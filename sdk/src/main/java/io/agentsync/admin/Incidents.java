@@ -8,7 +8,6 @@ import io.agentsync.model.report.AgentTrouble;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.HealthProblem.Kind;
-import io.agentsync.model.report.HealthProblem.Type;
 import io.agentsync.model.report.Incident;
 import io.agentsync.model.report.Incident.Condition;
 import io.agentsync.model.report.Incident.Culprit;
@@ -66,7 +65,9 @@ final class Incidents {
     Optional<Instant> endedAt =
         problem.failedAt().filter(any -> waits.stream().noneMatch(Incidents::isRetried));
     List<Culprit> culprits =
-        endedAt.isEmpty() && problem.type() == Type.CAUSE ? culprits(problem) : List.of();
+        endedAt.isEmpty() && problem.type() == HealthProblem.Type.CAUSE
+            ? culprits(problem)
+            : List.of();
     return new Incident(
         problem, problem.scope(), marks, signs(problem, waits), endedAt, errors, culprits);
   }
@@ -151,7 +152,14 @@ final class Incidents {
 
   static Incident ofStore(String location, String message) {
     ScopedName store = new ScopedName(location, Scope.NONE);
-    return ongoing(Kind.STORE, store, Scope.NONE, Severity.ERROR, Type.STORE, message, List.of());
+    return ongoing(
+        Kind.STORE,
+        store,
+        Scope.NONE,
+        Severity.ERROR,
+        HealthProblem.Type.STORE,
+        message,
+        List.of());
   }
 
   static Incident ofMissing(MissingRequiredAgent agent) {
@@ -168,7 +176,7 @@ final class Incidents {
         agent.name(),
         Scope.NONE,
         Severity.ERROR,
-        Type.AGENT_DOWN,
+        HealthProblem.Type.AGENT_DOWN,
         agent.message(),
         culprits);
   }
@@ -179,7 +187,7 @@ final class Incidents {
         agent.name(),
         agent.worksIn(),
         severity,
-        Type.STUCK,
+        HealthProblem.Type.STUCK,
         agent.message(),
         List.of(running(agent.name())));
   }
@@ -191,7 +199,7 @@ final class Incidents {
         new ScopedName(quiet.team().phase(), scope),
         scope,
         severity,
-        Type.QUIET,
+        HealthProblem.Type.QUIET,
         quiet.message(now),
         quiet.running().stream().map(it -> running(ScopedName.ofAgent(it, scope))).toList());
   }
@@ -202,7 +210,7 @@ final class Incidents {
         program.name(),
         program.name().scope(),
         severity,
-        Type.QUIET,
+        HealthProblem.Type.QUIET,
         program.message(now),
         List.of(running(program.name())));
   }
@@ -216,7 +224,7 @@ final class Incidents {
       ScopedName name,
       Scope run,
       Severity severity,
-      Type type,
+      HealthProblem.Type type,
       String message,
       List<Culprit> culprits) {
     HealthProblem problem =
@@ -256,7 +264,11 @@ final class Incidents {
     List<Culprit> culprits = new ArrayList<>();
     for (Culprit each : incident.culprits()) {
       AgentTrouble agent = crashed.get(each.name());
-      culprits.add(agent != null && each.condition() == Condition.CRASHED ? culprit(agent) : each);
+      boolean isDown = agent != null && agent.endedAt().isPresent();
+      culprits.add(
+          agent != null && (isDown || each.condition() == Condition.CRASHED)
+              ? culprit(agent)
+              : each);
     }
     return new Incident(
         problem,

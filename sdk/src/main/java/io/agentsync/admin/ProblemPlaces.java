@@ -5,7 +5,6 @@ import io.agentsync.admin.KnownProblems.Fingerprint;
 import io.agentsync.model.Severity;
 import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.HealthProblem.Kind;
-import io.agentsync.model.report.HealthProblem.Type;
 import io.agentsync.model.report.Incident;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.ShownNames;
@@ -30,7 +29,8 @@ public final class ProblemPlaces {
 
   public static Current current(Incident incident, ShownNames names) {
     HealthProblem problem = incident.problem();
-    String type = problem.type() == Type.FINDING ? problem.reason() : problem.type().key();
+    String type =
+        problem.type() == HealthProblem.Type.FINDING ? problem.reason() : problem.type().key();
     String topic = type.isEmpty() ? "" : TOPIC + type;
     Function<String, String> key =
         id ->
@@ -55,7 +55,7 @@ public final class ProblemPlaces {
             .toList(),
         problem.failedAt().filter(any -> incident.endedAt().isPresent()),
         names.show(problem.message()).toString(),
-        problem.type() == Type.FAILED_BLOCK);
+        problem.type() == HealthProblem.Type.FAILED_BLOCK);
   }
 
   /** Returns the problem of a store, or a part of it, that cannot be read. */
@@ -66,7 +66,7 @@ public final class ProblemPlaces {
 
   /** Returns the key of the silence of a program, or of the team at a phase. */
   public static String quiet(String place) {
-    return place + TOPIC + Type.QUIET.key();
+    return place + TOPIC + HealthProblem.Type.QUIET.key();
   }
 
   public static boolean isQuiet(String place) {

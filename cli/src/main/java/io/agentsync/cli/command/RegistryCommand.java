@@ -171,6 +171,7 @@ final class RegistryCommand extends Subcommand<ExitCode> {
       if (wanted
           && agent.clue().isPresent()
           && agent.concern() != AgentTrouble.Concern.NONE
+          && agent.type() != HealthProblem.Type.CRASH_LOOP
           && !Programs.standsForProgram(agent.id())) {
         byError
             .computeIfAbsent(agent.clue().get(), any -> new ArrayList<>())

@@ -2,11 +2,13 @@ package io.agentsync.cli.health;
 
 import io.agentsync.model.Durations;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -115,6 +117,7 @@ final class Plot {
     /** Whether a wait has failed without it since it last started or completed one. */
     boolean missedAWait;
 
+    final Set<String> errors = new HashSet<>();
     final List<Long> crashes = new ArrayList<>();
     final List<Long> endings = new ArrayList<>();
   }
@@ -321,7 +324,8 @@ final class Plot {
       default -> {
         end(actor, State.FAILED);
         actor.error = words[2];
-        sharedAnError |= where(it -> it.error.equals(actor.error)).size() > 1;
+        actor.errors.add(actor.error);
+        sharedAnError |= where(it -> it.errors.contains(actor.error)).size() > 1;
       }
     }
   }
@@ -408,7 +412,8 @@ final class Plot {
     actors.forEach(
         (name, it) -> {
           boolean missed =
-              (withOptions && setting.requiresAlive()) || (waitingSince >= 0 && !it.leftArrival);
+              (withOptions && setting.requiresAlive())
+                  || (hasLasted(waitingSince, MINUTE + MARGIN) && !it.leftArrival);
           if (it.state == State.HUNG
               || (it.state.isCrash()
                   && !it.dismissed

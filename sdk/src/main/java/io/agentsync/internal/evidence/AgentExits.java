@@ -13,7 +13,6 @@ import io.agentsync.internal.view.StoreView;
 import io.agentsync.journal.JournalStore.SessionInfo;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
-import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.Moment;
 import io.agentsync.model.text.ExitCodes;
 import java.time.Instant;
@@ -92,9 +91,9 @@ final class AgentExits {
         new AgentExit(
             held.since().wall(),
             end.at().wall(),
-            thrown.isPresent(),
+            thrown.isPresent() || held.detail().rootException().isPresent(),
             Optional.empty(),
-            thrown.map(AgentFailure::detail).orElse(ErrorDetail.NONE)));
+            thrown.map(AgentFailure::detail).orElse(held.detail())));
   }
 
   /** A worker that was waiting for its turn has had no part in the crash of its process. */

@@ -13,7 +13,7 @@ import io.agentsync.model.Liveness;
 import io.agentsync.model.Severity;
 import io.agentsync.model.report.AgentTrouble;
 import io.agentsync.model.report.AgentTrouble.Concern;
-import io.agentsync.model.report.HealthProblem.Type;
+import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.SameReason;
 import io.agentsync.model.text.ExitCodes;
 import java.util.List;
@@ -33,7 +33,7 @@ final class AgentTroubles {
     return new AgentTrouble(
         agent.name(),
         agent.scope(),
-        Type.AGENT_DOWN,
+        HealthProblem.Type.AGENT_DOWN,
         concern,
         agent.latest().from(),
         Optional.of(agent.lastSign()),
@@ -77,8 +77,8 @@ final class AgentTroubles {
         agent.name(),
         agent.scope(),
         agent.info().isEmpty() && agent.scope().run().isEmpty()
-            ? Type.FAILED_BLOCK
-            : Type.AGENT_DOWN,
+            ? HealthProblem.Type.FAILED_BLOCK
+            : HealthProblem.Type.AGENT_DOWN,
         concern,
         agent.latest().from(),
         Optional.of(agent.lastSign()).filter(any -> ending.isFailure()),
@@ -106,7 +106,7 @@ final class AgentTroubles {
     return new AgentTrouble(
         agent.name(),
         agent.scope(),
-        Type.CRASH_LOOP,
+        HealthProblem.Type.CRASH_LOOP,
         Concern.UNHEALTHY,
         agent.latest().from(),
         Optional.empty(),
