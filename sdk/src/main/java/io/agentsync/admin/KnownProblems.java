@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -240,6 +241,10 @@ public final class KnownProblems {
 
   private final Delays delays;
   private final Map<String, Known> known;
+
+  /** The places that were held back after the last poll. A store may have thousands of others. */
+  private List<String> heldBack;
+
   private final Set<String> present = new HashSet<>();
   private final Set<String> presentAgents = new HashSet<>();
 
@@ -251,6 +256,14 @@ public final class KnownProblems {
   public KnownProblems(Delays delays, Map<String, Known> known) {
     this.delays = delays;
     this.known = new HashMap<>(known);
+    this.heldBack = heldBackIn(known);
+  }
+
+  private static List<String> heldBackIn(Map<String, Known> known) {
+    return known.entrySet().stream()
+        .filter(it -> it.getValue().isHeldBack() && it.getValue().awaitsAllClear())
+        .map(Map.Entry::getKey)
+        .toList();
   }
 
   /**
@@ -334,9 +347,8 @@ public final class KnownProblems {
 
   /** Notes the return of a problem whose all-clear is being held back, unless it has lasted. */
   private boolean isBriefRelapse(Current problem, Instant now) {
-    for (Map.Entry<String, Known> entry : known.entrySet()) {
-      String place = entry.getKey();
-      Known its = entry.getValue();
+    for (String place : heldBack) {
+      Known its = Objects.requireNonNull(known.get(place));
       if (!its.isHeldBack() || !its.awaitsAllClear() || !isSame(problem, place, its)) {
         continue;
       }
@@ -363,11 +375,14 @@ public final class KnownProblems {
   /** Returns whether each agent of a problem has been reported for the same thing elsewhere. */
   public boolean areKnown(Current problem) {
     return !problem.culprits().isEmpty()
-        && problem.culprits().stream()
-            .allMatch(
-                agent ->
-                    known.values().stream()
-                        .anyMatch(it -> !it.isHeldBack() && it.covers(agent, problem.severity())));
+        && problem.culprits().stream().allMatch(it -> isKnown(it, problem.severity()));
+  }
+
+  private boolean isKnown(Fingerprint agent, Severity severity) {
+    String key = agent.agent();
+    return known.values().stream()
+        .anyMatch(
+            it -> it.causes().contains(key) && !it.isHeldBack() && it.covers(agent, severity));
   }
 
   private boolean isNew(Known before, Current problem) {
@@ -444,6 +459,7 @@ public final class KnownProblems {
         (place, its) ->
             its.ended() || present.contains(place) ? its : its.heldBack(PAUSED, its.told()));
     known.values().removeIf(its -> its.ended() && !its.seen().plus(delays.relapse()).isAfter(now));
+    heldBack = heldBackIn(known);
     present.clear();
     presentAgents.clear();
     return ended;
