@@ -16,6 +16,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -29,6 +30,7 @@ record TimelineEntry(
     Scope scope,
     Standing standing,
     boolean partial,
+    Optional<Long> round,
     List<Explanation> causes,
     ShownNames names,
     Instant now) {
@@ -76,6 +78,9 @@ record TimelineEntry(
   }
 
   String name() {
+    if (round.isPresent()) {
+      return new ScopedName(times.syncId(), scope).label() + " in round " + round.get();
+    }
     return name(times.syncId(), times.number(), scope);
   }
 
@@ -118,7 +123,7 @@ record TimelineEntry(
     return Html.of(
         "<details class='generation %s'><summary><b>%s</b> %s <time>%s</time></summary><div id='g%d'>%s<p><b>Wait times at %s</b></p><div class='waits'>%s</div>%s</div></details>",
         style(),
-        name("", times.number(), scope),
+        round.map(it -> "round " + it + ", ").orElse("") + name("", times.number(), scope),
         result(),
         TimeText.date(from()),
         index,

@@ -65,6 +65,7 @@ public record TimelinePage(
               each.scope(),
               each.standing(),
               each.partial(),
+              each.round(),
               causes(each.times(), each.scope()),
               names,
               now));

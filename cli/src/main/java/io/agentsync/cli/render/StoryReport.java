@@ -24,9 +24,13 @@ import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.Text;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The history of a sync point, one line per record.
@@ -55,10 +59,12 @@ public record StoryReport(
     List<String> lines = style.pageOf(store);
     boolean narrow = style.width().orElse(WIDE) < WIDE;
     Table table =
-        new Table("GEN", narrow ? "TIME (UTC)" : "TIME", "OFFSET", "EVENT", "BY", "MEANING");
+        new Table(
+            "ROUND", "GEN", narrow ? "TIME (UTC)" : "TIME", "OFFSET", "EVENT", "BY", "MEANING");
     for (Story.Line each : history.lines()) {
       StoryLine line = each.line();
       table.row(
+          Table.cell(history.roundOf(line.generation()).map(String::valueOf).orElse("-")),
           Table.cell(line.generation() == 0 ? "-" : Long.toString(line.generation())),
           Table.cell(line.at().map(narrow ? TimeText::date : JsonFields::iso).orElse("-")),
           Table.cell(line.offset().map(StoryReport::offset).orElse("-")),
@@ -66,19 +72,81 @@ public record StoryReport(
           Table.cell(Tone.STRONG, Text.agent(line.who().orElse("-")).in(scope)),
           Table.cell(line.counts() ? Tone.PLAIN : Tone.MUTED, meaning(each).in(scope)));
     }
+    if (history.rounds().isEmpty()) {
+      table.hide("ROUND");
+    } else if (narrow) {
+      // The generation stays, because ID#N needs it.
+      table.hide("OFFSET");
+    }
     lines.addAll(table.wrapped(style));
     lines.add("");
-    for (WaitHistory.Failed failure : history.failures()) {
-      List<Text> summary = failure.explanation().summary();
-      String name =
-          style.paint(
-              Tone.BAD, story().syncId() + "#" + failure.generation().number() + " failed: ");
-      lines.addAll(style.wrap(name + style.plain(summary.get(0))));
-      lines.addAll(AdviceLines.of("  ", summary.get(1), style));
-      lines.add("");
-    }
+    lines.addAll(failures(style));
     lines.addAll(style.wrap(style.plain(sentence().in(scope))));
     return lines;
+  }
+
+  /** Explains each failed generation. At a phase, the last failed attempt stands for its round. */
+  private List<String> failures(TextStyle style) {
+    Map<String, List<WaitHistory.Failed>> byName = new LinkedHashMap<>();
+    history
+        .failures()
+        .forEach(
+            it ->
+                byName
+                    .computeIfAbsent(name(it.generation().number()), any -> new ArrayList<>())
+                    .add(it));
+    Set<String> completed =
+        history.succeeded().stream().map(this::name).collect(Collectors.toSet());
+    List<String> lines = new ArrayList<>();
+    byName.forEach(
+        (name, failures) -> {
+          WaitHistory.Failed last = failures.get(failures.size() - 1);
+          List<Text> summary = last.explanation().summary();
+          String what =
+              history.roundOf(last.generation().number()).isEmpty()
+                  ? " failed"
+                  : " had " + Phrases.count(failures.size(), "failed attempt");
+          lines.addAll(
+              style.wrap(style.paint(Tone.BAD, name + what + ": ") + style.plain(summary.get(0))));
+          if (!completed.contains(name)) {
+            lines.addAll(AdviceLines.of("  ", summary.get(1), style));
+          }
+          lines.add("");
+        });
+    return lines;
+  }
+
+  private String name(long generation) {
+    return story().syncId()
+        + history.roundOf(generation).map(it -> " in round " + it).orElse("#" + generation);
+  }
+
+  /** Names the last generation that is shown. */
+  private String latest() {
+    if (gather.isPresent()) {
+      return gather.get().point().generation() > 1 ? "the latest attempt" : "the gather";
+    }
+    long generation =
+        story().lines().stream()
+            .filter(StoryLine::counts)
+            .mapToLong(StoryLine::generation)
+            .filter(history.rounds()::containsKey)
+            .max()
+            .orElse(0);
+    Long round = history.rounds().get(generation);
+    if (round == null) {
+      return "the latest generation";
+    }
+    return (story().outcome().map(SyncOutcome::success).orElse(true)
+            ? "round "
+            : "an attempt at round ")
+        + round;
+  }
+
+  private JsonFields round(long generation) {
+    JsonFields fields = new JsonFields();
+    history.roundOf(generation).ifPresent(it -> fields.put("round", it));
+    return fields;
   }
 
   /** Keeps the milliseconds within the first minute, where they show the order of arrivals. */
@@ -116,7 +184,7 @@ public record StoryReport(
             scope.isJob()
                 ? ModelFields.job(scope).put("canceled", history.standing() == Standing.CANCELED)
                 : new JsonFields())
-        .put("failures", story().failures().stream().map(StoryReport::fields).toList());
+        .put("failures", story().failures().stream().map(this::fields).toList());
   }
 
   @Override
@@ -150,11 +218,9 @@ public record StoryReport(
     long ignored =
         story().lines().stream().filter(line -> !line.counts() && line.at().isPresent()).count();
     return Text.format(
-        "%s: the %s %s%s%s%s",
+        "%s: %s %s%s%s%s",
         story().syncId(),
-        gather
-            .map(it -> it.point().generation() > 1 ? "latest attempt" : "gather")
-            .orElse("latest generation"),
+        latest(),
         history.standing().calledOff()
             ? "was " + history.standing().name().toLowerCase(Locale.ROOT)
             : story()
@@ -204,7 +270,7 @@ public record StoryReport(
     };
   }
 
-  private static JsonFields fields(JsonFields fields, StoryLine line) {
+  private JsonFields fields(JsonFields fields, StoryLine line) {
     return fields
         .put("generation", line.generation())
         .time("at", line.at())
@@ -212,13 +278,15 @@ public record StoryReport(
         .put("what", line.what())
         .put("who", line.who())
         .put("counts", line.counts())
-        .put("meaning", line.meaning());
+        .put("meaning", line.meaning())
+        .all(round(line.generation()));
   }
 
-  private static JsonFields fields(FailedGeneration failure) {
+  private JsonFields fields(FailedGeneration failure) {
     return new JsonFields()
         .put("generation", failure.number())
         .seconds("costSeconds", failure.cost())
-        .put("cause", CauseLines.json(failure.cause()));
+        .put("cause", CauseLines.json(failure.cause()))
+        .all(round(failure.number()));
   }
 }

@@ -198,7 +198,11 @@ public final class StatisticsCollector {
           if (timed && generation.first().isPresent()) {
             timeline.add(
                 new Timed(
-                    times(name, generation), wait.scope(), counted.standing(), counted.partial()));
+                    times(name, generation),
+                    wait.scope(),
+                    counted.standing(),
+                    counted.partial(),
+                    generation.asPhase().map(PhaseAttempt::round)));
           }
         }
       }

@@ -13,8 +13,10 @@ import io.agentsync.model.report.Story;
 import io.agentsync.model.report.WaitHistory;
 import io.agentsync.model.report.WaitStatus.Standing;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -31,12 +33,16 @@ final class WaitStory {
       JobIndex jobs,
       FailureCollector failures) {
     Set<Long> succeeded = new HashSet<>();
+    Map<Long, Long> rounds = new HashMap<>();
     for (JournalTranscript journal : history.journals()) {
       if (journal.counts()) {
         SyncPoint state = journal.state();
         state.generations().stream()
             .filter(it -> it.end().filter(end -> end.outcome().success()).isPresent())
             .forEach(it -> succeeded.add(it.number()));
+        for (Generation generation : state.generations()) {
+          generation.asPhase().ifPresent(it -> rounds.put(generation.number(), it.round()));
+        }
         failures.accept(name, state);
       }
     }
@@ -56,6 +62,6 @@ final class WaitStory {
     Standing standing = newest.map(it -> jobs.standingOf(name, it)).orElse(Standing.ORDINARY);
     return lines.isEmpty()
         ? Optional.empty()
-        : Optional.of(new Story(story, lines, failed, succeeded, standing));
+        : Optional.of(new Story(story, lines, failed, succeeded, rounds, standing));
   }
 }

@@ -5,6 +5,8 @@ import io.agentsync.model.SyncStory;
 import io.agentsync.model.report.WaitStatus.Standing;
 import io.agentsync.model.text.Text;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -13,6 +15,7 @@ import java.util.Set;
  * @param lines the lines of the story, with their parts
  * @param failures the failures of the story, with their parts
  * @param succeeded the numbers of the generations that ended with success
+ * @param rounds the round of each generation that is an attempt at a phase
  * @param standing the standing of the newest generation
  */
 public record Story(
@@ -20,6 +23,7 @@ public record Story(
     List<Line> lines,
     List<WaitHistory.Failed> failures,
     Set<Long> succeeded,
+    Map<Long, Long> rounds,
     Standing standing) {
 
   /** Returns the part of the story that is about one generation. */
@@ -31,7 +35,12 @@ public record Story(
         lines.stream().filter(it -> kept.contains(it.line())).toList(),
         failures.stream().filter(it -> part.failures().contains(it.generation())).toList(),
         succeeded,
+        rounds,
         standing);
+  }
+
+  public Optional<Long> roundOf(long generation) {
+    return Optional.ofNullable(rounds.get(generation));
   }
 
   /** A line, and the parts of its meaning. */

@@ -9,6 +9,7 @@ import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -65,8 +66,13 @@ public record WaitHistory(
     }
   }
 
-  /** A generation on the timeline. */
-  public record Timed(GenerationTimes times, Scope scope, Standing standing, boolean partial) {}
+  /** A generation on the timeline, with its round if it is an attempt at a phase. */
+  public record Timed(
+      GenerationTimes times,
+      Scope scope,
+      Standing standing,
+      boolean partial,
+      Optional<Long> round) {}
 
   public StoreTimeline toStoreTimeline() {
     return new StoreTimeline(timeline.stream().map(Timed::times).toList(), statistics);
