@@ -7,11 +7,14 @@ import io.agentsync.model.report.JobStory.Fault;
 import io.agentsync.model.report.JobStory.Member;
 import io.agentsync.model.report.JobStory.Span;
 import io.agentsync.model.report.JobStory.Wait;
+import io.agentsync.model.report.Round;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -44,15 +47,30 @@ final class WaterfallChart {
     this.path = story.path().stream().collect(Collectors.groupingBy(Span::agent));
   }
 
-  Html html() {
+  /** Draws the phases, the given waits and the agents. */
+  Html html(List<Wait> otherWaits) {
     long step = tickMillis();
     List<Duration> ticks =
         LongStream.iterate(0, it -> it < millis * 0.96, it -> it + step)
             .mapToObj(Duration::ofMillis)
             .toList();
-    Map<String, List<Wait>> waits =
-        story.waits().stream()
-            .collect(Collectors.groupingBy(Wait::id, LinkedHashMap::new, Collectors.toList()));
+    Map<String, List<Html>> waits = new LinkedHashMap<>();
+    story.waits().forEach(it -> waits.put(it.id(), new ArrayList<>()));
+    for (Round.Phase phase : story.phases()) {
+      Wait last = phase.lastAttempt().orElse(null);
+      if (last != null) {
+        Objects.requireNonNull(waits.get(phase.id()))
+            .add(
+                waitBar(
+                    "round " + phase.round() + ": ",
+                    last,
+                    phase.attempts().get(0).from(),
+                    phase.waited()));
+      }
+    }
+    otherWaits.forEach(
+        it ->
+            Objects.requireNonNull(waits.get(it.id())).add(waitBar("", it, it.from(), it.took())));
     Html toggle =
         story.agents().size() > MANY
             ? Html.of(
@@ -65,7 +83,9 @@ final class WaterfallChart {
         Html.each(
             ticks,
             it -> Html.of("<time style='left:%.3f%%'>%s</time>", percent(it), TimeText.exact(it))),
-        Html.each(waits.values(), this::waitRow),
+        Html.each(
+            waits.entrySet(),
+            it -> row("point", words.name(it.getKey()), Html.each(it.getValue(), bar -> bar))),
         Html.each(story.agents(), this::agentRow));
   }
 
@@ -77,20 +97,13 @@ final class WaterfallChart {
         .orElse((millis / MOST_TICKS / hour + 1) * hour);
   }
 
-  private Html waitRow(List<Wait> generations) {
-    return row(
-        "point",
-        words.name(generations.get(0).id()),
-        Html.each(
-            generations,
-            it ->
-                bar(
-                    words.mark(it).tone().name(),
-                    it.from(),
-                    it.took(),
-                    "%s %s, %s"
-                        .formatted(
-                            StoryWords.count(it), words.state(it), StoryWords.time(it.took())))));
+  private Html waitBar(String round, Wait wait, Instant from, Duration took) {
+    return bar(
+        words.mark(wait).tone().name(),
+        from,
+        took,
+        "%s%s %s, %s"
+            .formatted(round, StoryWords.count(wait), words.state(wait), StoryWords.time(took)));
   }
 
   private Html agentRow(Member agent) {
@@ -107,7 +120,7 @@ final class WaterfallChart {
         words.name(agent.name()),
         Html.of(
             "%s%s%s",
-            Html.each(agent.spans(), it -> bar("", it)),
+            Html.each(words.spans(agent), it -> bar("", it)),
             Html.each(deciding, it -> bar("path ", it)),
             Html.each(
                 errors,

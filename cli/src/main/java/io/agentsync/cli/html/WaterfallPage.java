@@ -1,5 +1,6 @@
 package io.agentsync.cli.html;
 
+import io.agentsync.cli.render.RoundWords;
 import io.agentsync.cli.render.StoryWords;
 import io.agentsync.cli.text.ResultText;
 import io.agentsync.cli.text.TextWidth;
@@ -7,26 +8,31 @@ import io.agentsync.model.report.JobStory;
 import io.agentsync.model.report.JobStory.Fault;
 import io.agentsync.model.report.JobStory.Wait;
 import io.agentsync.model.report.JobStory.Work;
+import io.agentsync.model.report.Round;
 import io.agentsync.model.text.Phrases;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** The story of one job as a web page that needs no other file and runs no script. */
 public final class WaterfallPage {
   private static final int MOST_NOTES = 4;
   private static final int MOST_RESULTS = 10;
+  private static final int MOST_ROUNDS = 10;
   private static final int LONGEST_TEXT = 500;
 
   private final JobStory story;
   private final StoryWords words;
+  private final RoundWords rounds;
   private final Map<String, List<Fault>> faults = new LinkedHashMap<>();
 
   public WaterfallPage(JobStory story) {
     this.story = story;
     this.words = new StoryWords(story);
+    this.rounds = new RoundWords(words);
     story.agents().forEach(it -> faults.put(it.name(), new ArrayList<>(it.faults())));
     for (Wait wait : story.waits()) {
       for (Work work : wait.work()) {
@@ -66,8 +72,8 @@ public final class WaterfallPage {
             words.verdict(),
             words.began(),
             Html.folded(notes(), MOST_NOTES, "event", it -> it),
-            new WaterfallChart(story, faults).html(),
-            results())
+            new WaterfallChart(story, faults).html(rounds.otherWaits()),
+            Html.of("%s%s", rounds(), results()))
         .markup();
   }
 
@@ -76,7 +82,8 @@ public final class WaterfallPage {
     Consumer<String> note = it -> notes.add(Html.of("<p>%s</p>", it));
     story.problems().forEach(it -> note.accept(it.path() + ": " + it.reason()));
     words.cancellation().ifPresent(note);
-    words.slowest().ifPresent(note);
+    rounds.deleted().ifPresent(note);
+    rounds.slowest().forEach(note);
     Map<String, List<Map.Entry<String, Fault>>> alike = new LinkedHashMap<>();
     faults.forEach(
         (agent, its) ->
@@ -86,7 +93,7 @@ public final class WaterfallPage {
                         .computeIfAbsent(words.reasonKey(it), any -> new ArrayList<>())
                         .add(Map.entry(agent, it))));
     alike.values().forEach(it -> notes.add(error(it)));
-    for (Wait wait : story.waits()) {
+    for (Wait wait : rounds.otherWaits()) {
       words.cause(wait).ifPresent(it -> note.accept(words.name(wait) + ": " + it.toString()));
       words.evidence(wait).ifPresent(note);
       wait.repairs().forEach(it -> note.accept(words.name(wait) + ": " + words.repair(it)));
@@ -105,6 +112,55 @@ public final class WaterfallPage {
         Phrases.first(alike.stream().map(it -> words.name(it.getKey())).distinct().toList(), 2),
         TextWidth.withoutEnd(StoryWords.error(first), LONGEST_TEXT),
         Html.each(lines, it -> Html.of("%s", it.replace("\t", "    "))));
+  }
+
+  private Html rounds() {
+    List<Round> all = story.rounds();
+    int earlier = Math.max(0, all.size() - MOST_ROUNDS);
+    Html folded =
+        earlier == 0
+            ? Html.NONE
+            : Html.of(
+                "<details class='more'><summary>%s</summary>%s</details>",
+                Phrases.count(earlier, "earlier round"),
+                Html.each(all.subList(0, earlier), this::round));
+    return Html.section(
+        "Rounds",
+        "The time is how long the member worked. To see a whole payload, use explain with --agent.",
+        Html.of("%s%s", folded, Html.each(all.subList(earlier, all.size()), this::round)));
+  }
+
+  private Html round(Round round) {
+    return Html.of(
+        "<h3>%s</h3><table class='round'>%s</table>",
+        rounds.heading(round), Html.each(round.phases(), it -> phase(rounds.name(round, it), it)));
+  }
+
+  private Html phase(String name, Round.Phase phase) {
+    List<Html> rows = new ArrayList<>();
+    for (RoundWords.Row row : rounds.rows(phase)) {
+      rows.add(
+          Html.of(
+              "<tr><th>%s</th><td>%s</td><td>%s</td><td><code>%s</code>%s</td></tr>",
+              rows.isEmpty() ? name : "",
+              row.member(),
+              row.time(),
+              row.said(LONGEST_TEXT, it -> it),
+              row.setback()
+                  .map(
+                      it ->
+                          Html.of(
+                              "<p class='FAILED'>%s</p>", TextWidth.withoutEnd(it, LONGEST_TEXT)))
+                  .orElse(Html.NONE)));
+    }
+    Consumer<Object> note =
+        it -> rows.add(Html.of("<tr><th></th><td colspan='3' class='MUTED'>%s</td></tr>", it));
+    rounds.attempts(phase).ifPresent(note);
+    rounds.repairs(phase).forEach(note);
+    Optional<Wait> explained = rounds.explained(phase, true);
+    explained.flatMap(words::cause).ifPresent(note);
+    explained.flatMap(words::evidence).ifPresent(note);
+    return Html.of("<tbody>%s</tbody>", Html.each(rows, it -> it));
   }
 
   private Html results() {

@@ -10,9 +10,12 @@ import io.agentsync.model.report.JobStory.Span;
 import io.agentsync.model.report.JobStory.Stay;
 import io.agentsync.model.report.JobStory.Wait;
 import io.agentsync.model.report.JobStory.Work;
+import io.agentsync.model.report.Round.Phase;
+import io.agentsync.model.report.Round.Turn;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.StoredPayload;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -26,7 +29,24 @@ record AgentStoryText(JobStory story, Member agent, TextStyle style) {
             style.wrap(
                 style.paint(
                     Tone.STRONG, "Agent " + words.names().name(story.scope(), agent.name()))));
-    for (Wait wait : story.waits()) {
+    Map<Fault, String> places = new HashMap<>();
+    for (Phase phase : story.phases()) {
+      Turn turn = phase.turnOf(agent.name()).orElse(null);
+      if (turn == null) {
+        continue;
+      }
+      turn.faults().forEach(it -> places.put(it, ", at " + words.name(phase)));
+      if (turn.payload().isPresent()) {
+        lines.addAll(
+            paragraph(
+                words.name(phase)
+                    + ": arrived with a payload"
+                    + turn.worked().map(it -> " after " + StoryWords.time(it)).orElse("")
+                    + (turn.arrived().isPresent() ? "" : " (undone)")));
+        lines.add(whole(turn.payload().get()));
+      }
+    }
+    for (Wait wait : new RoundWords(words).otherWaits()) {
       for (Work work : wait.work()) {
         if (work.agent().equals(agent.name())) {
           String after =
@@ -52,11 +72,12 @@ record AgentStoryText(JobStory story, Member agent, TextStyle style) {
       }
     }
     for (Fault fault : agent.faults()) {
-      lines.addAll(paragraph("Error at " + words.offset(fault.at()) + ":"));
+      lines.addAll(
+          paragraph("Error at " + words.offset(fault.at()) + places.getOrDefault(fault, "") + ":"));
       lines.addAll(error(fault));
     }
     lines.addAll(paragraph(agent.spans().isEmpty() ? "No steps were recorded." : "Steps:"));
-    for (Span span : agent.spans()) {
+    for (Span span : words.spans(agent)) {
       lines.addAll(
           style.wrap(
               style.plain("%-7s %s".formatted(words.offset(span.from()), words.span(span))), 8));

@@ -35,6 +35,9 @@ final class JobStoryText {
   /** With the store and a prompt, this fills a screen of 24 lines. */
   private static final int MOST_LINES = 20;
 
+  /** Four rounds of three members need the whole screen. */
+  private static final int MOST_LINES_OF_TEAM = 22;
+
   private static final int MOST_ROWS = 8;
   private static final int WIDTH_OF_PIPES = 100;
   private static final int LONGEST_NAME = 24;
@@ -46,6 +49,8 @@ final class JobStoryText {
 
   private final JobStory story;
   private final StoryWords words;
+  private final RoundWords rounds;
+  private final List<Wait> otherWaits;
   private final TextStyle style;
   private final boolean verbose;
   private final int width;
@@ -54,6 +59,8 @@ final class JobStoryText {
   JobStoryText(JobStory story, TextStyle style, boolean verbose) {
     this.story = story;
     this.words = new StoryWords(story);
+    this.rounds = new RoundWords(words);
+    this.otherWaits = rounds.otherWaits();
     this.style = style;
     this.verbose = verbose;
     this.width = Math.max(2 * INDENT.length(), style.width().orElse(WIDTH_OF_PIPES));
@@ -75,11 +82,12 @@ final class JobStoryText {
   }
 
   List<String> lines() {
+    RoundsText text = new RoundsText(words, rounds, style, width, verbose);
     if (verbose) {
-      return lines(story.waits(), Integer.MAX_VALUE);
+      return lines(text.within(Integer.MAX_VALUE), otherWaits, Integer.MAX_VALUE);
     }
     List<Wait> ranked =
-        story.waits().stream()
+        otherWaits.stream()
             .sorted(
                 Comparator.comparing((Wait it) -> !it.point().status().open())
                     .thenComparing(it -> !isEventful(it))
@@ -89,16 +97,34 @@ final class JobStoryText {
             .toList();
     int waits = Math.min(ranked.size(), MOST_LINES);
     int rows = MOST_ROWS;
-    List<String> lines = lines(ranked.subList(0, waits), rows);
-    while (lines.size() > MOST_LINES && (rows > 0 || waits > 1)) {
+    List<String> hint =
+        style.wrap(
+            style.paint(
+                Tone.MUTED,
+                "Add --agent NAME for a whole %s and its steps, or -v for every row."
+                    .formatted(hasTeam() ? "payload" : "result")));
+    int most = hasTeam() ? MOST_LINES_OF_TEAM : MOST_LINES - hint.size();
+    List<String> told =
+        hasTeam()
+            ? text.within(most - lines(List.of(), ranked.subList(0, Math.min(1, waits)), 0).size())
+            : List.of();
+    List<String> lines = lines(told, ranked.subList(0, waits), rows);
+    while (lines.size() > most && (rows > 0 || waits > 1)) {
       if (rows > 0) {
         rows--;
       } else {
         waits--;
       }
-      lines = lines(ranked.subList(0, waits), rows);
+      lines = lines(told, ranked.subList(0, waits), rows);
+    }
+    if (!hasTeam() || lines.size() + hint.size() <= most) {
+      lines.addAll(hint);
     }
     return lines;
+  }
+
+  private boolean hasTeam() {
+    return !story.rounds().isEmpty();
   }
 
   private static boolean isEventful(Wait wait) {
@@ -107,14 +133,21 @@ final class JobStoryText {
         || wait.work().stream().anyMatch(Work::retried);
   }
 
-  private List<String> lines(List<Wait> waits, int rows) {
+  private List<String> lines(List<String> ofRounds, List<Wait> waits, int rows) {
     List<String> lines = new ArrayList<>(heading());
-    lines.addAll(fit("", Tone.MUTED, words.began(), 1));
+    if (verbose || !hasTeam()) {
+      lines.addAll(fit("", Tone.MUTED, words.began(), 1));
+    }
+    rounds.deleted().ifPresent(it -> lines.addAll(fit("", Tone.MUTED, it, 2)));
     words.cancellation().ifPresent(it -> lines.addAll(fit("", Tone.PLAIN, it, 2)));
     lines.addAll(faults(Math.max(1, rows / 2)));
-    words.slowest().ifPresent(it -> lines.addAll(fit("", Tone.PLAIN, it, 3)));
+    rounds.slowest().forEach(it -> lines.addAll(fit("", Tone.PLAIN, it, 3)));
     lines.addAll(stalls(Math.max(1, rows / 2)));
     lines.add("");
+    lines.addAll(ofRounds);
+    if (hasTeam() && !waits.isEmpty()) {
+      lines.add("");
+    }
     int names = widest(waits.stream().map(words::name));
     for (Wait wait :
         waits.stream()
@@ -139,14 +172,7 @@ final class JobStoryText {
         lines.addAll(workers(wait, most));
       }
     }
-    lines.addAll(more("", story.waits().size() - waits.size(), "wait"));
-    if (!verbose) {
-      lines.addAll(
-          style.wrap(
-              style.paint(
-                  Tone.MUTED,
-                  "Add --agent NAME for a whole result and its steps, or -v for every row.")));
-    }
+    lines.addAll(more("", otherWaits.size() - waits.size(), "wait"));
     return lines;
   }
 
@@ -168,6 +194,8 @@ final class JobStoryText {
                     || Programs.standsForProgram(it.name())
                     || !words.names().isOfLibrary(story.scope(), it.name()))
         .forEach(agent -> agent.faults().forEach(it -> faults.add(Map.entry(agent.name(), it))));
+    // A stop concerns the whole job, whichever round it came in.
+    faults.removeIf(it -> it.getValue().error().isPresent() && rounds.tells(it.getValue()));
     faults.sort(Comparator.comparing(it -> it.getValue().at()));
     List<String> lines = new ArrayList<>();
     for (Map.Entry<String, Fault> it : faults.subList(0, Math.min(most, faults.size()))) {
@@ -355,7 +383,7 @@ final class JobStoryText {
   }
 
   /** Returns how much text is likely to fit in some lines, after wrapping. */
-  private static int capacity(int room, int lines) {
+  static int capacity(int room, int lines) {
     return room + (lines - 1) * room * 3 / 4;
   }
 
@@ -368,7 +396,7 @@ final class JobStoryText {
     return verbose ? widest : Math.min(LONGEST_NAME, widest);
   }
 
-  private static String column(String name, int width) {
+  static String column(String name, int width) {
     String shown = TextWidth.withoutMiddle(name, width);
     return shown + " ".repeat(Math.max(0, width - TextWidth.of(shown)));
   }

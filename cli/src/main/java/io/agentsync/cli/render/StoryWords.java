@@ -13,21 +13,33 @@ import io.agentsync.model.report.JobStory.Span;
 import io.agentsync.model.report.JobStory.Stall;
 import io.agentsync.model.report.JobStory.Wait;
 import io.agentsync.model.report.JobStory.Work;
+import io.agentsync.model.report.Round;
+import io.agentsync.model.report.Round.Phase;
 import io.agentsync.model.report.SameReason;
 import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Text;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** The phrases that the text and the waterfall of a job have in common. None is escaped. */
-public record StoryWords(JobStory story, ShownNames names) {
+/**
+ * The phrases that the text and the waterfall of a job have in common. None is escaped.
+ *
+ * @param phases the rounds of each phase, by their first arrivals
+ */
+public record StoryWords(
+    JobStory story, ShownNames names, Map<String, NavigableMap<Instant, Phase>> phases) {
   private static final Pattern PACKAGE =
       Pattern.compile("\\b(?:[a-z][a-z0-9_]*+\\.){1,12}+(?=[A-Z][\\w$]*(?:Exception|Error)\\b)");
 
@@ -38,7 +50,14 @@ public record StoryWords(JobStory story, ShownNames names) {
   private static final int LONGEST_STEP = 40;
 
   public StoryWords(JobStory story) {
-    this(story, ShownNames.of(story.waits().stream().map(Wait::point).toList()));
+    this(story, ShownNames.of(story.waits().stream().map(Wait::point).toList()), new HashMap<>());
+    for (Phase phase : story.phases()) {
+      if (!phase.attempts().isEmpty()) {
+        phases
+            .computeIfAbsent(phase.id(), any -> new TreeMap<>())
+            .put(phase.attempts().get(0).from(), phase);
+      }
+    }
   }
 
   /** Returns a time with tenths of a second below a minute, such as {@code 14.3s}. */
@@ -65,7 +84,17 @@ public record StoryWords(JobStory story, ShownNames names) {
           case GOOD -> " in ";
           case PARTIAL, FAILED, CANCELED, ABANDONED -> " after ";
         };
-    return story.outcome() + preposition + time(story.latestTook()) + remark();
+    return story.outcome() + preposition + time(story.latestTook()) + remark() + rounds();
+  }
+
+  private String rounds() {
+    if (!story.hasOneTeam()) {
+      return "";
+    }
+    Round last = story.rounds().get(story.rounds().size() - 1);
+    return last.completed()
+        ? ", after " + Phrases.count(last.number(), "round")
+        : ", in round " + last.number();
   }
 
   /** A run that reuses results cannot be compared with the usual time. */
@@ -153,6 +182,46 @@ public record StoryWords(JobStory story, ShownNames names) {
     return name(wait.id()) + (number > 1 ? "#" + number : "");
   }
 
+  public String name(Phase phase) {
+    return name(phase.id()) + " in round " + phase.round();
+  }
+
+  /** Returns the phase that an agent was waiting at during a span. */
+  private Optional<Phase> phaseOf(Span span) {
+    NavigableMap<Instant, Phase> rounds = phases.get(span.label().orElse(""));
+    if (span.kind() != Span.Kind.WAIT || rounds == null) {
+      return Optional.empty();
+    }
+    return Optional.ofNullable(rounds.floorEntry(span.from())).map(Map.Entry::getValue);
+  }
+
+  /**
+   * Returns an agent's spans, with one wait for all attempts at a phase and the pauses between
+   * them.
+   */
+  public List<Span> spans(JobStory.Member agent) {
+    List<Span> spans = new ArrayList<>();
+    String waitingAt = "";
+    int first = 0;
+    for (Span span : agent.spans()) {
+      spans.add(span);
+      Phase phase = phaseOf(span).orElse(null);
+      Instant arrived =
+          phase == null
+              ? null
+              : phase.turnOf(agent.name()).flatMap(Round.Turn::arrived).orElse(null);
+      if (phase != null && arrived != null && !span.from().isBefore(arrived)) {
+        if (!waitingAt.equals(name(phase))) {
+          waitingAt = name(phase);
+          first = spans.size() - 1;
+        }
+        spans.set(first, span.during(spans.get(first).from(), span.to()));
+        spans.subList(first + 1, spans.size()).clear();
+      }
+    }
+    return spans;
+  }
+
   /** Returns how many of a wait's agents have arrived or succeeded, such as {@code 2/3}. */
   public static String count(Wait wait) {
     SyncStatus status = wait.point().status();
@@ -199,7 +268,11 @@ public record StoryWords(JobStory story, ShownNames names) {
     String what =
         switch (span.kind()) {
           case WORK -> span.label().map(it -> '"' + it + '"').orElse("working");
-          case WAIT -> "waiting at " + name(span.label().orElse(""));
+          case WAIT ->
+              "waiting at "
+                  + phaseOf(span)
+                      .map(it -> name(it) + " for")
+                      .orElse(name(span.label().orElse("")));
           case GAP -> "nothing recorded for";
         };
     return what + " " + time(span.took()) + span.place().map(", in "::concat).orElse("");
@@ -223,7 +296,11 @@ public record StoryWords(JobStory story, ShownNames names) {
             .filter(it -> fault.detail().rootException().isEmpty() && !fault.message().contains(it))
             .map(": "::concat)
             .orElse("");
-    return PACKAGE.matcher((fault.message() + printed).replaceAll("\\s+", " ")).replaceAll("");
+    return onOneLine(fault.message() + printed);
+  }
+
+  static String onOneLine(String error) {
+    return PACKAGE.matcher(error.replaceAll("\\s+", " ")).replaceAll("");
   }
 
   /** Returns the cause of a wait, unless the errors of its workers say the same. */

@@ -169,6 +169,10 @@ public final class WaitReplay {
     return generation;
   }
 
+  public List<Arrive> arrivals() {
+    return List.copyOf(arrivals.values());
+  }
+
   public Instant from() {
     return generation.openedAt().wall();
   }

@@ -1,23 +1,34 @@
 package io.agentsync.internal.judge;
 
+import io.agentsync.internal.registry.Ending;
 import io.agentsync.internal.registry.JobAgent;
+import io.agentsync.internal.registry.Stint;
 import io.agentsync.internal.syncpoint.Barrier;
 import io.agentsync.model.report.PhaseStatus;
 import io.agentsync.model.report.Team;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
  * The teams of a job or run, whose phases look the same whether they have finished or were stopped.
  */
-final class JobTeams {
+public final class JobTeams {
   private final Set<String> phases = new HashSet<>();
   private final Set<String> members = new HashSet<>();
 
-  JobTeams(List<JobWait> waits) {
+  private final Instant lastChange;
+
+  public JobTeams(List<JobWait> waits) {
+    lastChange =
+        waits.stream()
+            .flatMap(it -> it.lastChange().stream())
+            .max(Instant::compareTo)
+            .orElse(Instant.MAX);
     Map<String, PhaseStatus> barriers = new HashMap<>();
     for (JobWait wait : waits) {
       if (wait.generation().orElse(null) instanceof Barrier barrier) {
@@ -42,5 +53,31 @@ final class JobTeams {
         || agent.stints().stream()
             .flatMap(it -> it.stop().stream())
             .anyMatch(it -> !phases.containsAll(it.teams()));
+  }
+
+  /**
+   * Returns the registrations that count toward the job's time. A member that is started after the
+   * job's last wait, and just returns, has found its team finished.
+   */
+  public List<Stint> withoutIdleStarts(String agent, List<Stint> stints) {
+    int count = stints.size();
+    while (count > 0 && members.contains(agent) && isIdle(stints.get(count - 1))) {
+      count--;
+    }
+    // After a failure that followed the last phase, the next start has repeated the closing work.
+    if (count > 0
+        && count < stints.size()
+        && stints.get(count - 1).ending(Optional.empty()) instanceof Ending.Failed failed
+        && failed.at().isAfter(lastChange)) {
+      count++;
+    }
+    return stints.subList(0, count);
+  }
+
+  private boolean isIdle(Stint stint) {
+    return stint.from().isAfter(lastChange)
+        && stint.hasFinished()
+        && stint.stop().isEmpty()
+        && !stint.last().stopped();
   }
 }

@@ -20,6 +20,7 @@ import java.util.Optional;
  * @param rerunAt when its latest run began, if it has had several
  * @param waits every generation and attempt, in the order in which they began
  * @param agents in the order in which they began
+ * @param rounds the rounds of its teams, in the order in which they began
  * @param path the spans that decided the total time, in order
  */
 public record JobStory(
@@ -31,6 +32,7 @@ public record JobStory(
     Optional<Cancellation> cancellation,
     List<Wait> waits,
     List<Member> agents,
+    List<Round> rounds,
     List<Span> path,
     Optional<Usual> usual,
     List<Problem> problems) {
@@ -91,13 +93,23 @@ public record JobStory(
     return setbacks.stream().anyMatch(it -> it.isAfter(stall.from()) && !it.isAfter(resumed));
   }
 
+  /** Returns whether the job has exactly one team, apart from subsets. */
+  public boolean hasOneTeam() {
+    return rounds.stream().map(Round::team).distinct().count() == 1;
+  }
+
+  /** Returns the phases of all rounds. */
+  public List<Round.Phase> phases() {
+    return rounds.stream().flatMap(it -> it.phases().stream()).toList();
+  }
+
   /** Returns the time from the beginning of the job. */
   public Duration offset(Instant time) {
     return between(from, time);
   }
 
   /** The clocks of two machines may put an end before its beginning. */
-  private static Duration between(Instant from, Instant to) {
+  static Duration between(Instant from, Instant to) {
     return to.isBefore(from) ? Duration.ZERO : Duration.between(from, to);
   }
 
@@ -175,8 +187,17 @@ public record JobStory(
   /** Something that an operator did to a wait, in words such as {@code excused wind}. */
   public record Repair(Instant at, String actor, Text action, Optional<String> reason) {}
 
-  /** An error, in words that follow the agent's name, such as {@code threw ...}. */
-  public record Fault(Instant at, String message, ErrorDetail detail) {}
+  /**
+   * An error or a stop.
+   *
+   * @param message words that follow the agent's name, such as {@code threw ...}
+   * @param error the most telling line by itself; empty for a stop
+   */
+  public record Fault(Instant at, String message, ErrorDetail detail, Optional<String> error) {
+    public Fault(Instant at, String message, ErrorDetail detail) {
+      this(at, message, detail, Optional.of(message));
+    }
+  }
 
   /**
    * An agent of the job.

@@ -5,10 +5,12 @@ import io.agentsync.internal.follow.ActivityJournals;
 import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.history.AgentLane;
 import io.agentsync.internal.history.CriticalPath;
+import io.agentsync.internal.history.TeamRounds;
 import io.agentsync.internal.inspect.FormerWorkers;
 import io.agentsync.internal.inspect.JobIndex;
 import io.agentsync.internal.inspect.jobs.JobAgentReader.Read;
 import io.agentsync.internal.inspect.jobs.JobFactsReader.Job;
+import io.agentsync.internal.judge.JobTeams;
 import io.agentsync.internal.judge.JobVerdict;
 import io.agentsync.internal.judge.LatestRun;
 import io.agentsync.internal.naming.WorkerNames;
@@ -84,7 +86,8 @@ public final class JobStoryReader {
                 agents.stream().flatMap(it -> it.part().stream()).toList());
     JobOutcome outcome = job.verdict().outcome();
     NavigableSet<Instant> times = waits.times();
-    agents.stream().flatMap(StoryAgent::times).forEach(times::add);
+    JobTeams teams = new JobTeams(job.facts().waits());
+    agents.stream().flatMap(it -> it.times(teams)).forEach(times::add);
     if (outcome == JobOutcome.RUNNING || times.isEmpty()) {
       times.add(canceled.map(Cancellation::at).orElse(time.now().wall()));
     }
@@ -101,6 +104,7 @@ public final class JobStoryReader {
         canceled,
         explained,
         members,
+        new TeamRounds(members, explained, outcome, from, to).rounds(),
         new CriticalPath(members, explained).since(from),
         new UsualTime(store, registry, waits, outcome, time.now()).find(),
         problems);
@@ -127,6 +131,7 @@ public final class JobStoryReader {
                 .filter(it -> !omitted.contains(it))
                 .map(it -> ActivityJournals.in(scope).journal(it.id()))
                 .toList());
+    Map<String, List<Instant>> arrivals = waits.arrivalsAtPhases();
     List<StoryAgent> agents = new ArrayList<>();
     found.forEach(
         (name, read) -> {
@@ -138,7 +143,8 @@ public final class JobStoryReader {
                   scope,
                   named.contains(name.id()),
                   Optional.ofNullable(infos.get(name)),
-                  omitted.contains(name) ? List.of() : samples(batch, name.id(), problems)));
+                  omitted.contains(name) ? List.of() : samples(batch, name.id(), problems),
+                  arrivals.getOrDefault(name.id(), List.of())));
         });
     return agents;
   }

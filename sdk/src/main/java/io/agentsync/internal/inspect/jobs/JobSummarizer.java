@@ -2,6 +2,7 @@ package io.agentsync.internal.inspect.jobs;
 
 import io.agentsync.internal.evidence.Subject;
 import io.agentsync.internal.inspect.jobs.JobFactsReader.Job;
+import io.agentsync.internal.judge.JobTeams;
 import io.agentsync.internal.judge.JobVerdict;
 import io.agentsync.internal.judge.JobWait;
 import io.agentsync.internal.judge.LatestRun;
@@ -9,6 +10,7 @@ import io.agentsync.internal.judge.Program;
 import io.agentsync.internal.judge.ProgramText;
 import io.agentsync.internal.registry.Ending;
 import io.agentsync.internal.registry.JobAgent;
+import io.agentsync.internal.registry.Stint;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Severity;
 import io.agentsync.model.SyncOutcome;
@@ -331,9 +333,14 @@ record JobSummarizer(
     waits()
         .filter(it -> !it.calledOff())
         .forEach(it -> it.status().endedAt().ifPresent(times::add));
-    job.facts()
-        .agents()
-        .forEach(it -> times.addAll(List.of(it.stints().get(0).from(), it.lastSign())));
+    JobTeams teams = new JobTeams(job.facts().waits());
+    for (JobAgent agent : job.facts().agents()) {
+      List<Stint> stints = teams.withoutIdleStarts(agent.name(), agent.stints());
+      if (!stints.isEmpty()) {
+        times.add(stints.get(0).from());
+        times.add(stints.get(stints.size() - 1).lastSign(agent.info()));
+      }
+    }
     cancellation.ifPresent(it -> times.add(it.at()));
     return times;
   }

@@ -3,6 +3,7 @@ package io.agentsync.internal.inspect.jobs;
 import io.agentsync.internal.history.AgentSteps;
 import io.agentsync.internal.history.Instants;
 import io.agentsync.internal.inspect.jobs.JobAgentReader.Read;
+import io.agentsync.internal.judge.JobTeams;
 import io.agentsync.internal.judge.JobVerdict;
 import io.agentsync.internal.judge.Program;
 import io.agentsync.internal.judge.ProgramText;
@@ -22,7 +23,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -32,6 +35,7 @@ import java.util.stream.Stream;
  * @param own the registrations that were made for the job or run
  * @param shared the registrations for any run, of which only the time of this run counts
  * @param info the agent as it is now, if it is registered
+ * @param arrivals when it has arrived at phases
  */
 record StoryAgent(
     String name,
@@ -39,7 +43,8 @@ record StoryAgent(
     List<Stint> own,
     List<Stint> shared,
     Optional<AgentInfo> info,
-    List<Sampled> samples) {
+    List<Sampled> samples,
+    NavigableSet<Instant> arrivals) {
 
   /**
    * Selects the registrations that concern a job or run. Its waits may or may not name the agent.
@@ -50,7 +55,8 @@ record StoryAgent(
       Scope scope,
       boolean named,
       Optional<AgentInfo> info,
-      List<Sampled> samples) {
+      List<Sampled> samples,
+      List<Instant> arrivals) {
     List<Stint> own = new ArrayList<>();
     List<Stint> shared = new ArrayList<>();
     for (Stint stint : read.stints()) {
@@ -64,7 +70,7 @@ record StoryAgent(
         read.parts(name, ScopedName.registryOf(scope), info).stream()
             .filter(it -> it.scope().equals(scope))
             .findFirst();
-    return new StoryAgent(name, part, own, shared, info, samples);
+    return new StoryAgent(name, part, own, shared, info, samples, new TreeSet<>(arrivals));
   }
 
   private Optional<Fault> fault(Stint stint) {
@@ -79,15 +85,20 @@ record StoryAgent(
           own.stream().anyMatch(it -> it.from().isAfter(stint.from()))
               ? ", and was started again"
               : "";
-      return Optional.of(new Fault(lastSign(stint), words + step + restarted, ErrorDetail.NONE));
+      return Optional.of(
+          new Fault(
+              lastSign(stint), words + step + restarted, ErrorDetail.NONE, Optional.of(words)));
     }
     // An error is worth showing even if the agent has continued, or has left properly.
     return (ending instanceof Ending.Failed failed ? Optional.of(failed) : stint.reportedError())
-        .map(it -> new Fault(it.at(), words(it), it.detail()));
+        .map(
+            it ->
+                new Fault(
+                    it.at(), words(it), it.detail(), Optional.of(it.error().orElse(words(it)))));
   }
 
   private static Fault stoppedAt(Instant time) {
-    return new Fault(time, "was stopped before its end", ErrorDetail.NONE);
+    return new Fault(time, "was stopped before its end", ErrorDetail.NONE, Optional.empty());
   }
 
   private static String words(Ending.Failed failed) {
@@ -140,13 +151,19 @@ record StoryAgent(
   }
 
   /** Returns the times at which it is known to have been at work in this job. */
-  Stream<Instant> times() {
-    return own.stream().flatMap(it -> Stream.of(it.from(), lastSign(it)));
+  Stream<Instant> times(JobTeams teams) {
+    return teams.withoutIdleStarts(name, own).stream()
+        .flatMap(it -> Stream.of(it.from(), lastSign(it)));
   }
 
   private Instant lastSign(Stint stint) {
     Instant last = stint.lastSign(info);
     if (stint.end().isEmpty() && stint.reportedError().isEmpty()) {
+      // A member may pass many phases without a record in the registry, and then be killed.
+      Instant arrival = arrivals.isEmpty() ? null : arrivals.lower(startAfter(stint));
+      if (arrival != null) {
+        last = Instants.later(last, arrival);
+      }
       for (Sampled sample : samples) {
         if (sample.registeredAt().toEpochMilli() == stint.last().since().wall().toEpochMilli()) {
           last = Instants.later(last, sample.at());
@@ -154,6 +171,14 @@ record StoryAgent(
       }
     }
     return last;
+  }
+
+  private Instant startAfter(Stint stint) {
+    return Stream.concat(own.stream(), shared.stream())
+        .map(Stint::from)
+        .filter(stint.from()::isBefore)
+        .min(Comparator.naturalOrder())
+        .orElse(Instant.MAX);
   }
 
   private boolean runs(Stint stint) {

@@ -80,6 +80,16 @@ record StoryWaits(
     return replays().flatMap(it -> it.agents().stream()).collect(Collectors.toSet());
   }
 
+  /** Returns when each member of a team has arrived at its phases. */
+  Map<String, List<Instant>> arrivalsAtPhases() {
+    return replays()
+        .filter(it -> it.generation().asPhase().isPresent())
+        .flatMap(it -> it.arrivals().stream())
+        .collect(
+            Collectors.groupingBy(
+                it -> it.agent(), Collectors.mapping(it -> it.at().wall(), Collectors.toList())));
+  }
+
   /** Returns when each generation began, and when it was last active. */
   NavigableSet<Instant> times() {
     return replays()

@@ -6,6 +6,7 @@ import io.agentsync.internal.inspect.FormerWorkers;
 import io.agentsync.internal.inspect.jobs.JobAgentReader.Read;
 import io.agentsync.internal.judge.JobFacts;
 import io.agentsync.internal.judge.JobJudge;
+import io.agentsync.internal.judge.JobTeams;
 import io.agentsync.internal.judge.JobWait;
 import io.agentsync.internal.judge.LatestRun;
 import io.agentsync.internal.registry.JobAgent;
@@ -122,6 +123,9 @@ record UsualTime(
       return Optional.empty();
     }
     Instant first = times.first();
+    List<JobWait> judged =
+        waits.newest().stream().map(it -> it.forJudge(false, now, session -> false)).toList();
+    JobTeams teams = new JobTeams(judged);
     List<JobAgent> parts = new ArrayList<>();
     for (Map.Entry<JournalName, Read> each :
         registry.search(other, agents, Instant.MAX, FormerWorkers.in(waits.newest())).entrySet()) {
@@ -134,12 +138,11 @@ record UsualTime(
       // read.
       Optional<AgentInfo> info =
           read.registration().map(it -> it.info(name, SignsOfLife.NO_SESSION, now));
-      StoryAgent agent = StoryAgent.of(name, read, other, false, info, List.of());
+      StoryAgent agent = StoryAgent.of(name, read, other, false, info, List.of(), List.of());
       agent.part().ifPresent(parts::add);
-      agent.times().forEach(times::add);
+      agent.times(teams).forEach(times::add);
     }
-    List<JobWait> judged =
-        waits.newest().stream().map(it -> it.forJudge(false, now, session -> false)).toList();
+
     JobFacts facts = new JobFacts(false, false, judged, parts);
     // Neither all runs of a job together nor a replay say how long its work takes.
     return isSuccess(JobJudge.judge(facts).outcome()) && LatestRun.of(facts).isEmpty()
