@@ -185,7 +185,8 @@ public final class JoinedAgent {
   public void close() {
 
     if (lease.stopped()
-        || isInShutdown()
+        // An application's shutdown hook may close its agent before the library's hook has begun.
+        || StoreHandle.isJvmShuttingDown()
         || Thread.currentThread().isInterrupted()
         || teams.values().stream().anyMatch(PhaseWaits::isCutShort)) {
       lease.noteStop();
@@ -201,16 +202,6 @@ public final class JoinedAgent {
         waits.close();
         lease.deregister(failure);
       }
-    }
-  }
-
-  /** An application's shutdown hook may close its agent before the library's hook has begun. */
-  private static boolean isInShutdown() {
-    try {
-      Runtime.getRuntime().removeShutdownHook(Thread.currentThread());
-      return false;
-    } catch (IllegalStateException exiting) {
-      return true;
     }
   }
 

@@ -38,6 +38,7 @@ public final class AgentLease implements Withdrawable, AutoCloseable {
   private final AgentStatus before;
   private final boolean sampling;
   private final RunningWorkers workers;
+  private final StoreHandle owner;
   private final ReentrantLock lock = new ReentrantLock();
   private volatile boolean registered = true;
   private volatile boolean withdrawn;
@@ -53,6 +54,7 @@ public final class AgentLease implements Withdrawable, AutoCloseable {
       StoreHandle owner) {
     this.sampling = owner.sampling();
     this.workers = owner.workers();
+    this.owner = owner;
     this.agents = agents;
     this.work = work;
     this.agent = agent;
@@ -220,7 +222,8 @@ public final class AgentLease implements Withdrawable, AutoCloseable {
 
   /** Returns whether the owner of the execution was closed, or the process is shutting down. */
   public boolean stopped() {
-    return withdrawn || work.isExiting() || workers.isDraining();
+    // Closing ends an agent's wait before it withdraws this lease, and the agent may be quicker.
+    return withdrawn || owner.isClosed() || work.isExiting() || workers.isDraining();
   }
 
   @Override

@@ -252,7 +252,7 @@ public final class StoreHandle implements OngoingWork.Owner {
   }
 
   /** Hooks start in any order, so the session may not know this yet. */
-  private static boolean isJvmShuttingDown() {
+  public static boolean isJvmShuttingDown() {
     try {
       Runtime.getRuntime().removeShutdownHook(Thread.currentThread());
       return false;
