@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  *   <li>All outputs agree, and a team's job is completed only if its members have returned.
  *   <li>Each printed command is accepted, and each repair has its documented effect.
  *   <li>No output has a stack trace, an escaped line break or a {@code null}.
+ *   <li>Every round and payload on a screen is the one that the story knows.
  * </ol>
  *
  * <p>The first failing story is shrunk, and printed as a situation for {@code

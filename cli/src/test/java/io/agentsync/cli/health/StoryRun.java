@@ -32,7 +32,8 @@ final class StoryRun {
     MAILBOX,
     AGREEMENT,
     ADVICE,
-    LEGIBILITY
+    LEGIBILITY,
+    ROUNDS
   }
 
   /** A property that does not hold. */
@@ -97,10 +98,12 @@ final class StoryRun {
       if (plot.mayAlarm() && plot.possibleSteps().contains("later 2m")) {
         take(List.of("later 2m"));
       }
+      compareRounds();
       while (!plot.repair().isEmpty()) {
         take(plot.repair());
       }
       take(plot.aftermath());
+      compareRounds();
       require(!mails.isOpen(""), Property.MAILBOX, "the last mail is not an all-clear");
     }
   }
@@ -227,6 +230,7 @@ final class StoryRun {
         Property.AGREEMENT,
         "diagnose says: " + diagnosis);
     follow(diagnosis);
+    requireRounds(new ShownRounds(plot).inTeamLines(diagnosis), diagnosis);
     if (hadTrouble) {
       Tool.Ran nagios = run("stats -o nagios");
       require(alarm == (nagios.code() != 0), Property.AGREEMENT, "Nagios gets " + nagios);
@@ -240,6 +244,27 @@ final class StoryRun {
           "diagnoseSyncIssues differs from " + one);
       require(healthy || alarm || anyDown, Property.AGREEMENT, "only diagnose finds " + one);
     }
+  }
+
+  private void compareRounds() {
+    if (!allOutputs || plot.setting.shape() != Plot.Shape.TEAM) {
+      return;
+    }
+    ShownRounds shown = new ShownRounds(plot);
+    for (String screen : List.of("list", "monitor --count 1")) {
+      String output = run(screen + plot.setting.jobOption()).out();
+      requireRounds(shown.inTeamLines(output), output);
+    }
+    if (plot.setting.inJob()) {
+      String story = run("explain -v" + plot.setting.jobOption()).out();
+      requireRounds(shown.inStory(story, Site.TEAM), story);
+      String ofOne = run("explain --agent scorer" + plot.setting.jobOption()).out();
+      requireRounds(shown.inStory(ofOne, List.of("scorer")), ofOne);
+    }
+  }
+
+  private void requireRounds(List<String> wrong, String screen) {
+    require(wrong.isEmpty(), Property.ROUNDS, wrong + " in:\n" + screen);
   }
 
   private void compareJob() {
