@@ -166,6 +166,11 @@ public final class Reports {
     return repairs.preview(point(syncId), generation, Arguments.require("how", how));
   }
 
+  /** Returns the round of a generation, if it is at a phase and the store still has it. */
+  public Optional<Long> round(String syncId, long generation) {
+    return inspector.round(point(syncId), generation);
+  }
+
   private JournalName point(String syncId) {
     return space.journal(Names.require("sync point ID", syncId));
   }

@@ -9,7 +9,8 @@ import java.util.Optional;
  *
  * @param syncId the ID of the sync point
  * @param run the run, if any
- * @param generation the number of the blocked generation; the proposal does not apply to later ones
+ * @param generation the number of the blocked generation; the proposal does not apply to later
+ *     ones, except in the same round of a team's phase
  * @param without the agent to excuse
  * @param reason an explanation for the person who decides, at most 500 characters long
  */

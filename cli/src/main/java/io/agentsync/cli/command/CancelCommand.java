@@ -42,7 +42,7 @@ final class CancelCommand extends Subcommand<ExitCode> {
 
   @Override
   public ExitCode call() {
-    call.jobFor("cancel");
+    new TeamAdvice(call).requireJobToCancel();
     try (AgentSynchronizer synchronizer = call.store().open()) {
       call.store().requireJob(synchronizer);
       CancelReport report = synchronizer.admin().job().cancel(reason, dryRun);

@@ -106,6 +106,7 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
           call.store()
               .ask(synchronizer, syncId, () -> synchronizer.admin().reports().diagnose(syncId));
       SyncStatus latest = diagnosis.status();
+      Optional<Long> round = diagnosis.point().round();
       boolean earlier = wanted.named() && wanted.generation() != latest.generation();
       if (earlier) {
         diagnosis = generation(synchronizer, latest, wanted.generation());
@@ -132,7 +133,10 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
       if (earlier) {
         String noun = diagnosis.point().gather().isPresent() ? "attempt" : "generation";
         call.messages()
-            .printNote("The latest %s of %s is %d.".formatted(noun, syncId, latest.generation()));
+            .printNote(
+                round.isPresent()
+                    ? "The latest wait at %s is in round %d.".formatted(syncId, round.get())
+                    : "The latest %s of %s is %d.".formatted(noun, syncId, latest.generation()));
       }
       call.messages().printProblems(diagnosis.problems());
       ExitCode code = report.healthy() ? ExitCode.DONE : ExitCode.FINDINGS;

@@ -12,6 +12,7 @@ import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.Standstill;
 import io.agentsync.model.report.Standstill.StuckAgent;
+import io.agentsync.model.report.Team;
 import io.agentsync.model.report.UnwritableStore;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Phrases;
@@ -38,7 +39,7 @@ record ListFooter(
     } else {
       next()
           .filter(point -> point.status().state() != SyncState.COMPLETED && !point.calledOff())
-          .ifPresent(this::hint);
+          .ifPresentOrElse(this::hint, this::hintAtCrashes);
     }
     noteDeaths();
     noteStandstill();
@@ -95,6 +96,12 @@ record ListFooter(
 
   private static boolean isAt(WaitStatus point, Explanation found) {
     return point.name().equals(new ScopedName(found.cause().syncId(), found.scope()));
+  }
+
+  private void hintAtCrashes() {
+    if (dead.isEmpty() && Team.among(list.points()).stream().anyMatch(Team::hasCrashed)) {
+      call.messages().printNext(call.scope(), "diagnose");
+    }
   }
 
   private void hint(WaitStatus point) {

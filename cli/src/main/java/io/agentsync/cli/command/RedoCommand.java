@@ -12,6 +12,7 @@ import io.agentsync.model.Names;
 import io.agentsync.model.report.RedoReport;
 import io.agentsync.model.text.SafeText;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -53,7 +54,7 @@ final class RedoCommand extends Subcommand<ExitCode> {
 
   @Override
   public ExitCode call() {
-    call.jobFor("redo");
+    new TeamAdvice(call).requireJobToRepeat("redo", Optional.of(stage));
     Names.require("stage ID", stage);
     try (AgentSynchronizer synchronizer = call.store().open()) {
       call.store().requireJob(synchronizer);

@@ -57,25 +57,27 @@ final class ReopenCommand extends Subcommand<ExitCode> {
     id.ifPresent(it -> Names.require("gather ID", it));
     try (AgentSynchronizer synchronizer = call.store().open()) {
       call.store().requireJob(synchronizer);
+      ReopenReport report = reopen(synchronizer.admin().job());
       call.answers()
-          .print(
-              new ReopenSummary(
-                  synchronizer.location(), reopen(synchronizer.admin().job()), call::withStore),
-              dryRun);
+          .print(new ReopenSummary(synchronizer.location(), report, call::withStore), dryRun);
+      new TeamAdvice(call).noteIfOnlyTeam(synchronizer, report);
       return ExitCode.DONE;
     }
   }
 
   /** Without a job, the argument probably names the job instead of a gather. */
   private void requireJob() {
-    if (call.scope().run().isEmpty() && id.filter(Names::allowed).isPresent()) {
+    TeamAdvice teams = new TeamAdvice(call);
+    if (call.scope().run().isEmpty()
+        && id.filter(Names::allowed).isPresent()
+        && teams.outsideJobs(id).isEmpty()) {
       List<String> words = SuggestedCommand.typed(spec);
       words.add(words.lastIndexOf(id.orElseThrow()), "--job");
       throw CommandException.usage(
           "reopen needs a job (--job or AGENT_SYNC_JOB), and its argument names a gather in that job"
               + SuggestedCommand.question(words));
     }
-    call.jobFor("reopen");
+    teams.requireJobToRepeat("reopen", id);
   }
 
   private ReopenReport reopen(JobAdmin job) {

@@ -17,6 +17,7 @@ import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.report.ReopenReport;
 import io.agentsync.model.text.Text;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -80,7 +81,11 @@ final class ResumeCommand extends Subcommand<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     checkCommand();
-    call.jobFor("resume");
+    if (command.isEmpty()) {
+      new TeamAdvice(call).requireJobToRepeat("resume", Optional.empty());
+    } else {
+      call.jobFor("resume");
+    }
     boolean keepsStderr = ExecStderr.isKept(call, keepStderr, noKeepStderr, false);
     try (AgentSynchronizer synchronizer = call.store().openOrCreate()) {
       return command.isEmpty() ? prepare(synchronizer) : run(synchronizer, keepsStderr);
@@ -110,6 +115,7 @@ final class ResumeCommand extends Subcommand<Integer> {
     ReopenSummary summary = summary(synchronizer, resume(synchronizer.admin().job()));
     if (call.forPeople()) {
       tell(summary.news(call.quiet()));
+      new TeamAdvice(call).noteIfOnlyTeam(synchronizer, summary.report());
     } else {
       call.answers().print(summary);
     }

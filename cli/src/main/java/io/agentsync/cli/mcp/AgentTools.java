@@ -204,6 +204,7 @@ final class AgentTools {
     List<WaitStatus> shown =
         SyncPointOrder.PROBLEMS.sort(points.points(), causes, now).stream()
             .limit(MOST_SYNC_POINTS)
+            .map(it -> it.withFailures(points.agents()))
             .toList();
     Roster registry = reports.agents();
     List<AgentEntry> running =

@@ -5,10 +5,12 @@ import io.agentsync.cli.text.JsonFields;
 import io.agentsync.model.Proposal;
 import io.agentsync.model.SyncRepair;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Text;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /**
@@ -28,7 +30,8 @@ record ProposeTool(
     ToolArguments arguments = call.arguments();
     String agent = arguments.name("agent");
     String without = arguments.name("without");
-    SyncStatus point = synchronizer.getSyncStatus(arguments.syncPoint());
+    WaitStatus wait = synchronizer.admin().reports().status(arguments.syncPoint());
+    SyncStatus point = wait.status();
     Proposal proposal =
         new Proposal(
             point.syncId(), point.run(), point.generation(), without, arguments.text("reason"));
@@ -37,7 +40,7 @@ record ProposeTool(
           "%sNothing was done: %s is not waiting for %s.%s Call %s again."
               .formatted(
                   arguments.notes(),
-                  generation(proposal),
+                  place(wait),
                   without,
                   point.missing().isEmpty() || !point.open()
                       ? ""
@@ -47,11 +50,13 @@ record ProposeTool(
     agents.register(agent, call);
     synchronizer.registry().propose(agent, proposal);
 
-    // The key keeps a late answer from counting for the next generation.
-    String key = generation(proposal) + " without " + without;
+    // The key keeps a late answer from counting for the next generation or round.
+    long first = wait.phase().isPresent() ? wait.firstGeneration() : point.generation();
+    String key = "%s#%d without %s".formatted(point.syncId(), first, without);
+    String loss = lostPayload(wait, without);
     Optional<Map<?, ?>> answer = call.request().inputResponse(key);
     if (answer.isEmpty() && call.canAsk()) {
-      return ToolAnswer.question(key, form(agent, proposal));
+      return ToolAnswer.question(key, form(agent, proposal, loss));
     }
     // Some clients accept automatically, with an empty form.
     String choice =
@@ -59,11 +64,11 @@ record ProposeTool(
             .filter(given -> "accept".equals(given.get("action")))
             .flatMap(given -> McpMessage.text(McpMessage.object(given, "content"), FIELD))
             .orElse("");
-    return ToolAnswer.of(arguments.notes() + follow(choice, agent, proposal));
+    return ToolAnswer.of(arguments.notes() + follow(choice, agent, proposal, place(wait), loss));
   }
 
   /** Carries out the user's choice, and returns the message for the agent. */
-  private String follow(String choice, String agent, Proposal proposal) {
+  private String follow(String choice, String agent, Proposal proposal, String place, String loss) {
     String without = proposal.without();
     if (choice.equals(WAIT)) {
       return "Your user chose to keep waiting for %s. Do not go on yet: call %s again."
@@ -76,17 +81,13 @@ record ProposeTool(
       boolean excused =
           synchronizer.admin().repair(proposal.syncId(), proposal.generation(), excuse).effective();
       return (excused ? "Your user has excused %s from %s." : "%s is no longer missing from %s.")
-              .formatted(without, generation(proposal))
+              .formatted(without, place)
           + " Call %s again to find out whether to go on.".formatted(waitingTool(proposal));
     }
     Text accept =
         Text.syncDiag(synchronizer.admin().scope(), "excuse", generation(proposal), without);
-    return "Your proposal was recorded. Tell your user about it, then call %s again. %s keeps waiting for %s unless your user accepts the proposal. Do not run the command yourself; give it to your user: %s"
-        .formatted(
-            waitingTool(proposal),
-            generation(proposal),
-            without,
-            commands.apply(accept).toString());
+    return "Your proposal was recorded. Tell your user about it, then call %s again. %s keeps waiting for %s unless your user accepts the proposal%s. Do not run the command yourself; give it to your user: %s"
+        .formatted(waitingTool(proposal), place, without, loss, commands.apply(accept).toString());
   }
 
   private String waitingTool(Proposal proposal) {
@@ -94,7 +95,7 @@ record ProposeTool(
   }
 
   /** Returns the question. It has no default, and its harmless answer comes first. */
-  private static JsonFields form(String agent, Proposal proposal) {
+  private static JsonFields form(String agent, Proposal proposal, String loss) {
     JsonFields choice =
         new JsonFields()
             .put("type", "string")
@@ -103,8 +104,8 @@ record ProposeTool(
     return new JsonFields()
         .put(
             "message",
-            "%s proposes continuing without %s at %s. Reason: %s"
-                .formatted(agent, proposal.without(), proposal.syncId(), proposal.reason()))
+            "%s proposes continuing without %s at %s%s. Reason: %s"
+                .formatted(agent, proposal.without(), proposal.syncId(), loss, proposal.reason()))
         .put(
             "requestedSchema",
             new JsonFields()
@@ -119,5 +120,23 @@ record ProposeTool(
 
   private static String generation(Proposal proposal) {
     return proposal.syncId() + "#" + proposal.generation();
+  }
+
+  private static String place(WaitStatus wait) {
+    return wait.status().syncId()
+        + (wait.round().isPresent() ? " in " + wait.number() : "#" + wait.status().generation());
+  }
+
+  private String lostPayload(WaitStatus wait, String without) {
+    if (wait.phase().isEmpty()) {
+      return "";
+    }
+    SyncRepair excuse = new SyncRepair.Excuse(without, Optional.empty());
+    return synchronizer
+        .admin()
+        .reports()
+        .previewRepair(wait.status().syncId(), 0, excuse)
+        .lacking(Set.of(without))
+        .toString();
   }
 }

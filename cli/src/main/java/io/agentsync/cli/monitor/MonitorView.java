@@ -174,7 +174,7 @@ public final class MonitorView {
       boolean selected = top + rows.size() == position;
       Tone tone = selected || state.fresh(point) ? Tone.STRONG : Tone.PLAIN;
       rows.add(new ListColumns.Row(List.of(point), tone));
-      margins.add(margin(selected, SyncPointMark.of(point, waits, now)));
+      margins.add(margin(selected, SyncPointMark.ofRow(point, waits, now)));
     }
     List<String> table =
         fitted(new ListColumns(points, waits, now, style, labels.scopes()).table(rows));

@@ -77,7 +77,15 @@ public record DiagnosesReport(
     TextStyle style = ofTerminal.naming(ShownNames.of(points));
     List<String> lines = style.pageOf(store);
     lines.addAll(StandstillLines.ofStore(standstill.unwritable(), style));
-    lines.addAll(new TeamLines(points, standstill.cleanedUp(), causes, now).paragraph(style));
+    List<AgentTrouble> troubled =
+        Stream.concat(failedAgents.stream(), unhealthyAgents.stream()).toList();
+    lines.addAll(
+        new TeamLines(
+                points.stream().map(it -> it.withFailures(troubled)).toList(),
+                standstill.cleanedUp(),
+                causes,
+                now)
+            .paragraph(style));
     CauseSections sections = new CauseSections(causes, points, now, style);
     ShortScopes scopes = ShortScopes.of(points, style);
     boolean manyRuns = new BusyStore(points).hasManyRuns();

@@ -6,6 +6,7 @@ import io.agentsync.cli.text.TextStyle;
 import io.agentsync.cli.text.TimeText;
 import io.agentsync.cli.text.Tone;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.Team;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.WaitKind;
@@ -50,7 +51,7 @@ public record ListColumns(
     columns.add(
         new Column<>(
             "STATE",
-            row -> SyncPointMark.of(row.first(), waits, now).cell(row.first().status(), style)));
+            row -> SyncPointMark.ofRow(row.first(), waits, now).cell(row.first().status(), style)));
     columns.add(new Column<>("SYNC POINT", row -> besideRun(row, ids(row))));
     if (points.stream().anyMatch(point -> point.scope().isJob())) {
       columns.add(new Column<>("JOB", row -> scope(row.first().scope(), true)));
@@ -59,9 +60,7 @@ public record ListColumns(
       columns.add(new Column<>("RUN", row -> scope(row.first().scope(), false)));
     }
     if (points.stream().anyMatch(point -> point.round().isPresent())) {
-      columns.add(
-          new Column<>(
-              "ROUND", row -> Table.cell(row.first().round().map(String::valueOf).orElse("-"))));
+      columns.add(new Column<>("ROUND", row -> round(row.first())));
     }
     if (points.stream()
         .anyMatch(point -> point.round().isEmpty() && point.status().generation() > 1)) {
@@ -72,11 +71,23 @@ public record ListColumns(
       columns.add(new Column<>("LEAD", row -> lead(row.first())));
     }
     columns.add(new Column<>("ARRIVED", row -> arrived(row.first())));
-    columns.add(
-        new Column<>("WAITING FOR", row -> besideRun(row, waits.cell(row.first(), style.names()))));
+    columns.add(new Column<>("WAITING FOR", row -> besideRun(row, awaited(row.first()))));
     columns.add(new Column<>("SINCE", row -> Table.cell(since(row.first()))));
     columns.add(new Column<>("LEFT", row -> Table.cell(left(row.first()))));
     return Table.of(columns, rows);
+  }
+
+  private static Table.Cell round(WaitStatus point) {
+    Team crashed = point.crashedTeam().orElse(null);
+    return Table.cell(
+        crashed != null
+            ? Long.toString(crashed.round())
+            : point.round().map(String::valueOf).orElse("-"));
+  }
+
+  private Table.Cell awaited(WaitStatus point) {
+    Team crashed = point.crashedTeam().orElse(null);
+    return crashed != null ? Table.names(crashed.members()) : waits.cell(point, style.names());
   }
 
   private static Table.Cell generation(WaitStatus point) {
@@ -106,6 +117,9 @@ public record ListColumns(
   }
 
   private static Table.Cell arrived(WaitStatus point) {
+    if (point.crashedTeam().isPresent()) {
+      return Table.cell("0/" + point.crashedTeam().get().members().size());
+    }
     return point
         .gather()
         .map(it -> new GatherPhrases(it).tallyCell())
@@ -119,6 +133,9 @@ public record ListColumns(
   }
 
   private String since(WaitStatus wait) {
+    if (wait.crashedTeam().isPresent()) {
+      return "-";
+    }
     SyncStatus point = wait.status();
     return SyncPointOrder.since(point)
         .map(

@@ -141,7 +141,7 @@ public record ListReport(
     Predicate<WaitStatus> summedUp =
         point ->
             isCompleted(point)
-                && point.team().filter(Team::isActive).isEmpty()
+                && point.team().filter(it -> it.isActive() || it.hasCrashed()).isEmpty()
                 && (point.scope().isJob() ? sumsUpJobs : crowded);
     List<WaitStatus> others = sorted.stream().filter(summedUp.negate()).toList();
     List<String> lines =
@@ -170,7 +170,8 @@ public record ListReport(
       boolean hasRow =
           point.status().open()
               ? !over
-              : point.countsAs(SyncState.ERROR) && failures++ < BusyStore.EXAMPLES;
+              : (point.countsAs(SyncState.ERROR) || point.crashedTeam().isPresent())
+                  && failures++ < BusyStore.EXAMPLES;
       (hasRow ? shown : others).add(point);
     }
     List<String> lines = new ArrayList<>();
@@ -283,7 +284,7 @@ public record ListReport(
         new ArrayList<>(table.lines(style.within(style.width().orElseThrow() - 2), dispensable));
     lines.set(0, "  " + lines.get(0));
     for (int i = 1; i < lines.size(); i++) {
-      SyncPointMark mark = SyncPointMark.of(rows.get(i - 1).first(), waits, now);
+      SyncPointMark mark = SyncPointMark.ofRow(rows.get(i - 1).first(), waits, now);
       lines.set(i, style.paint(mark.toneInList(), mark.symbol(style)) + " " + lines.get(i));
     }
     return lines;

@@ -3,6 +3,7 @@ package io.agentsync.cli.render;
 import io.agentsync.cli.text.JsonFields;
 import io.agentsync.cli.text.Table;
 import io.agentsync.cli.text.Table.Column;
+import io.agentsync.cli.text.TextEscaper;
 import io.agentsync.cli.text.TextStyle;
 import io.agentsync.cli.text.TextWidth;
 import io.agentsync.cli.text.TimeText;
@@ -14,6 +15,7 @@ import io.agentsync.model.Problem;
 import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.ShownNames;
+import io.agentsync.model.report.Team;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
 import java.time.Duration;
@@ -243,6 +245,19 @@ public record RegistryReport(
 
   /** Returns the columns that a narrow terminal drops, the least useful first. */
   private String[] dispensable() {
+    if (staleAfter.isEmpty() && agents.stream().allMatch(this::isMember)) {
+      // Members wait at their team's phase, and PROGRESS says that they do.
+      return new String[] {
+        "PROCESS",
+        "CAPABILITIES",
+        "ROLE",
+        "LAST SEEN",
+        "WAITING AT",
+        "STATUS",
+        "LAST ACTION",
+        "PROGRESS"
+      };
+    }
     // LAST SEEN holds the "stale" mark, which matters if the user has asked for it.
     return staleAfter.isPresent()
         ? new String[] {"PROCESS", "CAPABILITIES", "ROLE", "LAST ACTION", "STATUS", "PROGRESS"}
@@ -332,7 +347,7 @@ public record RegistryReport(
           new Column<>("CAPABILITIES", agent -> Table.names(agent.info().syncCapabilities())));
     }
     if (any(AgentInfo::lastAction)) {
-      columns.add(new Column<>("LAST ACTION", agent -> text(agent.info().lastAction())));
+      columns.add(new Column<>("LAST ACTION", this::lastAction));
     }
     if (any(AgentInfo::process)) {
       columns.add(new Column<>("PROCESS", agent -> Table.cell(agent.info().process().orElse("-"))));
@@ -403,6 +418,18 @@ public record RegistryReport(
     Tone tone = agent.info().status() == AgentStatus.ERROR ? Tone.BAD : Tone.PLAIN;
     return Table.cell(
         tone, progress.around(agent).work(agent.info()).orElse(agent.info().status().name()));
+  }
+
+  /** The action of a member ends with its round. */
+  private Table.Cell lastAction(AgentEntry agent) {
+    String action = agent.info().lastAction().orElse("");
+    return isMember(agent) && !action.isEmpty()
+        ? Table.shortened(Tone.PLAIN, TextEscaper.message(action))
+        : text(agent.info().lastAction());
+  }
+
+  private boolean isMember(AgentEntry agent) {
+    return Team.ofMember(agent.name(), progress.teams()).isPresent();
   }
 
   private static Table.Cell text(Optional<String> text) {

@@ -20,7 +20,14 @@ import java.util.TreeSet;
 record RepairText(SyncRepair repair, boolean dryRun, WaitRepair result, Instant now) {
 
   Text sentence() {
-    return result.report().effective() ? effect() : refusal();
+    return result.report().effective() ? Text.of(effect(), lostPayloads()) : refusal();
+  }
+
+  private Text lostPayloads() {
+    if (repair instanceof SyncRepair.Excuse excuse) {
+      return result.lacking(Set.of(excuse.agent()));
+    }
+    return repair instanceof SyncRepair.Force ? result.lacking(after().missing()) : Text.EMPTY;
   }
 
   /** Returns the subcommand that requests a repair. */
@@ -116,6 +123,11 @@ record RepairText(SyncRepair repair, boolean dryRun, WaitRepair result, Instant 
       return gather()
           .flatMap(it -> it.refusal(repair, generation()))
           .orElseGet(this::refusalWhileOpen);
+    }
+    if (!result.report().before().open() && result.found().phase().isPresent() && !success()) {
+      return Text.format(
+          "nobody is waiting in %s, whose last wait has already ended as %s. The round continues when its members arrive again.",
+          generation(), ending());
     }
     if (!result.report().before().open()) {
       return Text.format("%s has already ended as %s", generation(), ending());

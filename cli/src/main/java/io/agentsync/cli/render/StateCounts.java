@@ -67,7 +67,7 @@ public record StateCounts(List<WaitStatus> points) {
   String words(WaitingFor waits, Instant now, String between) {
     Map<SyncPointMark, Map<String, Integer>> numbers = new HashMap<>();
     for (WaitStatus point : points) {
-      SyncPointMark mark = SyncPointMark.of(point, waits, now);
+      SyncPointMark mark = SyncPointMark.ofRow(point, waits, now);
       numbers
           .computeIfAbsent(mark, any -> new TreeMap<>())
           .merge(mark.word(point.status()), 1, Integer::sum);

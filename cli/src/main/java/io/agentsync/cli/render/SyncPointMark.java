@@ -62,6 +62,13 @@ public enum SyncPointMark {
     return mark == SYNCING && waits.blocked(point) ? BLOCKED : mark;
   }
 
+  /**
+   * Returns the mark of a row, which stands for the round in which a team has crashed, if it has.
+   */
+  public static SyncPointMark ofRow(WaitStatus point, WaitingFor waits, Instant now) {
+    return point.crashedTeam().isPresent() ? BLOCKED : of(point, waits, now);
+  }
+
   /** Returns whether the deadline of an open sync point has passed. */
   public static boolean overdue(SyncStatus point, Instant now) {
     return point.open() && point.deadline().filter(now::isAfter).isPresent();

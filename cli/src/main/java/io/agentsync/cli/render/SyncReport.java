@@ -37,6 +37,7 @@ import java.util.stream.Stream;
  * @param waited how long this call took
  * @param cause why it has failed or is still open, or a warning about its outcome
  * @param canceled whether the wait ended because its job was canceled
+ * @param round present at a phase of a team
  */
 public record SyncReport(
     String store,
@@ -55,8 +56,30 @@ public record SyncReport(
     Optional<Instant> deadline,
     Duration waited,
     Optional<Cause> cause,
-    boolean canceled)
+    boolean canceled,
+    Optional<Long> round)
     implements Report {
+  public SyncReport inRound(Optional<Long> number) {
+    return new SyncReport(
+        store,
+        syncId,
+        scope,
+        agent,
+        outcome,
+        generation,
+        late,
+        arrived,
+        missing,
+        excused,
+        payloads,
+        reason,
+        actor,
+        deadline,
+        waited,
+        cause,
+        canceled,
+        number);
+  }
 
   /** Reports the result of an agent or, without one, the outcome that a user waited for. */
   public static SyncReport of(
@@ -78,7 +101,8 @@ public record SyncReport(
         Optional.empty(),
         result.waited(),
         result.cause(),
-        result.canceled());
+        result.canceled(),
+        Optional.empty());
   }
 
   /** Reports that an agent has arrived, and other agents are missing. */
@@ -133,7 +157,8 @@ public record SyncReport(
         Optional.empty(),
         waited,
         Optional.empty(),
-        false);
+        false,
+        Optional.empty());
   }
 
   private static SyncReport open(
@@ -161,7 +186,8 @@ public record SyncReport(
         point.deadline(),
         waited,
         cause,
-        false);
+        false,
+        Optional.empty());
   }
 
   /** Returns whether the generation has not ended. */
@@ -191,8 +217,7 @@ public record SyncReport(
     lines.add(
         style.paint(Tone.STRONG, syncId)
             + style.plain(place())
-            + "  generation "
-            + generation
+            + (round.isPresent() ? "  round " + round.get() : "  generation " + generation)
             + "  "
             + outcome(style)
             + style.plain(time()));
@@ -239,7 +264,8 @@ public record SyncReport(
 
   @Override
   public JsonFields json() {
-    return outcomeFields(success()).all(jobFields());
+    JsonFields fields = outcomeFields(success()).all(jobFields());
+    return round.isPresent() ? fields.put("round", round) : fields;
   }
 
   /** Returns the fields that exist only in a job. */

@@ -50,7 +50,7 @@ public final class TeamLines {
     teams.addAll(cleanedUp);
     // Each finished job leaves a team behind, which is news only in a report on that job.
     if (teams.stream().map(Team::scope).distinct().count() > 1) {
-      teams.removeIf(it -> it.scope().isJob() && !it.isActive());
+      teams.removeIf(it -> it.scope().isJob() && !it.isActive() && !it.hasCrashed());
     }
     if (teams.isEmpty()) {
       return List.of();
@@ -89,12 +89,22 @@ public final class TeamLines {
 
   /** A team that has stopped between two rounds may have finished, and never begin the next. */
   private static String position(Team team) {
-    return !team.isActive() && team.position().index() == 0 && team.round() > 1
+    return !team.isActive()
+            && !team.hasCrashed()
+            && team.position().index() == 0
+            && team.round() > 1
         ? "has completed round " + (team.round() - 1)
         : team.toString();
   }
 
   private String state(Team team, WaitingFor waits) {
+    if (team.hasCrashed()) {
+      return "where %s %s crashed%s"
+          .formatted(
+              Phrases.some(team.failed()),
+              team.failed().size() == 1 ? "has" : "have",
+              team.running() ? "" : "; no member is running");
+    }
     if (!team.running()) {
       return "no member is running";
     }

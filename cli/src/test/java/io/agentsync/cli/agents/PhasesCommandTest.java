@@ -264,7 +264,8 @@ class PhasesCommandTest {
       Thread.sleep(20);
     }
 
-    assertThat(member.get().err()).containsPattern("ABORTED. Cause: .* in circles.\n  Check with");
+    assertThat(member.get().err())
+        .containsPattern("x in round 1 ended with ABORTED. Cause: .* in circles.\n  Check with");
     assertThat(tool().run("registry", "-o", "plain").out()).contains("ABORTED. Cause: ");
   }
 
@@ -299,5 +300,38 @@ class PhasesCommandTest {
     assertThat(ran.err()).contains(message);
     assertThat(ran.code()).isEqualTo(2);
     assertThat(directory).isEmptyDirectory();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"--job=j, with a new job ID", "--run=r, with a new run name", "-q, in a new job"})
+  void aMemberWithoutWorkSaysHowToStartOver(String option, String advice) {
+    member(1, LOG, option);
+
+    assertThat(member(1, LOG, option).err()).contains("already completed round 1", advice);
+  }
+
+  @Test
+  void aConditionThatHoldsFromTheStartIsReported() {
+    assertThat(member(0, LOG).err()).contains("before round 1").doesNotContain("start over");
+  }
+
+  @Test
+  void theConditionIsNotRecordedAsTheNextRound() {
+    until("exit $AGENT_SYNC_ROUND", LOG);
+
+    assertThat(tool().run("diagnose").out()).contains("last action: --until after round 1");
+  }
+
+  @Test
+  void onlyAMemberThatBringsAPayloadIsSaidToLackIt() {
+    member(1, "[ $AGENT_SYNC_PHASE = y ] || echo text", "--stdout");
+    for (String phase : List.of("x", "y")) {
+      tool().run("arrive", phase, "--agent=b", "--with=a", "--after=1");
+    }
+
+    assertThat(tool().run("excuse", "x", "a").out()).contains("no payload from a");
+    assertThat(tool().run("excuse", "y", "a").out())
+        .contains("Excused a")
+        .doesNotContain("payload");
   }
 }

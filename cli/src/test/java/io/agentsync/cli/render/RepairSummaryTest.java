@@ -71,7 +71,8 @@ class RepairSummaryTest {
   private static WaitRepair report(SyncStatus before, SyncStatus after, boolean effective) {
     return new WaitRepair(
         new RepairReport(before, after, effective, false, "me", Optional.empty()),
-        WaitStatus.barrier(before));
+        WaitStatus.barrier(before),
+        Set.of());
   }
 
   private static SyncStatus point(SyncState state, Optional<SyncOutcome> outcome, int seconds) {

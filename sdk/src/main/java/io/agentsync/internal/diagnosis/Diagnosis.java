@@ -229,7 +229,7 @@ public final class Diagnosis {
         facts.gather().isPresent()
             ? GatherRemarks.waited(status)
             : status.arrived().isEmpty()
-                ? Text.of("no agent has arrived in generation %d".formatted(status.generation()))
+                ? Text.of("no agent has arrived in " + facts.number())
                 : waited(facts);
     String left = time(facts.untilDeadline().orElse(Duration.ZERO));
     boolean unlikely =

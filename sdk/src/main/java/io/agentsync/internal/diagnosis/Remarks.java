@@ -6,6 +6,7 @@ import static io.agentsync.model.text.Phrases.time;
 
 import io.agentsync.internal.diagnosis.facts.Facts;
 import io.agentsync.internal.diagnosis.text.Remedies;
+import io.agentsync.internal.syncpoint.PhaseAttempt;
 import io.agentsync.internal.syncpoint.SyncRecord.Excuse;
 import io.agentsync.internal.syncpoint.SyncRecord.Extend;
 import io.agentsync.internal.syncpoint.SyncRecord.Mismatch;
@@ -44,7 +45,7 @@ final class Remarks {
                 duplicateAgents(facts),
                 damagedRecords(facts),
                 unreadableRegistry(facts),
-                gather ? null : withdrawn(facts.status()),
+                gather ? null : withdrawn(facts),
                 gather ? null : forcedThrough(facts),
                 excusedAgents(facts),
                 extendedDeadline(facts),
@@ -57,7 +58,7 @@ final class Remarks {
     SyncStatus status = facts.status();
     List<AgentInfo> proposing =
         facts.registry().proposing().stream()
-            .filter(agent -> agent.proposal().filter(it -> isAbout(status, it)).isPresent())
+            .filter(agent -> agent.proposal().filter(it -> isAbout(facts, it)).isPresent())
             .toList();
     if (!status.open() || proposing.isEmpty()) {
       return null;
@@ -69,9 +70,10 @@ final class Remarks {
             proposing,
             agent ->
                 Text.format(
-                    "%s proposes to continue without %s",
+                    "%s proposes to continue without %s%s",
                     Text.agent(agent.agentId()),
-                    Text.agent(agent.proposal().orElseThrow().without()))),
+                    Text.agent(agent.proposal().orElseThrow().without()),
+                    facts.lacking(Set.of(agent.proposal().orElseThrow().without())))),
         Text.each(proposing, agent -> Text.quote(agent.proposal().orElseThrow().reason())),
         Text.of(
             "to accept, run: ", Text.each(proposing, agent -> audience.line(accept(facts, agent)))),
@@ -82,10 +84,15 @@ final class Remarks {
     return new Action.Excuse(Remedies.target(facts), proposer.proposal().orElseThrow().without());
   }
 
-  private static boolean isAbout(SyncStatus status, Proposal proposal) {
+  private static boolean isAbout(Facts facts, Proposal proposal) {
+    SyncStatus status = facts.status();
+    // All attempts at a round are one wait.
+    long first =
+        facts.past().usage().phase().map(PhaseAttempt::firstAttempt).orElse(status.generation());
     return proposal.syncId().equals(status.syncId())
         && proposal.run().equals(status.run())
-        && proposal.generation() == status.generation()
+        && proposal.generation() >= first
+        && proposal.generation() <= status.generation()
         && status.missing().contains(proposal.without());
   }
 
@@ -106,8 +113,8 @@ final class Remarks {
             "%s expected a different team or quorum and %s refused",
             Text.agents(agents, Phrases::and), agents.size() == 1 ? "was" : "were"),
         Text.format(
-            "generation %d requires {%s}; %s",
-            status.generation(),
+            "%s requires {%s}; %s",
+            facts.number(),
             Text.agents(status.required(), Phrases::list),
             Text.each(facts.mismatches(), mismatch -> expected(mismatch, status.required()))),
         "give every agent the same team and quorum, or use a different sync point ID",
@@ -187,7 +194,8 @@ final class Remarks {
         Set.of());
   }
 
-  private static @Nullable Remark withdrawn(SyncStatus status) {
+  private static @Nullable Remark withdrawn(Facts facts) {
+    SyncStatus status = facts.status();
     if (status.state() != SyncState.ERROR
         || !status.arrived().isEmpty()
         || status.actor().isPresent()) {
@@ -196,9 +204,11 @@ final class Remarks {
     return new Remark(
         "ended-badly",
         Severity.INFO,
-        Text.of("the generation was aborted: ", Text.quote(reason(status.reason()))),
-        "no agents remained in generation %d".formatted(status.generation()),
-        "nothing to do; the next arrival opens a new generation",
+        Text.of("the ", noun(facts), " was aborted: ", Text.quote(reason(status.reason()))),
+        "no agents remained in " + facts.number(),
+        hasRound(facts)
+            ? "start the members that have stopped; they continue where the team is"
+            : "nothing to do; the next arrival opens a new generation",
         status.missing());
   }
 
@@ -211,13 +221,16 @@ final class Remarks {
         "forced-through",
         Severity.INFO,
         Text.format(
-            "the generation was forced by %s%s",
+            "the %s was forced by %s%s",
+            noun(facts),
             status.actor().orElse("an operator"),
             status.missing().isEmpty()
                 ? ""
                 : Text.of(" without ", Text.agents(status.missing(), Phrases::and))),
         Text.quote(reason(status.reason())),
-        "nothing to do; in a run, missing agents receive this outcome when they arrive",
+        hasRound(facts)
+            ? "nothing to do; missing members rejoin where the team is"
+            : "nothing to do; in a run, missing agents receive this outcome when they arrive",
         status.missing());
   }
 
@@ -242,7 +255,7 @@ final class Remarks {
         facts.status().open()
             ? "nothing to do; an excused agent that %ss in time still counts"
                 .formatted(facts.kind().arrive())
-            : Text.of("nothing to do; the generation ended without ", Text.agents(agents)),
+            : Text.of("nothing to do; the ", noun(facts), " ended without ", Text.agents(agents)),
         agents);
   }
 
@@ -255,8 +268,10 @@ final class Remarks {
         "cleaned-up",
         Severity.INFO,
         "the sync point has been cleaned up",
-        "generation %d is the last one in the history".formatted(last),
-        "nothing to do; the next arrival opens generation %d".formatted(last + 1),
+        facts.number() + " is the last one in the history",
+        hasRound(facts)
+            ? "nothing to do; the team keeps its position"
+            : "nothing to do; the next arrival opens generation %d".formatted(last + 1),
         Set.of());
   }
 
@@ -276,5 +291,13 @@ final class Remarks {
         Text.each(extensions, extension -> Text.quote(reason(extension.reason()))),
         "nothing to do",
         Set.of());
+  }
+
+  private static boolean hasRound(Facts facts) {
+    return facts.past().usage().round().isPresent();
+  }
+
+  private static String noun(Facts facts) {
+    return hasRound(facts) ? "wait" : "generation";
   }
 }

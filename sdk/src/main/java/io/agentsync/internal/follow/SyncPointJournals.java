@@ -81,7 +81,8 @@ public enum SyncPointJournals implements JournalKind<SyncRecord, SyncPoint> {
           Optional.empty(),
           it.blocking(),
           it.membership(),
-          it.at());
+          it.at(),
+          true);
     }
     return record;
   }

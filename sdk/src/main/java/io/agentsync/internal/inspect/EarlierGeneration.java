@@ -47,7 +47,7 @@ record EarlierGeneration(
             point,
             SyncStatuses.status(point.id(), wanted, now).inRun(point.space().run()),
             Optional.of(wanted),
-            TrackRecord.of(generations.subList(0, generations.indexOf(wanted))),
+            TrackRecord.of(generations.subList(0, generations.indexOf(wanted))).withRoundOf(wanted),
             whole.seen(),
             whole.problems(),
             whole.torn());

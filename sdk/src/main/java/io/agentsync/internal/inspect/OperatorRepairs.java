@@ -1,5 +1,6 @@
 package io.agentsync.internal.inspect;
 
+import io.agentsync.internal.evidence.Subject;
 import io.agentsync.internal.follow.JournalReader.Reading;
 import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.session.StoreHandle;
@@ -23,7 +24,6 @@ import io.agentsync.model.SyncRepair;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.report.WaitRepair;
-import io.agentsync.model.report.WaitStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -55,13 +55,13 @@ public record OperatorRepairs(
   }
 
   private WaitRepair repairOnce(JournalName point, long generation, SyncRepair how) {
-    WaitStatus found = storeInspector.status(point);
+    Subject found = storeInspector.subject(point);
     RepairReport report =
         sessionHandle
             .session()
             .run(SyncSpaces.locate(store, point), operation(point, generation, how))
             .inRun(point.space().run());
-    return new WaitRepair(report.foundAs(found.status()), found);
+    return describe(report.foundAs(found.status()), found);
   }
 
   /** Returns whether a repair has come just when the members of a team are about to wait again. */
@@ -78,10 +78,10 @@ public record OperatorRepairs(
 
   /** Returns what a repair would do now, and writes nothing. */
   public WaitRepair preview(JournalName point, long generation, SyncRepair how) {
-    WaitStatus found = storeInspector.status(point);
+    Subject found = storeInspector.subject(point);
     RepairReport report =
         preview(new CombinedStore(store), operation(point, generation, how), point, time.now());
-    return new WaitRepair(report.inRun(point.space().run()), found);
+    return describe(report.inRun(point.space().run()), found);
   }
 
   /**
@@ -124,5 +124,12 @@ public record OperatorRepairs(
   private RepairOperation operation(JournalName point, long generation, SyncRepair how) {
     String place = point.space().in(store.location());
     return RepairOperation.of(point.id(), place, how, operator).only(generation);
+  }
+
+  private WaitRepair describe(RepairReport report, Subject found) {
+    return new WaitRepair(
+        report,
+        storeInspector.statusOf(found),
+        found.past().usage().sendersAmong(found.status().missing()));
   }
 }

@@ -5,11 +5,13 @@ import io.agentsync.internal.evidence.Subject;
 import io.agentsync.internal.evidence.Teams;
 import io.agentsync.internal.follow.JournalHistory;
 import io.agentsync.internal.follow.JournalReader.Reading;
+import io.agentsync.internal.follow.PhaseMarks;
 import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.inspect.Examination.Examined;
 import io.agentsync.internal.inspect.Examination.SpaceReader;
 import io.agentsync.internal.inspect.SubjectReader.InSpace;
 import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.syncpoint.PhaseAttempt;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
@@ -65,10 +67,26 @@ public final class StoreInspector {
 
   /** Returns the newest generation of a sync point. */
   public WaitStatus status(JournalName point) {
+    return statusOf(subject(point));
+  }
+
+  Subject subject(JournalName point) {
     Reading<SyncPoint> reading = reader.read(point).orElseThrow(() -> unknown(point));
-    return statusOf(
-        Subject.of(point, reading, time.now())
-            .orElseThrow(() -> unknown(point, reading.problems())));
+    return Subject.of(point, reading, time.now())
+        .orElseThrow(() -> unknown(point, reading.problems()));
+  }
+
+  /** Returns the round of a generation, if it is at a phase and the store still has it. */
+  public Optional<Long> round(JournalName point, long generation) {
+    if (!PhaseMarks.contains(store, point)) {
+      return Optional.empty();
+    }
+    Optional<Generation> found =
+        reader.read(point).flatMap(it -> it.state().generation(generation));
+    if (found.isEmpty()) {
+      found = history.read(point).with(generation).flatMap(it -> it.state().generation(generation));
+    }
+    return found.flatMap(Generation::asPhase).map(PhaseAttempt::round);
   }
 
   /** Returns the newest generation of a sync point as its journal has it. */
@@ -222,7 +240,7 @@ public final class StoreInspector {
         space -> subjects.read(view, space));
   }
 
-  private WaitStatus statusOf(Subject subject) {
+  WaitStatus statusOf(Subject subject) {
     return subject.describe(false, time.now(), audience);
   }
 

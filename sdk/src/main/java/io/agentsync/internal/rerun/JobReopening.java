@@ -2,6 +2,7 @@ package io.agentsync.internal.rerun;
 
 import io.agentsync.internal.follow.AgentReader;
 import io.agentsync.internal.follow.JournalReader;
+import io.agentsync.internal.follow.PhaseMarks;
 import io.agentsync.internal.follow.ResultValues;
 import io.agentsync.internal.follow.SignsOfLifeReader;
 import io.agentsync.internal.follow.SyncPointJournals;
@@ -41,6 +42,7 @@ import io.agentsync.model.report.ReopenReport;
 import io.agentsync.model.report.ReopenReport.Effect;
 import io.agentsync.model.report.ReopenReport.Item;
 import io.agentsync.model.report.Reopened;
+import io.agentsync.model.report.Team;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
 import java.time.Instant;
@@ -252,6 +254,11 @@ public record JobReopening(
       return wanted == null ? all : List.of(wanted);
     }
     String place = space.in(store.location());
+    if (PhaseMarks.contains(StoreView.of(store), SyncSpaces.syncPoint(wanted))) {
+      throw new InvalidRequestException(
+          "\"%s\" in %s is a phase of a team. %s"
+              .formatted(wanted.id(), place, Team.howToRunAgain(Scope.ofJob(job))));
+    }
     if (SyncSpaces.isUsed(store, SyncSpaces.syncPoint(wanted))) {
       throw new InvalidRequestException(
           "\"%s\" in %s is a sync point, and only a gather or step can get a new attempt. To retry it, restart its agents."

@@ -117,6 +117,7 @@ public sealed interface SyncRecord
    * @param payload what the agent gives to the others
    * @param blocking whether the agent does nothing else until this generation ends
    * @param membership what a member of a team adds at a phase
+   * @param hasPayload whether the stored record has a payload, even if the reader has left it out
    */
   record Arrive(
       String op,
@@ -130,8 +131,38 @@ public sealed interface SyncRecord
       Optional<StoredPayload> payload,
       boolean blocking,
       Membership membership,
-      Moment at)
+      Moment at,
+      boolean hasPayload)
       implements SyncRecord {
+    /** Creates an arrival as it is stored. */
+    public Arrive(
+        String op,
+        long generation,
+        String agent,
+        Optional<String> session,
+        ExpectedSpec view,
+        Optional<Duration> timeout,
+        Optional<Integer> atLeast,
+        ArrivalStatus status,
+        Optional<StoredPayload> payload,
+        boolean blocking,
+        Membership membership,
+        Moment at) {
+      this(
+          op,
+          generation,
+          agent,
+          session,
+          view,
+          timeout,
+          atLeast,
+          status,
+          payload,
+          blocking,
+          membership,
+          at,
+          payload.isPresent());
+    }
 
     /** Creates the arrival of a plain call. */
     public Arrive(

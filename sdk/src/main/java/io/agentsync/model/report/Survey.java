@@ -55,7 +55,7 @@ public record Survey(
   public Survey forPeople() {
     return new Survey(
         run,
-        points,
+        points.stream().map(it -> it.withFailures(agents)).toList(),
         Explanation.forPeople(explanations, points),
         problems,
         new DeadPrograms(points).inAgents(agents),

@@ -4,6 +4,7 @@ import io.agentsync.model.Moment;
 import io.agentsync.model.Names;
 import io.agentsync.model.report.PhaseStatus.Takeover;
 import io.agentsync.model.text.Scope;
+import io.agentsync.model.text.Text;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
@@ -29,6 +30,7 @@ import java.util.stream.IntStream;
  *     be working on that one
  * @param tookOverFrom the team whose position this one has taken over in this round, if any
  * @param running false if it is known that no member is running
+ * @param failed the members that have crashed and need attention, if the report has looked for them
  */
 public record Team(
     Scope scope,
@@ -40,7 +42,8 @@ public record Team(
     Set<String> missing,
     Set<String> leftOut,
     Set<String> tookOverFrom,
-    boolean running) {
+    boolean running,
+    Set<String> failed) {
 
   /** Returns the teams that some waits belong to, in the order of their first waits. */
   public static List<Team> among(List<WaitStatus> waits) {
@@ -96,7 +99,8 @@ public record Team(
         current.map(PhaseStatus::missing).orElse(Set.of()),
         previous.map(PhaseStatus::leftOut).orElse(Set.of()),
         tookOverFrom(own, members, position.round()),
-        true);
+        true,
+        Set.of());
   }
 
   /** Returns the phase before another, which may be in the previous round. */
@@ -154,6 +158,63 @@ public record Team(
 
   /** Returns the same team, of which no member is running. */
   public Team stopped() {
+    return with(false, failed);
+  }
+
+  /** Returns the same team, which knows its members among the agents in trouble. */
+  Team withFailures(List<AgentTrouble> agents) {
+    return with(
+        running,
+        Names.sorted(
+            agents.stream()
+                .filter(
+                    it ->
+                        it.worksIn().equals(scope)
+                            && it.endedAt().isPresent()
+                            && it.concern() != AgentTrouble.Concern.NONE)
+                .map(AgentTrouble::id)
+                .filter(members::contains)
+                .toList()));
+  }
+
+  /**
+   * Returns whether members have crashed in the current phase, although nobody is waiting for them.
+   */
+  public boolean hasCrashed() {
+    return !failed.isEmpty() && waitingSince.isEmpty();
+  }
+
+  /** Says how a team can repeat its work, since a restart continues where it was. */
+  public static String howToStartOver(Scope scope) {
+    String how =
+        scope.isJob()
+            ? "with a new job ID"
+            : scope.run().isPresent()
+                ? "with a new run name"
+                : "in a new job (--job or AGENT_SYNC_JOB)";
+    return "To start over at round 1, run every member %s. To keep the answers next time, make each call a step: see docs/teams.md."
+        .formatted(how);
+  }
+
+  /**
+   * Returns a sentence to append to one about leaving members out, with the period before it; empty
+   * without such members.
+   */
+  public static Text lacking(Set<String> senders) {
+    return senders.isEmpty()
+        ? Text.EMPTY
+        : Text.format(
+            ". The phase's result will then have no payload from %s, not even an earlier one",
+            Text.agents(senders));
+  }
+
+  /** Says what restarting the members does, and what to do instead. */
+  public static String howToRunAgain(Scope scope) {
+    return "A team never repeats a completed phase: members that are started again continue where it was. "
+        + howToStartOver(scope);
+  }
+
+  private Team with(boolean isRunning, Set<String> crashed) {
     return new Team(
         scope,
         phases,
@@ -164,7 +225,8 @@ public record Team(
         missing,
         leftOut,
         tookOverFrom,
-        false);
+        isRunning,
+        crashed);
   }
 
   /**

@@ -62,6 +62,25 @@ public record WaitStatus(
         sleeps);
   }
 
+  /** Returns the same wait, whose team knows which of its members have crashed. */
+  public WaitStatus withFailures(List<AgentTrouble> agents) {
+    return team.isEmpty() || agents.isEmpty()
+        ? this
+        : in(team.get().withFailures(agents), phase.orElseThrow());
+  }
+
+  /**
+   * Returns the team if it has crashed in the next round of this phase, which the journal cannot
+   * show.
+   */
+  public Optional<Team> crashedTeam() {
+    return team.filter(
+        it ->
+            it.hasCrashed()
+                && it.phase().equals(status.syncId())
+                && status.state() == SyncState.COMPLETED);
+  }
+
   public WaitStatus withDeath(Explanation event) {
     return new WaitStatus(
         status,

@@ -94,7 +94,7 @@ public final class ArriveCommand extends Subcommand<ExitCode> {
 
   private ExitCode printOpen(
       AgentSynchronizer synchronizer, SyncReport arrived, Supplier<Duration> rest) {
-    call.answers().print(arrived, false);
+    call.answers().print(TimelyRead.withRound(call, synchronizer, arrived), false);
     if (call.forPeople() && !call.quiet()) {
       List<CharSequence> lines = new ArrayList<>();
       new TimelyRead(synchronizer, rest)
@@ -124,7 +124,7 @@ public final class ArriveCommand extends Subcommand<ExitCode> {
             Optional.of(agent),
             WaitCommand.await(synchronizer, ended, TIME_TO_READ)
                 .orElseThrow(() -> WaitCommand.interrupted(ended)));
-    ExitCode code = call.printOutcome(outcome);
+    ExitCode code = call.printOutcome(TimelyRead.withRound(call, synchronizer, outcome));
     if (call.forPeople() && !call.quiet() && !outcome.canceled()) {
       call.answers().printLine("To arrive at the next generation, use --after " + outcome.after());
     }

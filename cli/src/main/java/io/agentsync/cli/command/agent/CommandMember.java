@@ -12,8 +12,13 @@ import io.agentsync.cli.text.JsonText;
 import io.agentsync.internal.command.CommandFailure;
 import io.agentsync.model.AgentConflictException;
 import io.agentsync.model.AgentSyncException;
+import io.agentsync.model.Cause;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.SyncFailedException;
+import io.agentsync.model.report.CauseWords;
+import io.agentsync.model.report.Team;
+import io.agentsync.model.text.Text;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,6 +46,8 @@ final class CommandMember extends SynchronizedAgent {
   private final Settings settings;
   private final Set<String> lostResults = new HashSet<>();
   private boolean waitsForName;
+  private boolean hasWorked;
+  private long round;
   private Optional<String> signal = Optional.empty();
   private String position = "";
 
@@ -57,6 +64,9 @@ final class CommandMember extends SynchronizedAgent {
     requireNotCanceled();
     try {
       execute();
+      if (!hasWorked) {
+        explainEarlyEnd();
+      }
       return ExitCode.DONE.code();
     } catch (CommandFailure e) {
       call.messages()
@@ -67,7 +77,7 @@ final class CommandMember extends SynchronizedAgent {
       return e.failure().exitCode().orElse(ExitCode.FINDINGS.code());
     } catch (SyncFailedException e) {
       requireNotCanceled();
-      call.messages().printFailedWait(e);
+      explainFailedWait(e);
       return ExitCode.FINDINGS.code();
     } catch (InterruptedException e) {
       requireNotCanceled();
@@ -79,6 +89,46 @@ final class CommandMember extends SynchronizedAgent {
       }
       return ExitCode.afterSignal(signal.orElse("INT"));
     }
+  }
+
+  /**
+   * Otherwise, the stored payloads would pass for the results of a command that has been changed.
+   */
+  private void explainEarlyEnd() {
+    String nothing = getName() + " did not run its command, because ";
+    call.messages()
+        .printTrouble(
+            round == 1
+                ? List.of(
+                    nothing + "its --until was already met before round 1.",
+                    "Make sure that the condition exits with 1 while there is work to do.")
+                : List.of(
+                    nothing
+                        + "its team has already completed round %d, and its --until is met."
+                            .formatted(round - 1),
+                    Team.howToStartOver(call.scope())));
+  }
+
+  /** The exception names a generation, whereas people count rounds. */
+  private void explainFailedWait(SyncFailedException failure) {
+    Cause cause = failure.result().cause().orElse(null);
+    if (position.isEmpty() || cause == null) {
+      call.messages().printFailedWait(failure);
+      return;
+    }
+    List<Text> lines = new ArrayList<>(CauseWords.of(cause).summary(cause));
+    // An enclosing exec or resume takes only the first line as the error.
+    lines.set(
+        0,
+        Text.format(
+            "The wait at %s ended with %s. Cause: %s",
+            position, failure.result().outcome(), lines.get(0)));
+    call.messages().printTrouble(lines);
+  }
+
+  private void moveTo(String next) {
+    position = next;
+    reportDoing(next);
   }
 
   private void noteConflict(AgentConflictException conflict) {
@@ -134,14 +184,23 @@ final class CommandMember extends SynchronizedAgent {
   /** Works on the current phase, and waits for the team. Returns false if the member is done. */
   private boolean runPhase(Phases phases, MemberRunner runner)
       throws CommandFailure, InterruptedException {
-    position = phases.toString();
-    reportDoing(position);
+    round = phases.round();
+    boolean checks =
+        settings.until().isPresent() && phases.current().equals(settings.phases().get(0));
+    // The round has not begun yet, and may never begin.
+    moveTo(
+        checks
+            ? "--until " + (round == 1 ? "before round 1" : "after round " + (round - 1))
+            : phases.toString());
     MemberRunner.Turn turn =
         new MemberRunner.Turn(phases.current(), phases.round(), results(phases));
-    boolean beginsRound = phases.current().equals(settings.phases().get(0));
-    if (beginsRound && settings.until().isPresent() && runner.test(settings.until().get(), turn)) {
-      return false;
+    if (checks) {
+      if (runner.test(settings.until().orElseThrow(), turn)) {
+        return false;
+      }
+      moveTo(phases.toString());
     }
+    hasWorked = true;
     String output = runner.work(settings.command(), turn, settings.passesOutput());
     try {
       if (!call.messages()

@@ -79,7 +79,11 @@ public final class SyncCommand extends Subcommand<ExitCode> {
                   synchronizer, id, () -> call.messages().tellingCauses(synchronizer, id, meet));
       ExitCode code =
           call.printOutcome(
-              SyncReport.of(synchronizer.location(), call.scope(), Optional.of(agent), result));
+              TimelyRead.withRound(
+                  call,
+                  synchronizer,
+                  SyncReport.of(
+                      synchronizer.location(), call.scope(), Optional.of(agent), result)));
       arrival.noteIfAlone(call, agent, result.required());
       return code;
     }

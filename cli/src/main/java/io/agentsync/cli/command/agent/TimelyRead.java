@@ -2,6 +2,9 @@ package io.agentsync.cli.command.agent;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.admin.StoreAdmin;
+import io.agentsync.cli.invocation.Invocation;
+import io.agentsync.cli.render.SyncReport;
+import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.StoreException;
 import java.time.Duration;
 import java.util.Optional;
@@ -12,6 +15,8 @@ final class TimelyRead {
 
   /** Leaves a part of the 2 s that a wait may overrun for closing the store. */
   private static final Duration GRACE = Duration.ofMillis(1_500);
+
+  private static final Duration FOR_A_HEADING = Duration.ofMillis(250);
 
   private final String location;
   private final StoreAdmin admin;
@@ -41,6 +46,30 @@ final class TimelyRead {
    */
   <T> Optional<T> of(Supplier<T> read) {
     return admin.readWithin(rest.get().plus(connecting).plus(GRACE), read);
+  }
+
+  /** Adds the round to the report of a phase, if the store can tell it in time. */
+  SyncReport withRound(SyncReport report) {
+    return withRound(admin, rest.get().plus(connecting).plus(GRACE), report);
+  }
+
+  /** Does the same for the heading of an arrival, which may have used up its timeout. */
+  static SyncReport withRound(Invocation call, AgentSynchronizer synchronizer, SyncReport report) {
+    return call.forPeople() && !call.quiet()
+        ? withRound(synchronizer.admin(), FOR_A_HEADING, report)
+        : report;
+  }
+
+  private static SyncReport withRound(StoreAdmin admin, Duration limit, SyncReport report) {
+    try {
+      return report.inRound(
+          admin
+              .readWithin(limit, () -> admin.reports().round(report.syncId(), report.generation()))
+              .flatMap(it -> it));
+    } catch (AgentSyncException e) {
+      // The outcome is known, and must not be lost for the sake of its heading.
+      return report;
+    }
   }
 
   /** Returns the failure of a subcommand that could not read its sync point in time. */

@@ -123,6 +123,7 @@ public final class WaitCommand extends Subcommand<ExitCode> {
       if (result.isPresent()) {
         return print(
             synchronizer,
+            reads,
             SyncReport.of(synchronizer.location(), call.scope(), Optional.empty(), result.get()),
             Optional.empty());
       }
@@ -144,6 +145,7 @@ public final class WaitCommand extends Subcommand<ExitCode> {
             .orElseGet(() -> new SyncDiagnosis(first, List.of(), List.of(), List.of()));
     return print(
         synchronizer,
+        reads,
         id.named() && id.generation() > diagnosis.status().generation()
             ? SyncReport.notBegun(
                 synchronizer.location(), call.scope(), diagnosis.status(), id.generation(), waited)
@@ -157,9 +159,12 @@ public final class WaitCommand extends Subcommand<ExitCode> {
    * @param open the diagnosis that the report of an open generation was made from
    */
   private ExitCode print(
-      AgentSynchronizer synchronizer, SyncReport report, Optional<WaitDiagnosis> open) {
+      AgentSynchronizer synchronizer,
+      TimelyRead reads,
+      SyncReport report,
+      Optional<WaitDiagnosis> open) {
     if (gather.isEmpty()) {
-      return call.printOutcome(report);
+      return call.printOutcome(reads.withRound(report));
     }
     Instant now = call.time().now().wall();
     Optional<Gathered<Object>> ended =

@@ -23,10 +23,13 @@ import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.Action;
 import io.agentsync.model.report.Sleeps;
+import io.agentsync.model.report.Team;
 import io.agentsync.model.text.Scope;
+import io.agentsync.model.text.Text;
 import io.agentsync.model.text.WaitKind;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -233,13 +236,11 @@ public record Facts(
     return past.usage().phase().filter(PhaseAttempt::isLate).isPresent();
   }
 
-  /**
-   * Returns what people count the open wait by, such as {@code round 23} or {@code generation 25}.
-   */
+  /** Returns what people count the wait by, such as {@code round 23} or {@code generation 25}. */
   public String number() {
     return past.usage()
-        .phase()
-        .map(it -> "round " + it.round())
+        .round()
+        .map(it -> "round " + it)
         .orElse("generation " + status.generation());
   }
 
@@ -348,5 +349,10 @@ public record Facts(
   /** Returns whether there are such agents, and all of them have died while they were waiting. */
   public boolean haveDiedWaiting(Set<String> agents) {
     return !agents.isEmpty() && diedWaiting().containsAll(agents);
+  }
+
+  /** Says which payloads a phase would lack without some members; see {@link Team#lacking}. */
+  public Text lacking(Collection<String> members) {
+    return Team.lacking(past.usage().sendersAmong(members));
   }
 }

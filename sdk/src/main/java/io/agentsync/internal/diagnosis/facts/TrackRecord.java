@@ -10,6 +10,7 @@ import io.agentsync.model.SyncOutcome;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -56,6 +57,7 @@ public record TrackRecord(
    * @param completed how many generations have completed, archived ones included
    * @param latest the last time that each agent has passed, unless that is archived
    * @param phase the open generation, if the sync point is a phase of a team
+   * @param round the round of the newest generation at a phase, even if it has ended
    */
   public record Usage(
       Map<String, Integer> passes,
@@ -63,8 +65,28 @@ public record TrackRecord(
       boolean declared,
       long completed,
       Map<String, Pass> latest,
-      Optional<PhaseAttempt> phase) {
-    public static final Usage NONE = new Usage(Map.of(), 1, false, 0, Map.of(), Optional.empty());
+      Optional<PhaseAttempt> phase,
+      Optional<Long> round) {
+    public static final Usage NONE = ended(Optional.empty());
+
+    private static Usage ended(Optional<Long> round) {
+      return new Usage(Map.of(), 1, false, 0, Map.of(), Optional.empty(), round);
+    }
+
+    /**
+     * Returns the members whose payload an open phase would lack. That includes any member of which
+     * no earlier round is known.
+     */
+    public Set<String> sendersAmong(Collection<String> members) {
+      Set<String> senders = new TreeSet<>();
+      for (String member : members) {
+        Pass pass = latest.get(member);
+        if (phase.isPresent() && (pass == null || pass.withPayload())) {
+          senders.add(member);
+        }
+      }
+      return senders;
+    }
 
     /** Returns about how often it has completed, archived generations included. */
     public long rounds() {
@@ -76,12 +98,16 @@ public record TrackRecord(
    * An agent's arrival in a generation that has completed.
    *
    * @param looping whether any one session of the agent has passed twice in a row
+   * @param withPayload whether the agent has brought a payload, this time or earlier
    */
-  public record Pass(Instant at, Optional<String> session, boolean looping) {
+  public record Pass(Instant at, Optional<String> session, boolean looping, boolean withPayload) {
 
     private Pass after(Pass earlier) {
       return new Pass(
-          at, session, earlier.looping || (session.isPresent() && session.equals(earlier.session)));
+          at,
+          session,
+          earlier.looping || (session.isPresent() && session.equals(earlier.session)),
+          withPayload || earlier.withPayload);
     }
   }
 
@@ -131,10 +157,18 @@ public record TrackRecord(
     return agents;
   }
 
+  /** Adds the round of a generation that has ended, if it is at a phase. */
+  public TrackRecord withRoundOf(Generation ended) {
+    Optional<Long> round = ended.asPhase().map(PhaseAttempt::round);
+    return round.isEmpty()
+        ? this
+        : new TrackRecord(failures, missing, usual, previous, leftOut, Usage.ended(round));
+  }
+
   /** Adds how a sync point has been used, if it is open. */
   public TrackRecord withUsageOf(SyncPoint point) {
     if (point.open().isEmpty()) {
-      return this;
+      return point.newest().map(this::withRoundOf).orElse(this);
     }
     Map<String, Integer> passes = new HashMap<>();
     Map<String, Pass> latest = new HashMap<>();
@@ -143,7 +177,7 @@ public record TrackRecord(
         for (Arrive claim : generation.claims()) {
           latest.merge(
               claim.agent(),
-              new Pass(claim.at().wall(), claim.session(), false),
+              new Pass(claim.at().wall(), claim.session(), false, claim.hasPayload()),
               (earlier, next) -> next.after(earlier));
         }
         generation.arrived().forEach(agent -> passes.merge(agent, 1, Integer::sum));
@@ -152,7 +186,14 @@ public record TrackRecord(
     long since = point.generations().get(0).number();
     Optional<PhaseAttempt> phase = point.open().flatMap(Generation::asPhase);
     Usage used =
-        new Usage(passes, since, point.boundSpec().isPresent(), point.completed(), latest, phase);
+        new Usage(
+            passes,
+            since,
+            point.boundSpec().isPresent(),
+            point.completed(),
+            latest,
+            phase,
+            phase.map(PhaseAttempt::round));
     // The attempts at a phase are one wait, and a member that has missed one catches up by itself.
     return phase.isPresent()
         ? new TrackRecord(0, Set.of(), usual, Optional.empty(), leftOut, used)

@@ -179,13 +179,31 @@ public record CauseText(
     if (reason.work().activity().isProgress()) {
       return Text.of(".");
     }
+    if (mayBeHung()) {
+      return Text.of(
+          ". If %s hung, restart %s: %s.".formatted(agree("it is", "they are"), them(), rejoins));
+    }
     if (AfterRestart.mattersFor(reason)) {
       return Text.of(". After a restart, " + rejoins + ", and the others keep waiting.", forGood());
     }
-    return reason instanceof RunningAgent.Busy && severity != Severity.INFO
-        ? Text.of(
-            ". If %s hung, restart %s: %s.".formatted(agree("it is", "they are"), them(), rejoins))
-        : Text.of(".");
+    return Text.of(".");
+  }
+
+  /**
+   * Returns whether a restart may help a running agent, and its own advice does not deal with that.
+   */
+  private boolean mayBeHung() {
+    Reason reason = cause.reason();
+    boolean late =
+        reason instanceof RunningAgent.Busy
+            || reason instanceof RunningAgent.Stuck
+            || reason instanceof RunningAgent.TimeoutTooShort;
+    return switch (reason.work().activity()) {
+      case WORKING, ADVANCING, DETACHED, REJECTED, THREAD_ENDED, GARBAGE_COLLECTION, DEADLOCKED ->
+          false;
+      case UNKNOWN -> late && severity != Severity.INFO;
+      default -> late || reason instanceof RunningAgent.NoHeartbeat;
+    };
   }
 
   /** An excuse lasts for one phase only. */

@@ -303,7 +303,9 @@ public final class Remedies {
       List<String> missing = missing(facts.status(), where);
       String extent = facts.gather().isPresent() ? "" : ", for this wait only";
       String words =
-          found.isEmpty() ? "Or continue without %s" + extent + ":" : "Do the same at %2$s:";
+          found.isEmpty()
+              ? "Or continue without %s" + extent + "%3$s:"
+              : "Do the same at %2$s%3$s:";
       if (where.agents().isEmpty() && facts.gather().isPresent()) {
         found.add(
             new Advice(
@@ -312,7 +314,7 @@ public final class Remedies {
       } else if (missing.size() == 1 && !facts.quorum()) {
         found.add(
             new Advice(
-                Text.format(words, Text.agent(missing.get(0)), syncId),
+                Text.format(words, Text.agent(missing.get(0)), syncId, facts.lacking(missing)),
                 new Action.Excuse(target(facts), missing.get(0))));
       } else if (!missing.isEmpty()
           && (facts.quorum()
@@ -323,7 +325,10 @@ public final class Remedies {
             missing.size() > 1 && missing.size() == skipped.size()
                 ? Text.of("them")
                 : Text.agents(skipped);
-        found.add(new Advice(Text.format(words, who, syncId), new Action.Force(target(facts))));
+        found.add(
+            new Advice(
+                Text.format(words, who, syncId, facts.lacking(skipped)),
+                new Action.Force(target(facts))));
       }
     }
     return firstOf(found);

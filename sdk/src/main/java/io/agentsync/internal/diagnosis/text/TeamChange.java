@@ -1,6 +1,7 @@
 package io.agentsync.internal.diagnosis.text;
 
 import io.agentsync.internal.diagnosis.facts.Facts;
+import io.agentsync.internal.diagnosis.reason.AfterRestart;
 import io.agentsync.internal.diagnosis.reason.EarlierWait.Refusal;
 import io.agentsync.internal.diagnosis.reason.EarlierWait.TeamMismatch;
 import io.agentsync.internal.diagnosis.reason.Reason;
@@ -46,8 +47,14 @@ public record TeamChange(String syncId, long generation, Scope scope, boolean de
         || teams.team().known().contains(cause.firstName().toString())) {
       return abort(
           Text.format(
-              "%s If generation %d of %s has the right %s, restart only %s. Otherwise,",
-              SAME.formatted(setting), generation, syncId, setting, cause.agents()),
+              "%s If %s of %s has the right %s, restart only %s. Otherwise,",
+              SAME.formatted(setting),
+              cause.cause().afterRestart() == AfterRestart.REJOINS
+                  ? "the current round"
+                  : "generation " + generation,
+              syncId,
+              setting,
+              cause.agents()),
           setting);
     }
     Text typo =
