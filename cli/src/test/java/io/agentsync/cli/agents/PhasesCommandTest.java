@@ -266,7 +266,8 @@ class PhasesCommandTest {
 
     assertThat(member.get().err())
         .containsPattern("x in round 1 ended with ABORTED. Cause: .* in circles.\n  Check with");
-    assertThat(tool().run("registry", "-o", "plain").out()).contains("ABORTED. Cause: ");
+    assertThat(tool().run("registry", "-o", "plain").out())
+        .contains("ended with ABORTED: aborted by");
   }
 
   @Test
