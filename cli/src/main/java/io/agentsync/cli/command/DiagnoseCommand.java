@@ -138,6 +138,15 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
                     ? "The latest wait at %s is in round %d.".formatted(syncId, round.get())
                     : "The latest %s of %s is %d.".formatted(noun, syncId, latest.generation()));
       }
+      if (!earlier
+          && report.healthy()
+          && diagnosis.point().team().filter(it -> !it.running()).isPresent()) {
+        call.messages()
+            .printNote(
+                Text.of(
+                    "That verdict covers only this wait. To see whether a member has crashed since: ",
+                    call.command(call.scope(), "diagnose")));
+      }
       call.messages().printProblems(diagnosis.problems());
       ExitCode code = report.healthy() ? ExitCode.DONE : ExitCode.FINDINGS;
       return fixed(List.of(diagnosis.point()), diagnosis.explanations(), code);
