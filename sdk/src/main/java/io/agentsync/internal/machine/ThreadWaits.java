@@ -18,6 +18,7 @@ final class ThreadWaits {
   static final int MOST_DESCRIPTORS = 256;
 
   private static final String FILE_WATCHER = "anon_inode:inotify";
+  private static final String PROMPT = "waiting for input from the terminal";
 
   private static final Blocking SLEEPING = vague(Wait.SLEEP, "sleeping");
   private static final Blocking EVENT = vague(Wait.OTHER, "waiting for an event or a timer");
@@ -102,14 +103,16 @@ final class ThreadWaits {
 
   /** A password prompt reads from {@code /dev/tty} even if standard input is redirected. */
   private Blocking prompt(long pid) {
-    return specific(
-        isTerminal(file(pid, 0)) ? Wait.STANDARD_INPUT : Wait.OTHER,
-        "waiting for input from the terminal");
+    return specific(isTerminal(file(pid, 0)) ? Wait.STANDARD_INPUT : Wait.OTHER, PROMPT);
   }
 
   private Blocking standardInput(long pid, String task) {
     String file = file(pid, 0);
-    if (isTerminal(file)) {
+    if (file.equals("/dev/tty")) {
+      // A shell redirects its own input for `read </dev/tty`, so the command's input is not to
+      // blame.
+      return specific(Wait.OTHER, PROMPT);
+    } else if (isTerminal(file)) {
       return standardInput(", which is a terminal");
     } else if (file.startsWith("pipe:")) {
       return standardInput(", which is a pipe").from(file);

@@ -132,6 +132,19 @@ class LinuxProbeTest {
   }
 
   @Test
+  void aPromptOfAShellIsNotBlamedOnStandardInput() throws IOException {
+    String script =
+        """
+        import fcntl, os, termios
+        os.setsid()
+        fcntl.ioctl(os.openpty()[1], termios.TIOCSCTTY, 0)
+        os.dup2(os.open("/dev/tty", os.O_RDONLY), 0)
+        os.read(0, 1)
+        """;
+    awaitWait(python(script), Wait.OTHER, "input from the terminal");
+  }
+
+  @Test
   void aThreadLockIsRecognized() throws IOException {
     Process stuck = python("import threading; l = threading.Lock(); l.acquire(); l.acquire()");
     awaitWait(stuck, Wait.OTHER, "a thread lock");
