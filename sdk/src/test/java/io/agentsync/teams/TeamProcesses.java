@@ -4,6 +4,7 @@ import io.agentsync.Agent;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.Contexts;
 import io.agentsync.Phases;
+import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.syncpoint.IsOpenOperation;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.CleanupOptions;
@@ -34,10 +35,16 @@ final class TeamProcesses implements AutoCloseable {
   final JobProcesses processes;
   final AgentSynchronizer operator;
   private final Scope scope;
+  private final Duration timeout;
   private final ExecutorService threads = Executors.newCachedThreadPool();
 
   TeamProcesses(Path store, Scope scope) {
-    this.processes = new JobProcesses(store);
+    this(store, scope, TIMEOUT);
+  }
+
+  TeamProcesses(Path store, Scope scope, Duration timeout) {
+    this.processes = new JobProcesses(store, timeout);
+    this.timeout = timeout;
     this.scope = scope;
     this.operator = processes.open(scope, call -> {});
   }
@@ -86,6 +93,11 @@ final class TeamProcesses implements AutoCloseable {
       }
     }
 
+    /** Does what the timer of a waiting process does once a second. */
+    void poll(String phase) {
+      Contexts.of(sync).session().run(Contexts.of(sync).point(phase), new IsOpenOperation());
+    }
+
     void stop() {
       sync.close();
     }
@@ -130,7 +142,17 @@ final class TeamProcesses implements AutoCloseable {
 
   /** Lets the open attempt at a phase time out. */
   void timeOut(String phase) {
-    timeOut(phase, TIMEOUT);
+    timeOut(phase, timeout.plus(overtimeAt(phase)));
+  }
+
+  private Duration overtimeAt(String phase) {
+    return new SyncPointReader(processes.store)
+        .read(Contexts.of(operator).point(phase))
+        .orElseThrow()
+        .state()
+        .newest()
+        .orElseThrow()
+        .overtime();
   }
 
   /**

@@ -175,8 +175,8 @@ class TeamWaitTest {
 
     assertThat(numbers.byState())
         .contains(Map.entry(SyncState.COMPLETED, 3L), Map.entry(SyncState.ERROR, 0L));
-    assertThat(numbers.waits().orElseThrow().longest()).isEqualTo(Duration.ofSeconds(62));
-    assertThat(numbers.stragglers().get(0).cost()).isEqualTo(Duration.ofSeconds(62));
+    assertThat(numbers.waits().orElseThrow().longest()).isEqualTo(Duration.ofSeconds(124));
+    assertThat(numbers.stragglers().get(0).cost()).isEqualTo(Duration.ofSeconds(124));
   }
 
   @Test

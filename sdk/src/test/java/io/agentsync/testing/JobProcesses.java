@@ -22,6 +22,7 @@ import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -48,9 +49,15 @@ public final class JobProcesses implements AutoCloseable {
   public final JournalStore store;
   public final StoreView view;
   private final Path directory;
+  private final Duration timeout;
   private final List<AgentSynchronizer> opened = new ArrayList<>();
 
   public JobProcesses(Path directory) {
+    this(directory, AgentSynchronizer.DEFAULT_TIMEOUT);
+  }
+
+  public JobProcesses(Path directory, Duration timeout) {
+    this.timeout = timeout;
     this.directory = directory;
     this.store = Engines.open(directory.toString(), Durability.PROCESS);
     this.view = StoreView.of(store);
@@ -86,7 +93,7 @@ public final class JobProcesses implements AutoCloseable {
             own,
             scope,
             () -> new Audience(Optional.empty(), Optional.of(directory::toString), true),
-            AgentSynchronizer.builder().time(time));
+            AgentSynchronizer.builder().time(time).timeout(timeout));
     opened.add(process);
     return process;
   }

@@ -137,7 +137,7 @@ public final class ReadOnlyWatch {
   }
 
   private Optional<Duration> untilDeadline(Moment at) {
-    return point.open().flatMap(open -> deadlines.untilNext(open, at));
+    return point.open().flatMap(open -> deadlines.untilNext(open, at).map(open.overtime()::plus));
   }
 
   /**

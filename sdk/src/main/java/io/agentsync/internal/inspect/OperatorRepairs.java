@@ -5,7 +5,7 @@ import io.agentsync.internal.follow.JournalReader.Reading;
 import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.session.StoreHandle;
 import io.agentsync.internal.session.watch.EarlierBoots;
-import io.agentsync.internal.syncpoint.DeadlineClock;
+import io.agentsync.internal.session.watch.Overtime;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.Operation.Step;
 import io.agentsync.internal.syncpoint.PhaseAttempt;
@@ -96,7 +96,10 @@ public record OperatorRepairs(
     // The reader has already added what is left of earlier journals.
     point.recall(List.of(), SyncRecord.Head.FIRST);
     Optional<SyncStatus> found = SyncStatuses.status(repair.syncId(), point, now);
-    point.open().flatMap(open -> endBefore(store, open, repair, now)).ifPresent(point::accept);
+    point
+        .open()
+        .flatMap(open -> endBefore(store, name, open, repair, now))
+        .ifPresent(point::accept);
     Step<RepairReport> step = repair.next(point, now, PREVIEW);
     if (step instanceof Step.Append<RepairReport> append) {
       point.accept(append.record());
@@ -111,11 +114,11 @@ public record OperatorRepairs(
 
   /** Returns the record that ends a generation before it can be repaired (SP-12, SP-14). */
   private static Optional<SyncRecord> endBefore(
-      JournalStore store, Generation open, RepairOperation repair, Moment now) {
+      JournalStore store, JournalName name, Generation open, RepairOperation repair, Moment now) {
     Optional<SyncRecord> overdue =
         repair.sparesOverdue()
             ? Optional.empty()
-            : new DeadlineClock()
+            : new Overtime(store, name)
                 .judge(open, now)
                 .map(passed -> open.endAtDeadline(passed, PREVIEW + "-timeout", now));
     return overdue.or(() -> new EarlierBoots(store).end(open, PREVIEW + "-abort", now));

@@ -18,4 +18,8 @@ public record Deadline(String id, Moment from, Duration after) {
     Duration since = from.elapsedUntil(later).minus(after);
     return since.isNegative() ? later.wall() : later.wallAfter(since.negated());
   }
+
+  Deadline plus(Duration more) {
+    return new Deadline(id, from, after.plus(more));
+  }
 }

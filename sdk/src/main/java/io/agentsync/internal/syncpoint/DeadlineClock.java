@@ -3,7 +3,9 @@ package io.agentsync.internal.syncpoint;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.model.Moment;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -37,6 +39,7 @@ public final class DeadlineClock {
 
   private String nonce = "";
   private @Nullable Moment nextCheck;
+  private Duration overtime = Duration.ZERO;
 
   /** How much of a deadline had passed at a moment of this process. */
   private record Anchor(Moment at, Duration passed) {
@@ -57,13 +60,14 @@ public final class DeadlineClock {
       return Optional.empty();
     }
     Duration pause = nextCheck == null ? Duration.ZERO : now.elapsedUntil(nextCheck);
-    return Optional.of(pause.isZero() ? next.in() : longer(pause, next.in()));
+    Duration left = next.in().plus(overtime);
+    return Optional.of(pause.isZero() ? left : longer(pause, left));
   }
 
   /** Returns the deadline that has passed; empty if the generation is not overdue. */
   public Optional<Deadline> judge(Generation generation, Moment now) {
     Due next = next(generation, now);
-    return next == null || next.in().compareTo(Duration.ZERO) > 0
+    return next == null || next.in().plus(overtime).compareTo(Duration.ZERO) > 0
         ? Optional.empty()
         : Optional.of(next.deadline());
   }
@@ -76,7 +80,7 @@ public final class DeadlineClock {
     return generation.open()
         && new DeadlineClock()
             .untilNext(generation, now)
-            .filter(left -> left.plus(TO_END).isNegative())
+            .filter(left -> left.plus(generation.overtime()).plus(TO_END).isNegative())
             .isPresent();
   }
 
@@ -120,6 +124,21 @@ public final class DeadlineClock {
     nextCheck = new Moment(now.wallAfter(pause), now.domain(), now.nanos() + pause.toNanos());
   }
 
+  /**
+   * Makes {@link #untilNext} and {@link #judge} give an overdue generation some time from now, as
+   * far as its {@link Generation#overtime} reaches.
+   */
+  public void grantOvertime(Generation overdue, Duration time, Moment now) {
+    Due passed = next(overdue, now);
+    if (passed != null) {
+      overtime = Collections.min(List.of(time.minus(passed.in()), overdue.overtime()));
+    }
+  }
+
+  public void revokeOvertime() {
+    overtime = Duration.ZERO;
+  }
+
   /** Returns the deadline that passes next; null if none runs. */
   @Nullable Due next(Generation generation, Moment now) {
     if (!generation.nonce().equals(nonce)) {
@@ -127,6 +146,7 @@ public final class DeadlineClock {
       knownSince.clear();
       anchors.clear();
       nextCheck = null;
+      overtime = Duration.ZERO;
     }
     Due next = null;
     for (Deadline deadline : generation.deadlines()) {

@@ -222,6 +222,11 @@ public abstract sealed class Generation permits Barrier, Gather {
     return end == null ? deadlines.running() : List.of();
   }
 
+  /** Returns how long it may stay open after its deadline, which only a phase does (SP-23). */
+  public Duration overtime() {
+    return asPhase().map(PhaseAttempt::overtime).orElse(Duration.ZERO);
+  }
+
   /** Returns the arrival from which a deadline runs; empty if an operator has set it. */
   public Optional<Arrive> arrivalOf(Deadline deadline) {
     return Stream.concat(deadlines.first().stream(), claims.inOrder().stream())
@@ -315,7 +320,7 @@ public abstract sealed class Generation permits Barrier, Gather {
   Instant due(Optional<String> deadline, Moment written) {
     return deadline
         .flatMap(deadlines::running)
-        .map(passed -> passed.passedBy(written))
+        .map(passed -> passed.plus(overtime()).passedBy(written))
         .orElse(written.wall());
   }
 

@@ -36,9 +36,20 @@ public final class PhaseAttempt {
    */
   private static final Duration LONGEST_GAP = Duration.ofMinutes(10);
 
+  /**
+   * With this, a day of waiting takes fewer than 40 attempts, each of which stores the payloads.
+   */
+  private static final Duration LONGEST_OVERTIME = Duration.ofHours(1);
+
+  /** Keeps a member that crashes again and again from ending an attempt each time. */
+  private static final int ATTEMPTS_WITH_LOSSES = 5;
+
   private final Barrier barrier;
   private final long round;
   private PhaseState before;
+
+  /** Whether the previous generation has timed out or lost an agent, as far as that is known. */
+  private final boolean followsFailure;
 
   /**
    * The members at the end of the previous round, or at the start of the journal if that is later.
@@ -55,11 +66,13 @@ public final class PhaseAttempt {
       Barrier barrier,
       long round,
       PhaseState before,
+      boolean followsFailure,
       Set<String> formerMembers,
       Map<String, Arrive> finishedBefore) {
     this.barrier = barrier;
     this.round = round;
     this.before = before;
+    this.followsFailure = followsFailure;
     this.formerMembers = formerMembers;
     this.finishedBefore = finishedBefore;
   }
@@ -67,19 +80,24 @@ public final class PhaseAttempt {
   /** Returns the attempt of the first generation in a journal. */
   static PhaseAttempt after(Head head, Barrier first) {
     return new PhaseAttempt(
-        first, head.completed() + 1, head.phase(), head.phase().members(), Map.of());
+        first,
+        head.completed() + 1,
+        head.phase(),
+        head.phase().failed().isPresent(),
+        head.phase().members(),
+        Map.of());
   }
 
   /** Returns the attempt of the generation after this one, which has ended. */
   PhaseAttempt followedBy(Barrier next) {
     if (barrier.completed()) {
-      return new PhaseAttempt(next, round + 1, state(), members(), Map.of());
+      return new PhaseAttempt(next, round + 1, state(), false, members(), Map.of());
     }
     Map<String, Arrive> finished = new HashMap<>();
     for (String agent : barrier.spec().required()) {
       finishedWork(agent).ifPresent(arrival -> finished.put(agent, arrival));
     }
-    return new PhaseAttempt(next, round, state(), formerMembers, finished);
+    return new PhaseAttempt(next, round, state(), !isOver(), formerMembers, finished);
   }
 
   /** Returns whether the members of a team wait again after an outcome. */
@@ -116,6 +134,34 @@ public final class PhaseAttempt {
   /** Returns whether it continues the wait of the generation before it. */
   public boolean isRetry() {
     return earlierInThisWait().isPresent();
+  }
+
+  /** Returns whether an earlier attempt has already recorded that this wait is failing. */
+  public boolean repeatsFailedWait() {
+    return isPhase() && ((followsFailure && isRetry()) || hasTimedOutBefore());
+  }
+
+  /** Returns whether its members end it if a missing agent is lost. */
+  public boolean recordsLosses() {
+    return !repeatsFailedWait() || barrier.number() - firstAttempt() < ATTEMPTS_WITH_LOSSES;
+  }
+
+  /**
+   * Returns how long it may stay open after its deadline. That grows only gradually, because no
+   * record says when a team was killed, so all of it may count as waiting time.
+   */
+  public Duration overtime() {
+    if (!repeatsFailedWait() || !barrier.extensions().isEmpty()) {
+      return Duration.ZERO;
+    }
+    Duration waited = waitingSince().elapsedUntil(barrier.openedAt());
+    Duration wanted = Collections.max(List.of(barrier.spec().timeout(), waited.multipliedBy(2)));
+    return Collections.min(List.of(wanted, LONGEST_OVERTIME));
+  }
+
+  private boolean hasEndedInOvertime(End end) {
+    return !overtime().isZero()
+        && barrier.openedAt().elapsedUntil(end.at()).compareTo(barrier.spec().timeout()) >= 0;
   }
 
   /** Returns when the wait began, which may be in an earlier attempt. */
@@ -241,7 +287,8 @@ public final class PhaseAttempt {
           : PhaseState.NONE;
     }
 
-    boolean timedOut = hasTimedOutBefore() || end.outcome() == SyncOutcome.TIMED_OUT;
+    boolean timedOut =
+        hasTimedOutBefore() || end.outcome() == SyncOutcome.TIMED_OUT || hasEndedInOvertime(end);
     return new PhaseState(
         before.phases(),
         members(),

@@ -89,10 +89,13 @@ public final class SyncStatuses {
         .min(Comparator.naturalOrder());
   }
 
-  /** Returns when a generation times out if the machine never sleeps; empty if no deadline runs. */
+  /**
+   * Returns when a generation times out at the latest if the machine never sleeps; empty if no
+   * deadline runs.
+   */
   public static Optional<Instant> deadline(Generation generation) {
     return generation.deadlines().stream()
-        .map(deadline -> deadline.from().wallAfter(deadline.after()))
+        .map(deadline -> deadline.from().wallAfter(deadline.after().plus(generation.overtime())))
         .min(Comparator.naturalOrder());
   }
 }

@@ -226,14 +226,21 @@ public record Facts(
     return waiting.isPresent() || (gather.isPresent() && status.state() == SyncState.SYNCING);
   }
 
-  /** Returns whether the deadline has passed. */
+  /** Returns whether the deadline has passed, so that the next call ends the wait. */
   public boolean overdue() {
-    return untilDeadline.filter(Duration::isNegative).isPresent();
+    return untilDeadline.filter(Duration::isNegative).isPresent() && !inOvertime();
+  }
+
+  /** Returns whether the members of a team are keeping it open after its deadline (SP-23). */
+  private boolean inOvertime() {
+    Duration left = untilDeadline.orElse(Duration.ZERO);
+    Duration overtime = past.usage().phase().map(PhaseAttempt::overtime).orElse(Duration.ZERO);
+    return left.isNegative() && !left.plus(overtime).isNegative() && !deserted();
   }
 
   /** Returns whether this is a wait of a team that continues although it has timed out. */
   public boolean late() {
-    return past.usage().phase().filter(PhaseAttempt::isLate).isPresent();
+    return inOvertime() || past.usage().phase().filter(PhaseAttempt::isLate).isPresent();
   }
 
   /** Returns what people count the wait by, such as {@code round 23} or {@code generation 25}. */
@@ -252,7 +259,7 @@ public record Facts(
 
   /** Returns whether 80 % of the time from the first arrival to the deadline has passed. */
   public boolean nearDeadline() {
-    if (renewed()) {
+    if (renewed() || inOvertime()) {
       return false;
     }
     Duration near = whole().multipliedBy(100 - NEAR_PERCENT).dividedBy(100);

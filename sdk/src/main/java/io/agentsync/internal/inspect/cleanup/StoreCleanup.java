@@ -10,8 +10,8 @@ import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.session.GroupRemoval;
 import io.agentsync.internal.session.StoreSession;
 import io.agentsync.internal.session.watch.EarlierBoots;
+import io.agentsync.internal.session.watch.Overtime;
 import io.agentsync.internal.syncpoint.Barrier;
-import io.agentsync.internal.syncpoint.DeadlineClock;
 import io.agentsync.internal.syncpoint.DiscardOperation;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.Generation;
@@ -336,7 +336,7 @@ public final class StoreCleanup {
   /** Keeps an open generation, but ends it if it is overdue or from an earlier boot. */
   private void keep(JournalName name, Generation open) {
     keepSessions(open);
-    boolean overdue = new DeadlineClock().judge(open, now).isPresent();
+    boolean overdue = new Overtime(store, name).judge(open, now).isPresent();
     boolean earlierBoot = new EarlierBoots(store).left(open, now);
     if (overdue || earlierBoot) {
       String why = overdue ? "it was overdue" : "it was left open before a reboot";

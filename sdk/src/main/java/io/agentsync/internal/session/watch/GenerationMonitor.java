@@ -54,6 +54,8 @@ public final class GenerationMonitor {
   private final @Nullable ForeignDeadlines foreign;
   private final LostAgentMonitor losses;
   private final TeamMonitor team;
+  private final Overtime overtime;
+  private final SessionContext context;
   private final RetryMonitor retries = new RetryMonitor();
   private final EarlierBoots earlierBoots;
   private final DeadlockScanner scanner;
@@ -75,6 +77,8 @@ public final class GenerationMonitor {
         inquiries == null ? null : new ForeignDeadlines(context, inquiries, deadlines, spareNanos);
     this.losses = new LostAgentMonitor(lives, context.ticker(), name, spareNanos);
     this.team = new TeamMonitor(context, name);
+    this.overtime = new Overtime(context.store(), name);
+    this.context = context;
     this.earlierBoots = new EarlierBoots(context.store());
     this.scanner = scanner;
     this.deadlocks = new FailFastMonitor(name.id());
@@ -167,6 +171,11 @@ public final class GenerationMonitor {
   /** Returns the record that ends an overdue generation; null if it has time left. */
   private @Nullable SyncRecord endAtDeadline(
       Generation open, LocalOperations operations, Moment now) {
+    if (isRepeatedByTeam(open, operations)) {
+      overtime.grantIfDue(deadlines, open, Optional.of(context.session().id()), now);
+    } else {
+      deadlines.revokeOvertime();
+    }
     if (foreign != null) {
       foreign.check(open, operations.anyActive() || operations.anyReading(), now);
     }
@@ -181,6 +190,13 @@ public final class GenerationMonitor {
     return null;
   }
 
+  /** A plain call at a phase does not retry, so it has to end on time (SP-12). */
+  private static boolean isRepeatedByTeam(Generation open, LocalOperations operations) {
+    return open instanceof Barrier barrier
+        && barrier.attempt().repeatsFailedWait()
+        && !operations.anyPlainCallWaits(open.number());
+  }
+
   /** Returns the record that ends a barrier after a reboot, a loss or a deadlock. */
   private Optional<? extends SyncRecord> earlyEnd(
       Barrier open, LocalOperations operations, Moment now) {
@@ -191,7 +207,10 @@ public final class GenerationMonitor {
       return Optional.empty();
     }
     boolean failFast = operations.failFast(open.number());
-    Duration grace = losses.isDue(open, now) ? operations.shortestGrace(open.number()) : null;
+    Duration grace =
+        open.attempt().recordsLosses() && losses.isDue(open, now)
+            ? operations.shortestGrace(open.number())
+            : null;
     Lost lost = grace == null ? null : losses.lost(open, grace, failFast, ids, now).orElse(null);
     if (lost != null) {
       return Optional.of(

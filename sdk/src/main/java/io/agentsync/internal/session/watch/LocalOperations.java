@@ -17,6 +17,9 @@ public interface LocalOperations {
   /** Returns whether an operation waits for the history, or for the next journal. */
   boolean anyReading();
 
+  /** Returns whether an agent is waiting for a generation other than as the member of a team. */
+  boolean anyPlainCallWaits(long generation);
+
   /** Returns whether a deadlock ends the wait of one of the operations. */
   boolean failFast(long generation);
 

@@ -21,6 +21,7 @@ import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherRecord.Lead;
 import io.agentsync.internal.syncpoint.GatherRecord.Lose;
 import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.syncpoint.PhaseAttempt;
 import io.agentsync.internal.syncpoint.Spec;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord;
@@ -355,6 +356,11 @@ final class LostAgentMonitor {
       }
       FailedBlock failed = life.failure().orElse(null);
       if (failed != null && start.isEmpty() && isFromEarlierAttempt(failed, open)) {
+        continue;
+      }
+      boolean endedHere = failed == null ? life.livedAfter() : failed.isAfter(opened, own);
+      if (!endedHere && open.asPhase().filter(PhaseAttempt::repeatsFailedWait).isPresent()) {
+        // One death would otherwise end every attempt of the team (SP-23).
         continue;
       }
       Optional<Loss> failure = Optional.empty();

@@ -201,6 +201,15 @@ final class OperationRunner implements LocalOperations {
   }
 
   @Override
+  public boolean anyPlainCallWaits(long generation) {
+    return waitingFor(generation).stream()
+        .anyMatch(
+            it ->
+                it.operation() instanceof JoinOperation join
+                    && !join.request().membership().isPresent());
+  }
+
+  @Override
   public boolean failFast(long generation) {
     return failFastUsed && waitingFor(generation).stream().anyMatch(PendingOperation::failFast);
   }
