@@ -40,8 +40,7 @@ class LongTeamWaitTest {
   enum Trouble {
     DEAD,
     FAILED,
-    HUNG,
-    CRASH_LOOP
+    HUNG
   }
 
   @TempDir Path store;
@@ -61,7 +60,7 @@ class LongTeamWaitTest {
     wait = ann.advanceWith(DRAFT);
     team.awaitArrival("a", "ann");
     pass(1, 1);
-    if (trouble == Trouble.FAILED || trouble == Trouble.CRASH_LOOP) {
+    if (trouble == Trouble.FAILED) {
       failBob();
       return;
     }
@@ -90,7 +89,9 @@ class LongTeamWaitTest {
     for (int i = 0; i < steps; i++) {
       team.processes.time.advance(Duration.ofSeconds(secondsEach));
       ann.poll("a");
-      team.awaitArrival("a", "ann");
+      while (!status().open()) {
+        Thread.sleep(50);
+      }
     }
   }
 
@@ -124,8 +125,7 @@ class LongTeamWaitTest {
 
   static Stream<Arguments> days() {
     if (!TestSize.FULL) {
-      return Stream.of(
-          Arguments.of(JOB, 30, Trouble.DEAD), Arguments.of(Scope.NONE, 600, Trouble.CRASH_LOOP));
+      return Stream.of(Arguments.of(JOB, 30, Trouble.DEAD));
     }
     List<Arguments> all = new ArrayList<>();
     for (Scope scope : List.of(JOB, Scope.NONE)) {
@@ -145,11 +145,7 @@ class LongTeamWaitTest {
 
     // After a jump of ten minutes, the team would count as having been down.
     for (Duration waited = Duration.ZERO; waited.toDays() < 1; waited = status().waited()) {
-      pass(1, waited.toMinutes() < 3 ? 10 : TestSize.of(540, 180));
-      if (trouble == Trouble.CRASH_LOOP) {
-        team.processes.time.advance(Duration.ofSeconds(1));
-        failBob();
-      }
+      pass(1, waited.toMinutes() < 3 ? 10 : 540);
     }
 
     assertThat(copies()).isBetween(1L, 40L);
@@ -162,6 +158,17 @@ class LongTeamWaitTest {
     pass(10, 5);
 
     assertThat(copies()).isEqualTo(2);
+  }
+
+  @Test
+  void sp23_aCrashLoopEndsOnlyTheFirstAttempts() throws Exception {
+    begin(Scope.NONE, 600, Trouble.FAILED);
+    for (int i = 0; i < 7; i++) {
+      pass(2, 5);
+      failBob();
+    }
+
+    assertThat(copies()).isLessThanOrEqualTo(6);
   }
 
   @Test

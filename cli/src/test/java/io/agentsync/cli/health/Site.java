@@ -210,7 +210,7 @@ final class Site implements AutoCloseable {
     progressing.clear();
   }
 
-  /** Waits until each agent is idle, has ended, or is waiting in an attempt that has time left. */
+  /** Waits until each agent is idle, has ended, or is waiting in an open attempt. */
   private void settle() throws Exception {
     SituationMaker.until(
         "the agents have caught up",
@@ -229,9 +229,13 @@ final class Site implements AutoCloseable {
   }
 
   private Optional<SyncStatus> openWait() {
-    return view.listActiveSyncPoints().stream()
-        .filter(it -> it.open() && it.deadline().filter(time.now().wall()::isBefore).isPresent())
-        .findFirst();
+    return view.listActiveSyncPoints().stream().filter(SyncStatus::open).findFirst();
+  }
+
+  /** An attempt that is open after its deadline may end at any time (SP-23). */
+  private Instant nextCheck(SyncStatus wait) {
+    Instant now = time.now().wall();
+    return wait.deadline().filter(now::isBefore).orElse(now.plus(Duration.ofMinutes(9)));
   }
 
   /** Lets time pass. The waiting agents first get a second to notice who is gone. */
@@ -240,8 +244,7 @@ final class Site implements AutoCloseable {
     Instant end = time.now().wall().plus(pause);
     while (time.now().wall().isBefore(end)) {
       // A member that noticed its deadline much later would begin a new wait.
-      Instant deadline =
-          waiting().isEmpty() ? end : openWait().flatMap(SyncStatus::deadline).orElse(end);
+      Instant deadline = waiting().isEmpty() ? end : openWait().map(this::nextCheck).orElse(end);
       time.advance(Duration.between(time.now().wall(), deadline.isBefore(end) ? deadline : end));
       catchUp();
     }
