@@ -111,7 +111,7 @@ public final class ProblemTracker {
       Change change = known.add(problem, now);
       boolean worse = change == Change.WORSE;
       boolean newFailure = reasons.isNewFailure(each);
-      boolean isNew = each.endedAt().isPresent() && counted ? newFailure : change != Change.NONE;
+      boolean isNew = (each.endedAt().isPresent() && counted) ? newFailure : change != Change.NONE;
       if (change != Change.NONE && !each.culprits().isEmpty() && reasons.wasReportedHere(each)) {
         // The last word on this job may have been an all-clear.
         alarms.add(new Alarm(each, Standing.COUNTS, worse, false));

@@ -36,11 +36,24 @@ final class KnownExceptions {
 
   /**
    * An agent that passes on a failed wait keeps the status {@code ERROR}, unless it is a block, or
-   * a class in a job. So from then on, the kind matters, as it does after two of the exceptions
-   * above.
+   * a class in a job.
    */
+  private static boolean staysInError(Plot plot) {
+    return plot.hasPassedOnAFailure();
+  }
+
+  /**
+   * A wait blames a block's exception until it registers again (R-6). Any other agent that a
+   * cleanup removes has just left.
+   */
+  private static boolean outlastsCleanup(Plot plot) {
+    return plot.hasAwaitedARemovedFailure();
+  }
+
+  /** Returns whether the kind of agent matters for the rest of a story. */
   static boolean kindMatters(Plot plot) {
-    return plot.hasPassedOnAFailure()
+    return staysInError(plot)
+        || outlastsCleanup(plot)
         || mergesErrors(plot)
         || (stopIsFailure(plot.setting) && plot.hasStoppedAnAgent());
   }

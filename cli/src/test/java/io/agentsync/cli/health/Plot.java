@@ -139,6 +139,7 @@ final class Plot {
   private boolean canceled;
   private boolean passedOn;
   private boolean stoppedAny;
+  private boolean awaitedARemovedFailure;
   private boolean sharedAnError;
 
   Plot(Setting setting) {
@@ -172,7 +173,10 @@ final class Plot {
     }
     boolean leftovers = actors.values().stream().anyMatch(it -> it.leftArrival);
     if (!leftovers) {
-      steps.addAll(List.of(CLEANUP, STALE_CLEANUP));
+      steps.addAll(
+          (isAtBarrier() && running().size() < actors.size())
+              ? List.of(CLEANUP)
+              : List.of(CLEANUP, STALE_CLEANUP));
     }
     if (canceled) {
       running().forEach(it -> steps.add(it + " stops"));
@@ -180,7 +184,8 @@ final class Plot {
     }
     actors.forEach((name, actor) -> actionsOf(actor).forEach(it -> steps.add(name + " " + it)));
     in(State.DIED).stream()
-        .filter(it -> !actor(it).dismissed)
+        // A plain barrier would lose the agent, which ends the wait as a stop does.
+        .filter(it -> !actor(it).dismissed && !isAtBarrier())
         .forEach(it -> steps.add("sync-diag deregister " + it + setting.jobOption()));
     if (setting.shape() != Shape.SERVICE
         && in(State.WORKING).size() + in(State.WAITING).size() == actors.size()) {
@@ -292,6 +297,8 @@ final class Plot {
       waitingSince = now;
       firstArrival = firstArrival < 0 ? now : firstArrival;
     }
+    awaitedARemovedFailure |=
+        waitingSince >= 0 && !where(it -> it.state == State.FAILED && it.dismissed).isEmpty();
     phaseHadTrouble |= firstArrival >= 0 && actors.values().stream().anyMatch(this::mayAlarm);
   }
 
@@ -374,9 +381,13 @@ final class Plot {
     } else if (how == State.RETURNED) {
       actor.crashes.clear();
     }
-    if (setting.shape() == Shape.BARRIER && !in(State.WAITING).isEmpty()) {
+    if (isAtBarrier()) {
       failWait();
     }
+  }
+
+  private boolean isAtBarrier() {
+    return setting.shape() == Shape.BARRIER && !in(State.WAITING).isEmpty();
   }
 
   private void failWait() {
@@ -523,6 +534,10 @@ final class Plot {
 
   boolean hasSharedAnError() {
     return sharedAnError;
+  }
+
+  boolean hasAwaitedARemovedFailure() {
+    return awaitedARemovedFailure;
   }
 
   boolean hasStoppedAnAgent() {

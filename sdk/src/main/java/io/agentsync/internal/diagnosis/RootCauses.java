@@ -401,9 +401,13 @@ public final class RootCauses {
               .map(point -> absent.reason(agent, point, ending))
               .max(Comparator.comparing(Absence::severity))
               .orElseThrow();
+      // An agent that may only be restarting must not excuse one that has been down for long.
+      boolean justStopped =
+          Explanation.mayBeRestarting(
+              worst.cause().reason().cleanStop(), point(blocker.syncId()).now());
       together
           .computeIfAbsent(
-              List.of(worst.cause().key(), worst.severity(), blocker.syncIds()),
+              List.of(worst.cause().key(), worst.severity(), blocker.syncIds(), justStopped),
               its -> new ArrayList<>())
           .add(new Root(blocker, worst.cause(), worst.severity()));
     }
