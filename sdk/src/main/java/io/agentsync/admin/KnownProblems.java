@@ -220,6 +220,15 @@ public final class KnownProblems {
       return new Known(severity, agents, causes, told, seen, ended, relapsed, "");
     }
 
+    private Known withoutAgents(Predicate<String> places) {
+      Set<String> rest = new HashSet<>(causes);
+      rest.removeIf(
+          it ->
+              it.startsWith(Fingerprint.AGENT)
+                  && places.test(it.substring(Fingerprint.AGENT.length())));
+      return new Known(severity, agents, rest, told, seen, ended, relapsed, message);
+    }
+
     private Known noMilderThan(Known other) {
       return severity.compareTo(other.severity) >= 0
           ? this
@@ -455,6 +464,13 @@ public final class KnownProblems {
           }
         });
     ended.forEach((place, its) -> known.put(place, its.end()));
+    // After an agent's all-clear, a wait that is still open must not stand in for its next problem.
+    known.replaceAll(
+        (place, its) ->
+            its.ended()
+                ? its
+                : its.withoutAgents(
+                    agent -> ended.containsKey(agent) && !ended.get(agent).message().isEmpty()));
     known.replaceAll(
         (place, its) ->
             its.ended() || present.contains(place) ? its : its.heldBack(PAUSED, its.told()));

@@ -170,7 +170,7 @@ public final class RoundWords {
       case ARRIVED -> "";
       case WORKING -> turn.payload().isPresent() ? "working again, after" : "working";
       case ELSEWHERE -> "waiting elsewhere";
-      case EXCUSED -> "excused";
+      case EXCUSED -> turn.payload().isPresent() ? "excused, arrival undone" : "excused";
       case UNDONE -> "arrival undone";
       case MISSING -> turn.faults().isEmpty() ? "missing" : "";
     };

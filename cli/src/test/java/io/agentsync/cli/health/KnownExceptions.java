@@ -50,9 +50,18 @@ final class KnownExceptions {
     return plot.hasAwaitedARemovedFailure();
   }
 
+  /**
+   * A block's exception fails a wait immediately (R-6), whereas other agents have time to restart.
+   */
+  private static boolean hasNoGrace(Plot plot) {
+    return plot.hasRestartedUnseen();
+  }
+
   /** Returns whether the kind of agent matters for the rest of a story. */
   static boolean kindMatters(Plot plot) {
     return staysInError(plot)
+        || hasNoGrace(plot)
+        || (storesNoError(plot.setting) && plot.hasChangedAnError())
         || outlastsCleanup(plot)
         || mergesErrors(plot)
         || (stopIsFailure(plot.setting) && plot.hasStoppedAnAgent());

@@ -139,6 +139,7 @@ final class Plot {
   private boolean canceled;
   private boolean passedOn;
   private boolean stoppedAny;
+  private boolean restartedUnseen;
   private boolean awaitedARemovedFailure;
   private boolean sharedAnError;
 
@@ -227,7 +228,7 @@ final class Plot {
         yield actions;
       }
       case WAITING ->
-          actor.leftArrival
+          !where(it -> it.leftArrival).isEmpty()
               ? List.of("dies")
               : setting.shape() == Shape.TEAM ? List.of("stops", "dies") : List.of("stops");
       case HUNG -> List.of("stops", "dies");
@@ -306,6 +307,8 @@ final class Plot {
     switch (words[1]) {
       case "starts" -> {
         actor.missedAWait = false;
+        restartedUnseen |=
+            waitingSince >= 0 && actor.state == State.FAILED && !hasLasted(actor.since, 1);
         if (actor.state == State.DIED) {
           // The store knows only that it died before this start.
           actor.endings.set(actor.endings.size() - 1, now);
@@ -343,6 +346,8 @@ final class Plot {
       case "excuse" -> {
         actor(words[3]).dismissed |= setting.inJob();
         complete();
+        // Without phases, an agent that comes after its excuse may be out of step.
+        phaseHadTrouble = setting.shape() == Shape.BARRIER;
       }
       case "deregister" -> dismiss(actor(words[2]));
       case "cancel" -> {
@@ -476,6 +481,10 @@ final class Plot {
         && (setting.requiresAlive() || !it.crashes.isEmpty())) {
       return true;
     }
+    if (firstArrival >= 0 && it.endings.stream().filter(at -> at >= firstArrival).count() >= 3) {
+      // It keeps exiting without arriving.
+      return true;
+    }
     boolean missed = setting.requiresAlive() || firstArrival >= 0;
     return switch (it.state) {
       case WORKING, WAITING -> setting.warns() && hasLasted(it.announcedUntil, WARN_AFTER - MARGIN);
@@ -538,6 +547,15 @@ final class Plot {
 
   boolean hasAwaitedARemovedFailure() {
     return awaitedARemovedFailure;
+  }
+
+  /** Returns whether an agent has failed during a wait, and was restarted before any check. */
+  boolean hasRestartedUnseen() {
+    return restartedUnseen;
+  }
+
+  boolean hasChangedAnError() {
+    return !where(it -> it.errors.size() > 1).isEmpty();
   }
 
   boolean hasStoppedAnAgent() {

@@ -51,6 +51,10 @@ record ShownRounds(Plot plot) {
         wrong.add("the payload with which " + member + " is waiting is missing");
       }
     }
+    if (screen.contains("undone")) {
+      // An abort or a stop has undone these, and their members were then excused.
+      shown.removeIf(it -> plot.payloads().stream().noneMatch(phase -> phase.containsValue(it)));
+    }
     shown.forEach(it -> wrong.add(it + " is repeated, or did not count"));
     return wrong;
   }

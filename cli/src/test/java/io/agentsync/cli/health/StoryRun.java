@@ -188,7 +188,12 @@ final class StoryRun {
     List<Plot.Fault> faults = plot.faults(true);
     require(
         faults.isEmpty() || cron.code() == 1, Property.MAILBOX, "healthy in spite of " + faults);
-    require(plot.mayAlarm() || cron.code() == 0, Property.MAILBOX, "unhealthy without a fault");
+    if (cron.code() != 0 && !plot.mayAlarm()) {
+      require(
+          false,
+          Property.MAILBOX,
+          "no fault explains " + run("stats -o nagios" + plot.setting.checkOptions()).out());
+    }
     List<String> wrong = mails.receive(mail, plot, faults, hadTrouble);
     require(wrong.isEmpty(), Property.MAILBOX, wrong.toString());
     if (!KnownExceptions.kindMatters(plot)) {

@@ -14,7 +14,6 @@ import io.agentsync.model.Problem;
 import io.agentsync.model.text.Scope;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -76,7 +75,8 @@ public enum AgentJournals implements JournalKind<AgentRecord, AgentState> {
     reader
         .readAll(agent, past -> journals.add(past.state()))
         .ifPresent(present -> journals.add(present.state()));
-    journals.sort(Comparator.comparingLong(AgentState::epoch));
+    // Do not sort by epoch, which starts again at 1 once a cleanup has deleted the agent's
+    // tombstone.
     return journals;
   }
 

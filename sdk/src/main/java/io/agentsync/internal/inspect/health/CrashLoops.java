@@ -1,10 +1,13 @@
 package io.agentsync.internal.inspect.health;
 
+import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.internal.registry.Ending;
 import io.agentsync.internal.registry.JobAgent;
 import io.agentsync.internal.registry.Stint;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.SyncFailedException;
+import io.agentsync.model.text.ExitCodes;
+import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -38,7 +41,7 @@ final class CrashLoops {
       if (ending instanceof Ending.Finished || at.plus(RECENT).isBefore(now)) {
         break;
       }
-      if (isCrash(stint, ending)) {
+      if (isCrash(stint, ending, agent.scope())) {
         crashes.add(stint);
       }
     }
@@ -52,8 +55,17 @@ final class CrashLoops {
         || (stint.hasFinished() && !stint.hasLeft());
   }
 
-  private static boolean isCrash(Stint stint, Ending ending) {
+  private static boolean isCrash(Stint stint, Ending ending, Scope scope) {
     if (ending instanceof Ending.Failed failed) {
+      if (failed
+              .action()
+              .flatMap(StoredReasons::exitCode)
+              .filter(ExitCodes::isRequestToStop)
+              .isPresent()
+          && scope.run().isPresent()) {
+        // In a job or run, exec records a stop like a failure.
+        return false;
+      }
       // This is how an execution outside a job records that it has passed on a failed wait.
       return !failed
           .detail()
