@@ -18,10 +18,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The torture, while the server restarts or crashes every 90 s, and new processes judge all. */
+@Tag("full-size-only")
 @Tag("needs-idle-machine")
 class PostgresTortureTest implements TortureContract {
 
@@ -35,13 +35,6 @@ class PostgresTortureTest implements TortureContract {
   @Override
   public String location() {
     return location;
-  }
-
-  @Override
-  @Test
-  @Tag("full-size-only")
-  public void job15_aJobThatIsTrimmedAndKilledRepeatsNoFinishedCall() throws Exception {
-    TortureContract.super.job15_aJobThatIsTrimmedAndKilledRepeatsNoFinishedCall();
   }
 
   @BeforeEach
