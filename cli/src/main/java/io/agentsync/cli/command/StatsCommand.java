@@ -96,7 +96,7 @@ final class StatsCommand extends Subcommand<Object> {
       converter = DurationConverter.class,
       description =
           "Stop counting a failure after DURATION (default: 1d), if the same ID has succeeded in"
-              + " a later job or run. Implies --check.")
+              + " a later job or run, or if a Java block has thrown outside a job. Implies --check.")
   Optional<Duration> forgetAfter = Optional.empty();
 
   @Option(
