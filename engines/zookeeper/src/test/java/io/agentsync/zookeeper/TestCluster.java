@@ -74,6 +74,15 @@ final class TestCluster implements AutoCloseable {
   }
 
   void killLeader() throws Exception {
+    kill(awaitLeader());
+  }
+
+  /** Returns the number of the leader, as {@link #at} takes it. */
+  int leaderNumber() {
+    return servers.indexOf(awaitLeader());
+  }
+
+  private InstanceSpec awaitLeader() {
     // On a busy machine, the leader may not answer in time.
     AtomicReference<InstanceSpec> found = new AtomicReference<>();
     assertThat(
@@ -84,7 +93,7 @@ final class TestCluster implements AutoCloseable {
                 }))
         .as("a server leads: %s", this)
         .isTrue();
-    kill(found.get());
+    return found.get();
   }
 
   /** Kills two random servers, so that the third one has no majority. */
