@@ -101,8 +101,9 @@ final class JobStoryText {
         style.wrap(
             style.paint(
                 Tone.MUTED,
-                "Add --agent NAME for a whole %s and its steps, or -v for every row."
-                    .formatted(hasTeam() ? "payload" : "result")));
+                hasTeam()
+                    ? "Add --agent NAME for a member's whole payloads, or -v for more detail."
+                    : "Add --agent NAME for a whole result and its steps, or -v for every row."));
     int most = hasTeam() ? MOST_LINES_OF_TEAM : MOST_LINES - hint.size();
     List<String> told =
         hasTeam()

@@ -103,7 +103,7 @@ public final class RoundWords {
             .map(it -> words.name(it.getKey()) + " " + StoryWords.time(it.getValue()))
             .toList();
     if (!ranked.isEmpty()) {
-      lines.add("Time worked, slowest first: " + String.join(", ", ranked));
+      lines.add("Time in all phases, slowest first: " + String.join(", ", ranked));
     }
     Span longest = story.slowest().orElse(null);
     if (longest != null
