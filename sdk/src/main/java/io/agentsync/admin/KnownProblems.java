@@ -117,8 +117,8 @@ public final class KnownProblems {
 
     private boolean addsTo(Set<String> known) {
       if (!known.contains(agent())) {
-        // An earlier version has saved other keys, or none.
-        return false;
+        // Either the agent has had its all-clear, or an earlier version has saved other keys.
+        return Stream.of(Condition.values()).anyMatch(it -> known.contains(key(it.name())));
       }
       // A crash after a hang is another error, and so is a hang after the restart from a crash.
       boolean otherCondition =

@@ -187,10 +187,10 @@ class FailedLeadsTest {
   }
 
   @Test
-  void aFailureOutsideJobsAndRunsIsNoAlarm() {
+  void aFailureOutsideJobsAndRunsIsAnAlarm() {
     fail(sync);
 
-    assertThat(check()).isZero();
+    assertThat(check()).isOne();
   }
 
   @Test
