@@ -217,7 +217,11 @@ public final class KnownProblems {
 
     /** Returns this problem as one whose end is not reported. */
     public Known withoutMessage() {
-      return new Known(severity, agents, causes, told, seen, ended, relapsed, "");
+      return withMessage("");
+    }
+
+    private Known withMessage(String text) {
+      return new Known(severity, agents, causes, told, seen, ended, relapsed, text);
     }
 
     private Known withoutAgents(Predicate<String> places) {
@@ -408,7 +412,10 @@ public final class KnownProblems {
   private static Known next(
       @Nullable Known before, Current problem, boolean isNew, String message, Instant now) {
     if (before != null && !isNew && !before.ended()) {
-      return before.at(now).with(problem);
+      // A failure may be the first report about a place that was known only through its agent.
+      return (before.message().isEmpty() ? before.withMessage(message) : before)
+          .at(now)
+          .with(problem);
     }
     Set<String> agents = new HashSet<>(problem.agents());
     Set<String> causes = new HashSet<>(problem.keys());

@@ -110,6 +110,10 @@ final class UndecidedProblems {
 
   /** The trouble of an agent is not resolved just because a wait is now reported instead. */
   private void noteAgent(AgentTrouble agent) {
+    if (agent.worksIn().isJob()) {
+      // An exception deregisters an agent, but its job still knows it.
+      readable.add(place(Kind.AGENT, agent.name().label()));
+    }
     if (!recovered.contains(agent.worksIn())
         && !check.hasForgotten(agent)
         && (agent.concern() != AgentTrouble.Concern.NONE

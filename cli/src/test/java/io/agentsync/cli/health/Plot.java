@@ -306,7 +306,8 @@ final class Plot {
   private void act(Actor actor, String step, String[] words) {
     switch (words[1]) {
       case "starts" -> {
-        actor.missedAWait = false;
+        // A member that joins ends the overdue wait of a team that has died.
+        actor.missedAWait = waitingSince < 0 && hasLasted(firstArrival, TIMEOUT);
         restartedUnseen |=
             waitingSince >= 0 && actor.state == State.FAILED && !hasLasted(actor.since, 1);
         if (actor.state == State.DIED) {

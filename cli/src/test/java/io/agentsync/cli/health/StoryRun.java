@@ -195,7 +195,9 @@ final class StoryRun {
           "no fault explains " + run("stats -o nagios" + plot.setting.checkOptions()).out());
     }
     List<String> wrong = mails.receive(mail, plot, faults, hadTrouble);
-    require(wrong.isEmpty(), Property.MAILBOX, wrong.toString());
+    if (!wrong.isEmpty()) {
+      require(false, Property.MAILBOX, wrong + "\n" + run("diagnose --all").out());
+    }
     if (!KnownExceptions.kindMatters(plot)) {
       verdicts.add(
           cron.code()
