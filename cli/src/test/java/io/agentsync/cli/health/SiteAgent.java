@@ -203,7 +203,9 @@ final class SiteAgent {
 
   /** Arrives at the team's phase with {@link Site#payload}, or else at the plain barrier. */
   void arrive() {
-    order(isMember ? this::advance : this::meet);
+    if (!isBusy()) {
+      order(isMember ? this::advance : this::meet);
+    }
   }
 
   private void advance() throws InterruptedException {
