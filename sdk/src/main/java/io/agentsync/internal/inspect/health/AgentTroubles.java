@@ -71,7 +71,7 @@ final class AgentTroubles {
       message += agent.latest().actionBeforeError().map(" (last action: %s)"::formatted).orElse("");
     }
     // The exceptions of this library have several lines.
-    String line = message.replaceAll("\\s*\\R\\s*", " ");
+    String line = onOneLine(message);
     Liveness liveness = agent.info().map(AgentInfo::liveness).orElse(Liveness.DEAD);
     return new AgentTrouble(
         agent.name(),
@@ -87,7 +87,7 @@ final class AgentTroubles {
         error.isPresent() || ending.isFailure() ? Severity.ERROR : Severity.WARNING,
         line,
         error.flatMap(it -> it.detail().errorLine()).filter(it -> !line.contains(it)),
-        error.flatMap(AgentTroubles::clue),
+        error.flatMap(AgentTroubles::clue).map(AgentTroubles::onOneLine),
         error.isEmpty()
             ? liveness.name()
             : SameReason.ofError(thrown.or(() -> action).orElse(""), agent.scope()),
@@ -131,5 +131,9 @@ final class AgentTroubles {
     return Optional.of(
         "no error is stored, so check the command's own output or log"
             + (failed.detail().stderrNotKept() ? " (`exec --keep-stderr` stores the error)" : ""));
+  }
+
+  private static String onOneLine(String text) {
+    return text.replaceAll("\\s*\\R\\s*", " ");
   }
 }
