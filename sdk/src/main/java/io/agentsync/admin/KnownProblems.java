@@ -1,11 +1,9 @@
 package io.agentsync.admin;
 
-import io.agentsync.model.Names;
+import io.agentsync.admin.KnownProblem.Hold;
 import io.agentsync.model.Severity;
-import io.agentsync.model.report.Incident.Condition;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -19,7 +17,6 @@ import java.util.function.BiPredicate;
 import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,12 +49,6 @@ public final class KnownProblems {
     NEW
   }
 
-  /** Among the causes of a problem that is gone, although its end has not been reported yet. */
-  private static final String PAUSED = "paused";
-
-  /** Among the causes of a problem that has come back from such a pause, without a report. */
-  private static final String RETURNED = "returned";
-
   /**
    * A problem found by the current poll.
    *
@@ -75,7 +66,7 @@ public final class KnownProblems {
       Set<String> places,
       Severity severity,
       Set<String> agents,
-      List<Fingerprint> culprits,
+      List<AgentFingerprint> culprits,
       Optional<Instant> failedAt,
       String message,
       boolean sharedByError) {
@@ -85,175 +76,13 @@ public final class KnownProblems {
           place, places, Severity.WARNING, agents, culprits, failedAt, message, sharedByError);
     }
 
-    private Set<String> keys() {
-      return culprits.stream().flatMap(Fingerprint::keys).collect(Collectors.toSet());
-    }
-  }
-
-  /**
-   * The few facts about one agent by which its problem is recognized, however that is described and
-   * wherever it shows.
-   *
-   * @param place the agent's own place
-   * @param source where the error was read, because each source words it in its own way
-   * @param error the key of its error, or an empty string
-   * @param downSince when the agent ended, if that is known
-   */
-  public record Fingerprint(
-      String place, Condition condition, String source, String error, Optional<Instant> downSince) {
-
-    private static final String AGENT = "@";
-
-    private Stream<String> keys() {
-      List<String> keys = new ArrayList<>(List.of(agent(), key(condition.name())));
-      if (condition == Condition.CRASHED || !error.isEmpty()) {
-        keys.add(key(source));
-      }
-      if (!error.isEmpty()) {
-        keys.add(errorKey());
-      }
-      return keys.stream();
-    }
-
-    private boolean addsTo(Set<String> known) {
-      if (!known.contains(agent())) {
-        // Either the agent has had its all-clear, or an earlier version has saved other keys.
-        return Stream.of(Condition.values()).anyMatch(it -> known.contains(key(it.name())));
-      }
-      // A crash after a hang is another error, and so is a hang after the restart from a crash.
-      boolean otherCondition =
-          !known.contains(key(condition.name()))
-              && (condition == Condition.CRASHED
-                  || (condition == Condition.STUCK
-                      && known.contains(key(Condition.CRASHED.name()))));
-      return otherCondition
-          || (!error.isEmpty() && known.contains(key(source)) && !known.contains(errorKey()));
-    }
-
-    private String agent() {
-      return AGENT + place;
-    }
-
-    private String errorKey() {
-      return place + errorOfAnyAgent();
-    }
-
-    private String errorOfAnyAgent() {
-      return ": " + source + " " + error;
-    }
-
-    private String key(String fact) {
-      return place + ": " + fact;
-    }
-  }
-
-  /**
-   * What is remembered about the problem at one place. {@code stats --changes} saves this record,
-   * so the component names are part of a file format.
-   *
-   * @param severity how serious the problem was when it was reported
-   * @param agents the agents that have caused it
-   * @param causes the keys of each {@link Fingerprint} that it has had, or what an older version
-   *     has saved
-   * @param told when it was reported or has come back or, for a failure, when the reported failure
-   *     occurred
-   * @param seen when it was last seen
-   * @param ended whether its end has been reported
-   * @param relapsed whether it has come back after ending
-   * @param message its description when it was reported
-   */
-  public record Known(
-      Severity severity,
-      Set<String> agents,
-      Set<String> causes,
-      Instant told,
-      Instant seen,
-      boolean ended,
-      boolean relapsed,
-      String message) {
-
-    public Known {
-      agents = Names.sorted(agents);
-      causes = Names.sorted(causes);
-    }
-
-    private Known at(Instant now) {
-      return new Known(severity, agents, causes, told, now, ended, relapsed, message);
-    }
-
-    private Known with(Current problem) {
-      Set<String> all = new HashSet<>(causes);
-      all.addAll(problem.keys());
-      return new Known(severity, agents, all, told, seen, ended, relapsed, message);
-    }
-
-    private boolean isHeldBack() {
-      return causes.contains(PAUSED) || causes.contains(RETURNED);
-    }
-
-    private boolean awaitsAllClear() {
-      return !ended && !message.isEmpty();
-    }
-
-    private Known heldBack(String how, Instant since) {
-      Set<String> marked = new HashSet<>(causes);
-      marked.removeAll(Set.of(PAUSED, RETURNED));
-      marked.add(how);
-      return new Known(severity, agents, marked, since, seen, ended, relapsed, message);
-    }
-
-    private boolean covers(Fingerprint agent, Severity now) {
-      return awaitsAllClear()
-          && severity.compareTo(now) >= 0
-          && causes.contains(agent.agent())
-          && !agent.addsTo(causes)
-          && (!isHeldBack() || causes.contains(agent.key(agent.condition().name())));
-    }
-
-    private boolean isAboutOnly(Set<String> others) {
-      List<String> own = causes.stream().filter(it -> it.startsWith(Fingerprint.AGENT)).toList();
-      return !ended && !own.isEmpty() && others.containsAll(own);
-    }
-
-    /** Returns this problem as one whose end is not reported. */
-    public Known withoutMessage() {
-      return withMessage("");
-    }
-
-    private Known withMessage(String text) {
-      return new Known(severity, agents, causes, told, seen, ended, relapsed, text);
-    }
-
-    private Known withoutAgents(Predicate<String> places) {
-      Set<String> rest = new HashSet<>(causes);
-      rest.removeIf(
-          it ->
-              it.startsWith(Fingerprint.AGENT)
-                  && places.test(it.substring(Fingerprint.AGENT.length())));
-      return new Known(severity, agents, rest, told, seen, ended, relapsed, message);
-    }
-
-    private Known noMilderThan(Known other) {
-      return severity.compareTo(other.severity) >= 0
-          ? this
-          : new Known(
-              other.severity,
-              agents,
-              causes,
-              told,
-              seen,
-              ended,
-              relapsed,
-              other.message.isEmpty() ? message : other.message);
-    }
-
-    private Known end() {
-      return new Known(severity, agents, causes, told, seen, true, relapsed, message);
+    Set<String> keys() {
+      return culprits.stream().flatMap(AgentFingerprint::keys).collect(Collectors.toSet());
     }
   }
 
   private final Delays delays;
-  private final Map<String, Known> known;
+  private final Map<String, KnownProblem> known;
 
   /** The places that were held back after the last poll. A store may have thousands of others. */
   private List<String> heldBack;
@@ -266,13 +95,13 @@ public final class KnownProblems {
    *
    * @param known the value of {@link #all} from an earlier instance, or an empty map
    */
-  public KnownProblems(Delays delays, Map<String, Known> known) {
+  public KnownProblems(Delays delays, Map<String, KnownProblem> known) {
     this.delays = delays;
     this.known = new HashMap<>(known);
     this.heldBack = heldBackIn(known);
   }
 
-  private static List<String> heldBackIn(Map<String, Known> known) {
+  private static List<String> heldBackIn(Map<String, KnownProblem> known) {
     return known.entrySet().stream()
         .filter(it -> it.getValue().isHeldBack() && it.getValue().awaitsAllClear())
         .map(Map.Entry::getKey)
@@ -292,7 +121,7 @@ public final class KnownProblems {
     Change change = compare(problem);
     boolean isNew = change != Change.NONE;
     Set<String> agents =
-        problem.culprits().stream().map(Fingerprint::agent).collect(Collectors.toSet());
+        problem.culprits().stream().map(AgentFingerprint::agent).collect(Collectors.toSet());
     presentAgents.addAll(agents);
     if (isNew && !agents.isEmpty()) {
       // This report takes the place of the earlier ones, so that there is only one all-clear.
@@ -304,7 +133,7 @@ public final class KnownProblems {
     for (String place : problem.places()) {
       // Report the end of a problem once, no matter how many places it affects.
       boolean named = failed || (isNew && place.equals(problem.place()));
-      Known before = known.get(place);
+      KnownProblem before = known.get(place);
       if (before != null && before.isHeldBack()) {
         // Its all-clear is still owed, unless this report takes its place.
         if (!isNew && before.awaitsAllClear()) {
@@ -312,7 +141,7 @@ public final class KnownProblems {
         }
         before = before.end();
       }
-      Known next = next(before, problem, isNew, named ? problem.message() : "", now);
+      KnownProblem next = next(before, problem, isNew, named ? problem.message() : "", now);
       boolean first = present.add(place);
       // A milder problem at the same place must not make the worse one seem new in the next poll.
       known.put(place, first || before == null ? next : next.noMilderThan(before));
@@ -334,7 +163,7 @@ public final class KnownProblems {
   private boolean isNews(Current problem) {
     Predicate<String> news =
         place -> {
-          Known before = known.get(place);
+          KnownProblem before = known.get(place);
           return before == null || before.isHeldBack() || isNew(before, problem);
         };
     return problem.failedAt().isPresent()
@@ -347,8 +176,8 @@ public final class KnownProblems {
     if (!problem.sharedByError()) {
       return false;
     }
-    Fingerprint agent = problem.culprits().get(0);
-    Predicate<Known> same =
+    AgentFingerprint agent = problem.culprits().get(0);
+    Predicate<KnownProblem> same =
         it ->
             it.awaitsAllClear()
                 && !it.isHeldBack()
@@ -361,17 +190,17 @@ public final class KnownProblems {
   /** Notes the return of a problem whose all-clear is being held back, unless it has lasted. */
   private boolean isBriefRelapse(Current problem, Instant now) {
     for (String place : heldBack) {
-      Known its = Objects.requireNonNull(known.get(place));
+      KnownProblem its = Objects.requireNonNull(known.get(place));
       if (!its.isHeldBack() || !its.awaitsAllClear() || !isSame(problem, place, its)) {
         continue;
       }
-      Instant back = its.causes().contains(RETURNED) ? its.told() : now;
+      Instant back = its.is(Hold.RETURNED) ? its.told() : now;
       Instant since =
           problem.culprits().stream()
               .flatMap(it -> it.downSince().stream())
               .reduce(back, BinaryOperator.minBy(Comparator.naturalOrder()));
       if (since.plus(delays.lasting()).isAfter(now)) {
-        known.put(place, its.heldBack(RETURNED, since).at(now));
+        known.put(place, its.heldBack(Hold.RETURNED, since).at(now));
         present.add(place);
         return true;
       }
@@ -379,7 +208,7 @@ public final class KnownProblems {
     return false;
   }
 
-  private boolean isSame(Current problem, String place, Known earlier) {
+  private boolean isSame(Current problem, String place, KnownProblem earlier) {
     return problem.culprits().isEmpty()
         ? problem.places().contains(place) && !isNew(earlier, problem)
         : problem.culprits().stream().allMatch(it -> earlier.covers(it, problem.severity()));
@@ -391,14 +220,14 @@ public final class KnownProblems {
         && problem.culprits().stream().allMatch(it -> isKnown(it, problem.severity()));
   }
 
-  private boolean isKnown(Fingerprint agent, Severity severity) {
+  private boolean isKnown(AgentFingerprint agent, Severity severity) {
     String key = agent.agent();
     return known.values().stream()
         .anyMatch(
             it -> it.causes().contains(key) && !it.isHeldBack() && it.covers(agent, severity));
   }
 
-  private boolean isNew(Known before, Current problem) {
+  private boolean isNew(KnownProblem before, Current problem) {
     return before.ended()
         || problem.severity().compareTo(before.severity()) > 0
         || !before.agents().containsAll(problem.agents())
@@ -409,8 +238,8 @@ public final class KnownProblems {
             .isPresent();
   }
 
-  private static Known next(
-      @Nullable Known before, Current problem, boolean isNew, String message, Instant now) {
+  private static KnownProblem next(
+      @Nullable KnownProblem before, Current problem, boolean isNew, String message, Instant now) {
     if (before != null && !isNew && !before.ended()) {
       // A failure may be the first report about a place that was known only through its agent.
       return (before.message().isEmpty() ? before.withMessage(message) : before)
@@ -425,7 +254,7 @@ public final class KnownProblems {
       causes.addAll(before.causes());
       relapsed = before.relapsed();
     }
-    return new Known(
+    return new KnownProblem(
         problem.severity(),
         agents,
         causes,
@@ -444,7 +273,7 @@ public final class KnownProblems {
     keepIf((place, its) -> places.test(place), now);
   }
 
-  private void keepIf(BiPredicate<String, Known> wanted, Instant now) {
+  private void keepIf(BiPredicate<String, KnownProblem> wanted, Instant now) {
     known.replaceAll(
         (place, its) -> {
           if (its.ended() || !wanted.test(place, its)) {
@@ -458,11 +287,11 @@ public final class KnownProblems {
   /**
    * Finishes a poll, and returns the problems that have ended since the previous poll, by place.
    */
-  public Map<String, Known> finish(Instant now) {
+  public Map<String, KnownProblem> finish(Instant now) {
     // A problem is not over while its agent is causing one elsewhere.
-    present.forEach(place -> presentAgents.add(Fingerprint.AGENT + place));
+    present.forEach(place -> presentAgents.add(AgentFingerprint.AGENT + place));
     keepIf((place, its) -> its.causes().stream().anyMatch(presentAgents::contains), now);
-    Map<String, Known> ended = new TreeMap<>();
+    Map<String, KnownProblem> ended = new TreeMap<>();
     known.forEach(
         (place, its) -> {
           Duration pause = its.relapsed() ? delays.relapse() : delays.pause();
@@ -480,7 +309,7 @@ public final class KnownProblems {
                     agent -> ended.containsKey(agent) && !ended.get(agent).message().isEmpty()));
     known.replaceAll(
         (place, its) ->
-            its.ended() || present.contains(place) ? its : its.heldBack(PAUSED, its.told()));
+            its.ended() || present.contains(place) ? its : its.heldBack(Hold.PAUSED, its.told()));
     known.values().removeIf(its -> its.ended() && !its.seen().plus(delays.relapse()).isAfter(now));
     heldBack = heldBackIn(known);
     present.clear();
@@ -490,12 +319,12 @@ public final class KnownProblems {
 
   /** Returns whether the poll at a time has found the problem at a place, or has kept it. */
   public boolean wasSeenAt(String place, Instant poll) {
-    Known its = known.get(place);
+    KnownProblem its = known.get(place);
     return its != null && its.seen().equals(poll);
   }
 
   /** Returns everything that is remembered, by place. */
-  public Map<String, Known> all() {
+  public Map<String, KnownProblem> all() {
     return Map.copyOf(known);
   }
 

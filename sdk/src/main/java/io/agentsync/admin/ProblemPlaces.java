@@ -1,7 +1,6 @@
 package io.agentsync.admin;
 
 import io.agentsync.admin.KnownProblems.Current;
-import io.agentsync.admin.KnownProblems.Fingerprint;
 import io.agentsync.model.Severity;
 import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.HealthProblem.Kind;
@@ -46,7 +45,7 @@ public final class ProblemPlaces {
         incident.culprits().stream()
             .map(
                 it ->
-                    new Fingerprint(
+                    new AgentFingerprint(
                         place(Kind.AGENT, it.name().label()),
                         it.condition(),
                         it.ownError() ? OWN_ERROR : Kind.SYNC_POINT.noun(),

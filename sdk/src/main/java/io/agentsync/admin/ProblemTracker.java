@@ -2,7 +2,6 @@ package io.agentsync.admin;
 
 import io.agentsync.admin.KnownProblems.Change;
 import io.agentsync.admin.KnownProblems.Current;
-import io.agentsync.admin.KnownProblems.Known;
 import io.agentsync.admin.ReportedReasons.State;
 import io.agentsync.model.Problem;
 import io.agentsync.model.report.AgentEntry;
@@ -95,7 +94,7 @@ public final class ProblemTracker {
    */
   public Changes compare(Reading read, State last, boolean counted) {
     Instant now = read.check().now();
-    Map<String, Known> before = known.all();
+    Map<String, KnownProblem> before = known.all();
     // Only what an earlier check has reported can have become worse.
     KnownProblems earlier = known.copy();
     ShownNames names = ShownNames.of(read.found().points());
@@ -143,13 +142,16 @@ public final class ProblemTracker {
         alarms, unreadable, finish(read, before, problems.isEmpty()), problems.isEmpty(), reasons);
   }
 
-  /** Outside jobs and runs, only a wait that fails again without an all-clear in between is. */
-  private static boolean isCountable(Incident incident, @Nullable Known earlier) {
+  /**
+   * Returns whether a repeat may be counted instead of mailed. Outside jobs and runs, that applies
+   * only to a failed wait that has had no all-clear, which would otherwise remain the last word.
+   */
+  private static boolean isCountable(Incident incident, @Nullable KnownProblem earlier) {
     boolean relapse = earlier != null && earlier.ended() && !earlier.message().isEmpty();
     return incident.run().run().isPresent() || (incident.endedAt().isPresent() && !relapse);
   }
 
-  private List<End> finish(Reading read, Map<String, Known> before, boolean complete) {
+  private List<End> finish(Reading read, Map<String, KnownProblem> before, boolean complete) {
     Instant now = read.check().now();
     UndecidedProblems undecided =
         new UndecidedProblems(before, read.check(), read.found(), read.agents(), read.verdict());

@@ -4,7 +4,6 @@ import static io.agentsync.admin.ProblemPlaces.place;
 import static io.agentsync.admin.ProblemPlaces.subject;
 
 import io.agentsync.admin.KnownProblems.Current;
-import io.agentsync.admin.KnownProblems.Known;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
@@ -32,7 +31,7 @@ import java.util.stream.Stream;
  * are over.
  */
 final class UndecidedProblems {
-  private final Map<String, Known> before;
+  private final Map<String, KnownProblem> before;
   private final HealthCheck check;
 
   /** All sync points and agents that can be read. */
@@ -51,7 +50,7 @@ final class UndecidedProblems {
   private final Set<Scope> recovered = new HashSet<>();
 
   UndecidedProblems(
-      Map<String, Known> before,
+      Map<String, KnownProblem> before,
       HealthCheck check,
       Survey found,
       List<AgentEntry> agents,
@@ -129,7 +128,7 @@ final class UndecidedProblems {
   private void noteTeam(Team team) {
     String phase = new ScopedName(team.phase(), team.scope()).label();
     String place = ProblemPlaces.quiet(place(Kind.SYNC_POINT, phase));
-    Known earlier = before.get(place);
+    KnownProblem earlier = before.get(place);
     if (earlier != null
         && team.running()
         && team.phaseBegan().filter(earlier.told()::isBefore).isEmpty()) {
@@ -139,7 +138,7 @@ final class UndecidedProblems {
 
   /** Busy agents may be waiting at the same barrier in every check, but in another round. */
   private boolean hasMovedOn(WaitStatus wait, String place) {
-    Known earlier = before.get(place);
+    KnownProblem earlier = before.get(place);
     if (earlier == null || wait.gather().isPresent()) {
       return false;
     }
@@ -156,7 +155,7 @@ final class UndecidedProblems {
 
   /** One damaged file must not keep the problems of all later runs in the state for good. */
   private boolean mayBeHidden(String place) {
-    Known earlier = before.get(place);
+    KnownProblem earlier = before.get(place);
     return isGone(place)
         && earlier != null
         && earlier.told().plus(ReportedReasons.LONGEST_DOUBT).isAfter(check.now());

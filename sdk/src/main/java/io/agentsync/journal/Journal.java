@@ -40,6 +40,10 @@ public interface Journal extends AutoCloseable {
    * records, a call may return only the first of them, but the result is empty only if there are no
    * more.
    *
+   * <p>The ZooKeeper engine can briefly miss a record that another client has just appended,
+   * because ZooKeeper's {@code sync} is not a quorum operation. It never misses a record before one
+   * that this client has appended.
+   *
    * <p>A call that throws an exception does not advance the read position, so no record is skipped.
    *
    * @throws JournalAlteredException if records that were read earlier have been changed or deleted

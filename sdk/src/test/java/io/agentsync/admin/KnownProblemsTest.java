@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.agentsync.admin.KnownProblems.Change;
 import io.agentsync.admin.KnownProblems.Current;
 import io.agentsync.admin.KnownProblems.Delays;
-import io.agentsync.admin.KnownProblems.Fingerprint;
 import io.agentsync.model.Severity;
 import io.agentsync.model.report.Incident.Condition;
 import java.time.Duration;
@@ -119,8 +118,8 @@ class KnownProblemsTest {
   }
 
   private boolean isNew(String place, Condition condition, String error) {
-    List<Fingerprint> b =
-        List.of(new Fingerprint("agent b", condition, "wait", error, Optional.empty()));
+    List<AgentFingerprint> b =
+        List.of(new AgentFingerprint("agent b", condition, "wait", error, Optional.empty()));
     return known.add(
             new Current(
                 place, Set.of(place), Severity.ERROR, Set.of("b"), b, Optional.empty(), "b", false),

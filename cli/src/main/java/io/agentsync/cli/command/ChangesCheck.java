@@ -7,10 +7,10 @@ import static io.agentsync.admin.ProblemPlaces.place;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.admin.HealthCheck;
 import io.agentsync.admin.HealthReports;
+import io.agentsync.admin.KnownProblem;
 import io.agentsync.admin.KnownProblems;
 import io.agentsync.admin.KnownProblems.Current;
 import io.agentsync.admin.KnownProblems.Delays;
-import io.agentsync.admin.KnownProblems.Known;
 import io.agentsync.admin.ProblemTracker;
 import io.agentsync.admin.ProblemTracker.Alarm;
 import io.agentsync.admin.ProblemTracker.Changes;
@@ -106,7 +106,7 @@ final class ChangesCheck {
 
   private final Set<String> named = new HashSet<>();
   private final Set<String> pastCommands = new LinkedHashSet<>();
-  private final Map<String, Known> before;
+  private final Map<String, KnownProblem> before;
 
   /** Whether an earlier check has been able to read the store. */
   private final boolean checkedBefore;
@@ -121,7 +121,7 @@ final class ChangesCheck {
     this.before = memory.read();
     this.state = memory.readReasons();
     // The state file of an older version has no reasons, even after a successful check.
-    Known missing = before.get(NO_STORE_YET);
+    KnownProblem missing = before.get(NO_STORE_YET);
     this.checkedBefore =
         (missing == null || missing.ended())
             && (state.isPresent() || (memory.exists() && !before.containsKey(STORE)));
@@ -280,7 +280,7 @@ final class ChangesCheck {
   }
 
   private boolean wasReported(String place) {
-    Known earlier = before.get(place);
+    KnownProblem earlier = before.get(place);
     return earlier != null && !earlier.message().isEmpty();
   }
 
@@ -291,9 +291,11 @@ final class ChangesCheck {
         .limit(MOST_ERRORS)
         .map(
             it ->
-                "; %s: %s"
+                "; %s%s"
                     .formatted(
-                        names.inTable(incident.run(), it.getKey()),
+                        incident.problem().kind() == HealthProblem.Kind.AGENT
+                            ? ""
+                            : names.inTable(incident.run(), it.getKey()) + ": ",
                         FreeText.truncate(it.getValue(), LONGEST_ERROR).replaceAll("\\s+", " ")))
         .collect(Collectors.joining());
   }
@@ -312,8 +314,8 @@ final class ChangesCheck {
     return Text.of(isProgram ? "" : place(problem.kind(), ""), problem.name());
   }
 
-  private Map<String, Known> places() {
-    Map<String, Known> places = new HashMap<>(known.all());
+  private Map<String, KnownProblem> places() {
+    Map<String, KnownProblem> places = new HashMap<>(known.all());
     places.replaceAll(
         (place, it) ->
             unnamed.contains(place) && !named.contains(place) ? it.withoutMessage() : it);

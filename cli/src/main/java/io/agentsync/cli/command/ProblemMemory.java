@@ -1,6 +1,6 @@
 package io.agentsync.cli.command;
 
-import io.agentsync.admin.KnownProblems.Known;
+import io.agentsync.admin.KnownProblem;
 import io.agentsync.admin.ReportedReasons;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
@@ -32,18 +32,21 @@ import java.util.UUID;
  */
 final class ProblemMemory implements AutoCloseable {
 
-  /** Increment this if a field of {@link Known} changes. A file with another version is ignored. */
+  /**
+   * Increment this if a field of {@link KnownProblem} changes. A file with another version is
+   * ignored.
+   */
   private static final int VERSION = 1;
 
   private static final Duration LOCK_TIMEOUT = Duration.ofMinutes(1);
 
   /** The content of the file. */
-  record Saved(int version, Map<String, Known> problems, ReportedReasons.State reasons) {}
+  record Saved(int version, Map<String, KnownProblem> problems, ReportedReasons.State reasons) {}
 
   /** The part of the file that is always written. */
-  record Places(int version, Map<String, Known> problems) {}
+  record Places(int version, Map<String, KnownProblem> problems) {}
 
-  /** A problem as the versions without {@link Known#causes} have saved it. */
+  /** A problem as the versions without {@link KnownProblem#causes} have saved it. */
   record OldProblem(
       Severity severity,
       Set<String> agents,
@@ -53,8 +56,8 @@ final class ProblemMemory implements AutoCloseable {
       boolean relapsed,
       String message) {
 
-    Known upgraded() {
-      return new Known(severity, agents, Set.of(), told, seen, ended, relapsed, message);
+    KnownProblem upgraded() {
+      return new KnownProblem(severity, agents, Set.of(), told, seen, ended, relapsed, message);
     }
   }
 
@@ -151,7 +154,7 @@ final class ProblemMemory implements AutoCloseable {
   }
 
   /** Returns the saved problems, or none if the file is damaged, so that all are reported again. */
-  Map<String, Known> read() {
+  Map<String, KnownProblem> read() {
     try {
       Places saved = places(new StateFile(file).read());
       return saved.version() == VERSION ? saved.problems() : Map.of();
@@ -165,7 +168,7 @@ final class ProblemMemory implements AutoCloseable {
       return JsonText.read(text, Places.class);
     } catch (IllegalArgumentException withoutCauses) {
       OldPlaces old = JsonText.read(text, OldPlaces.class);
-      Map<String, Known> problems = new HashMap<>();
+      Map<String, KnownProblem> problems = new HashMap<>();
       old.problems().forEach((place, problem) -> problems.put(place, problem.upgraded()));
       return new Places(old.version(), problems);
     }
@@ -188,7 +191,7 @@ final class ProblemMemory implements AutoCloseable {
    *
    * @throws CommandException if the file cannot be written; the next check then reports them again
    */
-  void save(Map<String, Known> problems, Optional<ReportedReasons.State> reasons) {
+  void save(Map<String, KnownProblem> problems, Optional<ReportedReasons.State> reasons) {
     String text =
         JsonText.write(
             reasons.isPresent()

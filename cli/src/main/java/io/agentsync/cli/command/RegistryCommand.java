@@ -11,6 +11,7 @@ import io.agentsync.cli.invocation.Subcommand;
 import io.agentsync.cli.live.ProgressReader;
 import io.agentsync.cli.render.BusyStore;
 import io.agentsync.cli.render.ProgressMark;
+import io.agentsync.cli.render.RegistryErrors;
 import io.agentsync.cli.render.RegistryReport;
 import io.agentsync.cli.render.ScopeLabels;
 import io.agentsync.cli.render.ShownAgents;
@@ -18,8 +19,6 @@ import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.AgentPlaces;
-import io.agentsync.model.report.AgentTrouble;
-import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.PastAgents;
 import io.agentsync.model.report.Roster;
 import io.agentsync.model.report.ScopedName;
@@ -27,16 +26,11 @@ import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.Survey;
 import io.agentsync.model.report.Team;
 import io.agentsync.model.report.WaitStatus;
-import io.agentsync.model.text.FreeText;
 import io.agentsync.model.text.Phrases;
-import io.agentsync.model.text.Programs;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.Text;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -146,7 +140,8 @@ final class RegistryCommand extends Subcommand<ExitCode> {
                     .formatted(Phrases.count(survey.agents().size() - own.size(), "agent")));
       }
       if (found != null) {
-        printErrors(found.agents(), shown, own.size() == wanted.size() && !inRun);
+        RegistryErrors.notes(found.agents(), shown, own.size() == wanted.size() && !inRun)
+            .forEach(call.messages()::printNote);
       }
       adviseOn(
           shown.stream().filter(it -> !selection.isOfLibrary(it)).toList(),
@@ -155,39 +150,6 @@ final class RegistryCommand extends Subcommand<ExitCode> {
       adviseOnPrograms(selection);
       return call.messages().printProblems(survey.problems());
     }
-  }
-
-  /**
-   * The table has room only for the start of an error, and has no row for a block that has thrown.
-   */
-  private void printErrors(List<AgentTrouble> agents, List<AgentEntry> shown, boolean withBlocks) {
-    Set<ScopedName> rows = shown.stream().map(AgentEntry::name).collect(Collectors.toSet());
-    Map<String, List<String>> byError = new LinkedHashMap<>();
-    for (AgentTrouble agent : agents) {
-      boolean wanted =
-          agent.type() == HealthProblem.Type.FAILED_BLOCK
-              ? withBlocks
-              : rows.contains(agent.name());
-      if (wanted
-          && agent.clue().isPresent()
-          && agent.concern() != AgentTrouble.Concern.NONE
-          && agent.type() != HealthProblem.Type.CRASH_LOOP
-          && !Programs.standsForProgram(agent.id())) {
-        byError
-            .computeIfAbsent(agent.clue().get(), any -> new ArrayList<>())
-            .add(agent.name().label());
-      }
-    }
-    byError.entrySet().stream()
-        .limit(BusyStore.EXAMPLES)
-        .forEach(
-            it ->
-                call.messages()
-                    .printNote(
-                        Text.of(
-                            Phrases.some(it.getValue()),
-                            " failed: ",
-                            Text.quote(FreeText.inOneLine(it.getKey())))));
   }
 
   /** Says what to do about the agents that {@code stats --check} reports. */

@@ -10,6 +10,7 @@ import io.agentsync.model.report.ReopenReport;
 import io.agentsync.model.report.Team;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
+import io.agentsync.model.text.TeamPhrases;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -40,7 +41,7 @@ record TeamAdvice(Invocation call) {
           return team == null
               ? ""
               : "The team of %s has no job. %s"
-                  .formatted(Phrases.some(team.members()), Team.howToRunAgain(team.scope()));
+                  .formatted(Phrases.some(team.members()), TeamPhrases.howToRunAgain(team.scope()));
         });
   }
 
@@ -59,7 +60,8 @@ record TeamAdvice(Invocation call) {
         && !teams(synchronizer).isEmpty()) {
       call.messages()
           .printNote(
-              "Job %s has a team. %s".formatted(report.job(), Team.howToRunAgain(call.scope())));
+              "Job %s has a team. %s"
+                  .formatted(report.job(), TeamPhrases.howToRunAgain(call.scope())));
     }
   }
 

@@ -42,9 +42,9 @@ import io.agentsync.model.report.ReopenReport;
 import io.agentsync.model.report.ReopenReport.Effect;
 import io.agentsync.model.report.ReopenReport.Item;
 import io.agentsync.model.report.Reopened;
-import io.agentsync.model.report.Team;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
+import io.agentsync.model.text.TeamPhrases;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -257,7 +257,7 @@ public record JobReopening(
     if (PhaseMarks.contains(StoreView.of(store), SyncSpaces.syncPoint(wanted))) {
       throw new InvalidRequestException(
           "\"%s\" in %s is a phase of a team. %s"
-              .formatted(wanted.id(), place, Team.howToRunAgain(Scope.ofJob(job))));
+              .formatted(wanted.id(), place, TeamPhrases.howToRunAgain(Scope.ofJob(job))));
     }
     if (SyncSpaces.isUsed(store, SyncSpaces.syncPoint(wanted))) {
       throw new InvalidRequestException(

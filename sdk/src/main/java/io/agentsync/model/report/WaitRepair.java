@@ -3,6 +3,7 @@ package io.agentsync.model.report;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Names;
 import io.agentsync.model.RepairReport;
+import io.agentsync.model.text.TeamPhrases;
 import io.agentsync.model.text.Text;
 import java.util.Optional;
 import java.util.Set;
@@ -14,9 +15,9 @@ import java.util.Set;
  * @param senders the members of a team whose payloads its phase was waiting for
  */
 public record WaitRepair(RepairReport report, WaitStatus found, Set<String> senders) {
-  /** Says which payloads the phase lacks without some members; see {@link Team#lacking}. */
+  /** Says which payloads the phase lacks without some members; see {@link TeamPhrases#lacking}. */
   public Text lacking(Set<String> members) {
-    return Team.lacking(Names.sorted(members.stream().filter(senders::contains).toList()));
+    return TeamPhrases.lacking(Names.sorted(members.stream().filter(senders::contains).toList()));
   }
 
   /** Returns the gather as it was before the repair; empty for a barrier. */

@@ -16,7 +16,7 @@ import io.agentsync.model.Cause;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.SyncFailedException;
 import io.agentsync.model.report.CauseWords;
-import io.agentsync.model.report.Team;
+import io.agentsync.model.text.TeamPhrases;
 import io.agentsync.model.text.Text;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -106,7 +106,7 @@ final class CommandMember extends SynchronizedAgent {
                     nothing
                         + "its team has already completed round %d, and its --until is met."
                             .formatted(round - 1),
-                    Team.howToStartOver(call.scope())));
+                    TeamPhrases.howToStartOver(call.scope())));
   }
 
   /** The exception names a generation, whereas people count rounds. */

@@ -23,8 +23,8 @@ import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.Action;
 import io.agentsync.model.report.Sleeps;
-import io.agentsync.model.report.Team;
 import io.agentsync.model.text.Scope;
+import io.agentsync.model.text.TeamPhrases;
 import io.agentsync.model.text.Text;
 import io.agentsync.model.text.WaitKind;
 import java.time.Duration;
@@ -358,8 +358,10 @@ public record Facts(
     return !agents.isEmpty() && diedWaiting().containsAll(agents);
   }
 
-  /** Says which payloads a phase would lack without some members; see {@link Team#lacking}. */
+  /**
+   * Says which payloads a phase would lack without some members; see {@link TeamPhrases#lacking}.
+   */
   public Text lacking(Collection<String> members) {
-    return Team.lacking(past.usage().sendersAmong(members));
+    return TeamPhrases.lacking(past.usage().sendersAmong(members));
   }
 }

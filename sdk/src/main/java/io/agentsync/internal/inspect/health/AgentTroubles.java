@@ -16,6 +16,7 @@ import io.agentsync.model.report.AgentTrouble.Concern;
 import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.SameReason;
 import io.agentsync.model.text.ExitCodes;
+import io.agentsync.model.text.FreeText;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -71,7 +72,7 @@ final class AgentTroubles {
       message += agent.latest().actionBeforeError().map(" (last action: %s)"::formatted).orElse("");
     }
     // The exceptions of this library have several lines.
-    String line = onOneLine(message);
+    String line = FreeText.inOneLine(message);
     Liveness liveness = agent.info().map(AgentInfo::liveness).orElse(Liveness.DEAD);
     return new AgentTrouble(
         agent.name(),
@@ -87,7 +88,7 @@ final class AgentTroubles {
         error.isPresent() || ending.isFailure() ? Severity.ERROR : Severity.WARNING,
         line,
         error.flatMap(it -> it.detail().errorLine()).filter(it -> !line.contains(it)),
-        error.flatMap(AgentTroubles::clue).map(AgentTroubles::onOneLine),
+        error.flatMap(AgentTroubles::clue).map(FreeText::inOneLine),
         error.isEmpty()
             ? liveness.name()
             : SameReason.ofError(thrown.or(() -> action).orElse(""), agent.scope()),
@@ -131,9 +132,5 @@ final class AgentTroubles {
     return Optional.of(
         "no error is stored, so check the command's own output or log"
             + (failed.detail().stderrNotKept() ? " (`exec --keep-stderr` stores the error)" : ""));
-  }
-
-  private static String onOneLine(String text) {
-    return text.replaceAll("\\s*\\R\\s*", " ");
   }
 }
