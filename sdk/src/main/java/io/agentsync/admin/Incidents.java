@@ -124,7 +124,11 @@ final class Incidents {
     // An error at an open wait announces the failure, unless that has only other culprits.
     if (problem.severity() == Severity.ERROR) {
       signs.add(blaming(problem.agents()));
-      problem.agents().forEach(it -> signs.add(blaming(Set.of(it))));
+      // At a plain barrier, the failure may be the only report about an agent that died later.
+      if (problem.failedAt().isEmpty()
+          || waits.stream().anyMatch(it -> it.gather().isPresent() || it.phase().isPresent())) {
+        problem.agents().forEach(it -> signs.add(blaming(Set.of(it))));
+      }
     }
     // A wait whose agents have all died stays open until a cleanup notices its deadline.
     if (waits.stream()

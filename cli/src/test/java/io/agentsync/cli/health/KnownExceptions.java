@@ -54,7 +54,7 @@ final class KnownExceptions {
    * A block's exception fails a wait immediately (R-6), whereas other agents have time to restart.
    */
   private static boolean hasNoGrace(Plot plot) {
-    return plot.hasRestartedUnseen();
+    return plot.hasRepairedInGrace();
   }
 
   /** Returns whether the kind of agent matters for the rest of a story. */

@@ -10,6 +10,8 @@ import java.util.regex.Pattern;
 final class Mailbox {
   private static final Pattern ALL_CLEAR = Pattern.compile("(Resolved|No longer counts): .*");
 
+  private static final String CRASH = "crash";
+
   private final List<String> lines = new ArrayList<>();
 
   /** How many lines there were at the last check that had no reason for an alarm. */
@@ -53,6 +55,12 @@ final class Mailbox {
       }
     }
     faults.forEach(it -> earlierKinds.add(kind(it)));
+    for (String agent : plot.in(Plot.State.PASSED_ON)) {
+      // An agent that stays in ERROR is reported like one that has crashed.
+      if (isOpen(agent)) {
+        earlierKinds.add(List.of(agent, CRASH));
+      }
+    }
     previous = faults;
     // The check cannot tell a recovery from the minute that it allows for a restart.
     if (!plot.mayAlarm() && plot.running().equals(plot.setting.agents())) {
@@ -63,7 +71,7 @@ final class Mailbox {
 
   /** A death has no error, so nothing tells it from an earlier crash. */
   private static List<String> kind(Plot.Fault fault) {
-    return List.of(fault.agent(), fault.what().replaceAll("FAILED|DIED|crash loop", "crash"));
+    return List.of(fault.agent(), fault.what().replaceAll("FAILED|DIED|crash loop", CRASH));
   }
 
   private List<String> alarms(int from, String agent) {

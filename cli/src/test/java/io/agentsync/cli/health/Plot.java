@@ -139,7 +139,7 @@ final class Plot {
   private boolean canceled;
   private boolean passedOn;
   private boolean stoppedAny;
-  private boolean restartedUnseen;
+  private boolean repairedInGrace;
   private boolean awaitedARemovedFailure;
   private boolean sharedAnError;
 
@@ -308,8 +308,7 @@ final class Plot {
       case "starts" -> {
         // A member that joins ends the overdue wait of a team that has died.
         actor.missedAWait = waitingSince < 0 && hasLasted(firstArrival, TIMEOUT);
-        restartedUnseen |=
-            waitingSince >= 0 && actor.state == State.FAILED && !hasLasted(actor.since, 1);
+        repairedInGrace |= isInGrace(actor);
         if (actor.state == State.DIED) {
           // The store knows only that it died before this start.
           actor.endings.set(actor.endings.size() - 1, now);
@@ -341,7 +340,12 @@ final class Plot {
     }
   }
 
+  private boolean isInGrace(Actor actor) {
+    return waitingSince >= 0 && actor.state == State.FAILED && !hasLasted(actor.since, 1);
+  }
+
   private void operate(String step, String[] words) {
+    repairedInGrace |= words[1].matches("excuse|cancel") && !where(this::isInGrace).isEmpty();
     switch (words[1]) {
       case "abort" -> failWait();
       case "excuse" -> {
@@ -550,9 +554,12 @@ final class Plot {
     return awaitedARemovedFailure;
   }
 
-  /** Returns whether an agent has failed during a wait, and was restarted before any check. */
-  boolean hasRestartedUnseen() {
-    return restartedUnseen;
+  /**
+   * Returns whether an agent has failed during a wait, and was restarted, excused or canceled
+   * before any check.
+   */
+  boolean hasRepairedInGrace() {
+    return repairedInGrace;
   }
 
   boolean hasChangedAnError() {

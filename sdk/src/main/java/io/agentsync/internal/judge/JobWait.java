@@ -140,10 +140,14 @@ public record JobWait(
           || hasReplacedLead(gather, agent)
           || hasOutlivedItsLead(gather, agent);
     }
+    SyncStatus point = status.status();
+    if (isWithdrawn() && status.phase().isPresent() && point.missing().contains(agent.name())) {
+      // The team still needs this member, and no failed attempt is left to raise the alarm.
+      return false;
+    }
     if (!agent.latest().from().isAfter(leftOutEarlier.getOrDefault(agent.name(), Instant.MIN))) {
       return true;
     }
-    SyncStatus point = status.status();
     return !isWithdrawn()
         && beganBeforeTheEnd(agent)
         && (point.excused().contains(agent.name())
