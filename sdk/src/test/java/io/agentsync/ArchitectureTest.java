@@ -96,8 +96,8 @@ class ArchitectureTest {
   @ArchTest static final ArchRule theJudgeDependsOnPurePackages = pure(JUDGE, PURE);
 
   /**
-   * {@code Stint} decides how an agent has ended. The cleanup of agents only asks whether one may
-   * still run.
+   * {@code RegistrationPeriod} decides how an agent has ended. The cleanup of agents only asks
+   * whether one may still run.
    */
   @ArchTest
   static final ArchRule reportsDoNotInterpretTheStatusError =

@@ -22,7 +22,7 @@ final class JobWorkload {
     List<String> run(List<Integer> inputs) throws InterruptedException, ExecutionException;
   }
 
-  private record Way(String title, Job job) {
+  private record Implementation(String title, Job job) {
     @Override
     public String toString() {
       return title;
@@ -39,30 +39,33 @@ final class JobWorkload {
     try (AgentSynchronizer inMemory =
             AgentSynchronizer.open(Files.createTempDirectory(memory, ""));
         AgentSynchronizer onDisk = AgentSynchronizer.open(Files.createTempDirectory(disk, ""))) {
-      List<Way> ways =
+      List<Implementation> implementations =
           new ArrayList<>(
               List.of(
-                  new Way(PeerKind.AGENT_SYNC.title(), each -> fanOut(inMemory, each)),
-                  new Way(PeerKind.AGENT_SYNC_ON_DISK.title(), each -> fanOut(onDisk, each)),
-                  new Way("`invokeAll`, which stores nothing", each -> invokeAll(pool, each))));
-      Comparison.Reading<Way> rate = way -> jobsPerSecond(way, inputs, span);
-      Comparison.inTurn(turns, ways, rate);
-      return Comparison.inTurn(turns, ways, rate)
+                  new Implementation(PeerKind.AGENT_SYNC.title(), each -> fanOut(inMemory, each)),
+                  new Implementation(
+                      PeerKind.AGENT_SYNC_ON_DISK.title(), each -> fanOut(onDisk, each)),
+                  new Implementation(
+                      "`invokeAll`, which stores nothing", each -> invokeAll(pool, each))));
+      Comparison.Reading<Implementation> rate =
+          implementation -> jobsPerSecond(implementation, inputs, span);
+      Comparison.inTurn(turns, implementations, rate);
+      return Comparison.inTurn(turns, implementations, rate)
           .rows("jobs/s, one at a time, with %d workers".formatted(workers));
     } finally {
       pool.shutdown();
     }
   }
 
-  private static double jobsPerSecond(Way way, List<Integer> inputs, Duration span)
-      throws IOException {
+  private static double jobsPerSecond(
+      Implementation implementation, List<Integer> inputs, Duration span) throws IOException {
     List<String> expected = inputs.stream().map(JobWorkload::work).toList();
     long start = System.nanoTime();
     int jobs = 0;
     try {
       do {
-        if (!way.job().run(inputs).equals(expected)) {
-          throw new IOException(way + " returned wrong results");
+        if (!implementation.job().run(inputs).equals(expected)) {
+          throw new IOException(implementation + " returned wrong results");
         }
         jobs++;
       } while (System.nanoTime() - start < span.toNanos());

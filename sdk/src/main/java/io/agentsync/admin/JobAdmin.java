@@ -170,7 +170,7 @@ public final class JobAdmin {
    * @param formerInput the texts by which earlier releases identified the same input
    * @param runBegan when the {@code resume} began under which the step runs, if there is one
    */
-  public StepAgents makeWayForStep(
+  public StepAgents prepareForLeadStep(
       String gatherId,
       List<String> input,
       List<String> formerInput,
@@ -192,7 +192,7 @@ public final class JobAdmin {
     if (succeeded.equals(Optional.of(false))) {
       resuming.retryStep(gatherId);
     }
-    resuming.makeWayFor(gatherId, new GatherPlan(workers, 1, Optional.empty(), timeout));
+    resuming.prepareForLead(gatherId, new GatherPlan(workers, 1, Optional.empty(), timeout));
     return new StepAgents(
         WorkerNames.ofLead(gatherId),
         worker,

@@ -99,7 +99,7 @@ class RerunCostTest {
     var agents =
         tool.admin()
             .job()
-            .makeWayForStep(
+            .prepareForLeadStep(
                 "g", List.of("new"), List.of(), Duration.ofMinutes(1), Optional.empty());
     var outcome =
         tool.gathers().gather("g", agents.lead(), String.class).from(agents.worker()).awaitAsync();

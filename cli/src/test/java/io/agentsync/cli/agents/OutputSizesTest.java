@@ -55,7 +55,7 @@ class OutputSizesTest {
           .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
           .toString();
 
-  enum Way {
+  enum Runner {
     EXEC,
     STEP,
     FANOUT
@@ -79,17 +79,17 @@ class OutputSizesTest {
   }
 
   /** Runs a command in a new job, and returns the result that the store has. */
-  private String stored(Way way, String... command) {
+  private String stored(Runner runner, String... command) {
     jobs++;
     String start =
-        switch (way) {
+        switch (runner) {
           case EXEC -> "exec w --deliver-to g --stdout --";
           case STEP -> "step g --";
           case FANOUT -> "fanout g --files " + source + " --";
         };
     Ran ran = tool().run(Tool.plus(start.split(" ", -1), command));
     assertThat(ran.code()).as("%s: %s", List.of(command), ran.err()).isZero();
-    if (way == Way.EXEC) {
+    if (runner == Runner.EXEC) {
       tool().run("gather", "g", "--agent", "lead", "--from", "w", "-q");
     }
     return tool().run("wait", "g", "--json").json().get("results").iterator().next().asString();
@@ -101,11 +101,11 @@ class OutputSizesTest {
 
   @ParameterizedTest
   @EnumSource(names = {"EXEC", "STEP"})
-  void outputsAroundEveryMultipleOf64KibAreStoredWhole(Way way) {
+  void outputsAroundEveryMultipleOf64KibAreStoredWhole(Runner runner) {
     for (int multiple : MULTIPLES) {
       for (int size : sizesAround(multiple).toArray()) {
         String writer = WRITERS.get((size + multiple) % WRITERS.size());
-        String result = stored(way, "sh", "-c", writer, source, Integer.toString(size));
+        String result = stored(runner, "sh", "-c", writer, source, Integer.toString(size));
         assertThat(result.equals(TEXT.substring(0, size))).as("%d from %s", size, writer).isTrue();
       }
     }
@@ -145,37 +145,39 @@ class OutputSizesTest {
 
   @ParameterizedTest
   @EnumSource
-  void writingToDevStdoutLosesNothing(Way way) {
-    assertThat(stored(way, "sh", "-c", "echo a; echo b >/dev/stdout; echo c >/dev/stdout; echo d"))
+  void writingToDevStdoutLosesNothing(Runner runner) {
+    assertThat(
+            stored(runner, "sh", "-c", "echo a; echo b >/dev/stdout; echo c >/dev/stdout; echo d"))
         .isEqualTo("a\nb\nc\nd\n");
   }
 
   @ParameterizedTest
   @EnumSource
-  void nodeLosesNothingByExiting(Way way) {
+  void nodeLosesNothingByExiting(Runner runner) {
     Installed.assumeInstalled("node");
     String script = "console.log('x'.repeat(2 << 20)); process.exit(0)";
 
-    assertThat(stored(way, "node", "-e", script).length()).isEqualTo(2048 * KIB + 1);
+    assertThat(stored(runner, "node", "-e", script).length()).isEqualTo(2048 * KIB + 1);
   }
 
   @ParameterizedTest
   @EnumSource
-  void nodeInAScriptWithItsOwnOptionsLosesNoLine(Way way) {
+  void nodeInAScriptWithItsOwnOptionsLosesNoLine(Runner runner) {
     Installed.assumeInstalled("node");
     String lines = "for (let i = 0; i < 5000; i++) console.log('x'.repeat(899)); process.exit(0)";
 
-    assertThat(stored(way, "sh", "-c", "NODE_OPTIONS=--no-warnings node -e \"$0\"", lines).length())
+    assertThat(
+            stored(runner, "sh", "-c", "NODE_OPTIONS=--no-warnings node -e \"$0\"", lines).length())
         .isEqualTo(5000 * 900);
   }
 
   @Test
   void nodeByItsFullPathLosesNothing() {
     Installed.assumeInstalled("node");
-    String node = stored(Way.STEP, "node", "-p", "process.execPath").strip();
+    String node = stored(Runner.STEP, "node", "-p", "process.execPath").strip();
     String script = "console.log('x'.repeat(2 << 20)); process.exit(0)";
 
-    assertThat(stored(Way.STEP, node, "-e", script).length()).isEqualTo(2048 * KIB + 1);
+    assertThat(stored(Runner.STEP, node, "-e", script).length()).isEqualTo(2048 * KIB + 1);
   }
 
   @ParameterizedTest
@@ -183,7 +185,7 @@ class OutputSizesTest {
   @NeedsProc
   void aNodeThatBypassesTheWrapperIsNeverStoredCut(String start) throws IOException {
     Installed.assumeInstalled("node");
-    String node = stored(Way.STEP, "node", "-p", "process.execPath").strip();
+    String node = stored(Runner.STEP, "node", "-p", "process.execPath").strip();
     Path script =
         Files.writeString(
             directory.resolve("work.sh"),
@@ -219,7 +221,7 @@ class OutputSizesTest {
         Files.writeString(chosen.resolve("node"), "#!/bin/sh\nprintf 'chosen '\n" + shim));
     String use = "PATH=${PATH%%:*}:$0:${PATH#*:}; node -p 42";
 
-    assertThat(stored(Way.STEP, "sh", "-c", use, chosen.toString())).matches("(chosen )+42\n");
+    assertThat(stored(Runner.STEP, "sh", "-c", use, chosen.toString())).matches("(chosen )+42\n");
   }
 
   @Test
@@ -227,7 +229,8 @@ class OutputSizesTest {
     Installed.assumeInstalled("node");
     String script = "process.title + ' ' + process.env['a-b']";
 
-    assertThat(stored(Way.STEP, "env", "NODE_OPTIONS=--title=own", "a-b=c", "node", "-p", script))
+    assertThat(
+            stored(Runner.STEP, "env", "NODE_OPTIONS=--title=own", "a-b=c", "node", "-p", script))
         .isEqualTo("own c\n");
   }
 
@@ -236,7 +239,8 @@ class OutputSizesTest {
     Installed.assumeInstalled("node");
     String cache = directory.resolve("a cache").toString();
 
-    assertThat(stored(Way.STEP, "sh", "-c", "rm -r \"$0\" && node -p 42", cache)).isEqualTo("42\n");
+    assertThat(stored(Runner.STEP, "sh", "-c", "rm -r \"$0\" && node -p 42", cache))
+        .isEqualTo("42\n");
   }
 
   @Test
@@ -245,6 +249,6 @@ class OutputSizesTest {
     String script =
         "node --permission -p 42 2>/dev/null || node --experimental-permission -p 42 2>/dev/null";
 
-    assertThat(stored(Way.STEP, "sh", "-c", script)).isEqualTo("42\n");
+    assertThat(stored(Runner.STEP, "sh", "-c", script)).isEqualTo("42\n");
   }
 }

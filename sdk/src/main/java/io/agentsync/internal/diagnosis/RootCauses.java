@@ -19,9 +19,9 @@ import io.agentsync.internal.diagnosis.reason.WaitProblem.Deadlock;
 import io.agentsync.internal.diagnosis.rules.Absence;
 import io.agentsync.internal.diagnosis.rules.AbsentAgents;
 import io.agentsync.internal.diagnosis.rules.GatherRules;
+import io.agentsync.internal.diagnosis.rules.LastSeenIndex;
 import io.agentsync.internal.diagnosis.rules.LoopRules;
 import io.agentsync.internal.diagnosis.rules.ProgressRules;
-import io.agentsync.internal.diagnosis.rules.Sightings;
 import io.agentsync.internal.diagnosis.rules.UnknownAgentRules;
 import io.agentsync.internal.diagnosis.text.CauseText;
 import io.agentsync.internal.diagnosis.text.OtherAgentsText;
@@ -88,12 +88,12 @@ public final class RootCauses {
    * Takes what is known.
    *
    * @param syncPoints the sync points that are open or damaged
-   * @param horizon the time after which no sighting counts
+   * @param horizon the time after which no arrival counts
    */
-  public RootCauses(Collection<Facts> syncPoints, Sightings sightings, Instant horizon) {
+  public RootCauses(Collection<Facts> syncPoints, LastSeenIndex lastSeenIndex, Instant horizon) {
     syncPoints.forEach(facts -> points.put(facts.status().syncId(), facts));
-    this.absent = new AbsentAgents(points, sightings, horizon);
-    this.loops = new LoopRules(sightings, horizon);
+    this.absent = new AbsentAgents(points, lastSeenIndex, horizon);
+    this.loops = new LoopRules(lastSeenIndex, horizon);
   }
 
   /** Returns all causes, in any order. */
@@ -270,7 +270,7 @@ public final class RootCauses {
   /** Returns what would hold up the first agent at a sync point that is ready. */
   static List<Explanation> beforeFirstArrival(Facts ready) {
     RootCauses found =
-        new RootCauses(List.of(ready), new Sightings(List.of(), id -> List.of()), Instant.MAX);
+        new RootCauses(List.of(ready), new LastSeenIndex(List.of(), id -> List.of()), Instant.MAX);
     return worstFirst(
         found.absentees(eachMissing(ready.status()), false).stream().map(found::cause).toList(),
         ready.now());

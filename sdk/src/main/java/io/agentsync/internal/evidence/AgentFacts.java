@@ -19,7 +19,7 @@ import io.agentsync.internal.registry.AgentState;
 import io.agentsync.internal.registry.Assignment;
 import io.agentsync.internal.registry.JobAgent;
 import io.agentsync.internal.registry.Registration;
-import io.agentsync.internal.registry.Stint;
+import io.agentsync.internal.registry.RegistrationPeriod;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.internal.view.StoreView;
@@ -120,9 +120,9 @@ public final class AgentFacts implements Facts.Registry {
   }
 
   /** Takes the registrations of one agent. Call this after {@link #take(RegistrySurvey)}. */
-  void take(String name, List<Stint> stints) {
+  void take(String name, List<RegistrationPeriod> periods) {
     for (JobAgent part :
-        JobAgent.of(name, scope, stints, agents.getOrDefault(name, Optional.empty()))) {
+        JobAgent.of(name, scope, periods, agents.getOrDefault(name, Optional.empty()))) {
       parts.computeIfAbsent(part.scope(), any -> new TreeMap<>()).putIfAbsent(name, part);
     }
   }
@@ -160,7 +160,7 @@ public final class AgentFacts implements Facts.Registry {
     JournalReader<AgentRecord, AgentState> journals =
         new JournalReader<>(AgentJournals.KIND, store.prefetchWithHistory(removed));
     for (JournalName name : removed) {
-      take(name.id(), Stint.of(AgentJournals.readAll(journals, name)));
+      take(name.id(), RegistrationPeriod.of(AgentJournals.readAll(journals, name)));
     }
   }
 
@@ -519,13 +519,15 @@ public final class AgentFacts implements Facts.Registry {
   /** Returns an agent with all its registrations, including those in the history. */
   public Optional<JobAgent> latest(String id) {
     Optional<AgentInfo> info = agent(id);
-    List<Stint> stints = history(id).stints();
-    return stints.isEmpty() ? Optional.empty() : Optional.of(new JobAgent(id, scope, stints, info));
+    List<RegistrationPeriod> periods = history(id).periods();
+    return periods.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new JobAgent(id, scope, periods, info));
   }
 
   int deathsInARow(String id) {
     Optional<AgentInfo> now = agent(id);
-    return Stint.deathsInARow(history(id).stints(), now);
+    return RegistrationPeriod.deathsInARow(history(id).periods(), now);
   }
 
   boolean isDead(String session) {

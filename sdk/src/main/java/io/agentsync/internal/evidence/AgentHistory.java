@@ -11,7 +11,7 @@ import io.agentsync.internal.registry.AgentStop;
 import io.agentsync.internal.registry.Assignment;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.registry.Registration.Need;
-import io.agentsync.internal.registry.Stint;
+import io.agentsync.internal.registry.RegistrationPeriod;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.journal.JournalName;
 import io.agentsync.model.AgentInfo;
@@ -32,7 +32,7 @@ import java.util.TreeMap;
 final class AgentHistory {
 
   private final NavigableMap<Instant, AgentState.Change> changes = new TreeMap<>();
-  private List<Stint> stints = List.of();
+  private List<RegistrationPeriod> periods = List.of();
 
   /**
    * Reads the history of an agent.
@@ -55,7 +55,7 @@ final class AgentHistory {
         }
       }
     }
-    history.stints = Stint.of(journals);
+    history.periods = RegistrationPeriod.of(journals);
     return history;
   }
 
@@ -65,8 +65,8 @@ final class AgentHistory {
         stop.at(), Optional.empty(), Optional.empty(), Optional.of(new AgentStop(List.of())));
   }
 
-  List<Stint> stints() {
-    return stints;
+  List<RegistrationPeriod> periods() {
+    return periods;
   }
 
   Collection<AgentState.Change> changes() {

@@ -14,8 +14,8 @@ import io.agentsync.internal.diagnosis.facts.TrackRecord;
 import io.agentsync.internal.diagnosis.reason.EarlierWait.GoneOn;
 import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.rules.JournalCauses;
-import io.agentsync.internal.diagnosis.rules.Sightings;
-import io.agentsync.internal.diagnosis.rules.Sightings.Sighting;
+import io.agentsync.internal.diagnosis.rules.LastSeenIndex;
+import io.agentsync.internal.diagnosis.rules.LastSeenIndex.LastSeen;
 import io.agentsync.internal.judge.JobFacts;
 import io.agentsync.internal.judge.JobJudge;
 import io.agentsync.internal.judge.JobVerdict;
@@ -70,7 +70,7 @@ public final class Diagnoser {
   private final OtherRuns otherRuns;
   private final Moment now;
   private final Map<String, Subject> byId = new HashMap<>();
-  private @Nullable Sightings sightings;
+  private @Nullable LastSeenIndex lastSeenIndex;
   private @Nullable Teams teams;
   private @Nullable JobVerdict verdict;
   private @Nullable Set<String> harmless;
@@ -138,7 +138,7 @@ public final class Diagnoser {
             .map(it -> facts(it, false))
             .toList();
     List<Explanation> causes =
-        new ArrayList<>(new RootCauses(damaged, sightings(), Instant.MAX).all());
+        new ArrayList<>(new RootCauses(damaged, lastSeenIndex(), Instant.MAX).all());
     causes.removeIf(it -> it.cause().kind() != CauseKind.DAMAGED);
     List<String> unfinished =
         subjects.stream()
@@ -170,7 +170,7 @@ public final class Diagnoser {
     }
     List<Explanation> causes = new ArrayList<>(FailedWaits.explain(failed));
     if (!open.isEmpty()) {
-      causes.addAll(new RootCauses(open, sightings(), Instant.MAX).all());
+      causes.addAll(new RootCauses(open, lastSeenIndex(), Instant.MAX).all());
     }
     List<Explanation> all =
         new ArrayList<>(AbandonedGathers.withoutAlarms(causes, abandoned, inProgram()));
@@ -358,7 +358,7 @@ public final class Diagnoser {
     Set<String> followed = new HashSet<>();
     for (int i = 0; i < chain.size(); i++) {
       for (String agent : chain.get(i).status().missing()) {
-        for (Sighting seen : followed.add(agent) ? waitsOf(agent, horizon) : List.<Sighting>of()) {
+        for (LastSeen seen : followed.add(agent) ? waitsOf(agent, horizon) : List.<LastSeen>of()) {
           if (chain.size() < LONGEST_CHAIN && reached.add(seen.syncId())) {
             Generation there = seen.generation().orElseThrow();
             Subject point = Objects.requireNonNull(byId.get(seen.syncId()));
@@ -370,12 +370,12 @@ public final class Diagnoser {
         }
       }
     }
-    return new RootCauses(chain, sightings(), horizon);
+    return new RootCauses(chain, lastSeenIndex(), horizon);
   }
 
-  private List<Sighting> waitsOf(String agent, Instant horizon) {
-    List<Sighting> waits = new ArrayList<>();
-    Iterator<Sighting> all = sightings().upTo(agent, horizon).iterator();
+  private List<LastSeen> waitsOf(String agent, Instant horizon) {
+    List<LastSeen> waits = new ArrayList<>();
+    Iterator<LastSeen> all = lastSeenIndex().upTo(agent, horizon).iterator();
     while (all.hasNext() && waits.size() < LONGEST_CHAIN) {
       waits.add(all.next());
     }
@@ -495,19 +495,19 @@ public final class Diagnoser {
         subject.scope());
   }
 
-  private Sightings sightings() {
-    if (sightings == null) {
+  private LastSeenIndex lastSeenIndex() {
+    if (lastSeenIndex == null) {
       subjects.forEach(subject -> byId.put(subject.name().id(), subject));
-      sightings =
-          new Sightings(
+      lastSeenIndex =
+          new LastSeenIndex(
               seen(subjects),
               id -> seen(otherRuns.withId(id)),
               agent -> otherRuns.waitOf(agent, agents, now));
     }
-    return sightings;
+    return lastSeenIndex;
   }
 
-  private static List<Map<String, Sighting>> seen(List<Subject> subjects) {
+  private static List<Map<String, LastSeen>> seen(List<Subject> subjects) {
     return subjects.stream().map(Subject::seen).toList();
   }
 }

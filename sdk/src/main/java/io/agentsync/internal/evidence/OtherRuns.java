@@ -2,7 +2,7 @@ package io.agentsync.internal.evidence;
 
 import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.rules.JournalCauses;
-import io.agentsync.internal.diagnosis.rules.Sightings.Sighting;
+import io.agentsync.internal.diagnosis.rules.LastSeenIndex.LastSeen;
 import io.agentsync.internal.diagnosis.rules.WaitInOtherRun;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.journal.JournalName;
@@ -68,7 +68,7 @@ public final class OtherRuns {
     if (point == null) {
       return Optional.empty();
     }
-    Sighting seen = seen(point, agent);
+    LastSeen seen = seen(point, agent);
     return seen.generation()
         .filter(wait -> wait.waiting().contains(agent) && !wait.completed())
         .flatMap(
@@ -111,7 +111,7 @@ public final class OtherRuns {
     return lastPlaces;
   }
 
-  private static Sighting seen(Subject point, String agent) {
+  private static LastSeen seen(Subject point, String agent) {
     return Objects.requireNonNull(point.seen().get(agent));
   }
 }

@@ -4,7 +4,7 @@ import io.agentsync.internal.diagnosis.FailedWaits.Failure;
 import io.agentsync.internal.diagnosis.reason.LastSign;
 import io.agentsync.internal.diagnosis.rules.FailedBlockRules;
 import io.agentsync.internal.diagnosis.rules.JournalCauses;
-import io.agentsync.internal.diagnosis.rules.Sightings.Sighting;
+import io.agentsync.internal.diagnosis.rules.LastSeenIndex.LastSeen;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.view.CombinedStore;
 import io.agentsync.internal.view.StoreView;
@@ -37,7 +37,7 @@ public final class PassedOnFailures {
 
   /** Returns the failed wait that an exception names. This reads only that wait. */
   public Optional<Failure> at(String syncId) {
-    Surroundings store = Surroundings.ofWaits(view, time);
+    RelatedSyncPoints store = RelatedSyncPoints.ofWaits(view, time);
     store.readUnlessFitting(Map.of(run.journal(syncId), any -> true));
     return store.subject(run.journal(syncId)).flatMap(this::waitAt).flatMap(this::failure);
   }
@@ -47,9 +47,9 @@ public final class PassedOnFailures {
     if (code == 0 || ExitCodes.isSignal(code)) {
       return Optional.empty();
     }
-    return Surroundings.ofWaits(view, time).in(run).stream()
+    return RelatedSyncPoints.ofWaits(view, time).in(run).stream()
         .flatMap(point -> waitAt(point).stream())
-        .max(Comparator.comparing(Sighting::at))
+        .max(Comparator.comparing(LastSeen::at))
         .filter(wait -> FailedBlockRules.follows(exit(), wait))
         .flatMap(this::failure);
   }
@@ -64,11 +64,11 @@ public final class PassedOnFailures {
     return LastSign.NONE.withStart(began).withTime(time.now().wall());
   }
 
-  private Optional<Sighting> waitAt(Subject point) {
+  private Optional<LastSeen> waitAt(Subject point) {
     return Optional.ofNullable(point.seen().get(worker)).filter(it -> it.generation().isPresent());
   }
 
-  private Optional<Failure> failure(Sighting wait) {
+  private Optional<Failure> failure(LastSeen wait) {
     Generation ended = wait.generation().orElseThrow();
     return JournalCauses.of(wait.syncId(), ended)
         .filter(any -> !ended.completed())

@@ -5,7 +5,7 @@ import io.agentsync.internal.follow.ActivityJournals;
 import io.agentsync.internal.follow.AgentReader;
 import io.agentsync.internal.follow.SignsOfLifeReader;
 import io.agentsync.internal.registry.Registration;
-import io.agentsync.internal.registry.Stint;
+import io.agentsync.internal.registry.RegistrationPeriod;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
@@ -120,17 +120,17 @@ public final class Registries {
             .filter(it -> !surveys.containsKey(it))
             .toList();
     if (!unread.isEmpty()) {
-      Map<JournalName, List<Stint>> unfinished = new HashMap<>();
+      Map<JournalName, List<RegistrationPeriod>> unfinished = new HashMap<>();
       reader
           .surveys(
               unread,
               omitted,
               (name, journal) -> {
                 journal.registration().ifPresent(held -> registrations.put(name, held));
-                List<Stint> stints = Stint.of(List.of(journal));
+                List<RegistrationPeriod> periods = RegistrationPeriod.of(List.of(journal));
                 if (name.id().equals(Programs.AGENT)
-                    || !stints.stream().allMatch(it -> it.hasFinished() && it.stop().isEmpty())) {
-                  unfinished.put(name, stints);
+                    || !periods.stream().allMatch(it -> it.hasFinished() && it.stop().isEmpty())) {
+                  unfinished.put(name, periods);
                 }
               })
           .forEach(
@@ -138,7 +138,7 @@ public final class Registries {
                 surveys.put(scope, survey);
                 in(scope).take(survey);
               });
-      unfinished.forEach((name, stints) -> in(name.space()).take(name.id(), stints));
+      unfinished.forEach((name, periods) -> in(name.space()).take(name.id(), periods));
     }
     return this;
   }

@@ -4,7 +4,7 @@ import io.agentsync.internal.diagnosis.CanceledJob;
 import io.agentsync.internal.diagnosis.GatherOutcomes;
 import io.agentsync.internal.diagnosis.LostLead;
 import io.agentsync.internal.diagnosis.facts.TrackRecord;
-import io.agentsync.internal.diagnosis.rules.Sightings.Sighting;
+import io.agentsync.internal.diagnosis.rules.LastSeenIndex.LastSeen;
 import io.agentsync.internal.follow.JournalReader.Reading;
 import io.agentsync.internal.judge.JobWait;
 import io.agentsync.internal.syncpoint.Barrier;
@@ -47,7 +47,7 @@ import java.util.function.Predicate;
  * @param status its newest generation, as users see it
  * @param newest the same as the journal has it; empty if none was opened
  * @param past what its earlier generations show
- * @param seen the last sighting of each agent there
+ * @param seen the last record of each agent there
  * @param problems the records that cannot be read
  * @param torn what is left of failed writes
  * @param setbacks see {@link WaitStatus#setbacks}
@@ -57,7 +57,7 @@ public record Subject(
     SyncStatus status,
     Optional<Generation> newest,
     TrackRecord past,
-    Map<String, Sighting> seen,
+    Map<String, LastSeen> seen,
     List<Problem> problems,
     List<Problem> torn,
     List<SyncStatus> setbacks) {
@@ -70,7 +70,7 @@ public record Subject(
       SyncStatus status,
       Optional<Generation> newest,
       TrackRecord past,
-      Map<String, Sighting> seen,
+      Map<String, LastSeen> seen,
       List<Problem> problems,
       List<Problem> torn) {
     this(name, status, newest, past, seen, problems, torn, List.of());
@@ -113,13 +113,13 @@ public record Subject(
     return List.copyOf(found);
   }
 
-  private static Map<String, Sighting> seen(JournalName name, List<Generation> generations) {
+  private static Map<String, LastSeen> seen(JournalName name, List<Generation> generations) {
     Scope scope = SyncSpaces.scopeOf(name.space());
-    Map<String, Sighting> seen = new HashMap<>();
+    Map<String, LastSeen> seen = new HashMap<>();
     for (Generation generation : generations) {
       BiConsumer<String, Moment> see =
           (agent, at) ->
-              seen.put(agent, new Sighting(name.id(), scope, at, Optional.of(generation)));
+              seen.put(agent, new LastSeen(name.id(), scope, at, Optional.of(generation)));
       if (generation instanceof Gather gather) {
         gather
             .workersSeen()
@@ -127,7 +127,7 @@ public record Subject(
                 (worker, at) ->
                     seen.put(
                         worker,
-                        new Sighting(name.id(), scope, at, Optional.empty(), Optional.of(gather))));
+                        new LastSeen(name.id(), scope, at, Optional.empty(), Optional.of(gather))));
       }
       generation
           .missing()

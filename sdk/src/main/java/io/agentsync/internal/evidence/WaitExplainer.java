@@ -88,7 +88,7 @@ public final class WaitExplainer {
   private final StoreView store;
   private final TimeSource time;
   private final ScheduledThreadPoolExecutor thread = Threads.scheduler("agent-sync-causes");
-  private final Queue<Question> questions = new ConcurrentLinkedQueue<>();
+  private final Queue<CauseRequest> requests = new ConcurrentLinkedQueue<>();
   private final boolean remote;
   private final ExplainerPace pace;
   private volatile Map<JournalName, Answer> early = Map.of();
@@ -96,7 +96,7 @@ public final class WaitExplainer {
   private volatile long mayBlockFrom = System.nanoTime();
 
   // The rest belongs to the thread.
-  private final Surroundings surroundings;
+  private final RelatedSyncPoints related;
   private final AgentMemory memory;
   private final PauseLog pauses = new PauseLog();
   private Set<Space> spaces = Set.of();
@@ -170,7 +170,7 @@ public final class WaitExplainer {
     this.remote = !store.onOneMachine();
     this.pace = new ExplainerPace(remote);
     this.memory = AgentMemory.of(store, time);
-    this.surroundings = Surroundings.ofWaits(store, time);
+    this.related = RelatedSyncPoints.ofWaits(store, time);
   }
 
   /**
@@ -180,25 +180,26 @@ public final class WaitExplainer {
    */
   public CompletableFuture<Answer> askForNews(Wait wait, Set<String> reported) {
     return ask(
-        new Question(wait, Optional.empty(), reported, new CompletableFuture<>()),
+        new CauseRequest(wait, Optional.empty(), reported, new CompletableFuture<>()),
         pace.untilNews());
   }
 
   /** Asks after a delay why a wait ends. Cancelling the answer withdraws the question. */
   public CompletableFuture<Answer> askAboutEnd(Wait wait, Instant end, Duration delay) {
-    return ask(new Question(wait, Optional.of(end), Set.of(), new CompletableFuture<>()), delay);
+    return ask(
+        new CauseRequest(wait, Optional.of(end), Set.of(), new CompletableFuture<>()), delay);
   }
 
-  private CompletableFuture<Answer> ask(Question question, Duration delay) {
+  private CompletableFuture<Answer> ask(CauseRequest request, Duration delay) {
     Runnable enqueue =
         () -> {
-          Duration left = question.end().isEmpty() ? pace.untilNews() : Duration.ZERO;
+          Duration left = request.end().isEmpty() ? pace.untilNews() : Duration.ZERO;
           if (!left.isZero()) {
             // A round has ended since the question was asked.
-            var unused = ask(question, left);
-          } else if (!question.answer().isDone()) {
+            var unused = ask(request, left);
+          } else if (!request.answer().isDone()) {
             // All questions that are due share one scan.
-            questions.add(question);
+            requests.add(request);
             Future<?> unused =
                 thread.schedule(this::answerAll, pace.gathering().toNanos(), TimeUnit.NANOSECONDS);
           }
@@ -207,9 +208,9 @@ public final class WaitExplainer {
       Future<?> unused = thread.schedule(enqueue, delay.toNanos(), TimeUnit.NANOSECONDS);
     } catch (OutOfMemoryError noThread) {
       // The wait continues without its cause.
-      question.answer().completeExceptionally(noThread);
+      request.answer().completeExceptionally(noThread);
     }
-    return question.answer();
+    return request.answer();
   }
 
   /**
@@ -264,9 +265,9 @@ public final class WaitExplainer {
   }
 
   private void answerAll() {
-    List<Question> due = new ArrayList<>();
-    while (!questions.isEmpty()) {
-      due.add(questions.remove());
+    List<CauseRequest> due = new ArrayList<>();
+    while (!requests.isEmpty()) {
+      due.add(requests.remove());
     }
     if (due.isEmpty()) {
       return;
@@ -275,31 +276,31 @@ public final class WaitExplainer {
     boolean wasCold = isCold();
     spaces = due.stream().map(each -> each.about().point().space()).collect(Collectors.toSet());
     jobs = SyncSpaces.jobsOf(spaces);
-    surroundings.focusOn(spaces);
+    related.focusOn(spaces);
     try {
       if (repeatAnswers(due)) {
         return;
       }
       answers.clear();
       boolean current = refreshIfDue(due);
-      List<Draft> drafts = drafts(due, current);
-      if (!current && drafts.stream().anyMatch(Draft::hasNews)) {
+      List<UnconfirmedAnswer> unconfirmed = findCauses(due, current);
+      if (!current && unconfirmed.stream().anyMatch(UnconfirmedAnswer::hasNews)) {
         current = true;
         refresh(agent -> true);
-        drafts = drafts(due, current);
+        unconfirmed = findCauses(due, current);
       }
       Map<Space, List<Cause>> toConfirm = new HashMap<>();
-      for (Draft draft : drafts) {
+      for (UnconfirmedAnswer tentative : unconfirmed) {
         toConfirm
-            .computeIfAbsent(draft.space(), any -> new ArrayList<>())
-            .addAll(draft.toConfirm());
+            .computeIfAbsent(tentative.space(), any -> new ArrayList<>())
+            .addAll(tentative.toConfirm());
       }
       Function<Space, WaitEvidence> afterwards = WaitEvidence.fresh(store, toConfirm);
-      for (Draft draft : drafts) {
-        deliver(draft, afterwards.apply(draft.space()), current);
+      for (UnconfirmedAnswer tentative : unconfirmed) {
+        deliver(tentative, afterwards.apply(tentative.space()), current);
       }
-      cost = surroundings.cost();
-      listed = surroundings.listed();
+      cost = related.cost();
+      listed = related.listed();
     } catch (RuntimeException e) {
       LOG.debug("The causes of this process's waits could not be determined.", e);
     } finally {
@@ -318,7 +319,7 @@ public final class WaitExplainer {
    * Repeats the last answers if they still hold, which costs a tenth of new ones. In a remote
    * store, it would take as many requests.
    */
-  private boolean repeatAnswers(List<Question> due) {
+  private boolean repeatAnswers(List<CauseRequest> due) {
     Moment now = time.now();
     boolean hold =
         !remote
@@ -358,7 +359,7 @@ public final class WaitExplainer {
   }
 
   /** Refreshes the view if the thread has rested enough. Returns whether all of it is current. */
-  private boolean refreshIfDue(List<Question> due) {
+  private boolean refreshIfDue(List<CauseRequest> due) {
     boolean ending = due.stream().anyMatch(each -> each.end().isPresent());
     long now = System.nanoTime();
     // The first 1,000 files take about 10 ms, so a small store is always reread before a deadline.
@@ -379,28 +380,29 @@ public final class WaitExplainer {
 
   private void refresh(Predicate<String> ofInterest) {
     version = readVersion();
-    surroundings.refresh(ofInterest);
+    related.refresh(ofInterest);
     refreshed = System.nanoTime();
   }
 
-  private List<Draft> drafts(List<Question> due, boolean current) {
+  private List<UnconfirmedAnswer> findCauses(List<CauseRequest> due, boolean current) {
     Map<JournalName, Predicate<Subject>> awaited = new HashMap<>();
     due.forEach(each -> awaited.merge(each.about().point(), each.about()::is, Predicate::and));
-    surroundings.readUnlessFitting(awaited);
+    related.readUnlessFitting(awaited);
     Registries read = new Registries(store.around(spaces), time, memory);
     read.prefetch(likelyAgents(due));
     if (remote) {
       early = earlyAnswers(due, read);
     }
     agents = read;
-    surroundings.readUnlessFitting(Question.waitsOfMissingAgents(due, read));
-    surroundings.readRecent(awaited.keySet().stream().map(JournalName::space).distinct().toList());
-    List<Draft> drafts = new ArrayList<>();
+    related.readUnlessFitting(CauseRequest.waitsOfMissingAgents(due, read));
+    related.readRecent(awaited.keySet().stream().map(JournalName::space).distinct().toList());
+    List<UnconfirmedAnswer> unconfirmed = new ArrayList<>();
     due.stream()
         .collect(Collectors.groupingBy(each -> each.about().point().space()))
-        .forEach((space, its) -> drafts.addAll(searchedDrafts(space, its, read, current)));
+        .forEach(
+            (space, its) -> unconfirmed.addAll(findCausesAfterSearch(space, its, read, current)));
     read.remember();
-    return drafts;
+    return unconfirmed;
   }
 
   private Set<ScopedName> lastAsked() {
@@ -408,13 +410,13 @@ public final class WaitExplainer {
   }
 
   /** Returns the agents of the waits, and those that the last diagnosis needed. */
-  private Set<ScopedName> likelyAgents(List<Question> due) {
+  private Set<ScopedName> likelyAgents(List<CauseRequest> due) {
     Set<ScopedName> likely = new HashSet<>(lastAsked());
     likely.removeIf(it -> it.scope().job().filter(job -> !jobs.contains(job)).isPresent());
-    for (Question question : due) {
+    for (CauseRequest request : due) {
       // The workers that have delivered explain nothing.
-      surroundings
-          .subject(question.about().point())
+      related
+          .subject(request.about().point())
           .ifPresent(
               point ->
                   Stream.concat(point.status().missing().stream(), point.waiting().stream())
@@ -424,14 +426,14 @@ public final class WaitExplainer {
   }
 
   /** The worker confirms these answers, by checking that its wait is still the same (SP-22). */
-  private Map<JournalName, Answer> earlyAnswers(List<Question> due, Registries agents) {
+  private Map<JournalName, Answer> earlyAnswers(List<CauseRequest> due, Registries agents) {
     Map<JournalName, Answer> found = new HashMap<>();
     Moment now = time.now();
-    for (Question question : due) {
-      Wait wait = question.about();
-      Subject point = surroundings.subject(wait.point()).filter(wait::isGenerationOf).orElse(null);
+    for (CauseRequest request : due) {
+      Wait wait = request.about();
+      Subject point = related.subject(wait.point()).filter(wait::isGenerationOf).orElse(null);
       // Later on, the wait has the news of an earlier round to fall back on.
-      boolean needed = question.end().isPresent() ? !isPast(question.end(), now) : isCold();
+      boolean needed = request.end().isPresent() ? !isPast(request.end(), now) : isCold();
       if (needed && point != null && point.status().open()) {
         Generation open = point.newest().orElseThrow();
         RootCauses causes =
@@ -452,66 +454,67 @@ public final class WaitExplainer {
   }
 
   /** Only a view of all sync points of a space can show that an agent was never seen. */
-  private List<Draft> searchedDrafts(
-      Space space, List<Question> due, Registries agents, boolean current) {
-    List<Draft> drafts = drafts(space, due, agents);
-    if (drafts.stream().noneMatch(Draft::claimsNeverSeen)) {
-      return drafts;
+  private List<UnconfirmedAnswer> findCausesAfterSearch(
+      Space space, List<CauseRequest> due, Registries agents, boolean current) {
+    List<UnconfirmedAnswer> unconfirmed = findCauses(space, due, agents);
+    if (unconfirmed.stream().noneMatch(UnconfirmedAnswer::claimsNeverSeen)) {
+      return unconfirmed;
     }
-    if (surroundings.isTooLargeToSearch(space) || (current && !surroundings.readRest(space))) {
-      return drafts.stream().map(Draft::withoutNeverSeen).toList();
+    if (related.isTooLargeToSearch(space) || (current && !related.readRest(space))) {
+      return unconfirmed.stream().map(UnconfirmedAnswer::withoutNeverSeen).toList();
     }
-    return current ? drafts(space, due, agents) : drafts;
+    return current ? findCauses(space, due, agents) : unconfirmed;
   }
 
-  private List<Draft> drafts(Space space, List<Question> due, Registries agents) {
+  private List<UnconfirmedAnswer> findCauses(
+      Space space, List<CauseRequest> due, Registries agents) {
     Moment now = time.now();
-    List<Subject> subjects = surroundings.in(space);
+    List<Subject> subjects = related.in(space);
     WaitEvidence waits = WaitEvidence.of(subjects);
-    Diagnoser diagnoser =
-        new Diagnoser(subjects, agents.in(space), surroundings.otherRuns(space), now);
-    List<Draft> drafts = new ArrayList<>();
-    for (Question question : due) {
-      Subject point = surroundings.subject(question.about().point()).orElse(null);
+    Diagnoser diagnoser = new Diagnoser(subjects, agents.in(space), related.otherRuns(space), now);
+    List<UnconfirmedAnswer> unconfirmed = new ArrayList<>();
+    for (CauseRequest request : due) {
+      Subject point = related.subject(request.about().point()).orElse(null);
       Generation newest = point == null ? null : point.newest().orElse(null);
-      if (point != null && newest != null && newest.nonce().equals(question.about().nonce())) {
-        drafts.add(
-            new Draft(question, newest, waits, answer(point, question.end(), diagnoser, now)));
+      if (point != null && newest != null && newest.nonce().equals(request.about().nonce())) {
+        unconfirmed.add(
+            new UnconfirmedAnswer(
+                request, newest, waits, answer(point, request.end(), diagnoser, now)));
       }
     }
-    return drafts;
+    return unconfirmed;
   }
 
   /**
-   * Answers a question with the part of a draft that is certain.
+   * Answers a question with the causes that a second read confirms.
    *
-   * @param after the waits as they are after the draft was made
+   * @param after the waits as that read has found them
    * @param current whether the view was read after the question was asked
    */
-  private void deliver(Draft draft, WaitEvidence after, boolean current) {
-    Question question = draft.question();
-    Answer found = draft.answer();
+  private void deliver(UnconfirmedAnswer tentative, WaitEvidence after, boolean current) {
+    CauseRequest request = tentative.request();
+    Answer found = tentative.answer();
     // The worker itself checks that the wait that it ends is still the same.
     WaitEvidence later =
-        question.end().isPresent()
-            ? after.knowing(found.about().point().id(), draft.generation())
+        request.end().isPresent()
+            ? after.knowing(found.about().point().id(), tentative.generation())
             : after;
     List<Explanation> news =
         found.explanations().stream()
-            .filter(it -> !question.isToConfirm(it) || draft.waits().confirms(it.cause(), later))
+            .filter(it -> !request.isToConfirm(it) || tentative.waits().confirms(it.cause(), later))
             .toList();
     boolean confirmed = news.size() == found.explanations().size();
-    boolean inHindsight = !draft.generation().open() || isPast(question.end(), found.at());
+    boolean inHindsight = !tentative.generation().open() || isPast(request.end(), found.at());
     // The cause with which a generation has ended needs no proof.
     boolean certain =
-        JournalCauses.of(found.about().point().id(), draft.generation()).isPresent()
-            || (confirmed && current && question.end().isPresent());
+        JournalCauses.of(found.about().point().id(), tentative.generation()).isPresent()
+            || (confirmed && current && request.end().isPresent());
     Answer answer =
         found.with(news, cause -> certain || (confirmed && !inHindsight && isProven(cause)));
-    if (confirmed && question.end().isEmpty()) {
+    if (confirmed && request.end().isEmpty()) {
       answers.put(answer.about(), answer);
     }
-    question.answer().complete(answer);
+    request.answer().complete(answer);
   }
 
   /** A cause that names another sync point rests on where its agent was seen last. */

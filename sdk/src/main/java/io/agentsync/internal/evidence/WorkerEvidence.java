@@ -113,18 +113,18 @@ public record WorkerEvidence(JournalStore store, TimeSource time, Scope scope) {
     JournalName name = SyncSpaces.syncPoints(scope).journal(status.syncId());
     StoreView view =
         StoreView.of(new CombinedStore(store.withShortTimeout())).around(List.of(name.space()));
-    Surroundings surroundings = Surroundings.ofWaits(view, time);
-    surroundings.readUnlessFitting(Map.of(name, any -> true));
-    Generation ended = surroundings.subject(name).flatMap(Subject::newest).orElse(null);
+    RelatedSyncPoints related = RelatedSyncPoints.ofWaits(view, time);
+    related.readUnlessFitting(Map.of(name, any -> true));
+    Generation ended = related.subject(name).flatMap(Subject::newest).orElse(null);
     if (!(ended instanceof Gather) || ended.number() != status.generation()) {
       return Map.of();
     }
-    List<Subject> subjects = surroundings.in(name.space());
+    List<Subject> subjects = related.in(name.space());
     Registries agents = new Registries(view, time);
     agents.prefetch(workers.stream().map(it -> ScopedName.ofAgent(it, scope)).toList());
     Moment now = time.now();
     Diagnoser diagnoser =
-        new Diagnoser(subjects, agents.in(name.space()), surroundings.otherRuns(name.space()), now);
+        new Diagnoser(subjects, agents.in(name.space()), related.otherRuns(name.space()), now);
     Map<String, RootCause> found =
         new HashMap<>(
             diagnoser

@@ -4,7 +4,7 @@
  *
  * <ul>
  *   <li>{@code Diagnoser} assembles the facts from {@code Subject} (one sync point), {@code
- *       Surroundings} (other sync points) and {@code AgentFacts} (the registry).
+ *       RelatedSyncPoints} (other sync points) and {@code AgentFacts} (the registry).
  *   <li>{@code WaitEvidence} confirms an alarm before it is reported.
  *   <li>{@code WaitExplainer} does all of this in the background for a process that is waiting.
  * </ul>

@@ -5,8 +5,8 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import io.agentsync.internal.codec.ActivityRecordCodec;
 import io.agentsync.internal.codec.DamagedRecordException;
 import io.agentsync.internal.codec.JobRecordCodec;
+import io.agentsync.internal.codec.NamesInUseCodec;
 import io.agentsync.internal.codec.ResultPartCodec;
-import io.agentsync.internal.codec.StatementCodec;
 import io.agentsync.internal.codec.UnknownFormatException;
 import io.agentsync.internal.engine.RecordFormats;
 import io.agentsync.internal.syncpoint.SyncRecord.Head;
@@ -69,7 +69,7 @@ public final class StoreFormats implements RecordFormats {
     } else if (PhaseResults.uses(space) || KeptRounds.uses(space)) {
       return Optional.of(Format.SAVED_FROM_WAIT);
     }
-    return space.equals(Statement.QUESTION.space())
+    return space.equals(NamesInUse.QUESTION.space())
         ? Optional.of(Format.QUESTION)
         : Optional.empty();
   }
@@ -116,8 +116,8 @@ public final class StoreFormats implements RecordFormats {
             !ActivityRecordCodec.decode(line).isEmpty()
                 || Arrays.equals(line, ActivityRecordCodec.encodeSummary(List.of()));
         case QUESTION ->
-            StatementCodec.decodeQuestion(line)
-                .filter(id -> Arrays.equals(line, StatementCodec.encodeQuestion(id)))
+            NamesInUseCodec.decodeQuestion(line)
+                .filter(id -> Arrays.equals(line, NamesInUseCodec.encodeQuestion(id)))
                 .isPresent();
       };
     } catch (UnknownFormatException e) {

@@ -3,8 +3,8 @@ package io.agentsync.internal.inspect;
 import io.agentsync.internal.diagnosis.facts.TrackRecord;
 import io.agentsync.internal.evidence.Diagnoser;
 import io.agentsync.internal.evidence.Registries;
+import io.agentsync.internal.evidence.RelatedSyncPoints;
 import io.agentsync.internal.evidence.Subject;
-import io.agentsync.internal.evidence.Surroundings;
 import io.agentsync.internal.follow.JournalHistory;
 import io.agentsync.internal.follow.JournalReader.Reading;
 import io.agentsync.internal.syncpoint.Generation;
@@ -51,7 +51,7 @@ record EarlierGeneration(
             whole.seen(),
             whole.problems(),
             whole.torn());
-    Surroundings runs = new Surroundings(store, time, List::of);
+    RelatedSyncPoints runs = new RelatedSyncPoints(store, time, List::of);
     return new Diagnoser(
             all,
             new Registries(store, time).withAllOf(List.of(point.space())).in(point.space()),

@@ -3,8 +3,8 @@ package io.agentsync.internal.inspect;
 import io.agentsync.internal.evidence.AgentFacts;
 import io.agentsync.internal.evidence.Diagnoser;
 import io.agentsync.internal.evidence.Registries;
+import io.agentsync.internal.evidence.RelatedSyncPoints;
 import io.agentsync.internal.evidence.Subject;
-import io.agentsync.internal.evidence.Surroundings;
 import io.agentsync.internal.evidence.Teams;
 import io.agentsync.internal.evidence.WaitEvidence;
 import io.agentsync.internal.inspect.SubjectReader.InSpace;
@@ -50,7 +50,7 @@ public final class Examination {
   private final JobIndex jobs;
   private final FormerWorkers former;
   private final Registries agents;
-  private final Surroundings runs;
+  private final RelatedSyncPoints runs;
 
   /** Reads the sync points of some spaces from the given view of the store. */
   public interface SpaceReader {
@@ -87,7 +87,7 @@ public final class Examination {
     this.time = time;
     this.reader = reader;
     this.agents = new Registries(this.store, time);
-    this.runs = jobs.surroundings(this.store, time);
+    this.runs = jobs.related(this.store, time);
   }
 
   /** Passes on the result for each space, in the given order. */

@@ -5,8 +5,8 @@ import io.agentsync.internal.diagnosis.facts.TrackRecord;
 import io.agentsync.internal.diagnosis.rules.JournalCauses;
 import io.agentsync.internal.evidence.Diagnoser;
 import io.agentsync.internal.evidence.Registries;
+import io.agentsync.internal.evidence.RelatedSyncPoints;
 import io.agentsync.internal.evidence.Subject;
-import io.agentsync.internal.evidence.Surroundings;
 import io.agentsync.internal.follow.JournalReader.Reading;
 import io.agentsync.internal.history.WorkerTasks;
 import io.agentsync.internal.syncpoint.Barrier;
@@ -48,7 +48,7 @@ final class FailureCollector {
   private final StoreView store;
   private final TimeSource time;
   private final Function<Space, List<Subject>> readAll;
-  private final Surroundings runs;
+  private final RelatedSyncPoints runs;
   private final Map<Space, List<Subject>> subjects = new HashMap<>();
   private final Map<Space, Diagnoser> diagnosers = new HashMap<>();
   private final Registries agents;
@@ -75,7 +75,7 @@ final class FailureCollector {
     this.spaces = spaces;
     this.audience = audience;
     this.agents = new Registries(store, time);
-    this.runs = new Surroundings(store, time, List::of);
+    this.runs = new RelatedSyncPoints(store, time, List::of);
   }
 
   /** Adds the failed generations of a journal. The journals of a sync point come oldest first. */

@@ -1,7 +1,7 @@
 package io.agentsync.internal.inspect;
 
 import io.agentsync.internal.diagnosis.CanceledJob;
-import io.agentsync.internal.evidence.Surroundings;
+import io.agentsync.internal.evidence.RelatedSyncPoints;
 import io.agentsync.internal.follow.JobJournals;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.view.JobCopy;
@@ -95,10 +95,10 @@ public final class JobIndex {
   }
 
   /** Returns what may explain the waits that the report covers. */
-  Surroundings surroundings(StoreView view, TimeSource time) {
+  RelatedSyncPoints related(StoreView view, TimeSource time) {
     return oneSpace || covered.run().isPresent()
-        ? Surroundings.ofOneSpace(view, time)
-        : new Surroundings(view, time, this::current);
+        ? RelatedSyncPoints.ofOneSpace(view, time)
+        : new RelatedSyncPoints(view, time, this::current);
   }
 
   public Collection<String> current() {

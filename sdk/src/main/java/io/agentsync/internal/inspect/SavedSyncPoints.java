@@ -2,7 +2,7 @@ package io.agentsync.internal.inspect;
 
 import io.agentsync.internal.codec.CompactCodec;
 import io.agentsync.internal.diagnosis.facts.TrackRecord;
-import io.agentsync.internal.diagnosis.rules.Sightings.Sighting;
+import io.agentsync.internal.diagnosis.rules.LastSeenIndex.LastSeen;
 import io.agentsync.internal.evidence.Subject;
 import io.agentsync.internal.inspect.KnownSyncPoints.Known;
 import io.agentsync.internal.syncpoint.Generation;
@@ -49,9 +49,9 @@ record SavedSyncPoints(SurveyFiles files) {
     String id = point.status().syncId();
     Scope scope = SyncSpaces.scopeOf(space);
     Iterator<Moment> times = point.seen().iterator();
-    Map<String, Sighting> seen = new HashMap<>();
+    Map<String, LastSeen> seen = new HashMap<>();
     for (String agent : point.status().arrived()) {
-      seen.put(agent, new Sighting(id, scope, times.next(), Optional.empty()));
+      seen.put(agent, new LastSeen(id, scope, times.next(), Optional.empty()));
     }
     return new Known(
         point.version(),

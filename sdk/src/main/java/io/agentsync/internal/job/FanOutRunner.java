@@ -230,7 +230,7 @@ public final class FanOutRunner<T> {
 
     // A nested fan-out with its parent's ID would wait for itself, so it gets the usual conflict.
     if (replaces && !tasks.isEmpty() && !job.isRunning(gatherId)) {
-      resuming.makeWayFor(gatherId, lead.gatherLead.plan());
+      resuming.prepareForLead(gatherId, lead.gatherLead.plan());
     } else if (found.isEmpty()) {
       lead.foundNoGather();
     }

@@ -2,7 +2,7 @@ package io.agentsync.internal.judge;
 
 import io.agentsync.internal.registry.Ending;
 import io.agentsync.internal.registry.JobAgent;
-import io.agentsync.internal.registry.Stint;
+import io.agentsync.internal.registry.RegistrationPeriod;
 import io.agentsync.internal.syncpoint.Barrier;
 import io.agentsync.model.report.PhaseStatus;
 import io.agentsync.model.report.Team;
@@ -50,7 +50,7 @@ public final class JobTeams {
    */
   boolean hasMember(JobAgent agent) {
     return members.contains(agent.name())
-        || agent.stints().stream()
+        || agent.periods().stream()
             .flatMap(it -> it.stop().stream())
             .anyMatch(it -> !phases.containsAll(it.teams()));
   }
@@ -59,25 +59,26 @@ public final class JobTeams {
    * Returns the registrations that count toward the job's time. A member that is started after the
    * job's last wait, and just returns, has found its team finished.
    */
-  public List<Stint> withoutIdleStarts(String agent, List<Stint> stints) {
-    int count = stints.size();
-    while (count > 0 && members.contains(agent) && isIdle(stints.get(count - 1))) {
+  public List<RegistrationPeriod> withoutIdleStarts(
+      String agent, List<RegistrationPeriod> periods) {
+    int count = periods.size();
+    while (count > 0 && members.contains(agent) && isIdle(periods.get(count - 1))) {
       count--;
     }
     // After a failure that followed the last phase, the next start has repeated the closing work.
     if (count > 0
-        && count < stints.size()
-        && stints.get(count - 1).ending(Optional.empty()) instanceof Ending.Failed failed
+        && count < periods.size()
+        && periods.get(count - 1).ending(Optional.empty()) instanceof Ending.Failed failed
         && failed.at().isAfter(lastChange)) {
       count++;
     }
-    return stints.subList(0, count);
+    return periods.subList(0, count);
   }
 
-  private boolean isIdle(Stint stint) {
-    return stint.from().isAfter(lastChange)
-        && stint.hasFinished()
-        && stint.stop().isEmpty()
-        && !stint.last().stopped();
+  private boolean isIdle(RegistrationPeriod period) {
+    return period.from().isAfter(lastChange)
+        && period.hasFinished()
+        && period.stop().isEmpty()
+        && !period.last().stopped();
   }
 }

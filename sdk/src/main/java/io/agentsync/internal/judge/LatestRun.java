@@ -1,7 +1,7 @@
 package io.agentsync.internal.judge;
 
 import io.agentsync.internal.registry.JobAgent;
-import io.agentsync.internal.registry.Stint;
+import io.agentsync.internal.registry.RegistrationPeriod;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.model.text.Programs;
 import java.time.Instant;
@@ -25,8 +25,8 @@ public final class LatestRun {
       if (hasProgram
           ? agent.name().equals(Programs.AGENT)
           : agent.scope().isJob() && agent.name().startsWith(Programs.BATCH)) {
-        agent.stints().stream()
-            .map(Stint::from)
+        agent.periods().stream()
+            .map(RegistrationPeriod::from)
             .forEach(at -> starts.add(Map.entry(agent.name(), at)));
       }
     }

@@ -2,7 +2,7 @@ package io.agentsync.internal.judge;
 
 import io.agentsync.internal.registry.Ending;
 import io.agentsync.internal.registry.JobAgent;
-import io.agentsync.internal.registry.Stint;
+import io.agentsync.internal.registry.RegistrationPeriod;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.model.text.Programs;
 import java.time.Instant;
@@ -55,7 +55,7 @@ public record Program(JobAgent agent, Ending ending) {
   }
 
   private Program previous() {
-    List<Stint> earlier = agent.stints().subList(0, agent.stints().size() - 1);
+    List<RegistrationPeriod> earlier = agent.periods().subList(0, agent.periods().size() - 1);
     return of(new JobAgent(agent.name(), agent.scope(), earlier, Optional.empty()));
   }
 
@@ -66,7 +66,7 @@ public record Program(JobAgent agent, Ending ending) {
   }
 
   private boolean hasOnlyReplayed(List<Arrive> waits) {
-    if (!(ending instanceof Ending.Stopped) || agent.stints().size() == 1) {
+    if (!(ending instanceof Ending.Stopped) || agent.periods().size() == 1) {
       return false;
     }
     Instant previousEnd = previous().agent.lastSign();
@@ -96,7 +96,7 @@ public record Program(JobAgent agent, Ending ending) {
     Instant start = other.latest().from();
     return other.ending().isFailure()
         && start.isBefore(began())
-        && !start.isBefore(agent.stints().get(0).from());
+        && !start.isBefore(agent.periods().get(0).from());
   }
 
   /** Returns whether an agent has died together with this program, or is a part of it. */

@@ -3,9 +3,9 @@
  * and its agents, and only here (JOB-9). The list of jobs, the story of one, the health check and
  * the cleanup each collect {@code JobFacts}, and get a {@code JobVerdict} from {@code JobJudge}.
  *
- * <p>{@code Stint} turns an agent's records and liveness into an {@code Ending}. The judge first
- * asks {@code Program} how the latest run under {@code resume} has ended. An agent's failure counts
- * only if no wait has continued without it or failed for lack of it, which {@code
+ * <p>{@code RegistrationPeriod} turns an agent's records and liveness into an {@code Ending}. The
+ * judge first asks {@code Program} how the latest run under {@code resume} has ended. An agent's
+ * failure counts only if no wait has continued without it or failed for lack of it, which {@code
  * JobWait.answersFor} decides.
  *
  * <p>This package is pure: it uses no clock, thread, file or randomness.

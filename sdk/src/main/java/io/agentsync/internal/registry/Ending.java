@@ -4,7 +4,10 @@ import io.agentsync.model.ErrorDetail;
 import java.time.Instant;
 import java.util.Optional;
 
-/** How one registration of an agent has ended, or that it has not. {@link Stint} decides this. */
+/**
+ * How one registration of an agent has ended, or that it has not. {@link RegistrationPeriod}
+ * decides this.
+ */
 public sealed interface Ending {
 
   /** Returns whether the agent has failed or died. Passing on the failure of a wait is neither. */
@@ -39,7 +42,10 @@ public sealed interface Ending {
   /** The agent has left without an error, which includes an ordinary agent that was stopped. */
   record Finished() implements Ending {}
 
-  /** A job's program was stopped before its end. Only {@link Stint#endingOfProgram} can tell. */
+  /**
+   * A job's program was stopped before its end. Only {@link RegistrationPeriod#endingOfProgram} can
+   * tell.
+   */
   record Stopped(Instant at) implements Ending {}
 
   /**

@@ -14,10 +14,11 @@ import java.util.Optional;
  * restart makes up for an earlier failure.
  *
  * @param scope the job or run, or {@link Scope#NONE} for what the agent has done outside them
- * @param stints its registrations there, oldest first; never empty
+ * @param periods its registrations there, oldest first; never empty
  * @param info the agent as it is now, if it is still registered there
  */
-public record JobAgent(String name, Scope scope, List<Stint> stints, Optional<AgentInfo> info) {
+public record JobAgent(
+    String name, Scope scope, List<RegistrationPeriod> periods, Optional<AgentInfo> info) {
 
   /**
    * Divides an agent's registrations among the jobs or runs that they were made for.
@@ -26,11 +27,11 @@ public record JobAgent(String name, Scope scope, List<Stint> stints, Optional<Ag
    * @param info the agent as it is now, if it is registered
    */
   public static List<JobAgent> of(
-      String name, Scope registry, List<Stint> stints, Optional<AgentInfo> info) {
-    Map<Scope, List<Stint>> byScope = new LinkedHashMap<>();
-    for (Stint stint : stints) {
-      Scope scope = registry.isJob() ? registry : Scope.ofRun(stint.run());
-      byScope.computeIfAbsent(scope, any -> new ArrayList<>()).add(stint);
+      String name, Scope registry, List<RegistrationPeriod> periods, Optional<AgentInfo> info) {
+    Map<Scope, List<RegistrationPeriod>> byScope = new LinkedHashMap<>();
+    for (RegistrationPeriod period : periods) {
+      Scope scope = registry.isJob() ? registry : Scope.ofRun(period.run());
+      byScope.computeIfAbsent(scope, any -> new ArrayList<>()).add(period);
     }
     List<JobAgent> parts = new ArrayList<>();
     byScope.forEach(
@@ -41,8 +42,8 @@ public record JobAgent(String name, Scope scope, List<Stint> stints, Optional<Ag
     return parts;
   }
 
-  public Stint latest() {
-    return stints.get(stints.size() - 1);
+  public RegistrationPeriod latest() {
+    return periods.get(periods.size() - 1);
   }
 
   public Ending ending() {
@@ -50,7 +51,7 @@ public record JobAgent(String name, Scope scope, List<Stint> stints, Optional<Ag
   }
 
   public int deathsInARow() {
-    return Stint.deathsInARow(stints, info);
+    return RegistrationPeriod.deathsInARow(periods, info);
   }
 
   /** Returns the last time at which the agent is known to have been at work. */

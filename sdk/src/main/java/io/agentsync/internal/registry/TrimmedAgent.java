@@ -22,16 +22,16 @@ public final class TrimmedAgent {
    */
   public static Optional<Registration> oldestToKeep(
       AgentState agent, Instant cutoff, boolean program) {
-    List<Stint> stints = Stint.of(List.of(agent));
-    for (int i = stints.size() - 1; i > 0; i--) {
-      Stint stint = stints.get(i);
+    List<RegistrationPeriod> periods = RegistrationPeriod.of(List.of(agent));
+    for (int i = periods.size() - 1; i > 0; i--) {
+      RegistrationPeriod period = periods.get(i);
       boolean followsAnEnd =
-          stints.get(i - 1).end().filter(it -> it.registration().isEmpty()).isPresent();
+          periods.get(i - 1).end().filter(it -> it.registration().isEmpty()).isPresent();
       if (followsAnEnd
-          && !stint.current()
-          && !stint.lastSign(Optional.empty()).isAfter(cutoff)
-          && (!program || stint.hasReturned())) {
-        return stint.changes().get(0).registration();
+          && !period.current()
+          && !period.lastSign(Optional.empty()).isAfter(cutoff)
+          && (!program || period.hasReturned())) {
+        return period.changes().get(0).registration();
       }
     }
     return Optional.empty();

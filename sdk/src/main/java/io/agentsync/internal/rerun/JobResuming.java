@@ -4,7 +4,7 @@ import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.JobJournals;
 import io.agentsync.internal.follow.JournalReader;
 import io.agentsync.internal.follow.ResultValues;
-import io.agentsync.internal.registry.Stint;
+import io.agentsync.internal.registry.RegistrationPeriod;
 import io.agentsync.internal.session.GatherReader;
 import io.agentsync.internal.syncpoint.DeadlineClock;
 import io.agentsync.internal.syncpoint.Gather;
@@ -117,31 +117,32 @@ public final class JobResuming {
    * Waits until no other lead is waiting at a gather. Then reopens the gather if it has another
    * plan, or else renews its deadline.
    */
-  public void makeWayFor(String gatherId, GatherPlan plan) throws InterruptedException {
-    Way way = wayFor(gatherId, plan);
-    while (way != null && way.taken()) {
+  public void prepareForLead(String gatherId, GatherPlan plan) throws InterruptedException {
+    Availability found = availability(gatherId, plan);
+    while (found != null && found.taken()) {
       Threads.pauseInterruptibly(POLL);
-      way = wayFor(gatherId, plan);
+      found = availability(gatherId, plan);
     }
-    if (way == null) {
+    if (found == null) {
       return;
     }
-    if (way.accepts()) {
-      extend(gatherId, way.renewal());
+    if (found.accepts()) {
+      extend(gatherId, found.renewal());
     } else if (JobJournals.cancellation(StoreView.of(store), reopening.job()).isEmpty()) {
       reopening.run(new Replace(plan), Optional.of(gatherId), false);
     }
   }
 
   /**
-   * What a lead finds at a gather.
+   * Whether a new lead can use a gather as it is.
    *
    * @param taken whether another lead is waiting there
    * @param accepts whether the newest attempt admits the lead's plan
+   * @param renewal the extension that gives the lead its whole timeout, if it needs one
    */
-  private record Way(boolean taken, boolean accepts, Optional<Duration> renewal) {}
+  private record Availability(boolean taken, boolean accepts, Optional<Duration> renewal) {}
 
-  private @Nullable Way wayFor(String gatherId, GatherPlan plan) {
+  private @Nullable Availability availability(String gatherId, GatherPlan plan) {
     // A lead with a time for each worker renews the deadline itself (G-16).
     boolean renews = plan.endRules().eachWithin().isEmpty();
     return gathers
@@ -152,7 +153,7 @@ public final class JobResuming {
                   reopening.isAttended(newest)
                       && new DeadlineClock().judge(newest, time.now()).isEmpty();
               boolean accepts = newest.accepts(plan);
-              return new Way(
+              return new Availability(
                   taken,
                   accepts,
                   !taken && accepts && renews ? renewal(newest, plan.timeout()) : Optional.empty());
@@ -192,13 +193,13 @@ public final class JobResuming {
    * Returns whether the agent that held a name before its present holder has died or was stopped.
    */
   public boolean wasCutShort(String holder) {
-    List<Stint> stints =
+    List<RegistrationPeriod> periods =
         new JournalReader<>(AgentJournals.KIND, store)
             .read(AgentJournals.of(scope, holder))
-            .map(it -> Stint.of(List.of(it.state())))
+            .map(it -> RegistrationPeriod.of(List.of(it.state())))
             .orElse(List.of());
-    return stints.size() > 1
-        && stints.get(stints.size() - 2).endingOfProgram(Optional.empty()).isCutShort();
+    return periods.size() > 1
+        && periods.get(periods.size() - 2).endingOfProgram(Optional.empty()).isCutShort();
   }
 
   private JournalName name(String gatherId) {

@@ -1,6 +1,6 @@
 package io.agentsync.internal.session;
 
-import io.agentsync.internal.follow.Statement;
+import io.agentsync.internal.follow.NamesInUse;
 import io.agentsync.internal.session.context.SessionContext;
 import io.agentsync.internal.thread.Threads;
 import io.agentsync.journal.JournalName;
@@ -33,7 +33,7 @@ final class CleanupAnswers {
   private final ExecutorService thread = Threads.scheduler("agent-sync-cleanups");
   private final AtomicBoolean planned = new AtomicBoolean();
 
-  /** Belongs to the thread. Each statement replaces the last one. */
+  /** Belongs to the thread. Each answer replaces the last one. */
   private final List<Integer> slots = new ArrayList<>();
 
   private volatile String answered = "";
@@ -63,7 +63,7 @@ final class CleanupAnswers {
   }
 
   private Optional<String> newQuestion() {
-    return Statement.question(context.store()).filter(it -> !it.equals(answered));
+    return NamesInUse.question(context.store()).filter(it -> !it.equals(answered));
   }
 
   private void answer() {
@@ -73,7 +73,7 @@ final class CleanupAnswers {
       // about.
       Optional<String> question = newQuestion();
       if (question.isPresent()) {
-        write(Statement.of(question.get(), held.get()));
+        write(NamesInUse.of(question.get(), held.get()));
         answered = question.get();
       }
     } catch (StoreException e) {
@@ -81,8 +81,8 @@ final class CleanupAnswers {
     }
   }
 
-  private void write(Statement statement) {
-    List<byte[]> parts = statement.notes();
+  private void write(NamesInUse answer) {
+    List<byte[]> parts = answer.notes();
     while (slots.size() < parts.size()) {
       slots.add(newSlot.getAsInt());
     }

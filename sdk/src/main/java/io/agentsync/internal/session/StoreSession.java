@@ -5,7 +5,7 @@ import io.agentsync.internal.codec.SyncRecordCodec;
 import io.agentsync.internal.evidence.WaitExplainer;
 import io.agentsync.internal.follow.ActivityLog;
 import io.agentsync.internal.follow.AgentJournals;
-import io.agentsync.internal.follow.Statement;
+import io.agentsync.internal.follow.NamesInUse;
 import io.agentsync.internal.registry.Profile;
 import io.agentsync.internal.session.agents.RegisteredAgents;
 import io.agentsync.internal.session.context.ClockInquiries;
@@ -174,7 +174,7 @@ public final class StoreSession {
         new Monitors(context, lives, deadlocks, inquiries, explainer, causeListeners, inUse::size);
     this.workers = new SyncPointWorkers(context, inUse, mode, monitors, jobs, notifications);
     this.answers = new CleanupAnswers(context, this::releaseUnused, agents.held()::reserveSlot);
-    notifications.listenFor(Statement.QUESTION, answers::planAnswer);
+    notifications.listenFor(NamesInUse.QUESTION, answers::planAnswer);
     notifications.checkRegularly(answers::poll);
     if (clock != null) {
       // Last, so that a failure above leaves no thread behind.

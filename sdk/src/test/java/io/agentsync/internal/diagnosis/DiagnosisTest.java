@@ -6,7 +6,7 @@ import io.agentsync.internal.deadlock.WaitingAgents;
 import io.agentsync.internal.diagnosis.facts.Facts;
 import io.agentsync.internal.diagnosis.facts.Facts.Registry;
 import io.agentsync.internal.diagnosis.facts.TrackRecord;
-import io.agentsync.internal.diagnosis.rules.Sightings;
+import io.agentsync.internal.diagnosis.rules.LastSeenIndex;
 import io.agentsync.internal.syncpoint.SyncRecord.Excuse;
 import io.agentsync.internal.syncpoint.SyncRecord.Extend;
 import io.agentsync.internal.syncpoint.SyncRecord.Mismatch;
@@ -417,7 +417,7 @@ class DiagnosisTest {
             Optional.empty(),
             List.of(),
             Scope.NONE);
-    Sightings none = new Sightings(List.of(), id -> List.of());
+    LastSeenIndex none = new LastSeenIndex(List.of(), id -> List.of());
     List<Explanation> causes = new RootCauses(List.of(facts), none, Instant.MAX).all();
     return Diagnosis.of(facts, WaitStatus.barrier(status), causes, List.of(), Audience.ANYONE)
         .toSyncDiagnosis();

@@ -7,8 +7,8 @@ import io.agentsync.internal.diagnosis.facts.Facts;
 import io.agentsync.internal.diagnosis.facts.Facts.AgentEnd;
 import io.agentsync.internal.diagnosis.facts.TrackRecord;
 import io.agentsync.internal.diagnosis.reason.StoredReasons;
-import io.agentsync.internal.diagnosis.rules.Sightings;
-import io.agentsync.internal.diagnosis.rules.Sightings.Sighting;
+import io.agentsync.internal.diagnosis.rules.LastSeenIndex;
+import io.agentsync.internal.diagnosis.rules.LastSeenIndex.LastSeen;
 import io.agentsync.internal.diagnosis.text.CauseText;
 import io.agentsync.internal.registry.ActivityRecord.Sampled;
 import io.agentsync.internal.registry.ActivitySample;
@@ -58,7 +58,7 @@ class RunningAgentsTest {
 
   private final Map<String, Worker> workers = new TreeMap<>();
   private final Worker b = worker("b");
-  private final List<Map<String, Sighting>> sightings = new ArrayList<>();
+  private final List<Map<String, LastSeen>> lastSeenIndex = new ArrayList<>();
   private Duration left = Duration.ofMinutes(5);
   private Optional<Sampled> sample = Optional.empty();
   private TrackRecord past = TrackRecord.NONE;
@@ -170,10 +170,10 @@ class RunningAgentsTest {
   @Test
   void anArrivalElsewhereEndsThePauseAndTheStep() {
     b.longest(1).expecting(10);
-    sightings.add(
+    lastSeenIndex.add(
         Map.of(
             "b",
-            new Sighting(
+            new LastSeen(
                 "q", Scope.NONE, Sleeps.wallOnly(NOW.minusSeconds(20)), Optional.empty())));
 
     assertThat(live().urgent()).isFalse();
@@ -400,7 +400,8 @@ class RunningAgentsTest {
             Optional.empty(),
             List.of(),
             Scope.NONE);
-    return new RootCauses(List.of(facts), new Sightings(sightings, id -> List.of()), Instant.MAX);
+    return new RootCauses(
+        List.of(facts), new LastSeenIndex(lastSeenIndex, id -> List.of()), Instant.MAX);
   }
 
   private Worker worker(String id) {

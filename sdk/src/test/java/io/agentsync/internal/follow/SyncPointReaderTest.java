@@ -3,7 +3,7 @@ package io.agentsync.internal.follow;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.agentsync.internal.evidence.Surroundings;
+import io.agentsync.internal.evidence.RelatedSyncPoints;
 import io.agentsync.internal.session.ManualClock;
 import io.agentsync.internal.session.ScriptedStore;
 import io.agentsync.internal.session.StoreContent;
@@ -143,7 +143,7 @@ class SyncPointReaderTest {
     moveForRotation();
     rotateAfterEach(1);
 
-    assertThat(Surroundings.ofOneSpace(StoreView.of(store.plain()), time).in(SPACE))
+    assertThat(RelatedSyncPoints.ofOneSpace(StoreView.of(store.plain()), time).in(SPACE))
         .singleElement()
         .satisfies(point -> assertThat(point.seen()).containsOnlyKeys("early", "z"));
   }

@@ -107,7 +107,8 @@ public final class StepCommand extends Subcommand<Integer> {
             synchronizer
                 .admin()
                 .job()
-                .makeWayForStep(id, input.texts(), input.formerTexts(), limit, call.resumedSince());
+                .prepareForLeadStep(
+                    id, input.texts(), input.formerTexts(), limit, call.resumedSince());
       }
       agents.warning().ifPresent(it -> call.messages().printTrouble(List.of("warning: " + it)));
       StepAttempt attempt = new StepAttempt(call, synchronizer, id, agents, input);

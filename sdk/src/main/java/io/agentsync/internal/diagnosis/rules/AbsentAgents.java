@@ -2,7 +2,7 @@ package io.agentsync.internal.diagnosis.rules;
 
 import io.agentsync.internal.diagnosis.facts.Facts;
 import io.agentsync.internal.diagnosis.reason.Traits.Trait;
-import io.agentsync.internal.diagnosis.rules.Sightings.Sighting;
+import io.agentsync.internal.diagnosis.rules.LastSeenIndex.LastSeen;
 import io.agentsync.model.Severity;
 import java.time.Instant;
 import java.util.HashMap;
@@ -83,7 +83,7 @@ public final class AbsentAgents {
           (agent, found, ending) -> ThreadPoolRules.mayBeQueued(agent, found));
 
   private final Map<String, Facts> points;
-  private final Sightings sightings;
+  private final LastSeenIndex lastSeenIndex;
   private final Instant horizon;
   private final HarmlessAbsences harmless = new HarmlessAbsences();
   private final Map<String, Long> runningWorkers = new HashMap<>();
@@ -94,9 +94,9 @@ public final class AbsentAgents {
    * @param points the open sync points, by ID
    * @param horizon the time after which nothing counts
    */
-  public AbsentAgents(Map<String, Facts> points, Sightings sightings, Instant horizon) {
+  public AbsentAgents(Map<String, Facts> points, LastSeenIndex lastSeenIndex, Instant horizon) {
     this.points = points;
-    this.sightings = sightings;
+    this.lastSeenIndex = lastSeenIndex;
     this.horizon = horizon;
   }
 
@@ -165,7 +165,7 @@ public final class AbsentAgents {
   /** Returns whether an agent is no longer at the sync points where its arrival still stands. */
   public boolean waitsNowhere(String id, Facts at) {
     MissingAgent agent = missing(id, at);
-    Optional<Sighting> last = sightings.lastArrival(id, horizon);
+    Optional<LastSeen> last = lastSeenIndex.lastArrival(id, horizon);
     return at.dead(id)
         || EndedAgentRules.placeOfDeath(agent).isPresent()
         || EarlierWaitRules.cameEarlier(agent).isPresent()
@@ -177,7 +177,7 @@ public final class AbsentAgents {
   }
 
   private boolean isHeldByAProcess(String agent) {
-    for (Sighting seen : sightings.upTo(agent, horizon)) {
+    for (LastSeen seen : lastSeenIndex.upTo(agent, horizon)) {
       if (seen.openAt(horizon)) {
         return seen.generation().orElseThrow().claims().stream()
             .anyMatch(claim -> claim.agent().equals(agent) && claim.session().isPresent());
@@ -187,6 +187,6 @@ public final class AbsentAgents {
   }
 
   private MissingAgent missing(String id, Facts at) {
-    return new MissingAgent(id, at, points, sightings, horizon, runningWorkers);
+    return new MissingAgent(id, at, points, lastSeenIndex, horizon, runningWorkers);
   }
 }

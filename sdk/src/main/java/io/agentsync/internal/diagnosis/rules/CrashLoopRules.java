@@ -58,7 +58,7 @@ final class CrashLoopRules {
    * looks if the JVM closes the agent on its way out.
    */
   static Optional<Absence> keepsExiting(MissingAgent agent, Absence own) {
-    Instant lastArrival = agent.lastSighting().map(seen -> seen.at()).orElse(Instant.MIN);
+    Instant lastArrival = agent.lastSeen().map(seen -> seen.at()).orElse(Instant.MIN);
     List<AgentExit> exits =
         exits(agent).stream()
             .filter(exit -> !exit.crashed() && exit.began().isAfter(lastArrival))

@@ -5,7 +5,7 @@ import io.agentsync.internal.diagnosis.reason.EarlierWait.GoneOn;
 import io.agentsync.internal.diagnosis.reason.EarlierWait.Refusal;
 import io.agentsync.internal.diagnosis.reason.EarlierWait.Withdrew;
 import io.agentsync.internal.diagnosis.reason.NameList;
-import io.agentsync.internal.diagnosis.rules.Sightings.Sighting;
+import io.agentsync.internal.diagnosis.rules.LastSeenIndex.LastSeen;
 import io.agentsync.internal.registry.AgentLiveness;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Generation;
@@ -60,7 +60,7 @@ final class EarlierWaitRules {
   /** Applies if the agent has withdrawn its arrival from this generation. */
   static Optional<Absence> withdrew(MissingAgent agent) {
     return agent
-        .lastSighting()
+        .lastSeen()
         .filter(seen -> seen.syncId().equals(agent.here().syncId()) && seen.openAt(agent.horizon()))
         .filter(seen -> seen.isWithdrawalOf(agent.id()) && !agent.startedAfter(seen.at()))
         .map(seen -> endOfItsWait(agent, seen.syncId(), seen.generation().orElseThrow()));
@@ -91,7 +91,7 @@ final class EarlierWaitRules {
         .filter(
             seen ->
                 ended.filter(seen.waitedUntil().plus(MissingAgent.REACTION)::isBefore).isEmpty())
-        .flatMap(Sighting::causeOfEnd)
+        .flatMap(LastSeen::causeOfEnd)
         // That an agent of this wait was missing there explains nothing, except in a deadlock.
         .filter(
             cause ->

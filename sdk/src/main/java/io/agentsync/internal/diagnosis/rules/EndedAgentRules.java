@@ -10,7 +10,7 @@ import io.agentsync.internal.diagnosis.reason.ErrorClue;
 import io.agentsync.internal.diagnosis.reason.LastSign;
 import io.agentsync.internal.diagnosis.reason.Reason;
 import io.agentsync.internal.diagnosis.reason.StoredReasons;
-import io.agentsync.internal.diagnosis.rules.Sightings.Sighting;
+import io.agentsync.internal.diagnosis.rules.LastSeenIndex.LastSeen;
 import io.agentsync.internal.registry.Assignment;
 import io.agentsync.model.AgentActivity;
 import io.agentsync.model.AgentInfo;
@@ -90,9 +90,9 @@ final class EndedAgentRules {
   }
 
   /** Returns the agent's last arrival, if the process that made it has died. */
-  static Optional<Sighting> placeOfDeath(MissingAgent agent) {
+  static Optional<LastSeen> placeOfDeath(MissingAgent agent) {
     return agent
-        .lastSighting()
+        .lastSeen()
         .filter(
             seen ->
                 Optional.ofNullable(agent.points().get(seen.syncId()))
@@ -107,7 +107,7 @@ final class EndedAgentRules {
     }
     AgentEnd end = agent.at().registry().end(agent.id());
     Instant left = end.departed().orElse(null);
-    if (left == null || agent.lastSighting().filter(it -> it.at().isAfter(left)).isPresent()) {
+    if (left == null || agent.lastSeen().filter(it -> it.at().isAfter(left)).isPresent()) {
       return Optional.empty();
     }
     LastSign sign =
@@ -149,6 +149,6 @@ final class EndedAgentRules {
     return notRestarted.size() < waiting.size()
         || left.isBefore(agent.waitBegan().minus(MissingAgent.SAME_JOB))
         || (waiting.stream().allMatch(it -> it.startedAfter(left))
-            && agent.lastSighting().filter(it -> !it.at().isBefore(start)).isPresent());
+            && agent.lastSeen().filter(it -> !it.at().isBefore(start)).isPresent());
   }
 }

@@ -7,7 +7,7 @@ import io.agentsync.internal.diagnosis.reason.EndedAgent.PassedOn;
 import io.agentsync.internal.diagnosis.reason.ErrorClue;
 import io.agentsync.internal.diagnosis.reason.LastSign;
 import io.agentsync.internal.diagnosis.reason.RootCause;
-import io.agentsync.internal.diagnosis.rules.Sightings.Sighting;
+import io.agentsync.internal.diagnosis.rules.LastSeenIndex.LastSeen;
 import io.agentsync.internal.registry.AgentFailure;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.model.text.Scope;
@@ -80,7 +80,7 @@ public final class FailedBlockRules {
   }
 
   /** Returns whether a command has ended soon after a wait of its own had failed. */
-  public static boolean follows(LastSign exit, Sighting wait) {
+  public static boolean follows(LastSign exit, LastSeen wait) {
     End end = wait.endBy(Instant.MAX).orElse(null);
     return end != null
         && !end.outcome().success()
@@ -99,7 +99,7 @@ public final class FailedBlockRules {
         .flatMap(seen -> lastingCause(agent, seen));
   }
 
-  private static Optional<RootCause> lastingCause(MissingAgent agent, Sighting wait) {
+  private static Optional<RootCause> lastingCause(MissingAgent agent, LastSeen wait) {
     return wait.endBy(agent.horizon())
         .flatMap(failed -> wait.causeOfEnd().filter(cause -> stillHolds(cause, failed, agent)));
   }
@@ -126,7 +126,7 @@ public final class FailedBlockRules {
                 run.isPresent()
                     || !time.isBefore(agent.waitBegan())
                     || hasLeftItsPartners(agent, end, time))
-        .filter(time -> agent.lastSighting().filter(it -> it.at().isAfter(time)).isEmpty())
+        .filter(time -> agent.lastSeen().filter(it -> it.at().isAfter(time)).isEmpty())
         .map(time -> end);
   }
 

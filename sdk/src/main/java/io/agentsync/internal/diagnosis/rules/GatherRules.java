@@ -12,7 +12,7 @@ import io.agentsync.internal.diagnosis.reason.UnknownAgent.NotStartedAgain;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.OtherRun;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.Queued;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.Unstarted;
-import io.agentsync.internal.diagnosis.rules.Sightings.Sighting;
+import io.agentsync.internal.diagnosis.rules.LastSeenIndex.LastSeen;
 import io.agentsync.internal.registry.Assignment;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherPlan;
@@ -99,7 +99,7 @@ public final class GatherRules {
   static Optional<Absence> underAnotherId(MissingAgent worker) {
     String id = worker.here().syncId();
     return worker
-        .lastSighting()
+        .lastSeen()
         .filter(
             seen ->
                 hasNotStarted(worker)
@@ -114,10 +114,10 @@ public final class GatherRules {
       return Optional.empty();
     }
     return worker
-        .sightings()
+        .lastSeenIndex()
         .inOtherRuns(worker, Set.of())
         .filter(seen -> isAstray(seen, worker))
-        .max(Comparator.comparing(Sighting::at))
+        .max(Comparator.comparing(LastSeen::at))
         .map(
             seen ->
                 astray(
@@ -127,7 +127,7 @@ public final class GatherRules {
   }
 
   /** A delivery stays evidence until a lead collects it. A mere start may be an old job's. */
-  private static boolean isAstray(Sighting seen, MissingAgent worker) {
+  private static boolean isAstray(LastSeen seen, MissingAgent worker) {
     Gather there = seen.workerOf().orElse(null);
     // Otherwise, one delivery that lacked its job would be held against every later job.
     Scope here = worker.at().scope();
@@ -142,14 +142,14 @@ public final class GatherRules {
   }
 
   /** An old delivery raises no alarm as long as the worker may still start on this gather. */
-  private static Absence astray(MissingAgent worker, Sighting seen, Reason reason) {
+  private static Absence astray(MissingAgent worker, LastSeen seen, Reason reason) {
     boolean overdue =
         quietFrom(worker.at()).orElseThrow().isBefore(worker.at().now())
             && worker.runningWorkers() == 0;
     return isRecent(seen, worker) || overdue ? worker.warning(reason) : worker.info(reason);
   }
 
-  private static boolean isRecent(Sighting seen, MissingAgent worker) {
+  private static boolean isRecent(LastSeen seen, MissingAgent worker) {
     return seen.at().isAfter(worker.waitBegan().minus(MissingAgent.SAME_JOB));
   }
 
@@ -191,21 +191,20 @@ public final class GatherRules {
     if (!hasNotStarted(worker) || worker.registered().isPresent()) {
       return Optional.empty();
     }
-    Optional<Sighting> elsewhere =
-        worker.lastSighting().filter(seen -> seen.workerOf().isPresent());
+    Optional<LastSeen> elsewhere = worker.lastSeen().filter(seen -> seen.workerOf().isPresent());
 
     return worker
         .at()
         .registry()
         .end(worker.id())
         .departed()
-        .filter(left -> worker.lastSighting().filter(seen -> seen.at().isAfter(left)).isEmpty())
+        .filter(left -> worker.lastSeen().filter(seen -> seen.at().isAfter(left)).isEmpty())
         .filter(left -> !left.isAfter(worker.waitBegan()) || elsewhere.isPresent())
         .map(
             left ->
                 afterEarlierWork(
                     worker,
-                    LastSign.seen(Optional.of(left), elsewhere.map(Sighting::syncId)),
+                    LastSign.seen(Optional.of(left), elsewhere.map(LastSeen::syncId)),
                     Optional.empty()));
   }
 

@@ -66,7 +66,7 @@ final class HarmlessAbsences {
     Facts.Registry registry = agent.at().registry();
     Set<String> arrived = agent.here().arrived();
     Instant left = registry.end(agent.id()).departed().orElseThrow();
-    boolean seen = agent.lastSighting().isPresent();
+    boolean seen = agent.lastSeen().isPresent();
     // The next job may start before the last agent of the previous job has left, and a cleanup may
     // have removed the sync points where that agent was seen.
     return left.isBefore(agent.waitBegan().minus(MissingAgent.SAME_JOB))

@@ -42,7 +42,7 @@ public final class LastStall {
         .at()
         .registry()
         .sampleAtEnd(agent.id())
-        .filter(it -> agent.lastSighting().filter(seen -> seen.at().isAfter(it.at())).isEmpty());
+        .filter(it -> agent.lastSeen().filter(seen -> seen.at().isAfter(it.at())).isEmpty());
   }
 
   /** Describes a sample, unless it shows progress. */

@@ -109,7 +109,7 @@ public final class LatecomerRules {
   /** Returns whether the job appears to continue, so that the agent's own progress matters more. */
   private static boolean mayBeInTheNextRound(MissingAgent agent, Generation before) {
     Instant end = before.end().orElseThrow().due();
-    if (agent.lastSighting().filter(seen -> seen.at().isAfter(end)).isPresent()) {
+    if (agent.lastSeen().filter(seen -> seen.at().isAfter(end)).isPresent()) {
       return true;
     }
     if (!agent.isAtWork()) {

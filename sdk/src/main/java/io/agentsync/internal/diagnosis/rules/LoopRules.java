@@ -12,7 +12,7 @@ import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.internal.diagnosis.reason.Timing;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.OutOfStep;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.RepeatedPhase;
-import io.agentsync.internal.diagnosis.rules.Sightings.Sighting;
+import io.agentsync.internal.diagnosis.rules.LastSeenIndex.LastSeen;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  *
  * @param horizon the time after which nothing counts
  */
-public record LoopRules(Sightings sightings, Instant horizon) {
+public record LoopRules(LastSeenIndex lastSeenIndex, Instant horizon) {
 
   /** Fewer rounds than this are not a pattern. */
   private static final int LOOP = 3;
@@ -45,7 +45,7 @@ public record LoopRules(Sightings sightings, Instant horizon) {
         own.reason() instanceof Busy
             && pass != null
             && pass.looping()
-            && agent.startedAfter(agent.lastSighting().map(Sighting::at).orElse(pass.at()))
+            && agent.startedAfter(agent.lastSeen().map(LastSeen::at).orElse(pass.at()))
             && at.scope().run().isPresent()
             && !at.isPhase();
     if (!replaying) {
@@ -85,7 +85,7 @@ public record LoopRules(Sightings sightings, Instant horizon) {
    */
   private boolean hasFailedInside(String agent, Facts phase) {
     Instant since = phase.status().startedAt().orElse(Instant.MAX);
-    return sightings
+    return lastSeenIndex
         .lastArrival(agent, horizon)
         .flatMap(seen -> seen.endBy(horizon))
         .filter(end -> end.due().isAfter(since))
@@ -95,7 +95,7 @@ public record LoopRules(Sightings sightings, Instant horizon) {
   }
 
   private boolean usesPhases(String agent) {
-    for (Sighting seen : sightings.upTo(agent, horizon)) {
+    for (LastSeen seen : lastSeenIndex.upTo(agent, horizon)) {
       if (seen.generation().flatMap(Generation::asPhase).isPresent()) {
         return true;
       }
@@ -119,7 +119,7 @@ public record LoopRules(Sightings sightings, Instant horizon) {
             .flatMap(it -> registeredAt(it, at).stream())
             .min(Comparator.naturalOrder())
             .orElse(Instant.MAX);
-    for (Sighting seen : sightings.upTo(agent, horizon)) {
+    for (LastSeen seen : lastSeenIndex.upTo(agent, horizon)) {
       if (seen.at().isBefore(began)) {
         break;
       }
@@ -133,7 +133,7 @@ public record LoopRules(Sightings sightings, Instant horizon) {
   }
 
   private boolean wasAt(String agent, String syncId) {
-    for (Sighting seen : sightings.upTo(agent, horizon)) {
+    for (LastSeen seen : lastSeenIndex.upTo(agent, horizon)) {
       if (seen.syncId().equals(syncId)) {
         return seen.workerOf().isEmpty();
       }
@@ -207,7 +207,7 @@ public record LoopRules(Sightings sightings, Instant horizon) {
     Instant repaired = last.end().orElseThrow().at().wall();
     return at.status().missing().stream()
         .filter(it -> !last.arrived().contains(it))
-        .flatMap(it -> sightings.lastArrival(it, horizon).stream())
+        .flatMap(it -> lastSeenIndex.lastArrival(it, horizon).stream())
         .anyMatch(seen -> !seen.at().isBefore(repaired));
   }
 
@@ -232,7 +232,7 @@ public record LoopRules(Sightings sightings, Instant horizon) {
   private boolean isSameProcess(String agent, List<Facts> cycle) {
     Optional<String> session = lastPass(agent, cycle).flatMap(Pass::session);
     return session.isPresent()
-        && sightings.lastArrival(agent, horizon).flatMap(Sighting::generation).stream()
+        && lastSeenIndex.lastArrival(agent, horizon).flatMap(LastSeen::generation).stream()
             .flatMap(it -> it.claims().stream())
             .filter(claim -> claim.agent().equals(agent))
             .map(Arrive::session)

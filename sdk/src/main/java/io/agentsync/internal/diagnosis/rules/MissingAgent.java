@@ -3,7 +3,7 @@ package io.agentsync.internal.diagnosis.rules;
 import io.agentsync.internal.diagnosis.facts.Facts;
 import io.agentsync.internal.diagnosis.reason.Reason;
 import io.agentsync.internal.diagnosis.reason.RootCause;
-import io.agentsync.internal.diagnosis.rules.Sightings.Sighting;
+import io.agentsync.internal.diagnosis.rules.LastSeenIndex.LastSeen;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncRecord.Mismatch;
 import io.agentsync.model.AgentInfo;
@@ -29,7 +29,7 @@ record MissingAgent(
     String id,
     Facts at,
     Map<String, Facts> points,
-    Sightings sightings,
+    LastSeenIndex lastSeenIndex,
     Instant horizon,
     Map<String, Long> running) {
 
@@ -41,7 +41,7 @@ record MissingAgent(
 
   /** Returns another agent, as seen from the same sync point. */
   MissingAgent other(String agent) {
-    return new MissingAgent(agent, at, points, sightings, horizon, running);
+    return new MissingAgent(agent, at, points, lastSeenIndex, horizon, running);
   }
 
   /** Returns the sync point from which the agent is missing. */
@@ -65,16 +65,16 @@ record MissingAgent(
     return registered().filter(it -> it.registeredAt().isAfter(time)).isPresent();
   }
 
-  Optional<Sighting> lastSighting() {
-    return sightings.last(id, horizon);
+  Optional<LastSeen> lastSeen() {
+    return lastSeenIndex.last(id, horizon);
   }
 
-  Optional<Sighting> lastWait() {
-    return sightings.lastWait(id, horizon);
+  Optional<LastSeen> lastWait() {
+    return lastSeenIndex.lastWait(id, horizon);
   }
 
   /** Returns the agent's last wait, if that failed during this job. */
-  Optional<Sighting> lastFailure() {
+  Optional<LastSeen> lastFailure() {
     return lastWait()
         .filter(seen -> seen.endBy(horizon).filter(end -> !end.outcome().success()).isPresent())
         .filter(seen -> isOfThisJob(seen.generation().orElseThrow()));

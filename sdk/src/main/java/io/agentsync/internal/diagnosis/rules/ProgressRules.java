@@ -5,7 +5,7 @@ import io.agentsync.internal.diagnosis.reason.Activity;
 import io.agentsync.internal.diagnosis.reason.Alarm;
 import io.agentsync.internal.diagnosis.reason.LastSign;
 import io.agentsync.internal.diagnosis.reason.Work;
-import io.agentsync.internal.diagnosis.rules.Sightings.Sighting;
+import io.agentsync.internal.diagnosis.rules.LastSeenIndex.LastSeen;
 import io.agentsync.internal.registry.ActivityRecord.Sampled;
 import io.agentsync.internal.registry.ActivitySample;
 import io.agentsync.internal.syncpoint.End;
@@ -53,7 +53,7 @@ public record ProgressRules(AgentInfo agent, AgentActivity known, Sleeps sleeps,
     if (info == null || known == null) {
       return Optional.empty();
     }
-    Sighting wait = agent.lastSighting().filter(seen -> seen.workerOf().isEmpty()).orElse(null);
+    LastSeen wait = agent.lastSeen().filter(seen -> seen.workerOf().isEmpty()).orElse(null);
     List<Moment> moments = new ArrayList<>(agent.at().registry().moments(agent.id()));
     if (wait != null) {
       moments.add(wait.moment());
@@ -66,7 +66,7 @@ public record ProgressRules(AgentInfo agent, AgentActivity known, Sleeps sleeps,
   }
 
   /** Counts an agent's last wait as progress. With sampling off, only the sync point records it. */
-  private static AgentActivity including(Sighting seen, AgentActivity known, MissingAgent agent) {
+  private static AgentActivity including(LastSeen seen, AgentActivity known, MissingAgent agent) {
     boolean waited =
         seen.generation().stream()
             .flatMap(generation -> generation.claims().stream())

@@ -3,7 +3,7 @@ package io.agentsync.internal.diagnosis.rules;
 import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.AwaitingThread;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.Unstarted;
-import io.agentsync.internal.diagnosis.rules.Sightings.Sighting;
+import io.agentsync.internal.diagnosis.rules.LastSeenIndex.LastSeen;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.model.AgentActivity;
@@ -70,7 +70,7 @@ final class ThreadPoolRules {
     MissingAgent late = agent.other(agent.here().arrived().iterator().next());
     Set<String> sessions = sessions(before).collect(Collectors.toSet());
     boolean sameProcess =
-        late.lastSighting().flatMap(Sighting::generation).stream()
+        late.lastSeen().flatMap(LastSeen::generation).stream()
             .flatMap(ThreadPoolRules::sessions)
             .anyMatch(sessions::contains);
     boolean startedThen =
@@ -96,7 +96,7 @@ final class ThreadPoolRules {
   /** The thread of such an agent is still the one that registered it and submitted its task. */
   private static boolean hasNotRun(MissingAgent agent, AgentInfo info) {
     return info.lastAction().isEmpty()
-        && agent.lastSighting().filter(seen -> !agent.startedAfter(seen.at())).isEmpty()
+        && agent.lastSeen().filter(seen -> !agent.startedAfter(seen.at())).isEmpty()
         && thread(agent).filter(ThreadPoolRules::hasHandedOver).isPresent();
   }
 

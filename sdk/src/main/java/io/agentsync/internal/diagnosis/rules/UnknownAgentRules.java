@@ -12,7 +12,7 @@ import io.agentsync.internal.diagnosis.reason.UnknownAgent.OtherRun;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.SpellingOfWaiter;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.Unstarted;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Aborted;
-import io.agentsync.internal.diagnosis.rules.Sightings.Sighting;
+import io.agentsync.internal.diagnosis.rules.LastSeenIndex.LastSeen;
 import io.agentsync.internal.registry.Assignment;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.SyncRecord.Mismatch;
@@ -66,12 +66,12 @@ public final class UnknownAgentRules {
   /** Applies if the agent is unknown in this run, but is waiting for these agents in another. */
   static Optional<Absence> inOtherRun(MissingAgent agent) {
     SyncStatus here = agent.here();
-    Optional<Sighting> last = agent.lastSighting();
+    Optional<LastSeen> last = agent.lastSeen();
     if (here.arrived().isEmpty() || (last.isPresent() && here.run().isPresent())) {
       return Optional.empty();
     }
     return agent
-        .sightings()
+        .lastSeenIndex()
         .inOtherRuns(agent, here.arrived())
         .filter(
             seen ->
@@ -95,8 +95,7 @@ public final class UnknownAgentRules {
     if (holder == null || work == null) {
       return Optional.empty();
     }
-    Optional<Sighting> inThisRun =
-        agent.lastSighting().filter(seen -> !agent.startedAfter(seen.at()));
+    Optional<LastSeen> inThisRun = agent.lastSeen().filter(seen -> !agent.startedAfter(seen.at()));
     boolean otherRun = inThisRun.isEmpty() && GatherRules.workInAnotherRun(agent).isPresent();
     // Without runs, a worker is known to be left over only once its own gather has ended.
     boolean leftOver =
@@ -104,7 +103,7 @@ public final class UnknownAgentRules {
             && GatherRules.hasNotStarted(agent)
             && inThisRun
                 .filter(seen -> work.gather().equals(Optional.of(seen.syncId())))
-                .flatMap(Sighting::workerOf)
+                .flatMap(LastSeen::workerOf)
                 .flatMap(Gather::end)
                 .filter(end -> !end.due().isAfter(agent.waitBegan()))
                 .isPresent();
@@ -124,7 +123,7 @@ public final class UnknownAgentRules {
     return Optional.of(agent.because(new NameInUse(sign, work.run(), otherRun), severity));
   }
 
-  private static boolean awaits(Sighting seen, SyncStatus here) {
+  private static boolean awaits(LastSeen seen, SyncStatus here) {
     return seen.generation()
         .filter(there -> there.missing().containsAll(here.arrived()))
         .isPresent();
@@ -148,14 +147,18 @@ public final class UnknownAgentRules {
     Predicate<String> known =
         other ->
             agent.other(other).registered().isPresent()
-                || agent.other(other).lastSighting().isPresent();
+                || agent.other(other).lastSeen().isPresent();
     return agent
         .refusals()
         .map(Mismatch::agent)
         .filter(stranger)
         .filter(other -> NearNames.sameSpelling(agent.id(), other) || here.missing().size() == 1)
         .findFirst()
-        .or(() -> agent.sightings().similar(agent.id(), agent.at().registry(), stranger.and(known)))
+        .or(
+            () ->
+                agent
+                    .lastSeenIndex()
+                    .similar(agent.id(), agent.at().registry(), stranger.and(known)))
         .map(meant -> agent.warning(new MisspeltAgent(meant)));
   }
 

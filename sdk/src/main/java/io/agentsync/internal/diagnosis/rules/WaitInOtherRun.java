@@ -3,7 +3,7 @@ package io.agentsync.internal.diagnosis.rules;
 import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.reason.Traits.Trait;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.NameInUse;
-import io.agentsync.internal.diagnosis.rules.Sightings.Sighting;
+import io.agentsync.internal.diagnosis.rules.LastSeenIndex.LastSeen;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.model.CauseKind;
@@ -21,7 +21,7 @@ import java.util.Set;
  * @param seen the agent's arrival there
  * @param cause why that wait has failed, or would fail now
  */
-public record WaitInOtherRun(Sighting seen, RootCause cause) {
+public record WaitInOtherRun(LastSeen seen, RootCause cause) {
 
   /** The causes that may be no more than a consequence of the agent's wait in the other run. */
   private static final Set<CauseKind> CONSEQUENCES =
@@ -46,7 +46,7 @@ public record WaitInOtherRun(Sighting seen, RootCause cause) {
       return Optional.empty();
     }
     return agent
-        .sightings()
+        .lastSeenIndex()
         .waitInOtherRun(agent.id())
         .filter(wait -> wait.cause.is(Trait.PROVEN))
         .filter(wait -> wait.isOf(agent) && wait.explains(agent, own, ending))
@@ -60,7 +60,7 @@ public record WaitInOtherRun(Sighting seen, RootCause cause) {
         && Collections.disjoint(cause.agents(), waiting)
         && !agent.startedAfter(seen.at())
         && agent
-            .lastSighting()
+            .lastSeen()
             .filter(here -> here.at().isAfter(seen.at()) || agent.registered().isEmpty())
             .isEmpty();
   }

@@ -146,7 +146,7 @@ record JobRemnantCleanup(JournalStore store, TombstoneNeeds needs, CleanupLog lo
         kind.equals(AgentJournals.OF_JOBS)
             ? head(AgentJournals.KIND, view, tombstone)
             : head(SyncPointJournals.KIND, view, tombstone);
-    // New history is a stale journal, which a session may have opened after its statement.
+    // New history is a stale journal, which a session may have opened after its answer.
     return view.archived(tombstone.space()).isEmpty()
         ? pass.keeps(tombstone, head)
         : pass.isWitnessed(head);

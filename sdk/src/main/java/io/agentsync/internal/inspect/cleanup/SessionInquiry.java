@@ -1,8 +1,8 @@
 package io.agentsync.internal.inspect.cleanup;
 
-import io.agentsync.internal.codec.StatementCodec;
+import io.agentsync.internal.codec.NamesInUseCodec;
 import io.agentsync.internal.follow.JobJournals;
-import io.agentsync.internal.follow.Statement;
+import io.agentsync.internal.follow.NamesInUse;
 import io.agentsync.internal.session.StoreSession;
 import io.agentsync.internal.thread.Threads;
 import io.agentsync.journal.Journal;
@@ -32,18 +32,16 @@ record SessionInquiry(JournalStore store, Supplier<StoreSession> own) {
 
   private static final Duration PAUSE = Duration.ofMillis(250);
 
-  /**
-   * Returns the statements of the sessions that answer in time. A session that ends holds nothing.
-   */
-  Map<String, Statement> ask(Set<String> sessions) {
-    Map<String, Statement> answers = new HashMap<>();
+  /** Returns the answers of the sessions that answer in time. A session that ends holds nothing. */
+  Map<String, NamesInUse> ask(Set<String> sessions) {
+    Map<String, NamesInUse> answers = new HashMap<>();
     String question = UUID.randomUUID().toString();
     try {
-      try (Journal journal = store.create(Statement.QUESTION)) {
-        journal.append(List.of(StatementCodec.encodeQuestion(question)));
+      try (Journal journal = store.create(NamesInUse.QUESTION)) {
+        journal.append(List.of(NamesInUseCodec.encodeQuestion(question)));
         await(question, new HashSet<>(sessions), answers);
       } finally {
-        JobJournals.delete(store, List.of(Statement.QUESTION));
+        JobJournals.delete(store, List.of(NamesInUse.QUESTION));
       }
     } catch (StoreUnreachableException e) {
       throw e;
@@ -54,20 +52,20 @@ record SessionInquiry(JournalStore store, Supplier<StoreSession> own) {
     return answers;
   }
 
-  private void await(String question, Set<String> silent, Map<String, Statement> answers) {
+  private void await(String question, Set<String> silent, Map<String, NamesInUse> answers) {
     long start = System.nanoTime();
     while (!silent.isEmpty() && System.nanoTime() - start < TIMEOUT.toNanos()) {
       if (!store.onOneMachine()) {
-        own.get().notifications.notifySessions(Set.copyOf(silent), Statement.QUESTION);
+        own.get().notifications.notifySessions(Set.copyOf(silent), NamesInUse.QUESTION);
       }
       Threads.pause(PAUSE.toNanos());
       Map<String, SessionState> states = store.readSessions(Set.copyOf(silent));
       for (String session : silent) {
         SessionState state = states.get(session);
         if (state == null || state.info().life() == Life.DEAD) {
-          answers.put(session, Statement.of(question, List.of()));
+          answers.put(session, NamesInUse.of(question, List.of()));
         } else {
-          Statement.in(state.notes(), question).ifPresent(it -> answers.put(session, it));
+          NamesInUse.in(state.notes(), question).ifPresent(it -> answers.put(session, it));
         }
       }
       silent.removeAll(answers.keySet());

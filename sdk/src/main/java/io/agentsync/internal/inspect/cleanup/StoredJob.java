@@ -10,7 +10,7 @@ import io.agentsync.internal.judge.JobWait;
 import io.agentsync.internal.registry.AgentState;
 import io.agentsync.internal.registry.JobAgent;
 import io.agentsync.internal.registry.Registration;
-import io.agentsync.internal.registry.Stint;
+import io.agentsync.internal.registry.RegistrationPeriod;
 import io.agentsync.internal.state.JournalState;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.Generation;
@@ -168,7 +168,7 @@ record StoredJob(
                 JobAgent.of(
                     name.id(),
                     Scope.ofJob(id),
-                    Stint.of(List.of(journal)),
+                    RegistrationPeriod.of(List.of(journal)),
                     journal.registration().flatMap(held -> lives.info(name.id(), held)))));
     return new JobFacts(canceled, true, judged, parts);
   }

@@ -1,7 +1,7 @@
 package io.agentsync.internal.inspect.cleanup;
 
 import io.agentsync.internal.follow.JournalFollower;
-import io.agentsync.internal.follow.Statement;
+import io.agentsync.internal.follow.NamesInUse;
 import io.agentsync.internal.session.StoreHandle;
 import io.agentsync.internal.session.StoreSession;
 import io.agentsync.internal.state.JournalState.JournalHead;
@@ -126,10 +126,10 @@ final class TombstoneNeeds {
   }
 
   private void ask(List<SessionInfo> sessions, Map<JournalName, JournalHead> left) {
-    Map<String, Statement> answers =
+    Map<String, NamesInUse> answers =
         inquiry.ask(sessions.stream().map(SessionInfo::id).collect(Collectors.toSet()));
     for (SessionInfo session : sessions) {
-      Statement answer = answers.get(session.id());
+      NamesInUse answer = answers.get(session.id());
       if (answer == null) {
         silent.add(session.id());
       }

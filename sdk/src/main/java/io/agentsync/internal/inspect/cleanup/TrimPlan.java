@@ -5,7 +5,7 @@ import io.agentsync.internal.naming.StoredNames;
 import io.agentsync.internal.naming.WorkerNames;
 import io.agentsync.internal.registry.AgentState;
 import io.agentsync.internal.registry.Registration;
-import io.agentsync.internal.registry.Stint;
+import io.agentsync.internal.registry.RegistrationPeriod;
 import io.agentsync.internal.registry.TrimmedAgent;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.OutdatedAttempts;
@@ -59,7 +59,8 @@ final class TrimPlan {
         job.agents()
             .getOrDefault(
                 AgentJournals.of(Scope.ofJob(job.id()), Programs.AGENT), new AgentState());
-    this.programRuns = Stint.of(List.of(program)).stream().map(it -> span(it, false)).toList();
+    this.programRuns =
+        RegistrationPeriod.of(List.of(program)).stream().map(it -> span(it, false)).toList();
     boolean lacksRuns = program.head().filter(it -> it.after() > 0).isPresent();
     this.knownSince = lacksRuns && !programRuns.isEmpty() ? programRuns.get(0).from() : Instant.MIN;
     job.waits().forEach((name, point) -> point.gather().ifPresent(it -> planGather(name, it)));
@@ -86,7 +87,7 @@ final class TrimPlan {
             (agent, state) -> {
               if (agent.id().equals(WorkerNames.ofBatch(name.id()))
                   || Programs.isNested(agent.id())) {
-                Stint.of(List.of(state)).stream()
+                RegistrationPeriod.of(List.of(state)).stream()
                     .filter(it -> !it.from().isBefore(knownSince))
                     .forEach(it -> runs.add(span(it, true)));
               }
@@ -95,7 +96,7 @@ final class TrimPlan {
         .map(it -> it.keeping(StoredNames.predecessors(it.workersLeft(newest), it.results())));
   }
 
-  private static RunSpan span(Stint run, boolean inner) {
+  private static RunSpan span(RegistrationPeriod run, boolean inner) {
     // A program passes its beginning on in milliseconds.
     Instant from = run.from().truncatedTo(ChronoUnit.MILLIS);
     return new RunSpan(from, run.lastSign(Optional.empty()), run.hasReturned(), inner);
@@ -119,7 +120,7 @@ final class TrimPlan {
     job.agents()
         .forEach(
             (name, agent) -> {
-              Stint last = needed.contains(name.id()) ? null : latest(agent);
+              RegistrationPeriod last = needed.contains(name.id()) ? null : latest(agent);
               if (last != null
                   && last.gather().filter(trimmed::contains).isPresent()
                   && !last.lastSign(Optional.empty()).isAfter(cutoff)) {
@@ -160,7 +161,7 @@ final class TrimPlan {
   private Instant firstFailure() {
     Instant first = cutoff;
     for (Map.Entry<JournalName, AgentState> agent : job.agents().entrySet()) {
-      Stint last = latest(agent.getValue());
+      RegistrationPeriod last = latest(agent.getValue());
       if (last != null
           && !last.hasFinished()
           && !workers.containsKey(agent.getKey())
@@ -171,9 +172,9 @@ final class TrimPlan {
     return first;
   }
 
-  private static @Nullable Stint latest(AgentState agent) {
-    List<Stint> stints = Stint.of(List.of(agent));
-    return stints.isEmpty() ? null : stints.get(stints.size() - 1);
+  private static @Nullable RegistrationPeriod latest(AgentState agent) {
+    List<RegistrationPeriod> periods = RegistrationPeriod.of(List.of(agent));
+    return periods.isEmpty() ? null : periods.get(periods.size() - 1);
   }
 
   boolean hasTrimmedGather() {

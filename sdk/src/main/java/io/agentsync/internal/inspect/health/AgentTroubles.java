@@ -7,7 +7,7 @@ import io.agentsync.internal.judge.ProgramText;
 import io.agentsync.internal.registry.AgentFailure;
 import io.agentsync.internal.registry.Ending;
 import io.agentsync.internal.registry.JobAgent;
-import io.agentsync.internal.registry.Stint;
+import io.agentsync.internal.registry.RegistrationPeriod;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Severity;
@@ -96,7 +96,7 @@ final class AgentTroubles {
   }
 
   /** Describes a crash loop by its latest crash, so that it is recognized as the same problem. */
-  static AgentTrouble ofLoop(JobAgent agent, List<Stint> crashes) {
+  static AgentTrouble ofLoop(JobAgent agent, List<RegistrationPeriod> crashes) {
     AgentTrouble last =
         of(
             new JobAgent(agent.name(), agent.scope(), crashes.subList(0, 1), agent.info()),

@@ -3,7 +3,7 @@ package io.agentsync.internal.inspect.health;
 import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.internal.registry.Ending;
 import io.agentsync.internal.registry.JobAgent;
-import io.agentsync.internal.registry.Stint;
+import io.agentsync.internal.registry.RegistrationPeriod;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.SyncFailedException;
 import io.agentsync.model.text.ExitCodes;
@@ -26,36 +26,36 @@ final class CrashLoops {
   private CrashLoops() {}
 
   /** Returns the recent crashes, the latest first, or none if they are too few to be a loop. */
-  static List<Stint> of(JobAgent agent, Instant now) {
-    List<Stint> stints = agent.stints();
-    List<Stint> crashes = new ArrayList<>();
-    for (int i = stints.size() - 1; i >= 0; i--) {
-      Stint stint = stints.get(i);
-      Ending ending = stint.ending(agent.info());
-      if (ending instanceof Ending.Running || isNeutral(stint)) {
+  static List<RegistrationPeriod> of(JobAgent agent, Instant now) {
+    List<RegistrationPeriod> periods = agent.periods();
+    List<RegistrationPeriod> crashes = new ArrayList<>();
+    for (int i = periods.size() - 1; i >= 0; i--) {
+      RegistrationPeriod period = periods.get(i);
+      Ending ending = period.ending(agent.info());
+      if (ending instanceof Ending.Running || isNeutral(period)) {
         continue;
       }
       // A death has no time of its own, and the last record may be hours older.
-      boolean restarted = ending instanceof Ending.Died && i + 1 < stints.size();
-      Instant at = restarted ? stints.get(i + 1).from() : stint.lastSign(agent.info());
+      boolean restarted = ending instanceof Ending.Died && i + 1 < periods.size();
+      Instant at = restarted ? periods.get(i + 1).from() : period.lastSign(agent.info());
       if (ending instanceof Ending.Finished || at.plus(RECENT).isBefore(now)) {
         break;
       }
-      if (isCrash(stint, ending, agent.scope())) {
-        crashes.add(stint);
+      if (isCrash(period, ending, agent.scope())) {
+        crashes.add(period);
       }
     }
     return crashes.size() < FEWEST_ENDINGS ? List.of() : crashes;
   }
 
   /** Neither a stop nor a handover shows that the agent works again. */
-  private static boolean isNeutral(Stint stint) {
-    return stint.stop().isPresent()
-        || stint.last().stopped()
-        || (stint.hasFinished() && !stint.hasLeft());
+  private static boolean isNeutral(RegistrationPeriod period) {
+    return period.stop().isPresent()
+        || period.last().stopped()
+        || (period.hasFinished() && !period.hasLeft());
   }
 
-  private static boolean isCrash(Stint stint, Ending ending, Scope scope) {
+  private static boolean isCrash(RegistrationPeriod period, Ending ending, Scope scope) {
     if (ending instanceof Ending.Failed failed) {
       if (failed
               .action()
@@ -72,6 +72,6 @@ final class CrashLoops {
           .rootException()
           .equals(Optional.of(SyncFailedException.class.getName()));
     }
-    return ending instanceof Ending.Died && stint.last().status() != AgentStatus.INACTIVE;
+    return ending instanceof Ending.Died && period.last().status() != AgentStatus.INACTIVE;
   }
 }

@@ -8,7 +8,7 @@ import io.agentsync.internal.inspect.SettledJob;
 import io.agentsync.internal.registry.AgentRecord;
 import io.agentsync.internal.registry.AgentState;
 import io.agentsync.internal.registry.JobAgent;
-import io.agentsync.internal.registry.Stint;
+import io.agentsync.internal.registry.RegistrationPeriod;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.view.StoreView;
@@ -188,18 +188,18 @@ public final class LaterSuccesses {
 
   private static Stream<Success> finished(
       JournalReader<AgentRecord, AgentState> reader, JournalName name) {
-    List<Stint> stints = Stint.of(AgentJournals.readAll(reader, name));
-    return JobAgent.of(name.id(), SyncSpaces.scopeOf(name.space()), stints, Optional.empty())
+    List<RegistrationPeriod> periods = RegistrationPeriod.of(AgentJournals.readAll(reader, name));
+    return JobAgent.of(name.id(), SyncSpaces.scopeOf(name.space()), periods, Optional.empty())
         .stream()
-        .filter(it -> hasSucceeded(it.latest(), stints.size() > 1 && !it.scope().isJob()))
+        .filter(it -> hasSucceeded(it.latest(), periods.size() > 1 && !it.scope().isJob()))
         .map(it -> new Success(it.scope(), it.latest().from()));
   }
 
   /** A shared agent that was restarted may serve its next run for as long as its service lives. */
-  private static boolean hasSucceeded(Stint stint, boolean restarted) {
-    return stint.current()
-        ? restarted && stint.reportedError().isEmpty()
-        : stint.hasFinished() && stint.end().isPresent();
+  private static boolean hasSucceeded(RegistrationPeriod period, boolean restarted) {
+    return period.current()
+        ? restarted && period.reportedError().isEmpty()
+        : period.hasFinished() && period.end().isPresent();
   }
 
   /** Returns the IDs of a run's waits, including those in the history. */

@@ -53,7 +53,7 @@ public record RequiredAgents(StoreView store, TimeSource time, Scope scope) {
 
   private long recentExits(JobAgent agent) {
     Instant since = time.now().wall().minus(CrashLoops.RECENT);
-    return agent.stints().stream()
+    return agent.periods().stream()
         .filter(it -> it.hasLeft() && it.lastSign(Optional.empty()).isAfter(since))
         .count();
   }

@@ -14,7 +14,7 @@ import io.agentsync.internal.judge.JobWait;
 import io.agentsync.internal.judge.Program;
 import io.agentsync.internal.registry.Ending;
 import io.agentsync.internal.registry.JobAgent;
-import io.agentsync.internal.registry.Stint;
+import io.agentsync.internal.registry.RegistrationPeriod;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
@@ -105,7 +105,7 @@ final class TroubledAgents {
   }
 
   private void noteLoop(JobAgent agent) {
-    List<Stint> crashes = CrashLoops.of(agent, time.now().wall());
+    List<RegistrationPeriod> crashes = CrashLoops.of(agent, time.now().wall());
     if (!crashes.isEmpty()) {
       loops.add(AgentTroubles.ofLoop(agent, crashes));
     }

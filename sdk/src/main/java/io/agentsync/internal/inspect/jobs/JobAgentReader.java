@@ -9,7 +9,7 @@ import io.agentsync.internal.registry.AgentRecord;
 import io.agentsync.internal.registry.AgentState;
 import io.agentsync.internal.registry.JobAgent;
 import io.agentsync.internal.registry.Registration;
-import io.agentsync.internal.registry.Stint;
+import io.agentsync.internal.registry.RegistrationPeriod;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
@@ -61,15 +61,19 @@ final class JobAgentReader {
    * @param since the time before which its archived journals have not been read
    * @param removed whether a cleanup has removed the agent, so that only its history is left
    */
-  record Read(List<Stint> stints, Instant since, boolean removed, List<Problem> problems) {
+  record Read(
+      List<RegistrationPeriod> periods, Instant since, boolean removed, List<Problem> problems) {
 
     Optional<Registration> registration() {
-      return stints.stream().filter(Stint::current).map(Stint::last).findFirst();
+      return periods.stream()
+          .filter(RegistrationPeriod::current)
+          .map(RegistrationPeriod::last)
+          .findFirst();
     }
 
     /** Removing an agent from a job that stays is how an operator dismisses its failure. */
     List<JobAgent> parts(String name, Scope registry, Optional<AgentInfo> info) {
-      return removed && registry.isJob() ? List.of() : JobAgent.of(name, registry, stints, info);
+      return removed && registry.isJob() ? List.of() : JobAgent.of(name, registry, periods, info);
     }
   }
 
@@ -154,9 +158,9 @@ final class JobAgentReader {
   /** Returns the runs in which the agents that have been read were working. */
   List<Scope> runs() {
     return known.values().stream()
-        .flatMap(it -> it.stints().stream())
-        .sorted(Comparator.comparing(Stint::from).reversed())
-        .map(Stint::run)
+        .flatMap(it -> it.periods().stream())
+        .sorted(Comparator.comparing(RegistrationPeriod::from).reversed())
+        .map(RegistrationPeriod::run)
         .filter(Optional::isPresent)
         .distinct()
         .map(Scope::ofRun)
@@ -192,7 +196,7 @@ final class JobAgentReader {
           problems.addAll(it.problems());
         });
     journals.sort(Comparator.comparingLong(AgentState::epoch));
-    return new Read(Stint.of(journals), Instant.MIN, current.isEmpty(), problems);
+    return new Read(RegistrationPeriod.of(journals), Instant.MIN, current.isEmpty(), problems);
   }
 
   /** Reads an agent's current journal, and as few archived ones as go back to a time. */
@@ -209,7 +213,11 @@ final class JobAgentReader {
     Instant reached =
         attempt(() -> Optional.of(addHistory(reader, name, since, journals)), problems)
             .orElse(beginning(journals));
-    return new Read(Stint.of(List.copyOf(journals.values())), reached, current.isEmpty(), problems);
+    return new Read(
+        RegistrationPeriod.of(List.copyOf(journals.values())),
+        reached,
+        current.isEmpty(),
+        problems);
   }
 
   /**

@@ -150,7 +150,7 @@ public final class JobStoryReader {
   }
 
   private boolean hasWorkedHere(Read agent) {
-    return agent.stints().stream().anyMatch(it -> it.run().equals(scope.run()));
+    return agent.periods().stream().anyMatch(it -> it.run().equals(scope.run()));
   }
 
   private List<Sampled> samples(StoreView batch, String agent, List<Problem> problems) {

@@ -10,7 +10,7 @@ import io.agentsync.internal.judge.Program;
 import io.agentsync.internal.judge.ProgramText;
 import io.agentsync.internal.registry.Ending;
 import io.agentsync.internal.registry.JobAgent;
-import io.agentsync.internal.registry.Stint;
+import io.agentsync.internal.registry.RegistrationPeriod;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Severity;
 import io.agentsync.model.SyncOutcome;
@@ -335,10 +335,10 @@ record JobSummarizer(
         .forEach(it -> it.status().endedAt().ifPresent(times::add));
     JobTeams teams = new JobTeams(job.facts().waits());
     for (JobAgent agent : job.facts().agents()) {
-      List<Stint> stints = teams.withoutIdleStarts(agent.name(), agent.stints());
-      if (!stints.isEmpty()) {
-        times.add(stints.get(0).from());
-        times.add(stints.get(stints.size() - 1).lastSign(agent.info()));
+      List<RegistrationPeriod> periods = teams.withoutIdleStarts(agent.name(), agent.periods());
+      if (!periods.isEmpty()) {
+        times.add(periods.get(0).from());
+        times.add(periods.get(periods.size() - 1).lastSign(agent.info()));
       }
     }
     cancellation.ifPresent(it -> times.add(it.at()));

@@ -10,7 +10,7 @@ import io.agentsync.internal.judge.ProgramText;
 import io.agentsync.internal.registry.ActivityRecord.Sampled;
 import io.agentsync.internal.registry.Ending;
 import io.agentsync.internal.registry.JobAgent;
-import io.agentsync.internal.registry.Stint;
+import io.agentsync.internal.registry.RegistrationPeriod;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.report.JobStory.Fault;
@@ -40,8 +40,8 @@ import java.util.stream.Stream;
 record StoryAgent(
     String name,
     Optional<JobAgent> part,
-    List<Stint> own,
-    List<Stint> shared,
+    List<RegistrationPeriod> own,
+    List<RegistrationPeriod> shared,
     Optional<AgentInfo> info,
     List<Sampled> samples,
     NavigableSet<Instant> arrivals) {
@@ -57,13 +57,13 @@ record StoryAgent(
       Optional<AgentInfo> info,
       List<Sampled> samples,
       List<Instant> arrivals) {
-    List<Stint> own = new ArrayList<>();
-    List<Stint> shared = new ArrayList<>();
-    for (Stint stint : read.stints()) {
-      if (scope.isJob() || stint.run().equals(scope.run())) {
-        own.add(stint);
-      } else if (named && stint.run().isEmpty()) {
-        shared.add(stint);
+    List<RegistrationPeriod> own = new ArrayList<>();
+    List<RegistrationPeriod> shared = new ArrayList<>();
+    for (RegistrationPeriod period : read.periods()) {
+      if (scope.isJob() || period.run().equals(scope.run())) {
+        own.add(period);
+      } else if (named && period.run().isEmpty()) {
+        shared.add(period);
       }
     }
     Optional<JobAgent> part =
@@ -73,24 +73,25 @@ record StoryAgent(
     return new StoryAgent(name, part, own, shared, info, samples, new TreeSet<>(arrivals));
   }
 
-  private Optional<Fault> fault(Stint stint) {
-    Ending ending = name.equals(Programs.AGENT) ? stint.endingOfProgram(info) : stint.ending(info);
+  private Optional<Fault> fault(RegistrationPeriod period) {
+    Ending ending =
+        name.equals(Programs.AGENT) ? period.endingOfProgram(info) : period.ending(info);
     if (ending instanceof Ending.Stopped stopped) {
       return Optional.of(stoppedAt(stopped.at()));
     }
     if (ending instanceof Ending.Died died) {
       String step = died.action().map(" (%s)"::formatted).orElse("");
-      String words = stint.current() ? "died" : "did not record its end";
+      String words = period.current() ? "died" : "did not record its end";
       String restarted =
-          own.stream().anyMatch(it -> it.from().isAfter(stint.from()))
+          own.stream().anyMatch(it -> it.from().isAfter(period.from()))
               ? ", and was started again"
               : "";
       return Optional.of(
           new Fault(
-              lastSign(stint), words + step + restarted, ErrorDetail.NONE, Optional.of(words)));
+              lastSign(period), words + step + restarted, ErrorDetail.NONE, Optional.of(words)));
     }
     // An error is worth showing even if the agent has continued, or has left properly.
-    return (ending instanceof Ending.Failed failed ? Optional.of(failed) : stint.reportedError())
+    return (ending instanceof Ending.Failed failed ? Optional.of(failed) : period.reportedError())
         .map(
             it ->
                 new Fault(
@@ -125,7 +126,7 @@ record StoryAgent(
     if (!name.equals(Programs.AGENT)) {
       return faults(program.includes(part.get()) ? own.subList(0, own.size() - 1) : own, tries);
     }
-    Stint decisive = program.agent().latest();
+    RegistrationPeriod decisive = program.agent().latest();
     List<Fault> faults =
         new ArrayList<>(faults(own.stream().filter(it -> !it.equals(decisive)).toList(), tries));
     if (verdict.failedProgram().isPresent()) {
@@ -135,8 +136,8 @@ record StoryAgent(
     return faults;
   }
 
-  private List<Fault> faults(List<Stint> stints, List<Work> tries) {
-    return stints.stream()
+  private List<Fault> faults(List<RegistrationPeriod> periods, List<Work> tries) {
+    return periods.stream()
         .filter(it -> !(it.ending(info) instanceof Ending.PassedOn))
         .filter(
             it ->
@@ -156,16 +157,16 @@ record StoryAgent(
         .flatMap(it -> Stream.of(it.from(), lastSign(it)));
   }
 
-  private Instant lastSign(Stint stint) {
-    Instant last = stint.lastSign(info);
-    if (stint.end().isEmpty() && stint.reportedError().isEmpty()) {
+  private Instant lastSign(RegistrationPeriod period) {
+    Instant last = period.lastSign(info);
+    if (period.end().isEmpty() && period.reportedError().isEmpty()) {
       // A member may pass many phases without a record in the registry, and then be killed.
-      Instant arrival = arrivals.isEmpty() ? null : arrivals.lower(startAfter(stint));
+      Instant arrival = arrivals.isEmpty() ? null : arrivals.lower(startAfter(period));
       if (arrival != null) {
         last = Instants.later(last, arrival);
       }
       for (Sampled sample : samples) {
-        if (sample.registeredAt().toEpochMilli() == stint.last().since().wall().toEpochMilli()) {
+        if (sample.registeredAt().toEpochMilli() == period.last().since().wall().toEpochMilli()) {
           last = Instants.later(last, sample.at());
         }
       }
@@ -173,16 +174,16 @@ record StoryAgent(
     return last;
   }
 
-  private Instant startAfter(Stint stint) {
+  private Instant startAfter(RegistrationPeriod period) {
     return Stream.concat(own.stream(), shared.stream())
-        .map(Stint::from)
-        .filter(stint.from()::isBefore)
+        .map(RegistrationPeriod::from)
+        .filter(period.from()::isBefore)
         .min(Comparator.naturalOrder())
         .orElse(Instant.MAX);
   }
 
-  private boolean runs(Stint stint) {
-    return stint.ending(info) instanceof Ending.Running;
+  private boolean runs(RegistrationPeriod period) {
+    return period.ending(info) instanceof Ending.Running;
   }
 
   /** Returns its steps between the beginning and the end of the job. */
@@ -198,8 +199,8 @@ record StoryAgent(
   }
 
   /** A worker is done when it delivers, although a fan-out deregisters it later, in a batch. */
-  private static Instant endOfWork(Stint stint, Instant end, List<Work> tries) {
-    if (stint.gather().isEmpty()) {
+  private static Instant endOfWork(RegistrationPeriod period, Instant end, List<Work> tries) {
+    if (period.gather().isEmpty()) {
       return end;
     }
     return tries.stream()
@@ -209,7 +210,7 @@ record StoryAgent(
                     || it.state() == Work.State.DELIVERED
                     || it.state() == Work.State.FAILED)
         .map(Work::to)
-        .filter(it -> it.isAfter(stint.from()) && !it.isAfter(end))
+        .filter(it -> it.isAfter(period.from()) && !it.isAfter(end))
         .max(Comparator.naturalOrder())
         .orElse(end);
   }

@@ -22,7 +22,7 @@ enum Stage {
   CLOSE("appends"),
   CLOSED("reads back"),
   BURY("writes the tombstone"),
-  ASKED("takes the removal lock and checks the statements"),
+  ASKED("takes the removal lock and checks the answers"),
   DELETE("deletes the tombstone"),
   OVER("is done");
 

@@ -11,28 +11,32 @@ import io.agentsync.model.text.CauseTraits.Trait;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** An answer that is not confirmed yet, with the generation and the waits that it came from. */
-record Draft(Question question, Generation generation, WaitEvidence waits, Answer answer) {
+/**
+ * The causes that one read of the store suggests, with the state that they rest on. Agents keep
+ * moving during a read, so a second read has to confirm them (SP-22).
+ */
+record UnconfirmedAnswer(
+    CauseRequest request, Generation generation, WaitEvidence waits, Answer answer) {
 
   Space space() {
     return answer.about().point().space();
   }
 
   boolean hasNews() {
-    return question.end().isEmpty() && answer.explanations().stream().anyMatch(question::isNew);
+    return request.end().isEmpty() && answer.explanations().stream().anyMatch(request::isNew);
   }
 
   boolean claimsNeverSeen() {
-    return question.end().isPresent()
+    return request.end().isPresent()
         ? Stream.concat(answer.ofFailure().stream(), answer.ofWorkers().values().stream())
             .anyMatch(it -> isNeverSeen(it.kind()))
         : answer.news().stream().anyMatch(it -> isNeverSeen(it.kind()));
   }
 
-  /** Returns the draft without the causes that only a view of all sync points can support. */
-  Draft withoutNeverSeen() {
-    return new Draft(
-        question,
+  /** Drops the claims that an agent was never seen, which need a view of all sync points. */
+  UnconfirmedAnswer withoutNeverSeen() {
+    return new UnconfirmedAnswer(
+        request,
         generation,
         waits,
         answer.with(
@@ -43,7 +47,7 @@ record Draft(Question question, Generation generation, WaitEvidence waits, Answe
   /** Returns the causes that a second read has to confirm (SP-22). */
   List<Cause> toConfirm() {
     return answer.explanations().stream()
-        .filter(question::isToConfirm)
+        .filter(request::isToConfirm)
         .map(Explanation::cause)
         .toList();
   }

@@ -16,12 +16,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
 /**
- * A question about a wait.
+ * A request for the causes of a wait.
  *
- * @param end the end of the wait, if that has come or is near
+ * @param end when the wait has ended or is about to end; empty to ask only for news
  * @param reported the keys of the causes that the waiting agents already know
  */
-record Question(
+record CauseRequest(
     Wait about, Optional<Instant> end, Set<String> reported, CompletableFuture<Answer> answer) {
 
   /** A known deadlock is confirmed again, since it may be stored with the end. */
@@ -35,11 +35,11 @@ record Question(
 
   /** Returns the sync points at which the heartbeats of missing agents say that they wait. */
   static Map<JournalName, Predicate<Subject>> waitsOfMissingAgents(
-      List<Question> due, Registries agents) {
+      List<CauseRequest> due, Registries agents) {
     Map<JournalName, Predicate<Subject>> points = new HashMap<>();
-    for (Question question : due) {
-      Space space = question.about().point().space();
-      for (String missing : question.about().missing()) {
+    for (CauseRequest request : due) {
+      Space space = request.about().point().space();
+      for (String missing : request.about().missing()) {
         Predicate<Subject> waitsThere = it -> it.status().open() && it.waiting().contains(missing);
         agents
             .in(space)

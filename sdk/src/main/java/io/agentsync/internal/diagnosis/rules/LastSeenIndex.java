@@ -26,43 +26,46 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Knows where agents have arrived in one run, or in no run. This class is not thread-safe. */
-public final class Sightings {
+/**
+ * Knows when each agent was last seen at each sync point of one job or run, or outside them. This
+ * class is not thread-safe.
+ */
+public final class LastSeenIndex {
 
-  private final Map<String, List<Sighting>> byAgent = new HashMap<>();
-  private final Map<String, NavigableMap<Instant, Sighting>> byTime = new HashMap<>();
-  private final Function<String, List<Map<String, Sighting>>> otherRuns;
+  private final Map<String, List<LastSeen>> byAgent = new HashMap<>();
+  private final Map<String, NavigableMap<Instant, LastSeen>> byTime = new HashMap<>();
+  private final Function<String, List<Map<String, LastSeen>>> otherRuns;
   private final Function<String, Optional<WaitInOtherRun>> waitsInOtherRuns;
   private @Nullable Spellings spellings;
 
-  /** Collects sightings that follow no wait into another run. */
-  public Sightings(
-      List<Map<String, Sighting>> syncPoints,
-      Function<String, List<Map<String, Sighting>>> otherRuns) {
+  /** Creates an index that does not look for an agent's waits in other runs. */
+  public LastSeenIndex(
+      List<Map<String, LastSeen>> syncPoints,
+      Function<String, List<Map<String, LastSeen>>> otherRuns) {
     this(syncPoints, otherRuns, agent -> Optional.empty());
   }
 
   /**
-   * Collects the sightings.
+   * Creates an index.
    *
-   * @param syncPoints the sightings at each sync point, by agent
+   * @param syncPoints the last record of each agent at each sync point
    * @param otherRuns reads the same for the sync points of one ID in other runs
    * @param waitsInOtherRuns reads an agent's latest wait in another run
    */
-  public Sightings(
-      List<Map<String, Sighting>> syncPoints,
-      Function<String, List<Map<String, Sighting>>> otherRuns,
+  public LastSeenIndex(
+      List<Map<String, LastSeen>> syncPoints,
+      Function<String, List<Map<String, LastSeen>>> otherRuns,
       Function<String, Optional<WaitInOtherRun>> waitsInOtherRuns) {
     this.waitsInOtherRuns = waitsInOtherRuns;
     this.otherRuns = otherRuns;
-    for (Map<String, Sighting> point : syncPoints) {
+    for (Map<String, LastSeen> point : syncPoints) {
       point.forEach(
           (agent, seen) -> byAgent.computeIfAbsent(agent, its -> new ArrayList<>()).add(seen));
     }
   }
 
-  /** Returns the sightings of an agent up to a time, the last one first. */
-  public Iterable<Sighting> upTo(String agent, Instant horizon) {
+  /** Returns where an agent was seen up to a time, the latest place first. */
+  public Iterable<LastSeen> upTo(String agent, Instant horizon) {
     return byTime
         .computeIfAbsent(agent, this::sorted)
         .headMap(horizon, true)
@@ -70,22 +73,22 @@ public final class Sightings {
         .values();
   }
 
-  private NavigableMap<Instant, Sighting> sorted(String agent) {
-    NavigableMap<Instant, Sighting> sorted = new TreeMap<>();
-    for (Sighting seen : byAgent.getOrDefault(agent, List.of())) {
-      // Of two within a millisecond, the one that is still open came last.
+  private NavigableMap<Instant, LastSeen> sorted(String agent) {
+    NavigableMap<Instant, LastSeen> sorted = new TreeMap<>();
+    for (LastSeen seen : byAgent.getOrDefault(agent, List.of())) {
+      // If two arrivals share a millisecond, the one whose wait is still open came later.
       sorted.merge(seen.at(), seen, (one, other) -> one.openAt(Instant.MAX) ? one : other);
     }
     return sorted;
   }
 
-  Optional<Sighting> last(String agent, Instant horizon) {
-    Iterator<Sighting> all = upTo(agent, horizon).iterator();
+  Optional<LastSeen> last(String agent, Instant horizon) {
+    Iterator<LastSeen> all = upTo(agent, horizon).iterator();
     return all.hasNext() ? Optional.of(all.next()) : Optional.empty();
   }
 
-  Optional<Sighting> lastArrival(String agent, Instant horizon) {
-    for (Sighting seen : upTo(agent, horizon)) {
+  Optional<LastSeen> lastArrival(String agent, Instant horizon) {
+    for (LastSeen seen : upTo(agent, horizon)) {
       if (!seen.isWithdrawalOf(agent)) {
         return Optional.of(seen);
       }
@@ -93,9 +96,12 @@ public final class Sightings {
     return Optional.empty();
   }
 
-  /** Returns the last sighting; instead of a withdrawal, a wait that continued and ended later. */
-  Optional<Sighting> lastWait(String agent, Instant horizon) {
-    Optional<Sighting> last = last(agent, horizon);
+  /**
+   * Returns where an agent last waited. If it withdrew from one wait while it stayed in another
+   * that ended later, that is the other wait.
+   */
+  Optional<LastSeen> lastWait(String agent, Instant horizon) {
+    Optional<LastSeen> last = last(agent, horizon);
     return lastArrival(agent, horizon)
         .filter(
             seen ->
@@ -105,8 +111,11 @@ public final class Sightings {
         .or(() -> last);
   }
 
-  /** Returns an agent in other runs, except in those where the waiting agents exist too. */
-  Stream<Sighting> inOtherRuns(MissingAgent agent, Set<String> waiting) {
+  /**
+   * Finds a missing agent at the same sync point in other runs. A run that also has the waiting
+   * agents has a team of its own, and does not count.
+   */
+  Stream<LastSeen> inOtherRuns(MissingAgent agent, Set<String> waiting) {
     return otherRuns.apply(agent.here().syncId()).stream()
         .flatMap(
             point ->
@@ -115,9 +124,10 @@ public final class Sightings {
                         seen -> mayBe(agent, seen, waiting.stream().anyMatch(point::containsKey))));
   }
 
-  private static boolean mayBe(MissingAgent agent, Sighting seen, boolean hasOwnTeam) {
+  private static boolean mayBe(MissingAgent agent, LastSeen seen, boolean hasOwnTeam) {
     if (seen.scope().isJob() || agent.at().scope().isJob()) {
-      // Each side has its own agents, so one that is registered here has only a namesake there.
+      // Each job has its own registry. If the agent is registered here, the other one only shares
+      // its name.
       return !hasOwnTeam && agent.registered().isEmpty();
     }
     return !hasOwnTeam || seen.scope().run().isEmpty();
@@ -144,15 +154,15 @@ public final class Sightings {
    *     for a worker, which waits for no one
    * @param workerOf the gather for which the agent has started or delivered
    */
-  public record Sighting(
+  public record LastSeen(
       String syncId,
       Scope scope,
       Moment moment,
       Optional<Generation> generation,
       Optional<Gather> workerOf) {
 
-    /** Creates the sighting of an agent that is not a worker there. */
-    public Sighting(String syncId, Scope scope, Moment at, Optional<Generation> generation) {
+    /** Creates the entry for an agent that is not a worker there. */
+    public LastSeen(String syncId, Scope scope, Moment at, Optional<Generation> generation) {
       this(syncId, scope, at, generation, Optional.empty());
     }
 

@@ -13,7 +13,7 @@ import java.util.UUID;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class SurroundingsTest {
+class RelatedSyncPointsTest {
 
   @ParameterizedTest
   @CsvSource({"1,stranger,2", "300,a,301", "300,stranger,300"})
@@ -25,8 +25,8 @@ class SurroundingsTest {
       for (int i = 0; i < generations; i++) {
         sync.meet("p", "a", Set.of("a"));
       }
-      Surroundings known =
-          Surroundings.ofWaits(
+      RelatedSyncPoints known =
+          RelatedSyncPoints.ofWaits(
               StoreView.of(Engines.open(location, Durability.PROCESS)), new ManualTime());
       known.in(space);
       sync.meet("p", "a", Set.of("a"));

@@ -11,18 +11,20 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One registration of an agent for one run, from its beginning to its end.
+ * The period from an agent's registration for one job or run until its deregistration, death or
+ * replacement. This class decides how that period has ended.
  *
  * @param from when the agent was registered for this run
  * @param changes the records that changed it, without the one that ended it
  * @param end empty if it has not ended, or if the agent has not recorded its end itself
- * @param current whether the agent is still registered with it
+ * @param current whether this is still the agent's registration
  */
-public record Stint(Instant from, List<Change> changes, Optional<Change> end, boolean current) {
+public record RegistrationPeriod(
+    Instant from, List<Change> changes, Optional<Change> end, boolean current) {
 
   /** Divides the journals of an agent, oldest first, into its registrations. */
-  public static List<Stint> of(List<AgentState> journals) {
-    List<Stint> stints = new ArrayList<>();
+  public static List<RegistrationPeriod> of(List<AgentState> journals) {
+    List<RegistrationPeriod> periods = new ArrayList<>();
     List<Change> open = new ArrayList<>();
     Instant from = Instant.MIN;
     for (AgentState journal : journals) {
@@ -32,8 +34,8 @@ public record Stint(Instant from, List<Change> changes, Optional<Change> end, bo
             open.isEmpty() ? null : open.get(open.size() - 1).registration().orElseThrow();
         if (held != null && (next == null || !continues(held, next))) {
           boolean own = next == null ? !isCleanup(change, held, journal) : isHandover(held, next);
-          stints.add(
-              new Stint(
+          periods.add(
+              new RegistrationPeriod(
                   from, List.copyOf(open), own ? Optional.of(change) : Optional.empty(), false));
           open.clear();
         }
@@ -46,12 +48,15 @@ public record Stint(Instant from, List<Change> changes, Optional<Change> end, bo
       }
     }
     if (!open.isEmpty()) {
-      stints.add(new Stint(from, List.copyOf(open), Optional.empty(), true));
+      periods.add(new RegistrationPeriod(from, List.copyOf(open), Optional.empty(), true));
     }
-    return stints;
+    return periods;
   }
 
-  /** A holder that registers its agent again keeps the time of the first registration. */
+  /**
+   * A process that registers its own agent again keeps the first time, which tells an update from a
+   * restart.
+   */
   private static boolean isUpdate(Registration held, Registration next) {
     return next.since().equals(held.since());
   }
@@ -71,8 +76,9 @@ public record Stint(Instant from, List<Change> changes, Optional<Change> end, bo
   }
 
   /**
-   * {@code exec} hands an agent to its command, which may hand it to a session. A session may
-   * register its agent for the next run.
+   * Returns whether a new registration continues the same work, and so proves no death: {@code
+   * exec} hands its agent to its command, the command may open a session, and a session may move on
+   * to the next run.
    */
   private static boolean isHandover(Registration held, Registration next) {
     return held.status() != AgentStatus.ERROR
@@ -100,7 +106,7 @@ public record Stint(Instant from, List<Change> changes, Optional<Change> end, bo
     if (end.isPresent() || last().stopped() || (current && info.isEmpty())) {
       return new Ending.Finished();
     }
-    Liveness now = current ? info.orElseThrow().liveness() : withoutItsEnd();
+    Liveness now = current ? info.orElseThrow().liveness() : livenessAfterTakeover();
     Optional<Ending.Failed> error = reportedError();
     // A running agent may report ERROR too, but only a failed execution records an exception.
     if (error.isPresent() && (now != Liveness.ALIVE || error.get().isException())) {
@@ -114,7 +120,10 @@ public record Stint(Instant from, List<Change> changes, Optional<Change> end, bo
         : new Ending.Finished();
   }
 
-  /** Does the same for a program under {@code resume}, which becomes inactive when it returns. */
+  /**
+   * Like {@link #ending}, for a program under {@code resume}, which becomes inactive when it
+   * returns.
+   */
   public Ending endingOfProgram(Optional<AgentInfo> info) {
     if (current && info.isEmpty()) {
       // It has ended while it was being read, so only the next read can tell how.
@@ -141,9 +150,9 @@ public record Stint(Instant from, List<Change> changes, Optional<Change> end, bo
    *
    * @param info the agent as it is now, if it is registered
    */
-  public static int deathsInARow(List<Stint> stints, Optional<AgentInfo> info) {
+  public static int deathsInARow(List<RegistrationPeriod> periods, Optional<AgentInfo> info) {
     int deaths = 0;
-    while (deaths < stints.size() && stints.get(stints.size() - 1 - deaths).diedAtWork(info)) {
+    while (deaths < periods.size() && periods.get(periods.size() - 1 - deaths).diedAtWork(info)) {
       deaths++;
     }
     return deaths;
@@ -171,8 +180,11 @@ public record Stint(Instant from, List<Change> changes, Optional<Change> end, bo
     return end.flatMap(Change::stop);
   }
 
-  /** Others end the registration of a session or a process only once that has died. */
-  private Liveness withoutItsEnd() {
+  /**
+   * Returns the liveness that follows if another process has ended the registration. It may do that
+   * only after the death of the session or process that held it (R-1, R-4).
+   */
+  private Liveness livenessAfterTakeover() {
     Registration held = last();
     boolean tied =
         held.session().isPresent() || held.process().filter(it -> !it.starter()).isPresent();
@@ -202,7 +214,7 @@ public record Stint(Instant from, List<Change> changes, Optional<Change> end, bo
     return changes.get(changes.size() - 1).registration().orElseThrow();
   }
 
-  /** Returns the last time at which the agent is known to have been at work with it. */
+  /** Returns the last time at which the agent is known to have been running in this period. */
   public Instant lastSign(Optional<AgentInfo> info) {
     Ending ending = ending(info);
     if (ending instanceof Ending.Failed failed) {

@@ -11,7 +11,7 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class StatementTest {
+class NamesInUseTest {
 
   private static final String QUESTION = new UUID(1, 2).toString();
 
@@ -20,19 +20,19 @@ class StatementTest {
   }
 
   private static List<byte[]> notes(int held) {
-    return Statement.of(QUESTION, names("held", held)).notes();
+    return NamesInUse.of(QUESTION, names("held", held)).notes();
   }
 
   @Test
   void everyHeldNameIsReadBack() {
     assertThat(names("held", 5_000))
-        .allMatch(Statement.in(notes(5_000), QUESTION).orElseThrow()::mayHold);
+        .allMatch(NamesInUse.in(notes(5_000), QUESTION).orElseThrow()::mayHold);
   }
 
   @Test
   void thousandsOfHeldNamesKeepFewOthers() {
     assertThat(names("other", 5_000))
-        .filteredOn(Statement.in(notes(5_000), QUESTION).orElseThrow()::mayHold)
+        .filteredOn(NamesInUse.in(notes(5_000), QUESTION).orElseThrow()::mayHold)
         .hasSizeLessThan(25);
   }
 
@@ -43,17 +43,17 @@ class StatementTest {
 
   @Test
   void theAnswerToAnotherQuestionDoesNotCount() {
-    assertThat(Statement.in(notes(1), "another")).isEmpty();
+    assertThat(NamesInUse.in(notes(1), "another")).isEmpty();
   }
 
   @Test
   void aStatementThatLacksAPartDoesNotCount() {
-    assertThat(Statement.in(notes(100).subList(0, 2), QUESTION)).isEmpty();
+    assertThat(NamesInUse.in(notes(100).subList(0, 2), QUESTION)).isEmpty();
   }
 
   @Test
   void aPartlyWrittenNoteDoesNotCount() {
     String torn = new String(notes(1).get(0), StandardCharsets.UTF_8).replaceFirst("AAAA", "BBBB");
-    assertThat(Statement.in(List.of(torn.getBytes(StandardCharsets.UTF_8)), QUESTION)).isEmpty();
+    assertThat(NamesInUse.in(List.of(torn.getBytes(StandardCharsets.UTF_8)), QUESTION)).isEmpty();
   }
 }

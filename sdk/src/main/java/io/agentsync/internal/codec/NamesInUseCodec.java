@@ -7,12 +7,12 @@ import java.util.Optional;
 import java.util.zip.CRC32;
 
 /** Converts the question of a cleanup, and the notes in which a session answers it (J-7). */
-public final class StatementCodec {
+public final class NamesInUseCodec {
 
-  /** One note of a statement, with the bits of the names that belong to it. */
+  /** One note of an answer, with the bits of the names that belong to it. */
   public record Part(String question, long index, long count, BitSet bits) {}
 
-  private StatementCodec() {}
+  private NamesInUseCodec() {}
 
   public static byte[] encodeQuestion(String id) {
     return new FieldWriter().put("kind", "question").put("op", id).toBytes();

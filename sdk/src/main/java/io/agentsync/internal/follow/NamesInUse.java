@@ -1,7 +1,7 @@
 package io.agentsync.internal.follow;
 
-import io.agentsync.internal.codec.StatementCodec;
-import io.agentsync.internal.codec.StatementCodec.Part;
+import io.agentsync.internal.codec.NamesInUseCodec;
+import io.agentsync.internal.codec.NamesInUseCodec.Part;
 import io.agentsync.journal.Journal;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
@@ -23,15 +23,15 @@ import java.util.stream.IntStream;
  * tombstone that one cleanup keeps by mistake is almost certainly deleted by the next. All names of
  * a job count as one, because its tombstones are deleted together.
  */
-public final class Statement {
+public final class NamesInUse {
 
   /** The journal whose last record is the question. It exists only while a cleanup is asking. */
   public static final JournalName QUESTION = Space.of("cleanups").journal("question");
 
-  /** As many as fit into one note. */
+  /** The number of bits that fit into one note. */
   private static final int BITS = 896;
 
-  /** Keeps the mistakes below one in 500. */
+  /** Keeps the false positives below one in 500. */
   private static final int NAMES_PER_PART = 48;
 
   private static final int MOST_PARTS = 128;
@@ -40,7 +40,7 @@ public final class Statement {
   private final String question;
   private final List<Part> parts;
 
-  private Statement(String question, List<Part> parts) {
+  private NamesInUse(String question, List<Part> parts) {
     this.question = question;
     this.parts = parts;
   }
@@ -55,43 +55,43 @@ public final class Statement {
       List<byte[]> lines = ActivityJournals.readOn(journal);
       return lines.isEmpty()
           ? Optional.empty()
-          : StatementCodec.decodeQuestion(lines.get(lines.size() - 1));
+          : NamesInUseCodec.decodeQuestion(lines.get(lines.size() - 1));
     }
   }
 
-  /** Returns the statement of a session that holds the given names. */
-  public static Statement of(String question, Collection<JournalName> held) {
+  /** Returns the answer of a session that holds the given names. */
+  public static NamesInUse of(String question, Collection<JournalName> held) {
     int count = Math.min(MOST_PARTS, 1 + held.size() / NAMES_PER_PART);
-    Statement statement =
-        new Statement(
+    NamesInUse answer =
+        new NamesInUse(
             question,
             IntStream.range(0, count)
                 .mapToObj(i -> new Part(question, i, count, new BitSet()))
                 .toList());
     for (JournalName name : held) {
-      UUID hash = statement.hash(name);
-      positions(hash).forEach(statement.bits(hash)::set);
+      UUID hash = answer.hash(name);
+      positions(hash).forEach(answer.bits(hash)::set);
     }
-    return statement;
+    return answer;
   }
 
   /** Returns the answer to a question in a session's notes; empty unless all of it is there. */
-  public static Optional<Statement> in(List<byte[]> notes, String question) {
+  public static Optional<NamesInUse> in(List<byte[]> notes, String question) {
     SortedMap<Long, Part> found = new TreeMap<>();
     for (byte[] note : notes) {
-      StatementCodec.decode(note)
+      NamesInUseCodec.decode(note)
           .filter(it -> it.question().equals(question))
           .ifPresent(it -> found.put(it.index(), it));
     }
     boolean whole =
         !found.isEmpty() && found.values().stream().allMatch(it -> it.count() == found.size());
     return whole
-        ? Optional.of(new Statement(question, List.copyOf(found.values())))
+        ? Optional.of(new NamesInUse(question, List.copyOf(found.values())))
         : Optional.empty();
   }
 
   public List<byte[]> notes() {
-    return parts.stream().map(StatementCodec::encode).toList();
+    return parts.stream().map(NamesInUseCodec::encode).toList();
   }
 
   /** Returns false only if the session does not hold the name. */

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * changes. A remote store is listed once for each refresh, and read in batches across runs. This
  * class is not thread-safe.
  */
-public final class Surroundings {
+public final class RelatedSyncPoints {
 
   // These limits bound what a waiting process reads each time it checks for a cause.
   private static final int MOST_SYNC_POINTS = 250;
@@ -44,7 +44,9 @@ public final class Surroundings {
   private static final int MOST_IN_FOLLOWED_RUN = 16;
   private static final long MOST_BYTES = 8L * 1024 * 1024;
 
-  /** So many sync points can be searched between the last question and the deadline. */
+  /**
+   * The most sync points that can be read between the last request for a cause and the deadline.
+   */
   private static final int MOST_SEARCHED = 2_000;
 
   private static final long MOST_SEARCHED_BYTES = 2 * MOST_BYTES;
@@ -63,15 +65,18 @@ public final class Surroundings {
   private final TimeSource time;
   private final Supplier<Collection<String>> currentJobs;
 
-  /** Whether so few waits are explained that other places are looked up, instead of listed. */
-  private final boolean few;
+  /**
+   * Whether to look up names in other jobs and runs. For a few waits, that is cheaper than a
+   * listing.
+   */
+  private final boolean fewWaits;
 
   private StoreView store;
   private @Nullable Set<Space> focus;
   private final Map<Space, Set<JournalName>> listed = new HashMap<>();
   private final Set<Space> recent = new HashSet<>();
-  private Map<JournalName, Known> known = new HashMap<>();
-  private Map<JournalName, Known> earlier = Map.of();
+  private Map<JournalName, Cached> known = new HashMap<>();
+  private Map<JournalName, Cached> earlier = Map.of();
   private @Nullable List<Space> spaces;
   private @Nullable NavigableSet<String> jobs;
   private long bytes;
@@ -80,36 +85,40 @@ public final class Surroundings {
   private int lookUps;
   private Predicate<String> ofInterest = agent -> true;
 
-  private record Known(@Nullable Long version, Optional<Subject> subject, long bytes) {}
+  private record Cached(@Nullable Long version, Optional<Subject> subject, long bytes) {}
 
-  /** Creates the surroundings for a report on many spaces, which knows the current jobs. */
-  public Surroundings(StoreView source, TimeSource time, Supplier<Collection<String>> currentJobs) {
+  /** Creates a reader for a report on many spaces, which has already listed the current jobs. */
+  public RelatedSyncPoints(
+      StoreView source, TimeSource time, Supplier<Collection<String>> currentJobs) {
     this(source, time, currentJobs, false);
   }
 
-  private Surroundings(
-      StoreView source, TimeSource time, Supplier<Collection<String>> currentJobs, boolean few) {
+  private RelatedSyncPoints(
+      StoreView source,
+      TimeSource time,
+      Supplier<Collection<String>> currentJobs,
+      boolean fewWaits) {
     this.source = source;
     this.time = time;
     this.currentJobs = currentJobs;
-    this.few = few;
+    this.fewWaits = fewWaits;
     this.store = source.whole();
   }
 
-  /** Creates the surroundings of a waiting process, which spends no request on finding jobs. */
-  static Surroundings ofWaits(StoreView source, TimeSource time) {
+  /** Creates a reader for a waiting process, which spends no request on finding jobs. */
+  static RelatedSyncPoints ofWaits(StoreView source, TimeSource time) {
     return source.onOneMachine()
         ? ofOneSpace(source, time)
-        : new Surroundings(source, time, List::of, true);
+        : new RelatedSyncPoints(source, time, List::of, true);
   }
 
-  /** Creates the surroundings for a report on one space, which lists only a few jobs. */
-  public static Surroundings ofOneSpace(StoreView source, TimeSource time) {
-    return new Surroundings(
+  /** Creates a reader for a report on one space, which lists only a few jobs. */
+  public static RelatedSyncPoints ofOneSpace(StoreView source, TimeSource time) {
+    return new RelatedSyncPoints(
         source, time, () -> source.lastIds(JobJournals.CURRENT, MOST_FOLLOWED_RUNS), true);
   }
 
-  /** Serves the waits in the given spaces from now on. */
+  /** Limits the view of the store to what the waits in the given spaces can depend on. */
   void focusOn(Set<Space> wanted) {
     if (!wanted.equals(focus)) {
       focus = wanted;
@@ -118,10 +127,11 @@ public final class Surroundings {
   }
 
   /**
-   * Makes the next queries read the store again. This refreshes a whole view that was given.
+   * Makes the next queries read the store again. If the constructor was given a whole view, this
+   * refreshes that view too.
    *
-   * @param agents a long journal with none of them is not read again, since each waiting process
-   *     would else follow all busy sync points
+   * @param agents the agents of interest. A long journal that names none of them is not read again,
+   *     or every waiting process would follow every busy sync point.
    */
   public void refresh(Predicate<String> agents) {
     ofInterest = agents;
@@ -143,15 +153,17 @@ public final class Surroundings {
     return cost;
   }
 
-  /** Returns the part of the {@link #cost} that a quiet store has, too. */
+  /**
+   * Returns the part of the {@link #cost} that is spent on listing, even if nothing has changed.
+   */
   public long listed() {
     return (spaces == null ? 0 : spaces.size())
         + listed.values().stream().mapToLong(names -> READ + names.size()).sum();
   }
 
   /**
-   * Reads sync points, except those that are known and fit. This does not list the store, which may
-   * take long.
+   * Reads sync points, except those whose cached state passes its test. This does not list the
+   * store, which may take long.
    */
   void readUnlessFitting(Map<JournalName, Predicate<Subject>> wanted) {
     List<JournalName> names = new ArrayList<>(wanted.keySet());
@@ -165,7 +177,7 @@ public final class Surroundings {
           store.freshVersions(Stream.concat(names.stream(), others.stream()).toList());
       for (JournalName other : others) {
         if (versions.getOrDefault(other, 0L) == 0) {
-          known.put(other, new Known(null, Optional.empty(), 0));
+          known.put(other, new Cached(null, Optional.empty(), 0));
         } else {
           names.add(other);
         }
@@ -196,7 +208,7 @@ public final class Surroundings {
   private List<Subject> acrossJobs(Space own, String syncId) {
     List<JournalName> names = placesAcrossJobs(own.journal(syncId)).toList();
     List<JournalName> unknown = names.stream().filter(it -> !known.containsKey(it)).toList();
-    if (!few || store.onOneMachine()) {
+    if (!fewWaits || store.onOneMachine()) {
       read(unknown.stream().filter(this::exists).toList(), Long.MAX_VALUE);
     } else if (!unknown.isEmpty()) {
       lookUp(unknown, own);
@@ -240,7 +252,7 @@ public final class Surroundings {
   }
 
   private boolean isCurrent(String job) {
-    return (few && jobs == null) ? JobJournals.isCurrent(store, job) : jobs().contains(job);
+    return (fewWaits && jobs == null) ? JobJournals.isCurrent(store, job) : jobs().contains(job);
   }
 
   private NavigableSet<String> jobs() {
@@ -342,7 +354,7 @@ public final class Surroundings {
   }
 
   private List<Space> spacesOf(String kind) {
-    return (few ? store.spacesInUse(kind) : store.spaces(kind)).stream().sorted().toList();
+    return (fewWaits ? store.spacesInUse(kind) : store.spaces(kind)).stream().sorted().toList();
   }
 
   private Set<JournalName> list(Space space) {
@@ -355,7 +367,7 @@ public final class Surroundings {
         listed.remove(space);
         throw e;
       } catch (StoreException unreadable) {
-        // It explains nothing then. Commands that list it say why.
+        // An unreadable space must not fail the diagnosis of another. Reports show this error.
       }
       cost += READ + names.size();
     }
@@ -374,12 +386,12 @@ public final class Surroundings {
         mostBytes);
   }
 
-  /** Takes over what is known of the names that need not be read again, and returns the others. */
+  /** Keeps the cached state of the unchanged journals, and returns the names to read again. */
   private List<JournalName> keepUnchanged(
       List<JournalName> names, Map<JournalName, Long> versions, boolean skipForeign) {
     List<JournalName> changed = new ArrayList<>();
     for (JournalName name : names) {
-      Known before = known.getOrDefault(name, earlier.get(name));
+      Cached before = known.getOrDefault(name, earlier.get(name));
       if (before != null
           && ((before.version() != null && before.version().equals(versions.get(name)))
               || (skipForeign && isLongAndForeign(before)))) {
@@ -400,12 +412,12 @@ public final class Surroundings {
       if (bytes < mostBytes) {
         long others = bytes;
         Optional<Subject> subject = read(from, name);
-        known.put(name, new Known(versions.get(name), subject, bytes - others));
+        known.put(name, new Cached(versions.get(name), subject, bytes - others));
       }
     }
   }
 
-  private boolean isLongAndForeign(Known journal) {
+  private boolean isLongAndForeign(Cached journal) {
     return journal.bytes() > LONG_BYTES
         && journal
             .subject()
@@ -437,6 +449,6 @@ public final class Surroundings {
 
   /** Returns a sync point if it has been read. */
   Optional<Subject> subject(JournalName name) {
-    return Optional.ofNullable(known.get(name)).flatMap(Known::subject);
+    return Optional.ofNullable(known.get(name)).flatMap(Cached::subject);
   }
 }
