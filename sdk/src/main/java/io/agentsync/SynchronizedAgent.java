@@ -2,6 +2,7 @@ package io.agentsync;
 
 import io.agentsync.internal.agent.AgentExecution;
 import io.agentsync.internal.agent.AgentExecution.RememberedResults;
+import io.agentsync.internal.agent.RegistrationRetries;
 import io.agentsync.internal.barrier.Barriers;
 import io.agentsync.internal.barrier.PhaseWaits;
 import io.agentsync.internal.lead.GatherLead;
@@ -87,10 +88,7 @@ public abstract class SynchronizedAgent {
 
   private volatile @Nullable AgentExecution execution;
 
-  private volatile Consumer<AgentConflictException> refusals =
-      refusal -> {
-        throw refusal;
-      };
+  private volatile RegistrationRetries retries = RegistrationRetries.NONE;
 
   /**
    * Creates an agent. It is not registered until it is executed.
@@ -371,7 +369,7 @@ public abstract class SynchronizedAgent {
    *     agent; rethrow the exception to stop waiting
    */
   public void waitForName(Consumer<AgentConflictException> refusals) {
-    this.refusals = Arguments.require("refusals", refusals);
+    this.retries = RegistrationRetries.of(Arguments.require("refusals", refusals));
   }
 
   /**
@@ -391,7 +389,7 @@ public abstract class SynchronizedAgent {
     }
     try {
       AgentExecution current =
-          new AgentExecution(new OwnLifecycle(), synchronizer.context, results, refusals);
+          new AgentExecution(new OwnLifecycle(), synchronizer.context, results, retries);
       execution = current;
       return current.run();
     } finally {

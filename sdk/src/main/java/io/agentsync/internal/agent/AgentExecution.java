@@ -25,7 +25,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -72,36 +71,29 @@ public final class AgentExecution {
   private final Lifecycle agent;
   private final ScopeContext context;
   private final RememberedResults results;
-  private final Consumer<AgentConflictException> refusals;
+  private final RegistrationRetries retries;
   public final AgentWaits gathers;
   private final Need ofJob;
 
   /** One for each gather that the agent is working for. */
   private final List<Need> ofGathers = new CopyOnWriteArrayList<>();
 
-  /** What a worker has thrown in order to give up. */
+  /** The exception with which a worker has responded to a stop. It is not a failure. */
   private volatile @Nullable Throwable givingUp;
 
   private Stage stage = Stage.VALIDATION;
   private volatile @Nullable AgentLease lease;
   private volatile boolean failed;
 
-  /**
-   * Prepares an execution.
-   *
-   * @param refusals called each time the agent's name turns out to be in use; rethrows the
-   *     exception if the agent should not wait. {@link RegistrationRetries} also wait for the
-   *     store.
-   */
   public AgentExecution(
       Lifecycle agent,
       ScopeContext context,
       RememberedResults results,
-      Consumer<AgentConflictException> refusals) {
+      RegistrationRetries retries) {
     this.agent = agent;
     this.context = context;
     this.results = results;
-    this.refusals = refusals;
+    this.retries = retries;
     this.gathers = new AgentWaits(context);
     this.ofJob = new WatchedNeed(context, Optional.empty());
   }
@@ -218,14 +210,12 @@ public final class AgentExecution {
     while (true) {
       try {
         AgentLease held = register();
-        if (refusals instanceof RegistrationRetries retries) {
-          retries.registered();
-        }
+        retries.registered();
         return held;
       } catch (AgentConflictException refusal) {
-        refusals.accept(refusal);
+        retries.accept(refusal);
       } catch (StoreException failure) {
-        if (!(refusals instanceof RegistrationRetries retries && StoreErrors.mayPass(failure))) {
+        if (!StoreErrors.mayPass(failure)) {
           throw failure;
         }
         retries.storeFailed(failure);

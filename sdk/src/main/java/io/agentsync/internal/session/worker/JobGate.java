@@ -70,7 +70,7 @@ final class JobGate {
    * Checks the job at the beginning of a turn, if a new call needs that.
    *
    * @param mayBeNew whether the same request should look for this sync point
-   * @return whether that has shown that the sync point has neither a journal nor a tombstone
+   * @return whether the request has shown that the sync point has neither a journal nor a tombstone
    */
   boolean check(OperationRunner operations, boolean mayBeNew) {
     if (job == null) {
@@ -135,27 +135,8 @@ final class JobGate {
             && start.status() == Delivery.Status.LATE);
   }
 
-  /**
-   * Returns whether a call has to be answered by the next journal, because it has no part in the
-   * one that is being left. That one may hold the deleted results of an expired job (JOB-8). If it
-   * lacks its closing record, it may also show a generation as open that has ended (J-7).
-   */
-  boolean isStrangerTo(SyncPoint left, PendingOperation<?> pending) {
-    Operation<?> call = pending.operation();
-    boolean resumes = call instanceof LeadOperation lead && lead.resumesEndedWait(left);
-    if (!left.closed() && !pending.hasBegun() && !resumes) {
-      return true;
-    }
-    if (job == null) {
-      return false;
-    }
-    if (observes(pending)) {
-      return !pending.hasWaited();
-    }
-    if (call instanceof DeliverOperation delivery) {
-      return left.gather().flatMap(delivery::ownReceipt).isEmpty();
-    }
-    return CanceledCalls.needsCheck(call) && !resumes;
+  boolean inJob() {
+    return job != null;
   }
 
   private static boolean observes(PendingOperation<?> call) {
@@ -166,7 +147,10 @@ final class JobGate {
     cancel = SessionJobs.ending(cancellation);
   }
 
-  /** Returns what ends the open generation; null unless the job is known to be canceled. */
+  /**
+   * Returns the operation that aborts the open generation; null unless the job is known to be
+   * canceled.
+   */
   @Nullable CancelOperation cancel() {
     return cancel;
   }

@@ -4,11 +4,13 @@ import io.agentsync.internal.follow.JournalFollower;
 import io.agentsync.internal.session.context.OperationIds;
 import io.agentsync.internal.session.watch.LocalOperations;
 import io.agentsync.internal.session.watch.WaitCauses;
+import io.agentsync.internal.syncpoint.CanceledCalls;
 import io.agentsync.internal.syncpoint.DeliverOperation;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.JoinOperation;
 import io.agentsync.internal.syncpoint.LeadOperation;
+import io.agentsync.internal.syncpoint.Operation;
 import io.agentsync.internal.syncpoint.Operation.Step;
 import io.agentsync.internal.syncpoint.RefusedArrival;
 import io.agentsync.internal.syncpoint.Success;
@@ -16,6 +18,7 @@ import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.internal.syncpoint.SyncRecord.Declare;
+import io.agentsync.internal.syncpoint.WatchOperation;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Moment;
 import io.agentsync.model.StoreException;
@@ -57,7 +60,10 @@ final class OperationRunner implements LocalOperations {
   /** Unlike an ArrayDeque, it loses nothing if there is no memory for one more. */
   private final List<PendingOperation<?>> active = new ArrayList<>();
 
-  /** By the generation that they wait for, or 0 to try again in each turn. No list is empty. */
+  /**
+   * Keyed by the generation that they are waiting for, or by 0 if they retry in each turn. No list
+   * is empty.
+   */
   private final Map<Long, List<PendingOperation<?>>> waiting = new HashMap<>();
 
   /** Saves each arrival a scan of all waiting operations, since few callers use failFast. */
@@ -88,7 +94,7 @@ final class OperationRunner implements LocalOperations {
     this.ids = ids;
   }
 
-  /** Adds an operation by the next {@link #takeRequests}. */
+  /** Queues an operation for the next {@link #takeRequests}. */
   void submit(PendingOperation<?> operation) {
     submitted.add(operation);
   }
@@ -103,7 +109,7 @@ final class OperationRunner implements LocalOperations {
     return !submitted.isEmpty();
   }
 
-  /** Gives an operation up by the next {@link #takeRequests}, if it is not done by then. */
+  /** Cancels an operation in the next {@link #takeRequests}, if it is not done by then. */
   void cancel(PendingOperation<?> operation) {
     cancelled.add(operation);
   }
@@ -452,7 +458,7 @@ final class OperationRunner implements LocalOperations {
   }
 
   private <T> boolean isFinished(PendingOperation<T> operation, Moment now) {
-    if (job.isStrangerTo(journal.state(), operation)) {
+    if (needsNextJournal(operation)) {
       return false;
     }
     try {
@@ -467,6 +473,29 @@ final class OperationRunner implements LocalOperations {
       // The next journal decides.
     }
     return false;
+  }
+
+  /** Returns whether the journal that is being left could give a call a wrong answer. */
+  private boolean needsNextJournal(PendingOperation<?> pending) {
+    SyncPoint old = journal.state();
+    Operation<?> call = pending.operation();
+    boolean resumes = call instanceof LeadOperation lead && lead.resumesEndedWait(old);
+    if (!old.closed() && !pending.hasBegun() && !resumes) {
+      // Without its closing record, the journal may show an ended generation as open (J-7).
+      return true;
+    }
+    if (!job.inJob()) {
+      return false;
+    }
+    // The journal may hold the deleted results of an expired job. Only a call that has participated
+    // in it may see them (JOB-8).
+    if (call instanceof WatchOperation) {
+      return !pending.hasWaited();
+    }
+    if (call instanceof DeliverOperation delivery) {
+      return old.gather().flatMap(delivery::ownReceipt).isEmpty();
+    }
+    return CanceledCalls.needsCheck(call) && !resumes;
   }
 
   /** Lets all operations start over, in another journal. */
