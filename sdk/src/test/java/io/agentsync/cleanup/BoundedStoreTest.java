@@ -232,7 +232,7 @@ class BoundedStoreTest {
   }
 
   @Test
-  void aStatementRepeatsNoOutcomeWhereTheNumbersContinue() throws Exception {
+  void anAnswerToACleanupRepeatsNoOutcomeWhereTheNumbersContinue() throws Exception {
     meet();
     service.cleanup(CleanupOptions.COMPLETED);
     store.time.advance(MINUTE);

@@ -44,7 +44,7 @@ public final class JournalFollower<R, S extends JournalState<R>> {
   private final JournalStore store;
   private final JournalName name;
   private final Consumer<S> trim;
-  private final Keeper<S> keeper;
+
   private R expected;
   private @Nullable R salvaged;
   private @Nullable FoldedJournal<R, S> current;
@@ -54,23 +54,13 @@ public final class JournalFollower<R, S extends JournalState<R>> {
   private Duration maxWait = LOCK_TIMEOUT;
 
   public JournalFollower(JournalKind<R, S> kind, JournalStore store, JournalName name) {
-    this(kind, store, name, state -> {}, state -> Optional.empty());
-  }
-
-  /** Says what has to be saved of a closed journal before it is archived, if anything. */
-  public interface Keeper<S> {
-    Optional<Runnable> saving(S closed);
+    this(kind, store, name, state -> {});
   }
 
   /** Creates a follower that calls {@code trim} after each piece that it reads, to free memory. */
   public JournalFollower(
-      JournalKind<R, S> kind,
-      JournalStore store,
-      JournalName name,
-      Consumer<S> trim,
-      Keeper<S> keeper) {
+      JournalKind<R, S> kind, JournalStore store, JournalName name, Consumer<S> trim) {
     this.trim = trim;
-    this.keeper = keeper;
     this.kind = kind;
     this.store = store;
     this.name = name;
@@ -444,11 +434,9 @@ public final class JournalFollower<R, S extends JournalState<R>> {
   }
 
   private void remove(FoldedJournal<R, S> left, R tombstone) {
-    // If another process has archived it meanwhile, something newer may have been saved since.
-    keeper
-        .saving(left.state())
-        .filter(any -> left.closed() && left.journal().isCurrent())
-        .ifPresent(Runnable::run);
+    if (left.closed()) {
+      kind.beforeArchiving(store, name, left);
+    }
     store.remove(left.journal(), kind.encode(tombstone));
   }
 

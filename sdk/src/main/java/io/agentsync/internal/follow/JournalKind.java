@@ -54,6 +54,12 @@ public interface JournalKind<R, S extends JournalState<R>> {
   }
 
   /**
+   * Saves what has to outlast the history, before a closed journal is archived. The caller holds
+   * the removal lock.
+   */
+  default void beforeArchiving(JournalStore store, JournalName name, FoldedJournal<R, S> closed) {}
+
+  /**
    * Returns the head that the current journal of a name has to begin with. When a journal is
    * archived, its tombstone keeps that head, so that generation numbering continues. To be called
    * after the journal was opened, so that the result is not older than the journal.

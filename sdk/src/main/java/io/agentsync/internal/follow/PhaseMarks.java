@@ -58,6 +58,13 @@ public final class PhaseMarks {
         .toList();
   }
 
+  /** Returns the phases of all teams outside jobs. */
+  public static Set<JournalName> outsideJobs(StoreView view) {
+    return spaces(view).stream()
+        .flatMap(space -> in(view, space).stream().map(space::journal))
+        .collect(Collectors.toSet());
+  }
+
   /** Marks the sync points that have no mark yet, durably. */
   public static void add(JournalStore store, List<JournalName> points) {
     for (JournalName point : points) {

@@ -42,7 +42,7 @@ public final class PhaseResults {
    * for removals, and archives the journal only afterward. So a crash in here loses nothing: the
    * next process finds the closed journal, and saves the round again.
    */
-  public static void save(JournalStore store, JournalName point, SyncPoint closed) {
+  static void save(JournalStore store, JournalName point, SyncPoint closed) {
     Generation last = closed.lastCompleted().orElse(null);
     if (last == null) {
       return;
@@ -63,15 +63,13 @@ public final class PhaseResults {
     }
   }
 
-  /** Returns a follower that saves the last round of a phase before it archives the journal. */
-  public static JournalFollower<SyncRecord, SyncPoint> savingFollower(
-      JournalStore store, JournalName point) {
-    return new JournalFollower<>(
-        SyncPointJournals.KIND,
-        store,
-        point,
-        state -> {},
-        closed -> Optional.of(() -> save(store, point, closed)));
+  /** Returns whether a journal belongs to a phase, and has a completed round. */
+  static boolean hasRoundToSave(JournalStore store, JournalName point, SyncPoint closed) {
+    if (closed.gather().isPresent() || closed.lastCompleted().isEmpty()) {
+      return false;
+    }
+    // The members of an earlier version do not name their phases in the journal.
+    return closed.phaseState().isPhase() || PhaseMarks.contains(StoreView.of(store), point);
   }
 
   /** Saves the last round that is in the history, if an earlier version has not done so. */

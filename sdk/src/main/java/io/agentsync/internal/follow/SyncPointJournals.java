@@ -10,6 +10,9 @@ import io.agentsync.internal.syncpoint.SyncPoint.ArrivalFate;
 import io.agentsync.internal.syncpoint.SyncRecord;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.internal.syncpoint.SyncRecord.Head;
+import io.agentsync.journal.Journal;
+import io.agentsync.journal.JournalName;
+import io.agentsync.journal.JournalStore;
 import io.agentsync.model.ArrivalStatus;
 import io.agentsync.model.ErrorDetail;
 import java.util.Optional;
@@ -97,5 +100,27 @@ public enum SyncPointJournals implements JournalKind<SyncRecord, SyncPoint> {
             "has no effect: %s is not in the team that the record specifies"
                 .formatted(arrival.agent()))
         : Optional.empty();
+  }
+
+  /** Saves the last result of a phase (SP-24). */
+  @Override
+  public void beforeArchiving(
+      JournalStore store, JournalName name, FoldedJournal<SyncRecord, SyncPoint> closed) {
+    // If another process has archived the journal meanwhile, a later round may have been saved.
+    if (!PhaseResults.hasRoundToSave(store, name, closed.state())
+        || !closed.journal().isCurrent()) {
+      return;
+    }
+    if (this == KIND) {
+      PhaseResults.save(store, name, closed.state());
+      return;
+    }
+    try (Journal journal = store.open(name).orElse(null)) {
+      if (journal != null) {
+        FoldedJournal<SyncRecord, SyncPoint> withPayloads = new FoldedJournal<>(KIND, journal);
+        withPayloads.readOn();
+        PhaseResults.save(store, name, withPayloads.state());
+      }
+    }
   }
 }

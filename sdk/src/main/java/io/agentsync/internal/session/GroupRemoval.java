@@ -3,12 +3,15 @@ package io.agentsync.internal.session;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.JournalFollower;
 import io.agentsync.internal.follow.JournalKind;
+import io.agentsync.internal.follow.PhaseMarks;
 import io.agentsync.internal.follow.RemovableJournal;
 import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.registry.AgentState;
 import io.agentsync.internal.state.JournalState;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.view.StoreView;
+import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.JournalStore.StoreLock;
@@ -22,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,6 +43,7 @@ public final class GroupRemoval {
 
   private final JournalStore store;
   private final Supplier<Writer> writer;
+  private @Nullable Set<JournalName> phases;
 
   /** Supplies the IDs and times of the closing records. */
   private record Writer(Supplier<String> ids, TimeSource time) {}
@@ -69,16 +74,31 @@ public final class GroupRemoval {
   }
 
   /**
-   * Removes the sync points whose newest generation is still the given one, which has ended.
+   * Removes the sync points whose newest generation is still the given one, which has ended. It
+   * leaves the phases of teams, because their last results have to be saved (SP-24).
    *
    * @return the names that this call has removed
    */
   public Set<JournalName> removeSyncPoints(Map<JournalName, Generation> ended) {
+
     return remove(
         SyncPointJournals.WITHOUT_PAYLOADS,
         ended,
-        (seen, point) -> point.newest().filter(it -> unchanged(seen, it)).isPresent(),
+        (seen, point) ->
+            !point.phaseState().isPhase()
+                && point.newest().filter(it -> unchanged(seen, it)).isPresent(),
         (point, op, at) -> point.closing(false, any -> true, op, at));
+  }
+
+  /** Lists the marks once, because a request for each sync point would cost too much. */
+  private boolean isMarkedAsPhase(JournalName point) {
+    if (!point.space().kind().equals(SyncSpaces.SYNC_POINTS)) {
+      return false;
+    }
+    if (phases == null) {
+      phases = PhaseMarks.outsideJobs(StoreView.of(store).whole());
+    }
+    return phases.contains(point);
   }
 
   /** Returns whether a generation is still the one for which a cleanup has decided (J-7, G-9). */
@@ -116,9 +136,12 @@ public final class GroupRemoval {
     try {
       Writer own = writer.get();
       seen.forEach(
-          (name, before) ->
+          (name, before) -> {
+            if (!isMarkedAsPhase(name)) {
               RemovableJournal.open(kind, store, name, state -> same.test(before, state))
-                  .ifPresent(journal -> opened.put(name, journal)));
+                  .ifPresent(journal -> opened.put(name, journal));
+            }
+          });
       if (!opened.isEmpty()) {
         try (StoreLock lock = store.lock(JournalFollower.REMOVAL, JournalFollower.LOCK_TIMEOUT)) {
           opened.forEach(

@@ -536,19 +536,6 @@ public final class StoreSession {
   }
 
   /**
-   * Like {@link #remove}, for a sync point that is marked as a phase, whose last result is kept.
-   */
-  public boolean removePhase(JournalName point, Predicate<Generation> wanted, Duration maxWait) {
-    SyncPointWorker worker = enter(point);
-    try {
-      worker.usedAsPhase();
-      return worker.remove(wanted, maxWait);
-    } finally {
-      worker.leave();
-    }
-  }
-
-  /**
    * Drops the journals that are no longer in use, and returns the names whose tombstones this
    * session still needs (J-7).
    */

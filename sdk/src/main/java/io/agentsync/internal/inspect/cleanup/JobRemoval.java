@@ -3,7 +3,6 @@ package io.agentsync.internal.inspect.cleanup;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.JobJournals;
 import io.agentsync.internal.follow.JournalFollower;
-import io.agentsync.internal.follow.PhaseResults;
 import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.registry.AgentRecord;
 import io.agentsync.internal.registry.AgentRecord.Deregister;
@@ -156,11 +155,7 @@ record JobRemoval(JournalStore store, TimeSource time) {
     Map<JournalName, Generation> ended = new LinkedHashMap<>();
     waits.forEach(
         (name, point) ->
-            point
-                .newest()
-                // A phase is removed alone, which saves its last result.
-                .filter(it -> !it.open() && !point.phaseState().isPhase())
-                .ifPresent(it -> ended.put(name, it)));
+            point.newest().filter(it -> !it.open()).ifPresent(it -> ended.put(name, it)));
     return ended;
   }
 
@@ -177,9 +172,7 @@ record JobRemoval(JournalStore store, TimeSource time) {
 
   private boolean removeWait(JournalName name, SyncPoint seen) {
     return remove(
-        seen.phaseState().isPhase()
-            ? PhaseResults.savingFollower(store, name)
-            : new JournalFollower<>(SyncPointJournals.WITHOUT_PAYLOADS, store, name),
+        new JournalFollower<>(SyncPointJournals.WITHOUT_PAYLOADS, store, name),
         name,
         journal -> close(journal, StoredJob.mark(seen)));
   }

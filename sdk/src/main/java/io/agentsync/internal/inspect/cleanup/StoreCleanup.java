@@ -364,10 +364,8 @@ public final class StoreCleanup {
   private void removeEnded() {
     Map<JournalName, Generation> group = new LinkedHashMap<>(ended);
     ended.clear();
-    // A phase is removed alone, which saves its last result.
-    Map<JournalName, Generation> plain = new LinkedHashMap<>(group);
-    plain.keySet().removeIf(this::isPhase);
-    Set<JournalName> removed = options.dryRun() ? Set.of() : together.removeSyncPoints(plain);
+
+    Set<JournalName> removed = options.dryRun() ? Set.of() : together.removeSyncPoints(group);
     group.forEach(
         (name, newest) -> {
           try {
@@ -382,9 +380,7 @@ public final class StoreCleanup {
   private boolean removeAlone(JournalName name, Generation seen) {
     Predicate<Generation> still =
         seen instanceof Gather ? newest -> GroupRemoval.unchanged(seen, newest) : this::wanted;
-    return isPhase(name)
-        ? session.get().removePhase(name, still, REMOVAL_TIMEOUT)
-        : session.get().remove(name, still, REMOVAL_TIMEOUT);
+    return session.get().remove(name, still, REMOVAL_TIMEOUT);
   }
 
   private void report(JournalName name, Generation newest, boolean removed) {

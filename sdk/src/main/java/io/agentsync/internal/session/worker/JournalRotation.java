@@ -65,10 +65,6 @@ final class JournalRotation {
     phase = true;
   }
 
-  boolean isPhase(SyncPoint state) {
-    return phase || state.phaseState().isPhase();
-  }
-
   /** Keeps the journal of a phase short, because an agent that restarts reads several of them. */
   private long longest() {
     return phase ? usualLength / 4 : usualLength;

@@ -4,7 +4,6 @@ import static io.agentsync.internal.session.worker.Turns.LONG_LOCK_WAIT;
 import static io.agentsync.internal.session.worker.Turns.SHORT_LOCK_WAIT;
 
 import io.agentsync.internal.follow.JournalFollower;
-import io.agentsync.internal.follow.PhaseResults;
 import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.session.context.OperationIds;
@@ -133,8 +132,7 @@ public final class SyncPointWorker {
     this.notifications = notifications;
     this.journalOpened = journalOpened;
     this.groupCommit = new GroupCommit(ticker.nanos());
-    this.journal =
-        new JournalFollower<>(SyncPointJournals.KIND, store, point, results::trim, this::saving);
+    this.journal = new JournalFollower<>(SyncPointJournals.KIND, store, point, results::trim);
     this.past = new PastGenerations(store, point, this::readHistory);
     this.lock = new TurnLock(this, notifications);
     this.turns = mode.turnsOf(this, lock, journal, past);
@@ -151,12 +149,6 @@ public final class SyncPointWorker {
             journal, outcomes, rotation, past, causes, ids, sharedIds, results, job);
     this.outage = new StoreOutage(journal, operations, monitor.deadlines());
     this.now = time.now();
-  }
-
-  private Optional<Runnable> saving(SyncPoint closed) {
-    return rotation.isPhase(closed)
-        ? Optional.of(() -> PhaseResults.save(store, point, closed))
-        : Optional.empty();
   }
 
   private void readHistory(Runnable read) {
