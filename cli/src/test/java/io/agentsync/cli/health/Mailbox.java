@@ -1,5 +1,6 @@
 package io.agentsync.cli.health;
 
+import io.agentsync.cli.health.ExpectedAlarms.Fault;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -17,7 +18,7 @@ final class Mailbox {
   /** How many lines there were at the last check that had no reason for an alarm. */
   private int beforeTrouble;
 
-  private List<Plot.Fault> previous = List.of();
+  private List<Fault> previous = List.of();
   private final Set<List<String>> earlierKinds = new HashSet<>();
 
   /**
@@ -25,13 +26,13 @@ final class Mailbox {
    *
    * @param hadTrouble whether anything since the previous check could justify an alarm
    */
-  List<String> receive(List<String> mail, Plot plot, List<Plot.Fault> faults, boolean hadTrouble) {
+  List<String> receive(List<String> mail, Plot plot, List<Fault> faults, boolean hadTrouble) {
     lines.addAll(mail);
     List<String> wrong = new ArrayList<>();
     if (!hadTrouble && mail.stream().anyMatch(Mailbox::isAlarm)) {
       wrong.add("an alarm belongs to no fault");
     }
-    for (Plot.Fault fault : faults) {
+    for (Fault fault : faults) {
       String error = KnownExceptions.storesNoError(plot.setting) ? "" : fault.error();
       boolean lasts = previous.contains(fault) && plot.hasLasted(fault.since(), 120);
       // A fault that keeps coming back is held back, unless it lasts.
@@ -63,14 +64,14 @@ final class Mailbox {
     }
     previous = faults;
     // The check cannot tell a recovery from the minute that it allows for a restart.
-    if (!plot.mayAlarm() && plot.running().equals(plot.setting.agents())) {
+    if (!plot.alarms().mayAlarm() && plot.running().equals(plot.setting.agents())) {
       beforeTrouble = lines.size();
     }
     return wrong;
   }
 
   /** A death has no error, so nothing tells it from an earlier crash. */
-  private static List<String> kind(Plot.Fault fault) {
+  private static List<String> kind(Fault fault) {
     return List.of(fault.agent(), fault.what().replaceAll("FAILED|DIED|crash loop", CRASH));
   }
 

@@ -14,8 +14,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * What a story knows about itself: which steps are possible, who is running, which round it is, and
- * what raises an alarm according to the monitoring guide. It never asks the product.
+ * What a story knows about itself: which steps are possible, who is running, and which round it is.
+ * It never asks the product.
  */
 final class Plot {
   static final String JOB = "doc";
@@ -24,13 +24,9 @@ final class Plot {
   static final String STALE_CLEANUP = CLEANUP + " --state=completed,error --stale-agents=0s";
 
   /** All times are in seconds. */
-  private static final long MINUTE = 60;
+  static final long MINUTE = 60;
 
-  private static final long TIMEOUT = Site.TIMEOUT.toSeconds();
-  private static final long WARN_AFTER = 30 * MINUTE;
-
-  /** Within this time of a threshold, either verdict is right. */
-  private static final long MARGIN = 25;
+  static final long TIMEOUT = Site.TIMEOUT.toSeconds();
 
   enum Shape {
     TEAM,
@@ -94,15 +90,7 @@ final class Plot {
     }
   }
 
-  /**
-   * Something that has to raise an alarm.
-   *
-   * @param agent who is to blame, or an empty string for a wait or the whole team
-   * @param error what the agent has thrown, or an empty string
-   */
-  record Fault(String what, String agent, String error, long since) {}
-
-  private static final class Actor {
+  static final class Actor {
     State state = State.WORKING;
     long since;
     String error = "";
@@ -123,20 +111,20 @@ final class Plot {
   }
 
   final Setting setting;
-  private final Map<String, Actor> actors = new TreeMap<>();
+  final Map<String, Actor> actors = new TreeMap<>();
   private final List<Map<String, String>> payloads = new ArrayList<>();
   private long now;
-  private long lastProgress;
+  long lastProgress;
 
   /** When the first of the agents that are waiting now arrived, or -1. */
-  private long waitingSince = -1;
+  long waitingSince = -1;
 
   /** When an agent first arrived in this phase, even if it has left again, or -1. */
-  private long firstArrival = -1;
+  long firstArrival = -1;
 
-  private long failedAt = -1;
-  private boolean phaseHadTrouble;
-  private boolean canceled;
+  long failedAt = -1;
+  boolean phaseHadTrouble;
+  boolean canceled;
   private boolean passedOn;
   private boolean stoppedAny;
   private boolean repairedInGrace;
@@ -300,7 +288,7 @@ final class Plot {
     }
     awaitedARemovedFailure |=
         waitingSince >= 0 && !where(it -> it.state == State.FAILED && it.dismissed).isEmpty();
-    phaseHadTrouble |= firstArrival >= 0 && actors.values().stream().anyMatch(this::mayAlarm);
+    phaseHadTrouble |= firstArrival >= 0 && actors.values().stream().anyMatch(alarms()::mayAlarm);
   }
 
   private void act(Actor actor, String step, String[] words) {
@@ -424,91 +412,8 @@ final class Plot {
     phaseHadTrouble = false;
   }
 
-  /** Returns what has to raise an alarm now. */
-  List<Fault> faults(boolean withOptions) {
-    List<Fault> faults = new ArrayList<>();
-    if (canceled) {
-      return faults;
-    }
-    actors.forEach(
-        (name, it) -> {
-          boolean missed =
-              (withOptions && setting.requiresAlive())
-                  || (hasLasted(waitingSince, MINUTE + MARGIN) && !it.leftArrival);
-          if (it.state == State.HUNG
-              || (it.state.isCrash()
-                  && !it.dismissed
-                  && !KnownExceptions.waitAnswersFor(setting, it.missedAWait))) {
-            faults.add(new Fault(it.state.name(), name, it.error, it.since));
-          } else if (it.state == State.STOPPED
-              && !it.dismissed
-              && missed
-              && hasLasted(it.since, MINUTE + MARGIN)) {
-            faults.add(new Fault("missing", name, "", it.since));
-          } else if (it.state.isRunning() && recent(it.crashes, 10 * MINUTE - 2 * MARGIN) >= 5) {
-            faults.add(new Fault("crash loop", name, "", it.crashes.get(0)));
-          }
-        });
-    if (failedAt >= 0 && lastProgress <= failedAt - 1) {
-      faults.add(new Fault("failed wait", "", "", failedAt));
-    }
-    if (hasLasted(waitingSince, TIMEOUT + MARGIN)
-        && in(State.STOPPED).isEmpty()
-        && !phaseHadTrouble) {
-      faults.add(new Fault("timeout", "", "", waitingSince));
-    }
-    if (withOptions
-        && setting.warns()
-        && isWorkingTeam()
-        && hasLasted(quietSince(), WARN_AFTER + MARGIN)) {
-      faults.add(new Fault("quiet team", "", "", lastProgress));
-    }
-    return faults;
-  }
-
-  /** Returns whether there is anything that could justify an alarm. */
-  boolean mayAlarm() {
-    long limit = (setting.warns() ? WARN_AFTER : TIMEOUT / 2) - MARGIN;
-    boolean quiet =
-        setting.warns()
-            && setting.shape() == Shape.TEAM
-            && !running().isEmpty()
-            && hasLasted(quietSince(), limit);
-    return !canceled
-        && (phaseHadTrouble
-            || quiet
-            || hasLasted(firstArrival, limit)
-            || actors.values().stream().anyMatch(this::mayAlarm));
-  }
-
-  private boolean mayAlarm(Actor it) {
-    if (recent(it.endings, 10 * MINUTE + MARGIN) >= 5
-        && (setting.requiresAlive() || !it.crashes.isEmpty())) {
-      return true;
-    }
-    if (firstArrival >= 0 && it.endings.stream().filter(at -> at >= firstArrival).count() >= 3) {
-      // It keeps exiting without arriving.
-      return true;
-    }
-    boolean missed = setting.requiresAlive() || firstArrival >= 0;
-    return switch (it.state) {
-      case WORKING, WAITING -> setting.warns() && hasLasted(it.announcedUntil, WARN_AFTER - MARGIN);
-      case HUNG -> true;
-      case FAILED, DIED, PASSED_ON -> !it.dismissed || missed || setting.inJob();
-      case STOPPED, RETURNED ->
-          (missed && (it.dismissed || hasLasted(it.since, MINUTE - MARGIN)))
-              || (it.state == State.STOPPED && KnownExceptions.stopIsFailure(setting));
-    };
-  }
-
-  private long quietSince() {
-    return actors.values().stream()
-        .mapToLong(it -> it.announcedUntil)
-        .reduce(lastProgress, Math::max);
-  }
-
-  private long recent(List<Long> times, long window) {
-    return times.stream().filter(it -> !hasLasted(it, window)).count();
+  ExpectedAlarms alarms() {
+    return new ExpectedAlarms(this);
   }
 
   boolean hasLasted(long since, long seconds) {

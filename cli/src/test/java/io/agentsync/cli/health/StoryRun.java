@@ -1,6 +1,7 @@
 package io.agentsync.cli.health;
 
 import io.agentsync.Phases;
+import io.agentsync.cli.health.ExpectedAlarms.Fault;
 import io.agentsync.cli.live.PolledMonitor;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.model.ManualTime;
@@ -95,7 +96,7 @@ final class StoryRun {
       }
       take(steps);
       take(List.of("look"));
-      if (plot.mayAlarm() && plot.possibleSteps().contains("later 2m")) {
+      if (plot.alarms().mayAlarm() && plot.possibleSteps().contains("later 2m")) {
         take(List.of("later 2m"));
       }
       compareRounds();
@@ -122,7 +123,7 @@ final class StoryRun {
         site.play(step.replace("later", "unwatched"));
       }
       plot.take(step);
-      hadTrouble |= plot.mayAlarm();
+      hadTrouble |= plot.alarms().mayAlarm();
       compareAgents();
       if (step.equals("look") || step.startsWith("later")) {
         check();
@@ -185,10 +186,10 @@ final class StoryRun {
     mail.forEach(it -> log.append("\n    ").append(it));
     log.append(mail.isEmpty() ? "" : "\n  ");
 
-    List<Plot.Fault> faults = plot.faults(true);
+    List<Fault> faults = plot.alarms().faults(true);
     require(
         faults.isEmpty() || cron.code() == 1, Property.MAILBOX, "healthy in spite of " + faults);
-    if (cron.code() != 0 && !plot.mayAlarm()) {
+    if (cron.code() != 0 && !plot.alarms().mayAlarm()) {
       require(
           false,
           Property.MAILBOX,
@@ -208,7 +209,7 @@ final class StoryRun {
       compareOutputs(cron.code());
       follow(cron.out());
     }
-    hadTrouble = plot.mayAlarm();
+    hadTrouble = plot.alarms().mayAlarm();
   }
 
   private void compareOutputs(int cronsCode) throws IOException {
@@ -216,7 +217,7 @@ final class StoryRun {
     List<String> sent = Files.readAllLines(inbox);
     Files.writeString(inbox, "");
     sent.forEach(it -> log.append("\n    monitor: ").append(legible(it)).append("\n  "));
-    List<String> wrong = notifications.receive(sent, plot, plot.faults(false), hadTrouble);
+    List<String> wrong = notifications.receive(sent, plot, plot.alarms().faults(false), hadTrouble);
     require(wrong.isEmpty(), Property.AGREEMENT, "by the monitor, " + wrong);
     require(
         alarm == (cronsCode == 1) || (!alarm && !plot.setting.checkOptions().isEmpty()),
@@ -289,7 +290,7 @@ final class StoryRun {
   private void follow(String output) {
     for (String command : COMMAND.matcher(output).results().map(it -> it.group(1)).toList()) {
       String words = command.replaceFirst("^--store \\S+ ", "").replace("'", "");
-      if (!followed.add(words + plot.faults(true))) {
+      if (!followed.add(words + plot.alarms().faults(true))) {
         continue;
       }
       if (words.matches("(excuse|force|abort|extend|cleanup) .*")) {
