@@ -113,7 +113,7 @@ final class Driver {
       case "fresh" ->
           measureFresh(
               "rounds/s in the first 5s" + where(8, 4),
-              FRESH,
+              List.of(AGENT_SYNC, AGENT_SYNC_ON_DISK, REDIS, CURATOR),
               each -> firstRounds(each, 8, Duration.ofSeconds(5)));
       case "new" ->
           measureFresh(
