@@ -57,10 +57,19 @@ final class KnownExceptions {
     return plot.hasRepairedInGrace();
   }
 
+  /**
+   * The cleanup of a job deletes a dead Java agent's heartbeats (JOB-8). Its death then counts from
+   * its last record, so a relapse is mailed up to a minute earlier than under {@code exec}.
+   */
+  private static boolean losesTimeOfDeath(Plot plot) {
+    return plot.hasReopenedSoonAfterADeath();
+  }
+
   /** Returns whether the kind of agent matters for the rest of a story. */
   static boolean kindMatters(Plot plot) {
     return staysInError(plot)
         || hasNoGrace(plot)
+        || losesTimeOfDeath(plot)
         || (storesNoError(plot.setting) && plot.hasChangedAnError())
         || outlastsCleanup(plot)
         || mergesErrors(plot)

@@ -130,6 +130,7 @@ final class Plot {
   private boolean repairedInGrace;
   private boolean awaitedARemovedFailure;
   private boolean sharedAnError;
+  private boolean reopenedSoonAfterADeath;
 
   Plot(Setting setting) {
     this.setting = setting;
@@ -297,6 +298,16 @@ final class Plot {
         // A member that joins ends the overdue wait of a team that has died.
         actor.missedAWait = waitingSince < 0 && hasLasted(firstArrival, TIMEOUT);
         repairedInGrace |= isInGrace(actor);
+        reopenedSoonAfterADeath |=
+            setting.inJob()
+                && running().isEmpty()
+                && !where(
+                        it ->
+                            !it.equals(actor)
+                                && it.state == State.DIED
+                                && it.dismissed
+                                && !hasLasted(it.since, MINUTE))
+                    .isEmpty();
         if (actor.state == State.DIED) {
           // The store knows only that it died before this start.
           actor.endings.set(actor.endings.size() - 1, now);
@@ -465,6 +476,13 @@ final class Plot {
    */
   boolean hasRepairedInGrace() {
     return repairedInGrace;
+  }
+
+  /**
+   * Returns whether a job has come back from a cleanup within a minute of another agent's death.
+   */
+  boolean hasReopenedSoonAfterADeath() {
+    return reopenedSoonAfterADeath;
   }
 
   boolean hasChangedAnError() {
