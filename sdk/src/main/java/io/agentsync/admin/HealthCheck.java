@@ -211,8 +211,12 @@ public record HealthCheck(
         agents.removeIf(it -> it.name().equals(program.name()) && it.severity() != Severity.ERROR);
       }
     }
+    // A stop that is muted for a restart must not hide the crash loop before it.
     Set<ScopedName> required =
-        missing.stream().map(MissingRequiredAgent::name).collect(Collectors.toSet());
+        missing.stream()
+            .filter(it -> !hasJustStopped(it.stoppedAt()))
+            .map(MissingRequiredAgent::name)
+            .collect(Collectors.toSet());
     agents.removeIf(it -> it.concern() == Concern.UNHEALTHY && required.contains(it.name()));
     return agents;
   }

@@ -82,7 +82,19 @@ record ExpectedAlarms(Plot plot) {
             || plot.actors.values().stream().anyMatch(this::mayAlarm));
   }
 
+  /** Returns whether an agent holds up a wait for a minute, after enough steps to know its pace. */
+  boolean mayPauseUnusually(Actor it) {
+    // Its start counts as the first of the five steps.
+    return plot.firstArrival >= 0
+        && it.state == State.WORKING
+        && it.steps >= 4
+        && plot.hasLasted(it.since, MINUTE - MARGIN);
+  }
+
   boolean mayAlarm(Actor it) {
+    if (mayPauseUnusually(it)) {
+      return true;
+    }
     if (recent(it.endings, 10 * MINUTE + MARGIN) >= 5
         && (plot.setting.requiresAlive() || !it.crashes.isEmpty())) {
       return true;

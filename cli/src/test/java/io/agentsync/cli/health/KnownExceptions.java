@@ -65,10 +65,19 @@ final class KnownExceptions {
     return plot.hasReopenedSoonAfterADeath();
   }
 
+  /**
+   * {@code phases} reports each phase as a step, which shows when a pause is unusually long. A Java
+   * member has only the steps that it reports itself.
+   */
+  private static boolean needsReportedSteps(Plot plot) {
+    return plot.hasPausedUnusually();
+  }
+
   /** Returns whether the kind of agent matters for the rest of a story. */
   static boolean kindMatters(Plot plot) {
     return staysInError(plot)
         || hasNoGrace(plot)
+        || needsReportedSteps(plot)
         || losesTimeOfDeath(plot)
         || (storesNoError(plot.setting) && plot.hasChangedAnError())
         || outlastsCleanup(plot)

@@ -96,6 +96,9 @@ final class Plot {
     String error = "";
     long announcedUntil = -1;
 
+    /** How many steps it has announced or completed since it started. */
+    int steps;
+
     /** Whether it was killed while waiting in this phase, so that its arrival is still there. */
     boolean leftArrival;
 
@@ -130,6 +133,7 @@ final class Plot {
   private boolean repairedInGrace;
   private boolean awaitedARemovedFailure;
   private boolean sharedAnError;
+  private boolean pausedUnusually;
   private boolean reopenedSoonAfterADeath;
 
   Plot(Setting setting) {
@@ -289,6 +293,7 @@ final class Plot {
     }
     awaitedARemovedFailure |=
         waitingSince >= 0 && !where(it -> it.state == State.FAILED && it.dismissed).isEmpty();
+    pausedUnusually |= actors.values().stream().anyMatch(alarms()::mayPauseUnusually);
     phaseHadTrouble |= firstArrival >= 0 && actors.values().stream().anyMatch(alarms()::mayAlarm);
   }
 
@@ -324,6 +329,7 @@ final class Plot {
       }
       case "announces" -> {
         actor.announcedUntil = now + seconds(step);
+        actor.steps++;
         lastProgress = now;
       }
       case "deadlocks" -> set(actor, State.HUNG);
@@ -384,6 +390,7 @@ final class Plot {
     actor.leftArrival |= actor.state == State.WAITING && how == State.DIED;
     set(actor, how);
     actor.endings.add(now);
+    actor.steps = 0;
     stoppedAny |= how == State.STOPPED;
     if (how.isCrash()) {
       actor.crashes.add(now);
@@ -412,6 +419,7 @@ final class Plot {
     for (String name : in(State.WAITING)) {
       said.put(name, Site.payload(name, phase(), round()));
       set(actor(name), State.WORKING);
+      actor(name).steps++;
       actor(name).leftArrival = false;
       actor(name).missedAWait = false;
     }
@@ -483,6 +491,10 @@ final class Plot {
    */
   boolean hasReopenedSoonAfterADeath() {
     return reopenedSoonAfterADeath;
+  }
+
+  boolean hasPausedUnusually() {
+    return pausedUnusually;
   }
 
   boolean hasChangedAnError() {
