@@ -151,7 +151,7 @@ public final class WaitExplainer {
       return Explanation.causes(explanations);
     }
 
-    /** Returns what the next question needs to recognize these causes. */
+    /** Returns what the next request needs to recognize these causes. */
     public Set<String> keys() {
       return explanations.stream().map(Explanation::key).collect(Collectors.toSet());
     }
@@ -184,7 +184,7 @@ public final class WaitExplainer {
         pace.untilNews());
   }
 
-  /** Asks after a delay why a wait ends. Cancelling the answer withdraws the question. */
+  /** Asks after a delay why a wait ends. Cancelling the answer withdraws the request. */
   public CompletableFuture<Answer> askAboutEnd(Wait wait, Instant end, Duration delay) {
     return ask(
         new CauseRequest(wait, Optional.of(end), Set.of(), new CompletableFuture<>()), delay);
@@ -195,10 +195,10 @@ public final class WaitExplainer {
         () -> {
           Duration left = request.end().isEmpty() ? pace.untilNews() : Duration.ZERO;
           if (!left.isZero()) {
-            // A round has ended since the question was asked.
+            // A round has ended since the request was made.
             var unused = ask(request, left);
           } else if (!request.answer().isDone()) {
-            // All questions that are due share one scan.
+            // All requests that are due share one scan.
             requests.add(request);
             Future<?> unused =
                 thread.schedule(this::answerAll, pace.gathering().toNanos(), TimeUnit.NANOSECONDS);
@@ -486,10 +486,10 @@ public final class WaitExplainer {
   }
 
   /**
-   * Answers a question with the causes that a second read confirms.
+   * Answers a request with the causes that a second read confirms.
    *
    * @param after the waits as that read has found them
-   * @param current whether the view was read after the question was asked
+   * @param current whether the view was read after the request was made
    */
   private void deliver(UnconfirmedAnswer tentative, WaitEvidence after, boolean current) {
     CauseRequest request = tentative.request();

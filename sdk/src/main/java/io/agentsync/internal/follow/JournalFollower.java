@@ -44,7 +44,6 @@ public final class JournalFollower<R, S extends JournalState<R>> {
   private final JournalStore store;
   private final JournalName name;
   private final Consumer<S> trim;
-
   private R expected;
   private @Nullable R salvaged;
   private @Nullable FoldedJournal<R, S> current;

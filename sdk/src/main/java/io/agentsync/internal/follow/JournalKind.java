@@ -53,6 +53,11 @@ public interface JournalKind<R, S extends JournalState<R>> {
     return Optional.empty();
   }
 
+  /** Returns whether the records alone show that a journal needs {@link #beforeArchiving}. */
+  default boolean needsSaving(S state) {
+    return false;
+  }
+
   /**
    * Saves what has to outlast the history, before a closed journal is archived. The caller holds
    * the removal lock.

@@ -33,7 +33,8 @@ public final class RemovableJournal<R, S extends JournalState<R>> implements Aut
    *
    * @param same recognizes the journal of the earlier read by a unique record. That read has
    *     checked the tombstone, and a journal that was not stale then never becomes stale.
-   * @return empty if there is no journal, or if it is closed or not the same
+   * @return empty if there is no journal, or if it is closed, is not the same, or has something to
+   *     save first
    */
   public static <R, S extends JournalState<R>> Optional<RemovableJournal<R, S>> open(
       JournalKind<R, S> kind, JournalStore store, JournalName name, Predicate<S> same) {
@@ -45,7 +46,11 @@ public final class RemovableJournal<R, S extends JournalState<R>> implements Aut
     try {
       FoldedJournal<R, S> folded = new FoldedJournal<>(kind, journal);
       folded.readOn();
-      kept = !folded.blank() && !folded.closed() && same.test(folded.state());
+      kept =
+          !folded.blank()
+              && !folded.closed()
+              && !kind.needsSaving(folded.state())
+              && same.test(folded.state());
       return kept ? Optional.of(new RemovableJournal<>(kind, store, folded)) : Optional.empty();
     } finally {
       if (!kept) {

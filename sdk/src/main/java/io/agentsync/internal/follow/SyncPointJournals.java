@@ -102,6 +102,11 @@ public enum SyncPointJournals implements JournalKind<SyncRecord, SyncPoint> {
         : Optional.empty();
   }
 
+  @Override
+  public boolean needsSaving(SyncPoint state) {
+    return state.phaseState().isPhase();
+  }
+
   /** Saves the last result of a phase (SP-24). */
   @Override
   public void beforeArchiving(

@@ -80,17 +80,18 @@ public final class GroupRemoval {
    * @return the names that this call has removed
    */
   public Set<JournalName> removeSyncPoints(Map<JournalName, Generation> ended) {
-
     return remove(
         SyncPointJournals.WITHOUT_PAYLOADS,
         ended,
-        (seen, point) ->
-            !point.phaseState().isPhase()
-                && point.newest().filter(it -> unchanged(seen, it)).isPresent(),
+        (seen, point) -> point.newest().filter(it -> unchanged(seen, it)).isPresent(),
         (point, op, at) -> point.closing(false, any -> true, op, at));
   }
 
-  /** Lists the marks once, because a request for each sync point would cost too much. */
+  /**
+   * Recognizes the phases whose journals do not name them, as an earlier version has written them
+   * outside jobs. It lists the marks once, because a request for each sync point would cost too
+   * much.
+   */
   private boolean isMarkedAsPhase(JournalName point) {
     if (!point.space().kind().equals(SyncSpaces.SYNC_POINTS)) {
       return false;

@@ -32,7 +32,7 @@ record SessionInquiry(JournalStore store, Supplier<StoreSession> own) {
 
   private static final Duration PAUSE = Duration.ofMillis(250);
 
-  /** Returns the answers of the sessions that answer in time. A session that ends holds nothing. */
+  /** Returns the answers that arrive in time, by session. A session that ends holds nothing. */
   Map<String, NamesInUse> ask(Set<String> sessions) {
     Map<String, NamesInUse> answers = new HashMap<>();
     String question = UUID.randomUUID().toString();

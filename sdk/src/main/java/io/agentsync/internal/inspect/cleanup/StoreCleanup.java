@@ -364,7 +364,6 @@ public final class StoreCleanup {
   private void removeEnded() {
     Map<JournalName, Generation> group = new LinkedHashMap<>(ended);
     ended.clear();
-
     Set<JournalName> removed = options.dryRun() ? Set.of() : together.removeSyncPoints(group);
     group.forEach(
         (name, newest) -> {
