@@ -33,7 +33,7 @@ class MixedTeamTest {
       # With exec, $! is the member itself, and not a shell around it.
       sync-diag() { exec sync-diag "$@"; }
       writer() { member writer -- sh hang.sh draft-2 python3 writer.py; }
-      facts() { exec java ReviewLoop facts tides; }
+      facts() { exec java ReviewLoop facts article; }
       style() { member style -- sh hang.sh review-3 node reviewer.mjs; }
       start() { $1 >$1.out 2>>$1.err & eval "$1=$!"; }
       restart_after() {
