@@ -29,7 +29,7 @@ final class ExplainerPace {
     this.remote = remote;
   }
 
-  /** Returns how long a request that is not about the end of a wait has to wait for its round. */
+  /** Returns how long a {@link CauseRequest} for news has to wait for its round. */
   Duration untilNews() {
     return remote ? Duration.ofNanos(Math.max(0, newsFrom - System.nanoTime())) : Duration.ZERO;
   }
