@@ -98,8 +98,8 @@ class PagesTest {
   @MethodSource("forUsers")
   void optionsExist(Page page) throws IOException {
     Set<String> known = new HashSet<>(optionsOfTheBenchmark());
-    // Options of Codex and Node.
-    known.addAll(List.of("--no-daemon", "--permission", "--require", "--import"));
+    // Options of Codex, Node and systemctl.
+    known.addAll(List.of("--no-daemon", "--permission", "--require", "--import", "--now"));
     // Options of scripts/situations and scripts/check.
     known.addAll(List.of("--record", "--ci"));
     // Options of GNU parallel.
