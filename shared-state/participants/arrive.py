@@ -67,12 +67,21 @@ def monotonic_ns():
     return time.clock_gettime_ns(time.CLOCK_MONOTONIC) if sys.platform == "linux" else None
 
 
+def time_namespace():
+    """Names the namespace of the clock. Without offsets, that is the initial one."""
+    own, children = (os.readlink(f"/proc/self/ns/{it}") for it in ("time", "time_for_children"))
+    try:
+        offsets = [line.split()[1:] for line in Path("/proc/self/timens_offsets").read_text().splitlines()]
+    except OSError:
+        offsets = []
+    return "4026531834" if own == children and offsets == [["0", "0"]] * 2 else re.sub(r"\D", "", own)
+
+
 def clock():
     """Identifies the clock behind monotonic_ns(), which processes use for deadlines."""
     domain = {"boot": boot()}
-    namespace = Path("/proc/self/ns/time")
-    if namespace.is_symlink():
-        domain["timens"] = re.sub(r"\D", "", os.readlink(namespace))
+    if Path("/proc/self/ns/time").is_symlink():
+        domain["timens"] = time_namespace()
     return domain if domain["boot"] and monotonic_ns() is not None else {}
 
 

@@ -66,6 +66,11 @@ clock() {
   mono=$(perl -MTime::HiRes=clock_gettime,CLOCK_MONOTONIC \
     -e 'printf "%.0f", 1e9 * clock_gettime(CLOCK_MONOTONIC)' 2>/dev/null) || return 0
   timens=$(readlink /proc/self/ns/time | tr -dc 0-9) || true
+  # A namespace without offsets has the clock of the initial one.
+  if [[ $(readlink /proc/self/ns/time_for_children) == "time:[$timens]" &&
+    $(grep -cs ' 0  *0$' /proc/self/timens_offsets) == 2 ]]; then
+    timens=4026531834
+  fi
   printf ',"boot":"%s"%s,"mono":%s' "$(<"$file")" "${timens:+,\"timens\":\"$timens\"}" "$mono"
 }
 

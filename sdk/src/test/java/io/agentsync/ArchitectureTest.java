@@ -19,6 +19,7 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import io.agentsync.internal.machine.TimeNamespace;
 import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.text.Secrets;
@@ -240,13 +241,19 @@ class ArchitectureTest {
           .dependOnClassesThat()
           .resideInAnyPackage("tools.jackson..", "com.fasterxml.jackson..");
 
+  /** The time namespace is a constant of the process, and decides no record's effect. */
   @ArchTest
   static final ArchRule codecDependsOnPurePackages =
       noClasses()
           .that()
           .resideInAPackage(CODEC)
           .should()
-          .dependOnClassesThat(ours(not(resideInAnyPackage(PURE).or(resideInAPackage(CODEC)))));
+          .dependOnClassesThat(
+              ours(
+                  not(
+                      resideInAnyPackage(PURE)
+                          .or(resideInAPackage(CODEC))
+                          .or(type(TimeNamespace.class)))));
 
   @ArchTest
   static final ArchRule enginesDependOnTheSpiOnly =

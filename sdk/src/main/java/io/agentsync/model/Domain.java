@@ -9,7 +9,8 @@ import java.util.Optional;
  * <p>A domain also says whether its moments {@linkplain #hasServerTime have a server's time}.
  *
  * @param boot the ID of the machine's boot, with a suffix if the domain {@link #hasServerTime}
- * @param timeNamespace the time namespace of the process, or empty if the system has none
+ * @param timeNamespace the time namespace of the clock, or empty if the system has none. A
+ *     container without clock offsets has the clock of the initial namespace.
  */
 public record Domain(String boot, Optional<String> timeNamespace) {
 

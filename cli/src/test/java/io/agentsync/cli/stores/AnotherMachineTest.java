@@ -36,7 +36,14 @@ import tools.jackson.databind.json.JsonMapper;
 class AnotherMachineTest {
 
   private static final List<String> APART =
-      List.of("unshare", "--map-root-user", "--pid", "--time", "--mount-proc", "--kill-child");
+      List.of(
+          "unshare",
+          "--map-root-user",
+          "--pid",
+          "--time",
+          "--monotonic=86400",
+          "--mount-proc",
+          "--kill-child");
 
   private static final List<String> KINDS = List.of("dead", "hung", "late", "healthy");
 

@@ -36,7 +36,7 @@ class GatherProcessesTest {
 
   /** Runs a process as if on another machine, which shares neither processes nor a clock. */
   private static final String APART =
-      "unshare --map-root-user --pid --time --mount-proc --kill-child";
+      "unshare --map-root-user --pid --time --monotonic=86400 --mount-proc --kill-child";
 
   private static final String AWAIT_GO = "until [ -e go ]; do sleep 0.1; done; ";
 

@@ -2,8 +2,10 @@ package io.agentsync.cli.waits;
 
 import static io.agentsync.cli.testing.Installed.assumeInstalled;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.cli.testing.Container;
 import io.agentsync.cli.testing.NeedsProc;
 import io.agentsync.internal.directory.DirectoryEngine;
 import io.agentsync.internal.follow.SyncPointReader;
@@ -71,16 +73,23 @@ class OtherLanguagesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"bash, arrive.sh, perl", "python3, arrive.py, python3"})
+  @CsvSource({
+    "bash, arrive.sh, perl, false",
+    "bash, arrive.sh, perl, true",
+    "python3, arrive.py, python3, false",
+    "python3, arrive.py, python3, true"
+  })
   @NeedsProc
   void sp11_scriptsWriteTheClockThatAllProcessesShare(
-      String interpreter, String script, String clock) throws Exception {
+      String interpreter, String script, String clock, boolean inContainer) throws Exception {
     assumeInstalled(interpreter, clock);
+    assumeTrue(!inContainer || Container.WORKS, "needs namespaces");
     Moment before = SystemTime.INSTANCE.now();
     try (AgentSynchronizer synchronizer = AgentSynchronizer.open(store);
         JournalStore journals = new DirectoryEngine().open(store.toString(), Durability.PROCESS)) {
       synchronizer.createSyncPoint("build", ALL);
-      start(interpreter, script, "shell");
+      List<String> command = command(interpreter, script, "shell");
+      launch((inContainer ? Container.run(store, command) : command).toArray(String[]::new));
       awaitArrivals(synchronizer, 1);
 
       SyncPoint build =
@@ -206,7 +215,11 @@ class OtherLanguagesTest {
   }
 
   private Process start(String interpreter, String script, String agent) throws IOException {
-    return launch(
+    return launch(command(interpreter, script, agent).toArray(String[]::new));
+  }
+
+  private List<String> command(String interpreter, String script, String agent) {
+    return List.of(
         interpreter,
         PARTICIPANTS.resolve(script).toString(),
         store.toString(),

@@ -1,5 +1,6 @@
 package io.agentsync.internal.codec;
 
+import io.agentsync.internal.machine.TimeNamespace;
 import io.agentsync.internal.syncpoint.CompletionRule;
 import io.agentsync.internal.syncpoint.Spec;
 import io.agentsync.model.Domain;
@@ -398,7 +399,7 @@ abstract class FieldReader {
     if (boot.isEmpty()) {
       return Optional.empty();
     }
-    Domain domain = new Domain(boot.get(), namespace);
+    Domain domain = TimeNamespace.ofStored(new Domain(boot.get(), namespace));
     return Optional.of(serverTime ? domain.withServerTime() : domain);
   }
 }

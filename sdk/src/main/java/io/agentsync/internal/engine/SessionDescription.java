@@ -1,6 +1,7 @@
 package io.agentsync.internal.engine;
 
 import io.agentsync.internal.machine.Machine;
+import io.agentsync.internal.machine.TimeNamespace;
 import io.agentsync.journal.JournalStore.Holder;
 import io.agentsync.journal.JournalStore.Life;
 import io.agentsync.journal.JournalStore.SessionInfo;
@@ -127,7 +128,8 @@ public record SessionDescription(
             .map(
                 boot ->
                     new Domain(
-                        boot, Optional.ofNullable(properties.getProperty(prefix + "timens"))));
+                        boot, Optional.ofNullable(properties.getProperty(prefix + "timens"))))
+            .map(TimeNamespace::ofStored);
     if (Boolean.parseBoolean(properties.getProperty(prefix + "serverTime"))) {
       domain = domain.map(Domain::withServerTime);
     }

@@ -10,6 +10,7 @@ import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.machine.PlatformLimits;
 import io.agentsync.internal.machine.SystemTime;
+import io.agentsync.internal.machine.TimeNamespace;
 import io.agentsync.internal.syncpoint.JobRecord;
 import io.agentsync.internal.syncpoint.ResultReference;
 import io.agentsync.internal.syncpoint.SyncPoint;
@@ -98,6 +99,14 @@ public record StoreCheck(JournalStore store, String kind, TimeSource time) {
           "the system clock reads %s, so reports show wrong times; deadlines are not affected"
               .formatted(now.wall()),
           "set the system clock");
+    }
+    if (TimeNamespace.hasOwnClock()) {
+      return Check.warning(
+          "clock",
+          "this process is in a time namespace whose clock may differ from the machine's, so across"
+              + " its boundary, heartbeats have no age and waits may time out late",
+          "start the container without clock offsets (see /proc/self/timens_offsets), or in the"
+              + " host's time namespace");
     }
     return now.domain().filter(SystemTime::isShared).isPresent()
         ? Check.ok(

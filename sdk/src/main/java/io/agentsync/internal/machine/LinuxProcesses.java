@@ -1,7 +1,7 @@
 package io.agentsync.internal.machine;
 
 import io.agentsync.internal.registry.SignsOfLife.ProcessLife;
-import io.agentsync.model.Moment;
+import io.agentsync.model.Domain;
 import java.io.FileInputStream;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -121,8 +121,10 @@ final class LinuxProcesses implements ProcessSource {
         return Optional.empty();
       }
       String namespace = Files.readSymbolicLink(PROC.resolve("self/ns/pid")).toString();
-      Moment now = SystemTime.INSTANCE.now();
-      return now.domain().map(domain -> new Space(domain, namespace.replaceAll("\\D", "")));
+      // Unlike a moment, a process has the real ID, which earlier versions compare with their own.
+      Domain domain =
+          new Domain(SystemTime.INSTANCE.boot(), TimeNamespace.OWN.map(TimeNamespace::id));
+      return Optional.of(new Space(domain, namespace.replaceAll("\\D", "")));
     } catch (IOException | UnsupportedOperationException e) {
       // There is no /proc.
       return Optional.empty();

@@ -14,12 +14,11 @@ import java.util.UUID;
 
 /**
  * The system's clocks. On Linux, macOS and Windows {@link System#nanoTime} is the machine's
- * monotonic clock, the same for every process of a boot and time namespace; elsewhere each process
- * is a domain of its own.
+ * monotonic clock, the same for every process of a boot unless a {@link TimeNamespace} shifts it;
+ * elsewhere each process is a domain of its own.
  */
 public final class SystemTime implements TimeSource {
 
-  private static final String TIME_NAMESPACE = "/proc/self/ns/time";
   private static final String ESTIMATED = "shared-";
 
   public static final SystemTime INSTANCE = new SystemTime();
@@ -31,6 +30,11 @@ public final class SystemTime implements TimeSource {
   @Override
   public Moment now() {
     return new Moment(Instant.ofEpochMilli(System.currentTimeMillis()), domain, System.nanoTime());
+  }
+
+  /** Returns the boot that the moments of this process name. */
+  String boot() {
+    return domain.orElseThrow().boot();
   }
 
   /** Returns whether the other processes of the machine have the same domain. */
@@ -85,13 +89,8 @@ public final class SystemTime implements TimeSource {
   }
 
   private static Optional<String> timeNamespace() {
-    try {
-      // Such as time:[4026531834].
-      String link = Files.readSymbolicLink(Path.of(TIME_NAMESPACE)).toString();
-      return Optional.of(link.substring(link.indexOf('[') + 1, link.length() - 1));
-    } catch (IOException | UnsupportedOperationException e) {
-      // Kernels before 5.6 have one time namespace only.
-      return Optional.empty();
-    }
+    return TimeNamespace.OWN.isPresent()
+        ? Optional.of(TimeNamespace.OWN.get().clockId())
+        : Optional.empty();
   }
 }
