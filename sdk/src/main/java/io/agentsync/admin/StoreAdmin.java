@@ -170,6 +170,14 @@ public final class StoreAdmin {
     return new StoreIdentity(store);
   }
 
+  /**
+   * Promises that this synchronizer stays open until it has recorded the end of each command that
+   * it starts. Its session then stands in for those commands where they cannot be seen (R-2).
+   */
+  public void actAsExec() {
+    handle.actAsExec();
+  }
+
   /** Records the exit code of an agent's command that has obeyed a request to stop. */
   public void recordStop(String agent, int exitCode, ErrorDetail detail) {
     handle

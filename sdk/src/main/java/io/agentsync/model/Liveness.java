@@ -9,7 +9,10 @@ public enum Liveness {
   ALIVE,
   /** The agent's last heartbeat was more than 30 seconds ago. */
   LATE,
-  /** The agent's last heartbeat was more than 60 seconds ago. It may be stuck or dead. */
+  /**
+   * The agent's last heartbeat was more than 60 seconds ago, or the {@code sync-diag exec} that
+   * sent its heartbeats has ended. It may be stuck or dead.
+   */
   SUSPECT,
   /** There is proof that the agent's process has exited. */
   DEAD,

@@ -115,6 +115,7 @@ public final class CommandRun {
   public int run(ProcessBuilder builder) throws InterruptedException {
     try (SignalHandlers unused = SignalHandlers.forwardingTo(started, this::signaled)) {
       SynchronizedAgentRegistry registry = synchronizer.registry();
+      synchronizer.admin().actAsExec();
       worker =
           settings
               .gatherId()

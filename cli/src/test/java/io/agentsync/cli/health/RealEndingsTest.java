@@ -1,16 +1,27 @@
 package io.agentsync.cli.health;
 
+import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.agentsync.cli.health.SiteAgent.Kind;
+import io.agentsync.cli.testing.Container;
 import io.agentsync.cli.testing.SituationMaker;
+import io.agentsync.cli.testing.TestSize;
 import io.agentsync.cli.testing.Tool;
+import io.agentsync.internal.machine.ProcessTable;
 import io.agentsync.model.ManualTime;
+import java.io.BufferedWriter;
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -24,33 +35,44 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * What the check says when a real process ends while nobody is waiting for it, and that {@link
- * SiteAgent} records the same.
+ * What the check says when a real process ends while nobody is waiting for it, on the host and in
+ * containers, and that {@link SiteAgent} records the same.
  */
 @Tag("needs-time")
 @EnabledOnOs(OS.LINUX)
 @Timeout(120)
 class RealEndingsTest {
   /**
-   * One column for each {@link Runner}. In a job, a cell is the outcome, and only a failure raises
-   * an alarm.
+   * One column for each {@link Runner}. In a job, a cell is the outcome, and ! marks an alarm. A
+   * freeze is checked two minutes later. Of two verdicts, the second is for a check that cannot see
+   * the agent's processes.
    */
   private static final String TABLE =
       """
-      ending  in   CLASS   CLASS_MEMBER  BLOCK   BLOCK_MEMBER  EXEC    PHASES
-      error   -    alarm   alarm         alarm   alarm         alarm   alarm
-      TERM    -    quiet   quiet         quiet   quiet         quiet   quiet
-      INT     -    quiet   quiet         quiet   quiet         quiet   quiet
-      KILL    -    alarm   alarm         alarm   alarm         alarm   alarm
-      error   job  failed  failed        failed  failed        failed  failed
-      TERM    job  good    abandoned     good    abandoned     failed  abandoned
-      INT     job  good    abandoned     good    abandoned     failed  abandoned
-      KILL    job  failed  failed        failed  failed        failed  failed
+      ending   in   CLASS     CLASS_MEMBER  BLOCK     BLOCK_MEMBER  EXEC              PHASES
+      error    -    alarm     alarm         alarm     alarm         alarm             alarm
+      TERM     -    quiet     quiet         quiet     quiet         quiet             quiet
+      INT      -    quiet     quiet         quiet     quiet         quiet             quiet
+      KILL     -    alarm     alarm         alarm     alarm         alarm             alarm
+      freeze   -    alarm     alarm         alarm     alarm         quiet/alarm       alarm
+      restart  -    quiet     quiet         quiet     quiet         quiet             quiet
+      error    job  failed!   failed!       failed!   failed!       failed!           failed!
+      TERM     job  good      abandoned     good      abandoned     failed!           abandoned
+      INT      job  good      abandoned     good      abandoned     failed!           abandoned
+      KILL     job  failed!   failed!       failed!   failed!       failed!/running!  failed!
+      freeze   job  running!  running!      running!  running!      running/running!  running!
+      restart  job  running   running       running   running       running           running
       """;
+
+  /** The endings that are played at the small size. */
+  private static final Map<Place, Set<String>> SAMPLE =
+      Map.of(
+          Place.HOST, Set.of("error", "TERM", "INT", "KILL"),
+          Place.CONTAINER, Set.of("error", "KILL", "freeze"),
+          Place.UNDER_INIT, Set.of("restart"));
 
   /** The fields of a record that do not depend on its process or its time. */
   private static final List<String> FIELDS =
@@ -85,43 +107,135 @@ class RealEndingsTest {
     }
   }
 
-  record Cell(String ending, boolean inJob, Runner runner, String verdict) {
+  /** Where an agent runs. */
+  enum Place {
+    HOST,
+    /** As the first process of a container. */
+    CONTAINER,
+    /** As the child of that process. */
+    UNDER_INIT;
+
+    List<String> wrap(List<String> command) throws IOException {
+      return switch (this) {
+        case HOST -> command;
+        case CONTAINER -> Container.run(root, command);
+        case UNDER_INIT -> Container.runUnderInit(root, command);
+      };
+    }
+
+    ProcessHandle agentOf(Process process) {
+      return switch (this) {
+        case HOST -> process.toHandle();
+        case CONTAINER -> Container.first(process);
+        case UNDER_INIT -> Container.first(process).children().findFirst().orElseThrow();
+      };
+    }
+  }
+
+  record Cell(String ending, boolean inJob, Runner runner, Place place, String verdicts) {
     Path directory() {
-      return root.resolve(ending + "-" + inJob + "-" + runner);
+      return root.resolve(ending + "-" + inJob + "-" + runner + "-" + place);
+    }
+
+    /** The death of a container's first process is as good as seeing its processes. */
+    String expected(boolean checkOnHost) {
+      boolean hasProof =
+          (place == Place.HOST && checkOnHost)
+              || (place == Place.CONTAINER && ending.equals("KILL"));
+      return verdicts.replaceFirst(hasProof ? "/.*" : ".*/", "");
     }
   }
 
   @TempDir static Path root;
   private static final List<Process> STARTED = new ArrayList<>();
+  private static final Map<Cell, String> ON_HOST = new HashMap<>();
+  private static final Map<Cell, String> IN_CONTAINER = new HashMap<>();
 
   static List<Cell> cells() {
     List<String[]> rows = TABLE.lines().map(it -> it.split(" +", -1)).toList();
     List<Cell> cells = new ArrayList<>();
-    for (String[] row : rows.subList(1, rows.size())) {
-      for (int i = 2; i < row.length; i++) {
-        cells.add(new Cell(row[0], row[1].equals("job"), Runner.valueOf(rows.get(0)[i]), row[i]));
+    for (Place place : Container.WORKS ? List.of(Place.values()) : List.of(Place.HOST)) {
+      for (String[] row : rows.subList(1, rows.size())) {
+        for (int i = 2; i < row.length; i++) {
+          Runner runner = Runner.valueOf(rows.get(0)[i]);
+          cells.add(new Cell(row[0], row[1].equals("job"), runner, place, row[i]));
+        }
       }
     }
+    cells.removeIf(it -> !TestSize.FULL && !SAMPLE.get(it.place()).contains(it.ending()));
     return cells;
   }
 
   @BeforeAll
-  @Timeout(400)
+  @Timeout(1200)
   static void playEndings() throws Exception {
-    for (String ending : cells().stream().map(Cell::ending).distinct().toList()) {
-      play(ending, cells().stream().filter(it -> it.ending().equals(ending)).toList());
+    // A container that started later could get the namespace IDs of a dead one, which is proof too.
+    Optional<Process> check = Container.WORKS ? Optional.of(startCheck()) : Optional.empty();
+    for (List<Cell> cells :
+        cells().stream().collect(groupingBy(it -> List.of(it.ending(), it.place()))).values()) {
+      List<Process> processes = play(cells.get(0).ending(), cells.get(0).place(), cells);
+      for (Cell cell : cells) {
+        check(cell, check);
+      }
+      for (Process process : processes) {
+        kill(process);
+      }
     }
   }
 
-  private static void play(String ending, List<Cell> cells) throws Exception {
+  private static Process startCheck() throws Exception {
+    List<String> java = Tool.java(EndingCheck.class.getName());
+    // Java would warn on standard output that another process has the same ID.
+    java.add(1, "-XX:-UsePerfData");
+    java.add(root.toString());
+    Process check =
+        new ProcessBuilder(Container.run(root, java)).redirectError(Redirect.INHERIT).start();
+    STARTED.add(check);
+    SituationMaker.until("the check has started", () -> check.children().findAny().isPresent());
+    return check;
+  }
+
+  private static void check(Cell cell, Optional<Process> container) throws IOException {
+    Path store = cell.directory().resolve("store");
+    Duration later = Duration.ofMinutes(cell.ending().equals("freeze") ? 2 : 0);
+    if (container.isPresent()) {
+      BufferedWriter request = container.get().outputWriter();
+      request.write(root.relativize(store) + " " + cell.inJob() + " " + later + "\n");
+      request.flush();
+      IN_CONTAINER.put(cell, container.get().inputReader().readLine());
+    }
+    ON_HOST.put(cell, EndingCheck.verdict(store, cell.inJob(), later));
+  }
+
+  /** Returns the processes that may still be running. */
+  private static List<Process> play(String ending, Place place, List<Cell> cells) throws Exception {
+    List<Process> processes = startAgents(place, cells);
+    for (Process process : processes) {
+      switch (ending) {
+        case "error" -> process.getOutputStream().close();
+        case "KILL", "restart" -> kill(process);
+        case "freeze" -> freeze(place.agentOf(process));
+        default -> signal(place.agentOf(process), ending);
+      }
+    }
+    if (ending.equals("freeze")) {
+      return processes;
+    }
+    for (Process process : processes) {
+      process.waitFor();
+    }
+    return ending.equals("restart") ? startAgents(place, cells) : List.of();
+  }
+
+  private static List<Process> startAgents(Place place, List<Cell> cells) throws Exception {
     List<Process> processes = new ArrayList<>();
     List<String> java = Tool.java(EndingAgentsMain.class.getName());
     for (Cell cell : cells) {
       Runner runner = cell.runner();
+      Files.deleteIfExists(Files.createDirectories(cell.directory()).resolve("up"));
       if (runner.kind == Kind.COMMANDS) {
-        processes.add(start(cell.directory(), commandOf(cell)));
+        processes.add(start(cell.directory(), place.wrap(commandOf(cell))));
       } else {
-        Files.createDirectories(cell.directory());
         java.addAll(
             List.of(
                 cell.directory().toString(),
@@ -130,21 +244,21 @@ class RealEndingsTest {
                 String.valueOf(cell.inJob())));
       }
     }
-    processes.add(start(root, java));
+    processes.add(start(root, place.wrap(java)));
     for (Cell cell : cells) {
       awaitStart(cell.directory());
       if (cell.runner() == Runner.EXEC) {
         // The command may be running before exec has registered its process.
-        SituationMaker.until(
-            "the command is registered", () -> records(cell.directory(), "pod").size() > 2);
+        SituationMaker.until("the command is registered", () -> isRegistered(cell.directory()));
       }
     }
-    for (Process process : processes) {
-      end(process, ending);
-    }
-    for (Process process : processes) {
-      process.waitFor();
-    }
+    return processes;
+  }
+
+  /** Each start of exec registers first itself, and then its command. */
+  private static boolean isRegistered(Path directory) throws IOException {
+    long records = records(directory, "pod").stream().filter(it -> it.contains("register")).count();
+    return records % 2 == 0;
   }
 
   private static List<String> commandOf(Cell cell) {
@@ -187,26 +301,32 @@ class RealEndingsTest {
     }
   }
 
-  private static void end(Process process, String ending) throws Exception {
-    switch (ending) {
-      case "error" -> process.getOutputStream().close();
-      case "KILL" -> kill(process);
-      default ->
-          new ProcessBuilder("sh", "-c", "kill -s " + ending + " " + process.pid())
-              .start()
-              .waitFor();
+  private static void signal(ProcessHandle process, String signal) throws Exception {
+    new ProcessBuilder("sh", "-c", "kill -s " + signal + " " + process.pid()).start().waitFor();
+  }
+
+  private static void freeze(ProcessHandle agent) throws Exception {
+    signal(agent, "STOP");
+    for (ProcessHandle command : agent.descendants().toList()) {
+      signal(command, "STOP");
     }
   }
 
-  private static void kill(Process process) throws InterruptedException {
+  /** Kills parents first, so that none records an end, and waits until all processes are gone. */
+  private static void kill(Process process) throws Exception {
     List<ProcessHandle> commands = process.descendants().toList();
+    // Unlike a handle, an identity counts as gone even if nobody reaps the process.
+    List<String> identities =
+        commands.stream().flatMap(it -> ProcessTable.identity(it.pid()).stream()).toList();
     process.toHandle().destroyForcibly();
     process.waitFor();
     commands.forEach(ProcessHandle::destroyForcibly);
+    SituationMaker.until(
+        "the commands have ended", () -> identities.stream().allMatch(ProcessTable::isGone));
   }
 
   @AfterAll
-  static void endAll() throws InterruptedException {
+  static void endAll() throws Exception {
     for (Process process : STARTED) {
       if (process.isAlive()) {
         kill(process);
@@ -222,20 +342,21 @@ class RealEndingsTest {
   @ParameterizedTest
   @MethodSource("cells")
   void anEndingHasItsVerdict(Cell cell) {
-    Tool.Ran check = check(cell.directory());
+    assertThat(ON_HOST.get(cell)).as("%s", cell).isEqualTo(cell.expected(true));
+  }
 
-    assertThat(check.code())
-        .as("%s: %s", cell, check)
-        .isEqualTo(Set.of("alarm", "failed").contains(cell.verdict()) ? 1 : 0);
-    if (cell.inJob()) {
-      JsonNode jobs =
-          Tool.on(cell.directory().resolve("store")).run("jobs", "--job=j", "--json").json();
-      assertThat(jobs.at("/jobs/0/outcome").asString()).isEqualToIgnoringCase(cell.verdict());
-    }
+  @ParameterizedTest
+  @MethodSource("cells")
+  void aCheckInAContainerHasTheSameVerdict(Cell cell) {
+    assumeTrue(Container.WORKS, "needs namespaces");
+
+    assertThat(IN_CONTAINER.get(cell)).as("%s", cell).isEqualTo(cell.expected(false));
   }
 
   static Stream<Cell> simulatedCells() {
-    return cells().stream().filter(it -> !it.ending().equals("INT"));
+    return cells().stream()
+        .filter(it -> it.place() == Place.HOST)
+        .filter(it -> Set.of("error", "TERM", "KILL").contains(it.ending()));
   }
 
   @ParameterizedTest
@@ -301,7 +422,7 @@ class RealEndingsTest {
     Process exec = start(directory, command);
     awaitStart(directory);
 
-    end(exec, "TERM");
+    signal(exec.toHandle(), "TERM");
 
     assertThat(exec.waitFor()).isEqualTo(143);
     assertThat(check(directory, "--require-alive=pod").code()).isZero();

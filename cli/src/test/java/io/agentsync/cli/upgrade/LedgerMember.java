@@ -30,6 +30,10 @@ class LedgerMember extends SynchronizedAgent {
   /** The phase in which the test can hold a member. It is neither the first nor the last. */
   static final String HELD_AT = "process";
 
+  /** In a container, every member has the same process ID, so the test passes on another one. */
+  private static final String PID =
+      System.getenv().getOrDefault("HOST_PID", Long.toString(ProcessHandle.current().pid()));
+
   private final Path directory;
 
   /** Takes the member's name, the store, and the directory of the ledger. */
@@ -59,7 +63,7 @@ class LedgerMember extends SynchronizedAgent {
 
   @Override
   protected Map<String, Object> run() throws IOException, InterruptedException {
-    Files.createFile(directory.resolve(ProcessHandle.current().pid() + ".registered"));
+    Files.createFile(directory.resolve(PID + ".registered"));
     Phases phases = joinPhases(Set.copyOf(TEAM), PHASES.toArray(String[]::new));
     while (true) {
       log("begins", phases);
@@ -86,9 +90,8 @@ class LedgerMember extends SynchronizedAgent {
 
   /** Makes one write, so that the lines of different processes do not mix. */
   private void log(String event, Phases phases) throws IOException {
-    long pid = ProcessHandle.current().pid();
     String line =
-        pid + " " + getName() + " " + event + " " + phases.current() + " " + phases.round() + "\n";
+        PID + " " + getName() + " " + event + " " + phases.current() + " " + phases.round() + "\n";
     Files.write(directory.resolve("ledger"), line.getBytes(UTF_8), StandardOpenOption.APPEND);
   }
 

@@ -11,6 +11,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.spi.ToolProvider;
 
@@ -19,14 +20,28 @@ import java.util.spi.ToolProvider;
  *
  * @param member the command that starts a member, without its arguments
  * @param tool the command that starts {@code sync-diag}
+ * @param inContainer whether each start of the member gets a container
  */
-record MemberBuild(String name, List<String> member, List<String> tool) {
+record MemberBuild(String name, List<String> member, List<String> tool, boolean inContainer) {
 
   private static final String SOURCE = "src/test/java/io/agentsync/cli/upgrade/LedgerMember.java";
 
   static MemberBuild current(Class<? extends LedgerMember> program) {
     return new MemberBuild(
-        "current", Tool.java(program.getName()), Tool.java(Main.class.getName()));
+        "current", Tool.java(program.getName()), Tool.java(Main.class.getName()), false);
+  }
+
+  /** Returns a member that does the work of {@link LedgerMember} under {@code sync-diag phases}. */
+  static MemberBuild ofCommand() {
+    List<String> tool = Tool.java(Main.class.getName());
+    String script = Path.of("src/test/resources/ledger-member.sh").toAbsolutePath().toString();
+    List<String> member = new ArrayList<>(List.of("bash", script));
+    member.addAll(tool);
+    return new MemberBuild("phases", member, tool, false);
+  }
+
+  MemberBuild contained() {
+    return new MemberBuild(name + " in a container", member, tool, true);
   }
 
   /** Compiles {@link LedgerMember} against a release. None of today's classes are on its path. */
@@ -44,7 +59,8 @@ record MemberBuild(String name, List<String> member, List<String> tool) {
     return new MemberBuild(
         commit,
         java(jar + File.pathSeparator + classes, LedgerMember.class.getName()),
-        java(jar, Main.class.getName()));
+        java(jar, Main.class.getName()),
+        false);
   }
 
   private static List<String> java(String classPath, String mainClass) {

@@ -6,6 +6,7 @@ import static io.agentsync.cli.upgrade.LedgerMember.TEAM;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.cli.testing.Container;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
 import java.io.IOException;
@@ -54,6 +55,10 @@ final class MixedTeam implements AutoCloseable {
   void start(String name, MemberBuild build) throws Exception {
     List<String> command = new ArrayList<>(build.member());
     command.addAll(List.of(name, store, directory.toString()));
+    if (build.inContainer()) {
+      command = Container.run(directory, command);
+    }
+    command.addAll(0, List.of("sh", "-c", "HOST_PID=$$ exec \"$@\"", "sh"));
     Path log = Files.createTempFile(directory, name, ".log");
     Process process =
         new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
@@ -74,9 +79,11 @@ final class MixedTeam implements AutoCloseable {
       }
     }
 
-    Process process = Objects.requireNonNull(members.get(name)).process();
+    Member member = Objects.requireNonNull(members.get(name));
+    Process process = member.process();
     // Process.destroy would also close the standard input, which halts the member.
-    ProcessHandle handle = process.toHandle();
+    boolean toFirst = member.build().inContainer() && signal == Signal.TERM;
+    ProcessHandle handle = toFirst ? Container.first(process) : process.toHandle();
     assertThat(signal == Signal.TERM ? handle.destroy() : handle.destroyForcibly()).isTrue();
     assertThat(process.waitFor(1, TimeUnit.MINUTES)).as("%s has exited", name).isTrue();
     assertThat(process.exitValue()).isEqualTo(signal == Signal.TERM ? 143 : 137);

@@ -86,7 +86,14 @@ public final class StartedCommands {
     JournalName agent = AgentJournals.of(scope, name);
     scope.job().ifPresent(handle.session().jobs()::enter);
     return follow(
-        agent, handle.session().agents().unheld().start(agent, profile, builder), builder);
+        agent, handle.session().agents().unheld().start(agent, profile, builder, exec()), builder);
+  }
+
+  /** On a server, a session can expire while its process is running, so its end proves nothing. */
+  private Optional<AgentProcess.Exec> exec() {
+    return handle.isExec() && store.onOneMachine()
+        ? Optional.of(new AgentProcess.Exec(handle.session().id(), ProcessTable.isFirst()))
+        : Optional.empty();
   }
 
   /** See {@code Gathers.supervise}. */
@@ -151,11 +158,15 @@ public final class StartedCommands {
   /** See {@code SynchronizedAgentRegistry.handOver}. */
   public boolean handOver(Process process) {
     Command command = process.isAlive() ? null : commands.remove(process);
-    if (command != null && process.exitValue() != 0 && !store.onOneMachine()) {
+    if (command != null && process.exitValue() != 0) {
       handle.session().agents().unheld().recordEndOfProcess(command.agent());
     }
-    ProcessUsage survivor = command == null ? null : command.survivor().orElse(null);
-    if (command == null || survivor == null) {
+    // The kernel is about to kill all survivors of an exec that is the first process.
+    if (command == null || (handle.isExec() && ProcessTable.isFirst())) {
+      return false;
+    }
+    ProcessUsage survivor = command.survivor().orElse(null);
+    if (survivor == null) {
       return false;
     }
     // As a starter, its end does not prove the agent dead to versions that do not know the mark.

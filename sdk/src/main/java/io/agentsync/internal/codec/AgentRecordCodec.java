@@ -344,6 +344,7 @@ public final class AgentRecordCodec {
     if (process == null) {
       return Optional.empty();
     }
+    boolean first = process.optionalFlag("execFirst");
     return Optional.of(
         new AgentProcess(
             process.positive("pid"),
@@ -352,7 +353,8 @@ public final class AgentRecordCodec {
             process.id("pidns"),
             process.id("host"),
             process.flag("starter"),
-            process.optionalFlag("ended")));
+            process.optionalFlag("ended"),
+            process.optionalId("execSession").map(it -> new AgentProcess.Exec(it, first))));
   }
 
   private static void process(FieldWriter out, Optional<AgentProcess> process) {
@@ -361,6 +363,9 @@ public final class AgentRecordCodec {
       out.begin("process").put("pid", it.pid()).put("started", it.started());
       out.put("boot", it.domain().boot()).put("timens", it.domain().timeNamespace());
       out.put("pidns", it.pidNamespace()).put("host", it.host());
+      it.exec()
+          .ifPresent(
+              exec -> out.put("execSession", exec.session()).putIfTrue("execFirst", exec.first()));
       out.putIfTrue("starter", it.starter()).putIfTrue("ended", it.ended()).end();
     }
   }

@@ -115,7 +115,7 @@ final class AgentExits {
     }
     AgentProcess process = held.process().orElse(null);
     AgentProcess successor = next.process().orElse(null);
-    if (process == null || successor == null || process.equals(successor)) {
+    if (process == null || successor == null || process.isSameAs(successor)) {
       // A session may be the process itself, or its child.
       return false;
     }

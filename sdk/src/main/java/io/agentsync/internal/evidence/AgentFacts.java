@@ -14,6 +14,7 @@ import io.agentsync.internal.follow.SignsOfLifeReader;
 import io.agentsync.internal.machine.ProcessTable;
 import io.agentsync.internal.registry.ActivityRecord.Queued;
 import io.agentsync.internal.registry.ActivityRecord.Sampled;
+import io.agentsync.internal.registry.AgentLiveness;
 import io.agentsync.internal.registry.AgentRecord;
 import io.agentsync.internal.registry.AgentState;
 import io.agentsync.internal.registry.Assignment;
@@ -66,6 +67,7 @@ public final class AgentFacts implements Facts.Registry {
   private final Registries all;
   private final Scope scope;
   private final StoreView store;
+  private final TimeSource time;
   private final AgentReader reader;
   private final SignsOfLifeReader statuses;
   private final ActivityReader activities;
@@ -89,6 +91,7 @@ public final class AgentFacts implements Facts.Registry {
     this.all = all;
     this.scope = scope;
     this.store = store;
+    this.time = time;
     this.statuses = statuses;
     this.reader = new AgentReader(store, time, scope);
     this.activities = new ActivityReader(store, time, scope);
@@ -250,6 +253,14 @@ public final class AgentFacts implements Facts.Registry {
   @Override
   public boolean isStopped(AgentInfo agent) {
     return agent.process().filter(ProcessTable::isStopped).isPresent();
+  }
+
+  @Override
+  public boolean hasLostItsExec(AgentInfo agent) {
+    return agent.liveness() == Liveness.SUSPECT
+        && all.registration(journal(agent.agentId()))
+            .filter(held -> AgentLiveness.hasLostItsExec(held, statuses.probe(held), time.now()))
+            .isPresent();
   }
 
   @Override

@@ -32,7 +32,7 @@ record PendingExit(AgentProcess starter, boolean ofOwnCommand) {
         boolean own =
             dead.session().isEmpty()
                 && dead.process().isPresent()
-                && processes.stream().skip(i + 1L).allMatch(dead.process().get()::equals);
+                && processes.stream().skip(i + 1L).allMatch(dead.process().get()::isSameAs);
         return Optional.of(new PendingExit(processes.get(i), own));
       }
     }

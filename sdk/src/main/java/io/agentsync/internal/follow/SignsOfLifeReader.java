@@ -2,6 +2,7 @@ package io.agentsync.internal.follow;
 
 import io.agentsync.internal.codec.AgentRecordCodec;
 import io.agentsync.internal.machine.ProcessTable;
+import io.agentsync.internal.registry.AgentProcess;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.registry.SignsOfLife;
 import io.agentsync.internal.registry.SignsOfLife.CellHeartbeat;
@@ -146,6 +147,7 @@ public final class SignsOfLifeReader {
                     process(session),
                     heartbeat(agent, registration, session),
                     probed.named(),
+                    probed.exec(),
                     probed.oneMachine()))
         .orElse(probed);
   }
@@ -157,7 +159,7 @@ public final class SignsOfLifeReader {
         .map(
             session ->
                 new SignsOfLife(
-                    Optional.of(lives.computeIfAbsent(session, id -> words(life(id)))),
+                    Optional.of(lifeOf(session)),
                     Optional.empty(),
                     Optional.empty(),
                     // Only the session proves life. A process beside it lets its children in.
@@ -166,9 +168,20 @@ public final class SignsOfLifeReader {
                         .map(ProcessTable::life)
                         .filter(life -> life == ProcessLife.OWN)
                         .orElse(ProcessLife.UNKNOWN)))
-        .or(() -> registration.process().map(it -> SignsOfLife.of(it, ProcessTable.life(it))))
+        .or(() -> registration.process().map(it -> probe(it, registration)))
         .orElse(SignsOfLife.NO_SESSION)
         .onOneMachine(store.onOneMachine());
+  }
+
+  private SignsOfLife probe(AgentProcess process, Registration registration) {
+    ProcessLife life = ProcessTable.life(process);
+    // A conversation sends its own heartbeats, and may end long before its exec.
+    if (life == ProcessLife.UNKNOWN
+        && process.exec().isPresent()
+        && registration.profile().conversation().isEmpty()) {
+      return SignsOfLife.ofHidden(process, lifeOf(process.exec().get().session()));
+    }
+    return SignsOfLife.of(process, life);
   }
 
   private Optional<CellHeartbeat> heartbeat(
@@ -204,7 +217,11 @@ public final class SignsOfLifeReader {
 
   /** Returns whether a session is proven dead. */
   public boolean dead(String session) {
-    return lives.computeIfAbsent(session, id -> words(life(id))) == SessionLife.DEAD;
+    return lifeOf(session) == SessionLife.DEAD;
+  }
+
+  private SessionLife lifeOf(String session) {
+    return lives.computeIfAbsent(session, id -> words(life(id)));
   }
 
   /** Returns the process of a session, such as {@code pid 42 on host}. */

@@ -51,6 +51,11 @@ public final class ProcessTable {
                 false));
   }
 
+  /** Returns whether this is the first process of a PID namespace, whose end kills all others. */
+  public static boolean isFirst() {
+    return ProcessHandle.current().pid() == 1;
+  }
+
   /** Returns a text for {@link #isGone} by which others recognize this process. */
   public static Optional<String> identity() {
     return identity(Machine.pid());

@@ -1,5 +1,6 @@
 package io.agentsync.internal.registry;
 
+import io.agentsync.internal.registry.SignsOfLife.SessionLife;
 import io.agentsync.model.Domain;
 import io.agentsync.model.Durations;
 import io.agentsync.model.Liveness;
@@ -37,7 +38,7 @@ public record AgentLiveness(Liveness liveness, String evidence) {
       }
       return registration
           .process()
-          .map(process -> byProcess(process, session, lastSeen, now))
+          .map(process -> byProcess(registration, process, session, now))
           .orElseGet(() -> byHeartbeatAlone("it is not tied to a process", session, lastSeen, now));
     }
     String process = "its process" + session.process().map(p -> " (" + p + ")").orElse("");
@@ -46,21 +47,41 @@ public record AgentLiveness(Liveness liveness, String evidence) {
       case UNKNOWN ->
           new AgentLiveness(
               Liveness.UNKNOWN, "there is no way to tell whether " + process + " is running");
-      case ALIVE ->
-          lastSeen
-              .ageAt(now)
-              .map(age -> byAge(process + " is running", age))
-              .orElseGet(
-                  () ->
-                      new AgentLiveness(
-                          Liveness.ALIVE,
-                          process + " is running; the age of its last heartbeat is unknown"));
+      case ALIVE -> ofRunning(process + " is running", lastSeen, now);
     };
   }
 
+  /**
+   * Returns whether an agent's {@code exec} has ended without recording the end of its command, and
+   * nothing shows whether that command is still running.
+   */
+  public static boolean hasLostItsExec(Registration registration, SignsOfLife signs, Moment now) {
+    return signs.exec() == SessionLife.DEAD && !earlierBoot(registration.lastSeen(), now);
+  }
+
+  private static AgentLiveness ofRunning(String running, Moment lastSeen, Moment now) {
+    return lastSeen
+        .ageAt(now)
+        .map(age -> byAge(running, age))
+        .orElseGet(
+            () ->
+                new AgentLiveness(
+                    Liveness.ALIVE, running + "; the age of its last heartbeat is unknown"));
+  }
+
   private static AgentLiveness byProcess(
-      AgentProcess named, SignsOfLife signs, Moment lastSeen, Moment now) {
+      Registration registration, AgentProcess named, SignsOfLife signs, Moment now) {
+    Moment lastSeen = signs.lastSeen(registration);
     String process = "its process (" + named.label() + ")";
+    if (signs.exec() == SessionLife.ALIVE) {
+      return ofRunning(
+          process + " is not visible from here, but its exec is running", lastSeen, now);
+    }
+    if (hasLostItsExec(registration, signs, now)) {
+      // The heartbeats came from exec, so there is no point in waiting for them to be missed.
+      return new AgentLiveness(
+          Liveness.SUSPECT, "its exec has ended, and " + process + " is not visible from here");
+    }
     return switch (signs.named()) {
       case OWN, RUNNING -> new AgentLiveness(Liveness.ALIVE, process + " is running");
       case GONE ->

@@ -76,13 +76,16 @@ public sealed interface AgentRecord {
     /** Returns the new registration. If it has the holder of the one before, updates that. */
     Registration after(Optional<Registration> before) {
       Optional<Registration> updated =
-          before.filter(held -> held.session().equals(session) && held.process().equals(process));
+          before.filter(
+              held ->
+                  held.session().equals(session) && AgentProcess.areSame(held.process(), process));
       return new Registration(
           op,
           number,
           session,
           slot,
-          process,
+          // A command that registers itself again does not know its exec.
+          updated.map(Registration::process).orElse(process),
           profile,
           updated.map(Registration::since).orElse(at),
           updated.map(Registration::status).orElse(AgentStatus.ACTIVE),

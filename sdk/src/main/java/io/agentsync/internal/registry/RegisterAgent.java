@@ -3,6 +3,7 @@ package io.agentsync.internal.registry;
 import io.agentsync.internal.registry.AgentOperation.Step;
 import io.agentsync.internal.registry.AgentRecord.Register;
 import io.agentsync.internal.registry.SignsOfLife.ProcessLife;
+import io.agentsync.internal.registry.SignsOfLife.SessionLife;
 import io.agentsync.model.AgentConflictException;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Moment;
@@ -149,9 +150,11 @@ public record RegisterAgent(
 
   private RegisterAgent judge(Registration held, SignsOfLife session, Moment now) {
     AgentLiveness liveness = AgentLiveness.of(held, session, now);
+    // A frozen container keeps its names, like a suspended process.
+    boolean isKept = held.session().isPresent() || session.exec() == SessionLife.ALIVE;
     boolean gone =
         liveness.liveness() == Liveness.DEAD
-            || (held.session().isEmpty() && liveness.liveness() == Liveness.SUSPECT);
+            || (!isKept && liveness.liveness() == Liveness.SUSPECT);
     Profile next = profile.apply(held.profile());
     // A script that updates its profile under exec stays tied to the process of exec.
     boolean mayUpdate = isMine(held) || (holder.isEmpty() && session.named() == ProcessLife.OWN);
@@ -171,7 +174,9 @@ public record RegisterAgent(
       return held.openConversation().equals(next.conversation());
     }
     boolean inItsTerminal =
-        next.conversation().isPresent() && process.isPresent() && process.equals(held.process());
+        next.conversation().isPresent()
+            && process.isPresent()
+            && AgentProcess.areSame(process, held.process());
     // A process may register itself again, and what it has started may register in its place.
     return inItsTerminal || session.named() == ProcessLife.OWN;
   }

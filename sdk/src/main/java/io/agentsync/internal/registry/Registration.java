@@ -84,6 +84,11 @@ public record Registration(
     return profile.assignment().flatMap(Assignment::run);
   }
 
+  /** Returns the session whose files are the evidence of the agent's liveness. */
+  public Optional<String> evidenceSession() {
+    return session.or(() -> process.flatMap(AgentProcess::exec).map(AgentProcess.Exec::session));
+  }
+
   /** Returns the agent as users see it. */
   public AgentInfo info(String id, SignsOfLife session, Moment now) {
     AgentLiveness liveness = AgentLiveness.of(this, session, now);

@@ -11,6 +11,8 @@ import java.util.Optional;
  * @param process the process of the session, as {@code pid 42 on host}
  * @param heartbeat the last heartbeat that the session has noted for the agent
  * @param named whether the process named in the registration is running
+ * @param exec the session of the {@code exec} whose command is that process, if the process itself
+ *     cannot be seen; otherwise UNKNOWN
  * @param oneMachine whether only one machine uses the store, so that another boot is an earlier one
  */
 public record SignsOfLife(
@@ -18,6 +20,7 @@ public record SignsOfLife(
     Optional<String> process,
     Optional<CellHeartbeat> heartbeat,
     ProcessLife named,
+    SessionLife exec,
     boolean oneMachine) {
 
   public static final SignsOfLife NO_SESSION =
@@ -33,12 +36,14 @@ public record SignsOfLife(
       Optional<String> process,
       Optional<CellHeartbeat> heartbeat,
       ProcessLife named) {
-    this(life, process, heartbeat, named, true);
+    this(life, process, heartbeat, named, SessionLife.UNKNOWN, true);
   }
 
   /** Returns the same signs, in a store that is or is not limited to one machine. */
   public SignsOfLife onOneMachine(boolean value) {
-    return value == oneMachine ? this : new SignsOfLife(life, process, heartbeat, named, value);
+    return value == oneMachine
+        ? this
+        : new SignsOfLife(life, process, heartbeat, named, exec, value);
   }
 
   /** Returns the status of an agent that no session holds, but that is a process. */
@@ -46,9 +51,27 @@ public record SignsOfLife(
     return new SignsOfLife(Optional.empty(), Optional.of(process.label()), Optional.empty(), life);
   }
 
-  /** Returns whether the session or the process of the agent is proven to be alive. */
+  /** Returns the signs of a command that cannot be seen, given the session of its {@code exec}. */
+  public static SignsOfLife ofHidden(AgentProcess command, SessionLife exec) {
+    boolean killed = exec == SessionLife.DEAD && command.exec().orElseThrow().first();
+    return killed
+        ? of(command, ProcessLife.GONE)
+        : new SignsOfLife(
+            Optional.empty(),
+            Optional.of(command.label()),
+            Optional.empty(),
+            ProcessLife.UNKNOWN,
+            exec,
+            true);
+  }
+
+  /**
+   * Returns whether the session or the process of the agent is proven to be alive. An {@code exec}
+   * stands in for its command until it has recorded the command's end.
+   */
   public boolean provenAlive() {
     return life.filter(known -> known == SessionLife.ALIVE).isPresent()
+        || exec == SessionLife.ALIVE
         || named == ProcessLife.OWN
         || named == ProcessLife.RUNNING;
   }

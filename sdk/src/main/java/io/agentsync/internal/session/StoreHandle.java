@@ -76,6 +76,7 @@ public final class StoreHandle implements OngoingWork.Owner {
   private volatile @Nullable Supplier<String> description;
   private volatile Scope scope = Scope.NONE;
   private volatile boolean readsResultsOnDemand;
+  private volatile boolean isExec;
 
   /** Keeps the session from forgetting the run for as long as this handle is reachable. */
   @SuppressWarnings("UnusedVariable")
@@ -164,6 +165,16 @@ public final class StoreHandle implements OngoingWork.Owner {
   /** Makes the root and its views leave large results in the store until they are used. */
   public void readResultsOnDemand() {
     root.readsResultsOnDemand = true;
+  }
+
+  /** Promises that the root stays open until it has recorded the end of each command. */
+  public void actAsExec() {
+    root.isExec = true;
+  }
+
+  /** Returns whether that promise has been made. */
+  public boolean isExec() {
+    return root.isExec;
   }
 
   /** Returns the results of a gather in a form that its lead can read (G-17). */

@@ -91,7 +91,8 @@ public record CauseFacts(
     FINISHED,
     LIMIT,
     MARKS,
-    PHASE
+    PHASE,
+    ORPHANED
   }
 
   /** The agents that wait at a sync point, and those that they wait for. */

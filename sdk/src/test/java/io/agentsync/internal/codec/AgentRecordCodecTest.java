@@ -46,7 +46,8 @@ class AgentRecordCodecTest {
   private static final Profile PROFILE =
       new Profile("builds \u202e things", Set.of("build", "tést"), Map.of("k", "v", "l", ""));
   private static final AgentProcess PROCESS =
-      new AgentProcess(42, 7, AT.domain().orElseThrow(), "4026531836", "host", false);
+      new AgentProcess(42, 7, AT.domain().orElseThrow(), "4026531836", "host", false)
+          .under(Optional.of(new AgentProcess.Exec("s", true)));
   private static final Proposal PROPOSAL =
       new Proposal("p", Optional.of("nightly"), 3, "z", "is silent");
   private static final Optional<String> NONE = Optional.empty();

@@ -62,6 +62,36 @@ class AgentLivenessTest {
     assertThat(judge(PROCESS, life, at(1000 + age)).liveness()).isEqualTo(expected);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "ALIVE,   false, 0,  ALIVE",
+    "ALIVE,   true,  61, SUSPECT",
+    "DEAD,    true,  0,  DEAD",
+    "DEAD,    false, 0,  SUSPECT",
+    "DEAD,    false, 1000000, SUSPECT",
+    "UNKNOWN, true,  0,  ALIVE",
+    "UNKNOWN, true,  61, SUSPECT"
+  })
+  void r02_theEndOfExecProvesTheDeathOfAHiddenCommandOnlyIfItWasTheFirstProcess(
+      SessionLife exec, boolean first, long age, Liveness expected) {
+    AgentProcess command = PROCESS.under(Optional.of(new AgentProcess.Exec("s", first)));
+    Registration held = registered(Optional.empty(), Optional.of(command)).after(Optional.empty());
+
+    assertThat(
+            AgentLiveness.of(held, SignsOfLife.ofHidden(command, exec), at(1000 + age)).liveness())
+        .isEqualTo(expected);
+  }
+
+  @Test
+  void r02_aCommandThatRegistersItselfAgainKeepsItsExec() {
+    AgentProcess command = PROCESS.under(Optional.of(new AgentProcess.Exec("s", true)));
+    Registration held = registered(Optional.empty(), Optional.of(command)).after(Optional.empty());
+
+    Registration next = registered(Optional.empty(), Optional.of(PROCESS)).after(Optional.of(held));
+
+    assertThat(next.process()).contains(command);
+  }
+
   @Test
   void r02_theEndOfTheProcessThatOnlyStartsTheAgentProvesNothing() {
     assertThat(judge(PROCESS.asStarter(), ProcessLife.GONE, at(1000)).liveness())

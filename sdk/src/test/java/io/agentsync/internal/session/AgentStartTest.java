@@ -119,7 +119,8 @@ class AgentStartTest {
             .start(
                 AgentJournals.of("a"),
                 new Profile("", Set.of(), Map.of()),
-                new ProcessBuilder("sleep", "60")));
+                new ProcessBuilder("sleep", "60"),
+                Optional.empty()));
 
     assertThat(info().role()).isEqualTo("role");
     assertThat(info().syncCapabilities()).containsExactly("x");
@@ -168,7 +169,10 @@ class AgentStartTest {
 
   private Process start(String... command) throws IOException {
     Process process =
-        registry.agents.unheld().start(AgentJournals.of("a"), PROFILE, new ProcessBuilder(command));
+        registry
+            .agents
+            .unheld()
+            .start(AgentJournals.of("a"), PROFILE, new ProcessBuilder(command), Optional.empty());
     started.add(process);
     return process;
   }

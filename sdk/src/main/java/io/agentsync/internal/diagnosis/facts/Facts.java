@@ -116,6 +116,11 @@ public record Facts(
 
     boolean isStopped(AgentInfo agent);
 
+    /** Returns whether an agent's {@code exec} has ended, and its command cannot be seen. */
+    default boolean hasLostItsExec(AgentInfo agent) {
+      return false;
+    }
+
     /** Returns what an agent's running command had printed to standard error by a time. */
     default ErrorDetail printed(String id, Instant at) {
       return ErrorDetail.NONE;

@@ -20,6 +20,7 @@ public enum AfterRestart {
     return reason instanceof EndedAgent
         || reason instanceof RunningAgent.Stuck
         || reason instanceof RunningAgent.NoHeartbeat
+        || reason instanceof RunningAgent.ExecEnded
         || reason instanceof RunningAgent.FailsRepeatedly;
   }
 }

@@ -20,6 +20,7 @@ import io.agentsync.internal.diagnosis.reason.EndedAgent.Left;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.PassedOn;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.Busy;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.CatchingUp;
+import io.agentsync.internal.diagnosis.reason.RunningAgent.ExecEnded;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.FailsRepeatedly;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.NeedsPerson;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.NoHeartbeat;
@@ -96,7 +97,8 @@ record FactReader(CauseFacts facts) {
       case SILENT ->
           constant(Fact.ALARM, Alarm.values())
               .<Reason>map(alarm -> new Stuck(alarm, work()))
-              .orElseGet(() -> new NoHeartbeat(work()));
+              .orElseGet(
+                  () -> has(Fact.ORPHANED) ? new ExecEnded(sign()) : new NoHeartbeat(work()));
       case STOPPED ->
           has(Fact.PAUSED)
               ? new Paused(length(Fact.PAUSED).orElseThrow(), names(Fact.NAMES))

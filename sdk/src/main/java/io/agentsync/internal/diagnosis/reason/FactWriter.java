@@ -19,6 +19,7 @@ import io.agentsync.internal.diagnosis.reason.EndedAgent.PassedOn;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.ResultTooLarge;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.Busy;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.CatchingUp;
+import io.agentsync.internal.diagnosis.reason.RunningAgent.ExecEnded;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.FailsRepeatedly;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.NeedsPerson;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.NoHeartbeat;
@@ -149,6 +150,11 @@ record FactWriter(CauseFacts bare)
   @Override
   public CauseFacts visit(NoHeartbeat it) {
     return work(it);
+  }
+
+  @Override
+  public CauseFacts visit(ExecEnded it) {
+    return sign(it).with(Fact.ORPHANED, true);
   }
 
   @Override

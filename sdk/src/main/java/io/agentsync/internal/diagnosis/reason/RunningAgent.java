@@ -107,6 +107,24 @@ public sealed interface RunningAgent extends Reason {
     }
   }
 
+  /** Its {@code exec} has ended, and its command cannot be seen, as in another container. */
+  record ExecEnded(LastSign sign) implements RunningAgent {
+    @Override
+    public Traits traits() {
+      return Traits.of(CauseKind.SILENT, Repairs.CONTINUE_WITHOUT, Trait.PROVEN);
+    }
+
+    @Override
+    public List<?> key() {
+      return List.of(sign.action());
+    }
+
+    @Override
+    public <T> T accept(Visitor<T> visitor) {
+      return visitor.visit(this);
+    }
+  }
+
   /** Its process is stopped, for example by Ctrl-Z. Each process has to be resumed separately. */
   record Suspended(LastSign sign, Optional<Pid> pid) implements RunningAgent {
     /** A process ID, and the machine on which it is valid. */
@@ -209,6 +227,8 @@ public sealed interface RunningAgent extends Reason {
     T visit(Stuck reason);
 
     T visit(NoHeartbeat reason);
+
+    T visit(ExecEnded reason);
 
     T visit(Suspended reason);
 

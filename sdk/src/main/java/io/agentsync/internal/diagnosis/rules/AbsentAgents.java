@@ -47,6 +47,7 @@ public final class AbsentAgents {
           FailedBlockRules::exitedAfterItsWait,
           EndedAgentRules::failed,
           EndedAgentRules::died,
+          RunningAgentRules::execEnded,
           RunningAgentRules::suspended,
           GatherRules::awaitsThread,
           RunningAgentRules::needsPerson,

@@ -4,6 +4,7 @@ import io.agentsync.internal.diagnosis.reason.Activity;
 import io.agentsync.internal.diagnosis.reason.Alarm;
 import io.agentsync.internal.diagnosis.reason.LastSign;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.Busy;
+import io.agentsync.internal.diagnosis.reason.RunningAgent.ExecEnded;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.NeedsPerson;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.NoHeartbeat;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.Stuck;
@@ -28,6 +29,14 @@ final class RunningAgentRules {
         .registered()
         .filter(agent.at().registry()::isStopped)
         .map(info -> agent.error(StoredReasons.suspended(LastSign.of(info))));
+  }
+
+  /** Applies if the agent's {@code exec} has ended, and its command cannot be seen. */
+  static Optional<Absence> execEnded(MissingAgent agent) {
+    return agent
+        .registered()
+        .filter(agent.at().registry()::hasLostItsExec)
+        .map(info -> agent.warning(new ExecEnded(LastSign.of(info))));
   }
 
   /** Applies if the agent has asked a person for a permission or an answer. */

@@ -5,6 +5,7 @@ import io.agentsync.internal.diagnosis.reason.Reason;
 import io.agentsync.internal.diagnosis.reason.RunningAgent;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.Busy;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.CatchingUp;
+import io.agentsync.internal.diagnosis.reason.RunningAgent.ExecEnded;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.FailsRepeatedly;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.NeedsPerson;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.NoHeartbeat;
@@ -88,6 +89,22 @@ record RunningAgentText(CauseText text) implements RunningAgent.Visitor<Wording>
         text.headline(Text.of("stopped sending heartbeats", action(reason))),
         evidence,
         hasEvidence(reason) ? progress().advice(check) : check);
+  }
+
+  @Override
+  public Wording visit(ExecEnded reason) {
+    return new Wording(
+        text.headline(
+            "may have died, because %s exec %s ended"
+                .formatted(text.agree("its", "their"), text.one() ? "has" : "processes have")),
+        Text.of(
+            "no exit code was recorded, and ",
+            text.process(),
+            " is not visible from here, so it may still be running",
+            text.lastAction()),
+        Text.format(
+            "Check whether %s %s still running. If not, restart %s",
+            text.located(), text.are(), text.toRestart(text.them())));
   }
 
   @Override

@@ -219,7 +219,7 @@ public final class AgentCleanup {
   }
 
   private static Optional<String> session(AgentState agent) {
-    return agent.registration().flatMap(Registration::session);
+    return agent.registration().flatMap(Registration::evidenceSession);
   }
 
   private boolean wanted(JournalName name, AgentState agent, SignsOfLifeReader signs) {

@@ -190,7 +190,7 @@ record StoredJob(
             .flatMap(it -> it.claims().stream())
             .flatMap(it -> it.session().stream()),
         agents.values().stream()
-            .flatMap(it -> it.registration().flatMap(Registration::session).stream()));
+            .flatMap(it -> it.registration().flatMap(Registration::evidenceSession).stream()));
   }
 
   /** Returns when an agent or operator last used the job. What a cleanup writes does not count. */

@@ -73,9 +73,11 @@ public final class UnheldAgents {
    * This process holds the name until the new one is registered. If it is killed in between, the
    * agent is not taken for dead, since its process may run.
    *
+   * @param exec this process, if it will record the end of the command
    * @throws IOException if the process cannot be started; the agent is not registered then
    */
-  public Process start(JournalName agent, Profile profile, ProcessBuilder command)
+  public Process start(
+      JournalName agent, Profile profile, ProcessBuilder command, Optional<AgentProcess.Exec> exec)
       throws IOException {
     Optional<AgentProcess> self = ProcessTable.describe(ProcessHandle.current().pid());
     register(agent, self.map(AgentProcess::asStarter), profile::or);
@@ -91,7 +93,7 @@ public final class UnheldAgents {
       throw e;
     }
     try {
-      register(agent, ProcessTable.describe(started.pid()), profile::or);
+      register(agent, ProcessTable.describe(started.pid()).map(it -> it.under(exec)), profile::or);
     } catch (AgentSyncException e) {
       // The process is already running, so the call succeeds. This process continues to stand in
       // for it.
@@ -121,7 +123,7 @@ public final class UnheldAgents {
         known -> known.inClient(clientName).inConversation(conversation).assigned(assignment));
   }
 
-  /** Records for other machines that an agent's process has ended, if this one can prove it. */
+  /** Records for other machines and containers that an agent's process is proven to have ended. */
   public void recordEndOfProcess(JournalName agent) {
     transactions
         .registration(agent)

@@ -22,6 +22,7 @@ import io.agentsync.internal.diagnosis.reason.EndedAgent.PassedOn;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.ResultTooLarge;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.Busy;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.CatchingUp;
+import io.agentsync.internal.diagnosis.reason.RunningAgent.ExecEnded;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.FailsRepeatedly;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.NeedsPerson;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.NoHeartbeat;
@@ -126,6 +127,7 @@ class StoredReasonsTest {
         Busy.TOO_LATE,
         new Stuck(Alarm.OVERDUE_STEP, WORK),
         new NoHeartbeat(WORK),
+        new ExecEnded(SIGN),
         new Suspended(SIGN, Optional.of(new Suspended.Pid(7, "host"))),
         new NeedsPerson(TEXT, SIGN),
         new FailsRepeatedly(3, WORK),
