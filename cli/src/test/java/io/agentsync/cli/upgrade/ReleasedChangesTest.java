@@ -1,0 +1,186 @@
+package io.agentsync.cli.upgrade;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.agentsync.cli.testing.NeedsProc;
+import io.agentsync.cli.testing.RecordedStore;
+import io.agentsync.cli.testing.Tool;
+import io.agentsync.cli.testing.Tool.Ran;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * {@code stats --changes} continues from the state file of a released commit: it repeats no mail,
+ * and loses none that is still due. {@code sample-changes.sh} has recorded the file and its store,
+ * and {@code mails.txt} shows what the release has sent.
+ */
+@Tag("needs-time")
+@NeedsProc
+@Timeout(120)
+class ReleasedChangesTest {
+
+  private static final Path RECORDED = Path.of("src/test/resources/changes/79f93d73");
+  private static final String RECORDED_STORE = "/srv/changes/store";
+
+  private static final String NEW = "New";
+  private static final String ALL_CLEAR = "all-clear";
+
+  @TempDir private Path directory;
+  private Path store;
+  private Instant lastCheckOfRelease;
+  private Instant now;
+  private final List<String> mailed = new ArrayList<>();
+
+  @BeforeEach
+  void restore() throws IOException {
+    store = directory.toRealPath().resolve("store");
+    RecordedStore.copyTree(RECORDED.resolve("store"), store);
+    restoreState("state");
+    lastCheckOfRelease = Instant.parse(Files.readString(RECORDED.resolve("time.txt")).strip());
+    now = lastCheckOfRelease;
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"state", "state-on-full-disk"})
+  void theFirstChecksRepeatNoMail(String recording) throws IOException {
+    restoreState(recording);
+
+    checkAfter("1s", "2s");
+
+    assertThat(mailed).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"open", "relapsed", "resolved", "blocked|awaited", "expired"})
+  void anUnchangedProblemIsNeverMailedAgain(String subject) {
+    checkAfter("1s", "2h", "13h");
+
+    assertThat(mailsAbout(subject)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "open,            deregister open",
+    "relapsed,        deregister relapsed",
+    "returned,        deregister returned",
+    "blocked|awaited, deregister awaited; arrive blocked --agent=awaited",
+    "expired,         arrive expired --agent=a --with=a",
+    "monday,          step fetch --job=monday true"
+  })
+  void aProblemThatEndsDuringTheUpgradeGetsOneAllClear(String subject, String commands) {
+    fix(commands);
+
+    checkAfter("1s", "61m", "3h");
+
+    assertThat(mailsAbout(subject)).containsExactly(ALL_CLEAR);
+  }
+
+  @Test
+  void aPausedProblemGetsItsAllClear() {
+    checkAfter("1s", "61m", "3h");
+
+    assertThat(mailsAbout("paused")).containsExactly(ALL_CLEAR);
+  }
+
+  @Test
+  void theAllClearOfARelapseWaitsForAnHour() {
+    fix("deregister relapsed");
+
+    checkAfter("1s", "50m");
+
+    assertThat(mailsAbout("relapsed")).isEmpty();
+  }
+
+  @Test
+  void aProblemThatHasReturnedIsMailedOnceItHasLasted() {
+    checkAfter("1s", "2m", "2h");
+
+    assertThat(mailsAbout("returned")).containsExactly(NEW);
+  }
+
+  @Test
+  void aReportedReasonIsStillHeldBack() {
+    Ran ran = tool().run("step", "fetch", "--job=friday", "sh", "-c", "echo HTTP 503 >&2; exit 1");
+    assertThat(ran.err()).contains("HTTP 503");
+
+    checkAfter("1s", "11h");
+
+    assertThat(mailsAbout("friday")).isEmpty();
+  }
+
+  @Test
+  void aHeldBackFailureIsMailedAfterTwelveHours() {
+    checkAfter("1s", "12h", "25h");
+
+    assertThat(mailsAbout("tuesday")).containsExactly("Again (1 time since the last report)");
+  }
+
+  private void restoreState(String recording) throws IOException {
+    Path target = directory.resolve(stateFile(store.toString()));
+    Files.createDirectories(target.getParent());
+    Files.copy(
+        RECORDED.resolve(recording).resolve(stateFile(RECORDED_STORE)),
+        target,
+        StandardCopyOption.REPLACE_EXISTING);
+  }
+
+  /** Returns the path that the release gives to the file of a check without options. */
+  private static String stateFile(String store) {
+    String key = "[%s, Optional.empty, Optional.empty, Optional.empty]".formatted(store);
+    return "sync-diag/changes-%s.json".formatted(UUID.nameUUIDFromBytes(key.getBytes(UTF_8)));
+  }
+
+  private void fix(String commands) {
+    for (String command : commands.split("; ", -1)) {
+      Ran ran = run(command);
+      assertThat(ran.code()).as(ran.err()).isZero();
+    }
+  }
+
+  /** Runs a check at each of these times after the last check of the release. */
+  private void checkAfter(String... times) {
+    for (String time : times) {
+      now = lastCheckOfRelease.plus(Duration.parse("PT" + time));
+      Ran ran = run("stats --changes");
+      assertThat(ran.code()).as(ran.toString()).isEqualTo(1);
+      mailed.addAll(ran.lines());
+    }
+  }
+
+  /** Returns the kind of each line whose agent, sync point or job matches a regular expression. */
+  private List<String> mailsAbout(String subject) {
+    return mailed.stream()
+        .filter(it -> !it.startsWith("What to do:"))
+        .filter(it -> it.matches("[^:]+: [^:]*\\b(agent|sync point|job) (" + subject + ")\\b.*"))
+        .map(it -> it.substring(0, it.indexOf(':')))
+        .map(it -> it.matches("Resolved|No longer counts") ? ALL_CLEAR : it)
+        .toList();
+  }
+
+  private Ran run(String arguments) {
+    return tool().run(arguments.split(" ", -1));
+  }
+
+  private Tool tool() {
+    return Tool.in(
+            Map.of("AGENT_SYNC_STORE", store.toString(), "XDG_STATE_HOME", directory.toString()))
+        .at(now);
+  }
+}
