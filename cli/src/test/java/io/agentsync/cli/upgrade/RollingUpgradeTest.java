@@ -17,7 +17,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A team stays in step while its members are upgraded one at a time from a released commit, whose
@@ -27,7 +26,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 class RollingUpgradeTest {
 
+  /** Other tests need this commit's jars too, so it costs no further build. */
   private static final String RELEASE = "6b80acd4";
+
+  /** Only the full size has the time to build it. */
+  private static final String LATEST = "79f93d73";
 
   /** Its arrivals and tombstones do not describe the team, and its cleanup saves no results. */
   private static final String WITHOUT_PAYLOADS = "1b16d44b";
@@ -42,7 +45,7 @@ class RollingUpgradeTest {
   @TempDir private Path scratch;
 
   @ParameterizedTest
-  @ValueSource(strings = {WITHOUT_PAYLOADS, RELEASE})
+  @MethodSource("releases")
   void sp23_aTeamStaysInStepInADirectory(String release) throws Exception {
     MemberBuild old = MemberBuild.released(release, scratch);
     assertStaysInStep(directory.resolve("store").toString(), old, restarts(old));
@@ -65,8 +68,14 @@ class RollingUpgradeTest {
         LocalEnsemble.freshLocation(Duration.ofSeconds(6)), old, restartsOnServers(old));
   }
 
+  static List<String> releases() {
+    return TestSize.FULL
+        ? List.of(WITHOUT_PAYLOADS, RELEASE, LATEST)
+        : List.of(WITHOUT_PAYLOADS, RELEASE);
+  }
+
   static List<String> releasesOnServers() {
-    return TestSize.FULL ? List.of(WITHOUT_PAYLOADS, RELEASE) : List.of(RELEASE);
+    return TestSize.FULL ? releases() : List.of(RELEASE);
   }
 
   /** The first two include both signals, and a cleanup by each version while a member is down. */
