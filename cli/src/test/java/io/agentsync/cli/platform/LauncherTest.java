@@ -156,7 +156,12 @@ class LauncherTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"", "LC_ALL=", "LC_ALL=C JAVA_TOOL_OPTIONS=", "LANG=de JDK_JAVA_OPTIONS=-Da=b"})
+      strings = {
+        "",
+        "LC_ALL=",
+        "LC_ALL=C JAVA_TOOL_OPTIONS=",
+        "LANG=de JDK_JAVA_OPTIONS=-Da=b _JAVA_OPTIONS=\"-XX:+UseG1GC  -Da='b *'\""
+      })
   void aCommandOfExecHasTheEnvironmentOfItsCaller(String variables) throws Exception {
     String started = "env -i JAVA_HOME=\"$JAVA_HOME\" %s ".formatted(variables);
     String inherited = run(started + "\"$tool\" --store \"$store\" exec a env");
@@ -177,6 +182,72 @@ class LauncherTest {
     String command = " sh -c 'tr \"\\0\" \" \" </proc/$PPID/cmdline'";
     assertThat(run("AGENT_SYNC_STORE=\"$store\" \"$tool\" " + call + command))
         .contains(" -Xmx32m ");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"-XX:+UseG1GC -Da=b", "-Dcom.sun.management.jmxremote.port=x -Da='b"})
+  void optionsForOtherProgramsDoNotDisturbTheTool(String options) throws Exception {
+    assertThat(runWith(options, "\"$tool\" --version 2>&1")).startsWith("sync-diag ");
+  }
+
+  @Test
+  void optionsForOtherProgramsDoNotHideTheJavaBehindAWrapper() throws Exception {
+    Path wrapper = Files.createDirectories(directory.resolve("wrapper/bin")).resolve("java");
+    Files.writeString(wrapper, "#!/bin/sh\nexec \"$real/bin/java\" \"$@\"\n");
+    Checkout.makeExecutable(wrapper);
+    String script =
+        "real=$JAVA_HOME JAVA_HOME=\"$store/../wrapper\" bash -x \"$tool\" __java-home 2>&1";
+    Files.createDirectory(directory.resolve("store"));
+
+    // Otherwise the launcher tries the next Java, which may be the same one.
+    assertThat(runWith("-Xunknown", script).lines().filter(it -> it.startsWith("+ tried+=")))
+        .hasSize(1);
+  }
+
+  @Test
+  void thePropertiesInJavaOptionsApplyAsInJava() throws Exception {
+    String options =
+        """
+        -Dt.plain=1\t-Xss2m  -Dt.spaces="a  b" '-Dt.whole=a "b"' -Dt.mixed=a'b c'"d'"e -Dt.glob=*
+        -Dt.empty="" -Dt.flag -Dt.path=C:\\new\\ -Dt.shell=$HOME`id`&#@x -Dt.lines='a\r\nb'
+        -XX:ErrorFile="x -Dt.quoted=1" -Dt.plain=2""";
+    String own = " 2>&1 | sed -n '/^    t\\./,/^    user\\./p'";
+    String show = "-XshowSettings:properties";
+
+    assertThat(runWith(options, "SYNC_DIAG_JAVA_OPTS=" + show + " \"$tool\" --version" + own))
+        .contains("t.spaces = a  b")
+        .isEqualTo(runWith(options, "\"$JAVA_HOME/bin/java\" " + show + " -version" + own));
+  }
+
+  @Test
+  void aPasswordInJavaOptionsStaysOffTheCommandLine() throws Exception {
+    String script = "\"$tool\" --store \"$store\" exec a sh -c 'cat /proc/$PPID/cmdline'";
+
+    assertThat(runWith("-Djavax.net.ssl.trustStorePassword=sesame", script))
+        .contains("sync-diag.jar")
+        .doesNotContain("sesame");
+  }
+
+  @Test
+  void theBuildLeavesTheChoiceOfACollectorToTheUser() throws Exception {
+    maven("echo \"[ERROR] $MAVEN_OPTS\"; exit 1");
+
+    assertThat(runWith("-XX:+UseG1GC", "PATH=\"${store%/*}/bin:$PATH\" \"${tool%/*}/build\" 2>&1"))
+        .contains("-XX:-UseSerialGC");
+  }
+
+  @Test
+  void doctorStartsItsSecondProcessWithoutTheUsersOptions() throws Exception {
+    run("\"$tool\" --store \"$store\" arrive p --agent a --with b");
+    String jar = "\"$JAVA_HOME/bin/java\" -jar \"${tool%/*/*}/cli/target/sync-diag.jar\"";
+
+    assertThat(runWith("-XX:+UseG1GC", jar + " --store \"$store\" doctor 2>&1"))
+        .contains("file locks work between processes");
+  }
+
+  private String runWith(String javaOptions, String script) throws Exception {
+    return run(
+        "export _JAVA_OPTIONS='%s'; %s".formatted(javaOptions.replace("'", "'\\''"), script));
   }
 
   @Test

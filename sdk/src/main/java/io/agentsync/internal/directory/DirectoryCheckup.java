@@ -418,6 +418,9 @@ final class DirectoryCheckup {
             OtherProcess.class.getName(),
             directory.file("lock").toString(),
             result.toString());
+    // Their options could select a second garbage collector, or a port that is in use.
+    List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS")
+        .forEach(other.environment()::remove);
     other.environment().put("CLASSPATH", System.getProperty("java.class.path", ""));
     other
         .redirectOutput(ProcessBuilder.Redirect.DISCARD)
