@@ -88,6 +88,17 @@ class PagesTest {
     }
   }
 
+  /**
+   * By default, systemd stops the rest of the unit, which makes the kill look like a clean stop.
+   */
+  @Test
+  void systemdUnitsContinueAfterAKillForLackOfMemory() {
+    assertThat(Page.all().stream().flatMap(page -> page.blocks().stream()).map(Page.Block::lines))
+        .filteredOn(lines -> lines.contains("[Service]"))
+        .isNotEmpty()
+        .allMatch(lines -> lines.contains("OOMPolicy=continue"));
+  }
+
   @Test
   void commandsAreFound() {
     assertThat(typed(Page.of("docs/getting-started.md")))
