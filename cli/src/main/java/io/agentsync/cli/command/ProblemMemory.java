@@ -65,10 +65,12 @@ final class ProblemMemory implements AutoCloseable {
 
   record Reasons(ReportedReasons.State reasons) {}
 
+  private final Invocation call;
   private final Path file;
   private final FileChannel lock;
 
-  private ProblemMemory(Path file, FileChannel lock) {
+  private ProblemMemory(Invocation call, Path file, FileChannel lock) {
+    this.call = call;
     this.file = file;
     this.lock = lock;
   }
@@ -88,7 +90,7 @@ final class ProblemMemory implements AutoCloseable {
               file.resolveSibling(file.getFileName() + ".lock"),
               StandardOpenOption.CREATE,
               StandardOpenOption.WRITE);
-      ProblemMemory memory = new ProblemMemory(file, lock);
+      ProblemMemory memory = new ProblemMemory(call, file, lock);
       if (memory.isLocked()) {
         return memory;
       }
@@ -198,7 +200,7 @@ final class ProblemMemory implements AutoCloseable {
                 ? new Saved(VERSION, problems, reasons.get())
                 : new Places(VERSION, problems));
     try {
-      new StateFile(file).write(text);
+      new StateFile(file).write(text, call.messages()::warnOfLostAccess);
     } catch (CommandException e) {
       throw unusable(e.getMessage() + ". Until it can, every check repeats its report");
     }

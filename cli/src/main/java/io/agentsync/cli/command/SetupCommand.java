@@ -119,7 +119,7 @@ final class SetupCommand extends Subcommand<ExitCode> {
     if (newStore) {
       applyWithStore(plan, store().orElseThrow());
     } else if (!dryRun) {
-      plan.apply();
+      plan.apply(call.messages()::warnOfLostAccess);
     }
     plan.changes().forEach(this::printChange);
     if (remove && !dryRun && !setup.isUsed()) {
@@ -164,7 +164,7 @@ final class SetupCommand extends Subcommand<ExitCode> {
         Files.getFileAttributeView(store, FileOwnerAttributeView.class, LinkOption.NOFOLLOW_LINKS)
             .setOwner(Files.getOwner(store.resolve("..")));
       }
-      plan.apply();
+      plan.apply(call.messages()::warnOfLostAccess);
       print("created", store);
     } catch (IOException e) {
       throw SetupException.of(store, e);

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.zip.DeflaterInputStream;
 import java.util.zip.InflaterInputStream;
 
@@ -65,18 +66,19 @@ record StateFile(Path path) {
   /**
    * Saves a text.
    *
+   * @param narrowed receives the file if its group has lost access to it
    * @throws CommandException if that fails; the old text stays
    */
-  void write(String text) {
+  void write(String text, Consumer<Path> narrowed) {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
     try {
-      OutputFile.replace(path, List.of(bytes, spaces(Math.max(RESERVE, bytes.length))));
+      OutputFile.replace(path, List.of(bytes, spaces(Math.max(RESERVE, bytes.length))), narrowed);
     } catch (CommandException notReplaced) {
       try {
         overwrite(bytes);
       } catch (IOException notOverwritten) {
         // The disk may have room for a first file without a reserve.
-        OutputFile.replace(path, List.of(bytes));
+        OutputFile.replace(path, List.of(bytes), narrowed);
       }
     }
   }

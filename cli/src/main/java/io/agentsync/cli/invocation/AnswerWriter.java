@@ -22,12 +22,14 @@ public final class AnswerWriter {
 
   private final Console console;
   private final GlobalOptions options;
+  private final MessageWriter messages;
 
   private boolean readerRequired;
 
-  AnswerWriter(Console console, GlobalOptions options) {
+  AnswerWriter(Console console, GlobalOptions options, MessageWriter messages) {
     this.console = console;
     this.options = options;
+    this.messages = messages;
   }
 
   public void print(Report report) {
@@ -133,7 +135,7 @@ public final class AnswerWriter {
   private void send(Pieces text, Charset charset, boolean mayPage) {
     Path file = options.outfile.map(console.directory()::resolve).orElse(null);
     if (file != null && !OutputFile.isStandardOutput(file)) {
-      OutputFile.replace(file, text, charset);
+      OutputFile.replace(file, text, charset, messages::warnOfLostAccess);
     } else if (file != null || !mayPage || !paged(text, charset)) {
       inChunks(text, chunk -> console.write(chunk, charset));
     }

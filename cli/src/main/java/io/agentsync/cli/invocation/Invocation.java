@@ -43,8 +43,8 @@ public final class Invocation {
   public Invocation(Console console, GlobalOptions options) {
     this.console = console;
     this.options = options;
-    this.answers = new AnswerWriter(console, options);
     this.messages = new MessageWriter(this, console, options);
+    this.answers = new AnswerWriter(console, options, messages);
     this.store = new StoreAccess(this, console, options);
     this.shell = console.directory();
   }

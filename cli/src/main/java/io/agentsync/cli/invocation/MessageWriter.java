@@ -9,8 +9,10 @@ import io.agentsync.model.report.PlainAdvice;
 import io.agentsync.model.text.Passwords;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.Text;
+import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -21,6 +23,7 @@ public final class MessageWriter {
   private final Invocation call;
   private final Console console;
   private final GlobalOptions options;
+  private final AtomicBoolean warnedOfLostAccess = new AtomicBoolean();
 
   MessageWriter(Invocation call, Console console, GlobalOptions options) {
     this.call = call;
@@ -108,6 +111,15 @@ public final class MessageWriter {
       printNote(
           "%s is a relative path, so it names a different store in each working directory. Use %s instead."
               .formatted(Passwords.mask(store.location()), call.location()));
+    }
+  }
+
+  /** Warns that a replaced file has lost its group's bits. A batch warns only of its first file. */
+  public void warnOfLostAccess(Path file) {
+    if (!warnedOfLostAccess.getAndSet(true)) {
+      printError(
+          "warning: cannot copy the permissions of %s, so its group and the users in its ACL have lost access to it. Other replaced files may be affected too. Restore the access with chmod or setfacl."
+              .formatted(file));
     }
   }
 

@@ -47,23 +47,30 @@ public final class OutputFile {
   /**
    * Replaces the file.
    *
+   * @param narrowed receives the file if its group has lost access to it
    * @throws CommandException if it cannot be written; the old file stays
    */
-  public static void replace(Path file, List<byte[]> content) {
-    replace(file, content::forEach, () -> {});
+  public static void replace(Path file, List<byte[]> content, Consumer<Path> narrowed) {
+    replace(file, content::forEach, narrowed, () -> {});
   }
 
   /** Like the other form. The old file also stays if producing the text fails. */
-  public static void replace(Path file, Pieces text, Charset charset) {
-    replace(file, text, charset, () -> {});
+  public static void replace(Path file, Pieces text, Charset charset, Consumer<Path> narrowed) {
+    replace(file, text, charset, narrowed, () -> {});
   }
 
   /** Like the other form, with a step to take when the new content is ready to be renamed. */
-  public static void replace(Path file, Pieces text, Charset charset, Step beforeRenaming) {
-    replace(file, out -> text.writeTo(it -> out.accept(it.getBytes(charset))), beforeRenaming);
+  public static void replace(
+      Path file, Pieces text, Charset charset, Consumer<Path> narrowed, Step beforeRenaming) {
+    replace(
+        file,
+        out -> text.writeTo(it -> out.accept(it.getBytes(charset))),
+        narrowed,
+        beforeRenaming);
   }
 
-  private static void replace(Path file, Content content, Step beforeRenaming) {
+  private static void replace(
+      Path file, Content content, Consumer<Path> narrowed, Step beforeRenaming) {
     try {
       Path target = followLinks(file);
       if (isDescriptor(target)) {
@@ -74,7 +81,7 @@ public final class OutputFile {
           write(out, content);
         }
       } else {
-        replaceTarget(target, content, beforeRenaming);
+        replaceTarget(target, content, narrowed, beforeRenaming);
       }
     } catch (IOException e) {
       throw new CommandException(ExitCode.STORE, "cannot write %s: %s".formatted(file, reason(e)));
@@ -107,19 +114,23 @@ public final class OutputFile {
     return said == null ? "the file system gave no reason" : said;
   }
 
-  private static void replaceTarget(Path file, Content content, Step beforeRenaming)
-      throws IOException {
+  private static void replaceTarget(
+      Path file, Content content, Consumer<Path> narrowed, Step beforeRenaming) throws IOException {
     // The whole name may already be as long as a name can be.
     String name = String.valueOf(file.getFileName()).replaceFirst("(?s)^(.{50}).+", "$1");
     Path next = file.resolveSibling("." + name + "." + ProcessHandle.current().pid());
     try {
-      try (FileChannel out = ReplacementFile.create(file, next)) {
+      ReplacementFile replacement = ReplacementFile.create(file, next);
+      try (FileChannel out = replacement.channel()) {
         write(Channels.newOutputStream(out), content);
         // Otherwise a power cut could leave an empty file, which would look like a user's edit.
         out.force(false);
       }
       beforeRenaming.run();
       Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+      if (replacement.lostGroupAccess()) {
+        narrowed.accept(file);
+      }
     } finally {
       Files.deleteIfExists(next);
     }

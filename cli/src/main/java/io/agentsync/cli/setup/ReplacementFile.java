@@ -6,8 +6,8 @@ import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.channels.FileChannel;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -20,10 +20,17 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Creates the file that will replace a user's file. Before its first byte, it has the old file's
- * mode, its ACL on Linux, and its owner and group if this user may set them.
+ * The file that will replace a user's file. Before its first byte, it has the old file's mode, its
+ * ACL on Linux, and its owner and group if this user may set them.
+ *
+ * <p>Java cannot read an ACL, and can pass one on only by copying the whole file with its times. If
+ * that fails, GNU {@code cp} copies the permissions alone. If that fails too, the new file gets the
+ * mode without the group's bits, which may be the mask of an ACL that grants the group nothing.
+ *
+ * @param channel the empty file, which the caller has to close
+ * @param lostGroupAccess whether the group's bits had to be dropped
  */
-public final class ReplacementFile {
+public record ReplacementFile(FileChannel channel, boolean lostGroupAccess) {
 
   /** Follows the new file's name in the name of the directory in which it is prepared. */
   static final String DIRECTORY_SUFFIX = ".d";
@@ -38,37 +45,20 @@ public final class ReplacementFile {
     void run() throws IOException;
   }
 
-  private ReplacementFile() {}
-
   /** Creates and opens an empty file. The old file need not exist. */
-  public static FileChannel create(Path old, Path next) throws IOException {
+  public static ReplacementFile create(Path old, Path next) throws IOException {
     // A killed process with the same ID may have left this file, with another mode.
     delete(next);
     PosixFileAttributes wanted;
     try {
       wanted = Files.readAttributes(old, PosixFileAttributes.class);
     } catch (NoSuchFileException | UnsupportedOperationException e) {
-      return FileChannel.open(next, CREATE_NEW, WRITE);
+      return new ReplacementFile(FileChannel.open(next, CREATE_NEW, WRITE), false);
     }
-    // Java can pass on an ACL only by copying the file, and the copy gets its group and its ACL
-    // last. Whoever could open it before then could read both the old and the new content.
-    Path directory =
-        Files.createDirectory(directoryOf(next), PosixFilePermissions.asFileAttribute(OWNER));
     try {
-      if (!Files.isExecutable(directory) || !Files.isWritable(directory)) {
-        // The umask or a default ACL was meant for files.
-        Files.setPosixFilePermissions(directory, OWNER);
-      }
-      FileChannel channel = emptyCopy(old, directory.resolve(COPY), wanted);
-      try {
-        Files.move(directory.resolve(COPY), next, StandardCopyOption.ATOMIC_MOVE);
-      } catch (IOException e) {
-        channel.close();
-        throw e;
-      }
-      return channel;
-    } finally {
-      deleteDirectory(directory);
+      return new ReplacementFile(createWithAcl(old, next, wanted), false);
+    } catch (IOException e) {
+      return createWithoutAcl(next, wanted);
     }
   }
 
@@ -78,26 +68,109 @@ public final class ReplacementFile {
     deleteDirectory(directoryOf(next));
   }
 
-  private static FileChannel emptyCopy(Path old, Path copy, PosixFileAttributes wanted)
+  private static FileChannel createWithAcl(Path old, Path next, PosixFileAttributes wanted)
       throws IOException {
-    Set<PosixFilePermission> mode = new HashSet<>(wanted.permissions());
+    // The copy gets its group and its ACL last. Whoever could open it before then could read both
+    // the old and the new content.
+    Path directory =
+        Files.createDirectory(directoryOf(next), PosixFilePermissions.asFileAttribute(OWNER));
+    try {
+      if (!Files.isExecutable(directory) || !Files.isWritable(directory)) {
+        // The umask or a default ACL was meant for files.
+        Files.setPosixFilePermissions(directory, OWNER);
+      }
+      Path copy = directory.resolve(COPY);
+      if (!hasRoom(directory, wanted.size()) || !copyWithContent(old, copy)) {
+        copyWithoutContent(old, copy);
+      }
+      // The copy of a read-only file is read-only.
+      ifAllowed(() -> view(copy).setPermissions(OWNER));
+      FileChannel channel = FileChannel.open(copy, WRITE, TRUNCATE_EXISTING, NOFOLLOW_LINKS);
+      // If Java's copy cannot set the owner, it sets neither the group nor the mode.
+      setAccess(copy, wanted, wanted.permissions());
+      try {
+        Files.move(copy, next, StandardCopyOption.ATOMIC_MOVE);
+      } catch (IOException e) {
+        channel.close();
+        throw e;
+      }
+      return channel;
+    } finally {
+      ifAllowed(() -> deleteDirectory(directory));
+    }
+  }
+
+  /** A copy that does not fit would fill the disk, and other programs' writes would fail. */
+  private static boolean hasRoom(Path directory, long bytes) {
+    long room = directory.toFile().getUsableSpace();
+    // Some file systems do not know their free space.
+    return room == 0 || bytes < room;
+  }
+
+  private static boolean copyWithContent(Path old, Path copy) throws IOException {
     try {
       Files.copy(old, copy, StandardCopyOption.COPY_ATTRIBUTES);
-    } catch (AccessDeniedException | NoSuchFileException e) {
-      // The group's bits may be the mask of an ACL, which grants the group nothing.
-      mode.removeAll(GROUP);
-      Files.createFile(copy);
+      return true;
+    } catch (IOException e) {
+      Files.deleteIfExists(copy);
+      return false;
     }
-    PosixFileAttributeView view =
-        Files.getFileAttributeView(copy, PosixFileAttributeView.class, NOFOLLOW_LINKS);
-    // The copy of a read-only file is read-only.
-    ifAllowed(() -> view.setPermissions(OWNER));
-    FileChannel channel = FileChannel.open(copy, WRITE, TRUNCATE_EXISTING, NOFOLLOW_LINKS);
-    // If copying cannot set the owner, it sets neither the group nor the mode.
+  }
+
+  private static void copyWithoutContent(Path old, Path copy) throws IOException {
+    // Without a PATH, Java would search the current directory for cp.
+    Process cp =
+        new ProcessBuilder(
+                "/usr/bin/env",
+                "cp",
+                "--attributes-only",
+                "--preserve=mode",
+                "--",
+                old.toString(),
+                copy.toString())
+            .redirectOutput(Redirect.DISCARD)
+            .redirectError(Redirect.DISCARD)
+            .start();
+    cp.getOutputStream().close();
+    // Unlike waitFor, this is not interruptible, so cp never outlives the directory.
+    int code = cp.onExit().join().exitValue();
+    if (code != 0) {
+      throw new IOException("cp exited with code " + code);
+    }
+  }
+
+  private static ReplacementFile createWithoutAcl(Path next, PosixFileAttributes wanted)
+      throws IOException {
+    FileChannel channel =
+        FileChannel.open(
+            next,
+            Set.of(CREATE_NEW, WRITE),
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+    Set<PosixFilePermission> mode = new HashSet<>(wanted.permissions());
+    boolean dropped = mode.removeAll(GROUP);
+    setAccess(next, wanted, mode);
+    return new ReplacementFile(channel, dropped && !hasMode(next, wanted.permissions()));
+  }
+
+  /** Some mounts give all files the same mode, whatever is set. */
+  private static boolean hasMode(Path file, Set<PosixFilePermission> mode) {
+    try {
+      return Files.getPosixFilePermissions(file).equals(mode);
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  private static void setAccess(
+      Path file, PosixFileAttributes wanted, Set<PosixFilePermission> mode) {
+    PosixFileAttributeView view = view(file);
     ifAllowed(() -> view.setGroup(wanted.group()));
     ifAllowed(() -> view.setPermissions(mode));
     ifAllowed(() -> view.setOwner(wanted.owner()));
-    return channel;
+  }
+
+  private static PosixFileAttributeView view(Path file) {
+    return Files.getFileAttributeView(file, PosixFileAttributeView.class, NOFOLLOW_LINKS);
   }
 
   private static void ifAllowed(Change change) {

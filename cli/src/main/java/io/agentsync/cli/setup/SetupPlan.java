@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /**
  * Collects the changes of one run, and makes all of them or none.
@@ -48,9 +49,10 @@ public final class SetupPlan {
   /**
    * Makes the changes.
    *
+   * @param narrowed receives each file whose group has lost access to it
    * @throws SetupException if one of them fails
    */
-  public void apply() {
+  public void apply(Consumer<Path> narrowed) {
     files.keySet().forEach(StagedFile::deleteLeftovers);
     List<StagedFile> staged = changes().stream().map(StagedFile::new).toList();
     try {
@@ -59,6 +61,8 @@ public final class SetupPlan {
     } catch (SetupException e) {
       rollBack(staged);
       throw e;
+    } finally {
+      staged.forEach(file -> file.narrowed().ifPresent(narrowed));
     }
     staged.forEach(StagedFile::finish);
     changes().stream().filter(file -> file.after().isEmpty()).forEach(this::deleteEmptyParents);

@@ -10,6 +10,7 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -23,6 +24,7 @@ final class StagedFile {
   private final Path copy;
   private final Deque<Path> newDirectories = new ArrayDeque<>();
   private boolean committed;
+  private boolean lostGroupAccess;
 
   StagedFile(FileChange change) {
     this.change = change;
@@ -103,6 +105,11 @@ final class StagedFile {
     }
   }
 
+  /** Returns the file if it has been replaced, and its group has lost access to it. */
+  Optional<Path> narrowed() {
+    return committed && lostGroupAccess ? Optional.of(target) : Optional.empty();
+  }
+
   /** Deletes what was kept for a rollback. */
   void finish() {
     deleteLeftovers(target);
@@ -142,7 +149,9 @@ final class StagedFile {
   }
 
   private void writeCopy(String text) throws IOException {
-    ReplacementFile.create(target, copy).close();
+    ReplacementFile replacement = ReplacementFile.create(target, copy);
+    replacement.channel().close();
+    lostGroupAccess |= replacement.lostGroupAccess();
     Files.writeString(copy, text, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.DSYNC);
   }
 

@@ -4,6 +4,7 @@ import static io.agentsync.cli.testing.Installed.assumeInstalled;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.agentsync.cli.testing.Checkout;
 import io.agentsync.cli.testing.Tool;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -20,6 +22,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code --outfile} in a process of its own, with redirections and kills. */
@@ -93,6 +96,70 @@ class OutfileProcessesTest {
 
     shell(directory, "find de -mindepth 1 -maxdepth 1 -perm /077");
     assertThat(directory.resolve("output")).hasContent("de/a.txt");
+  }
+
+  /** The first calls set a file's times, which a share refuses. The second create a directory. */
+  @ParameterizedTest
+  @CsvSource({"/utime, user:1234:r--", "/^mkdir, group::---"})
+  void aFileIsReplacedOnAMountThatRefusesSomeCalls(String calls, String entry) throws Exception {
+    Path file = sharedWithOneUser();
+    run(directory, "fanout", "f", "--job=j", "echo");
+
+    shell(directory, refusing(calls), "jobs", "--outfile=de/a.txt");
+
+    assertThat(file).content().contains("1 job");
+    shell(directory, "getfacl -cn de/a.txt");
+    assertThat(directory.resolve("output")).content().contains(entry).doesNotContain("group::r");
+  }
+
+  @Test
+  void theOldContentNeedsNoRoom() throws Exception {
+    Path file = sharedWithOneUser();
+    Files.write(file, new byte[4 << 20]);
+
+    shell(
+        directory,
+        "ulimit -f 2048; echo a | \"$@\"",
+        "fanout",
+        "f",
+        "--job=j",
+        "--outfile=de/a.txt",
+        "echo");
+
+    assertThat(file).hasSize(2);
+    shell(directory, "getfacl -cn de/a.txt");
+    assertThat(directory.resolve("output")).content().contains("user:1234:r--\ngroup::---\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"rw-rw-r--, rw----r--, 1", "rw-------, rw-------, 0"})
+  void aBatchThatCannotCopyPermissionsDropsTheGroupAndWarnsOnce(
+      String before, String after, int warnings) throws Exception {
+    run(directory, "fanout", "f", "--job=j", "--outfile=de/{}", "echo");
+    try (Stream<Path> files = Files.list(directory.resolve("de"))) {
+      for (Path file : files.toList()) {
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(before));
+      }
+    }
+    Path cp = Files.createDirectory(directory.resolve("bin")).resolve("cp");
+    Checkout.makeExecutable(Files.writeString(cp, "#!/bin/sh\nexit 1\n"));
+    String script = "PATH=$PWD/bin:$PATH; printf 'a\\nb\\nc\\n' | " + refusing("/utime");
+
+    shell(directory, script, "fanout", "f", "--job=k", "--outfile=de/{}", "echo", "new");
+
+    Path last = directory.resolve("de/c");
+    assertThat(last).hasContent("new c");
+    assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(last))).isEqualTo(after);
+    assertThat(Files.readAllLines(directory.resolve("output")))
+        .filteredOn(line -> line.contains("cannot copy the permissions"))
+        .hasSize(warnings);
+  }
+
+  /** Returns a script that runs the tool, for which some system calls fail. */
+  private String refusing(String calls) throws Exception {
+    assumeTrue(shell(directory, "strace -o /dev/null true") == 0, "needs strace");
+    return "strace -f --seccomp-bpf -o /dev/null -e trace=%1$s -e inject=%1$s:error=EPERM \"$@\""
+        .formatted(calls);
   }
 
   private Path sharedWithOneUser() throws Exception {

@@ -35,7 +35,8 @@ class SetupPlanTest {
     plan.file(root.resolve("last")).write("new");
     Files.writeString(root.resolve("last"), "of a client");
 
-    assertThatThrownBy(plan::apply).hasMessageContaining("another program modified");
+    assertThatThrownBy(() -> plan.apply(any -> {}))
+        .hasMessageContaining("another program modified");
     assertThat(file).hasContent("old");
     assertThat(root.toFile().list()).containsOnly("file", "last");
   }
@@ -45,7 +46,7 @@ class SetupPlanTest {
     Set<PosixFilePermission> mode = PosixFilePermissions.fromString("rw-rw----");
     Files.setPosixFilePermissions(file, mode);
     plan.file(file).write("new");
-    plan.apply();
+    plan.apply(any -> {});
 
     assertThat(Files.getPosixFilePermissions(file)).isEqualTo(mode);
   }
@@ -58,7 +59,8 @@ class SetupPlanTest {
     plan.file(root.resolve("last")).write("new");
     Files.writeString(root.resolve("last"), "of a client");
 
-    assertThatThrownBy(plan::apply).hasMessageContaining("another program modified");
+    assertThatThrownBy(() -> plan.apply(any -> {}))
+        .hasMessageContaining("another program modified");
     assertThat(Files.getPosixFilePermissions(file)).isEqualTo(mode);
   }
 
@@ -66,7 +68,7 @@ class SetupPlanTest {
   void aLinkStays() throws IOException {
     Path link = Files.createSymbolicLink(root.resolve("link"), file);
     plan.file(link).delete("{}");
-    plan.apply();
+    plan.apply(any -> {});
 
     assertThat(link).isSymbolicLink().hasContent("{}");
   }
@@ -75,7 +77,8 @@ class SetupPlanTest {
   void aLinkToAMissingFileIsRefused() throws IOException {
     plan.file(Files.createSymbolicLink(root.resolve("link"), root.resolve("gone"))).write("new");
 
-    assertThatThrownBy(plan::apply).hasMessageContaining("a symbolic link to a missing file");
+    assertThatThrownBy(() -> plan.apply(any -> {}))
+        .hasMessageContaining("a symbolic link to a missing file");
   }
 
   @ParameterizedTest
@@ -89,7 +92,7 @@ class SetupPlanTest {
     Files.createDirectories(root.resolve(name).getParent());
     Files.writeString(root.resolve(name), "ne");
     plan.file(file).write("new");
-    plan.apply();
+    plan.apply(any -> {});
 
     assertThat(root.toFile().list()).containsOnly("file");
   }

@@ -17,13 +17,13 @@ record TestProject(Client client, Path root) {
 
   SetupPlan install(boolean allow) {
     SetupPlan plan = setup().install(client, allow);
-    plan.apply();
+    plan.apply(any -> {});
     return plan;
   }
 
   SetupPlan remove() {
     SetupPlan plan = setup().remove(client);
-    plan.apply();
+    plan.apply(any -> {});
     return plan;
   }
 

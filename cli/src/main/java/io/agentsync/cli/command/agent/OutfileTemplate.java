@@ -164,9 +164,9 @@ final class OutfileTemplate implements BatchFiles {
     return index;
   }
 
-  private static void writeIndex(Path file, Map<String, Set<String>> index) {
+  private void writeIndex(Path file, Map<String, Set<String>> index) {
     List<String> lines = new ArrayList<>();
     index.forEach((key, checksums) -> lines.add(key + "\t" + String.join("\t", checksums)));
-    ResultFiles.writeIndex(file, lines);
+    ResultFiles.writeIndex(call, file, lines);
   }
 }

@@ -165,8 +165,9 @@ final class ResultFiles {
     }
   }
 
-  static void writeIndex(Path index, List<String> lines) {
-    OutputFile.replace(index, Pieces.ofLines(lines), StandardCharsets.UTF_8);
+  static void writeIndex(Invocation call, Path index, List<String> lines) {
+    OutputFile.replace(
+        index, Pieces.ofLines(lines), StandardCharsets.UTF_8, call.messages()::warnOfLostAccess);
   }
 
   /**
@@ -181,6 +182,7 @@ final class ResultFiles {
         file,
         result.text(),
         StandardCharsets.UTF_8,
+        call.messages()::warnOfLostAccess,
         () -> {
           // The user may have edited the file while the other results were being written.
           Found found = Found.at(file, result, written);

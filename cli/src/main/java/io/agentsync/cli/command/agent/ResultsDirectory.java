@@ -235,7 +235,8 @@ final class ResultsDirectory {
   }
 
   private void writeIndex(Collection<Saved> entries) {
-    ResultFiles.writeIndex(directory.resolve(INDEX), entries.stream().map(Saved::line).toList());
+    ResultFiles.writeIndex(
+        call, directory.resolve(INDEX), entries.stream().map(Saved::line).toList());
   }
 
   /** Returns names that are valid and distinct on every file system, even one that ignores case. */
