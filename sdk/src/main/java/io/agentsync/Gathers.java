@@ -6,6 +6,7 @@ import io.agentsync.internal.agent.Leases;
 import io.agentsync.internal.agent.StartedCommands;
 import io.agentsync.internal.delivery.Courier;
 import io.agentsync.internal.diagnosis.GatherOutcomes;
+import io.agentsync.internal.engine.LaggingStore;
 import io.agentsync.internal.lead.GatherLead;
 import io.agentsync.internal.registry.Assignment;
 import io.agentsync.internal.synchronizer.ScopeContext;
@@ -129,6 +130,10 @@ public final class Gathers {
    */
   public Optional<Delivery> receipt(String gatherId, String worker) {
     Names.require("agent ID", worker);
+    if (context.store() instanceof LaggingStore store) {
+      // A supervisor that missed its command's failure would replace it with a success (G-6).
+      store.catchUp();
+    }
     return context
         .gathers()
         .read(gatherId)

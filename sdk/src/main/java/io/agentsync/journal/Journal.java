@@ -40,9 +40,11 @@ public interface Journal extends AutoCloseable {
    * records, a call may return only the first of them, but the result is empty only if there are no
    * more.
    *
-   * <p>The ZooKeeper engine can briefly miss a record that another client has just appended,
-   * because ZooKeeper's {@code sync} is not a quorum operation. It never misses a record before one
-   * that this client has appended.
+   * <p>The ZooKeeper engine can briefly miss a record that another client has just appended, for
+   * two reasons. The leader treats {@code sync} as a plain read, so it may respond before it has
+   * applied a write that a follower has already confirmed. And a leader that is cut off from the
+   * other servers keeps responding for up to {@code syncLimit × tickTime}. The engine never misses
+   * a record before one that this client has appended.
    *
    * <p>A call that throws an exception does not advance the read position, so no record is skipped.
    *

@@ -5,6 +5,7 @@ import io.agentsync.model.StoreException;
 import io.agentsync.model.StoreUnreachableException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
@@ -12,6 +13,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.KeeperException.Code;
+import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.ACL;
@@ -155,9 +158,28 @@ final class EnsembleClient implements AutoCloseable {
     return connection.refused();
   }
 
-  /** Sends a read that sees all that the ensemble has committed so far. */
+  /**
+   * Sends a read behind a {@code sync}. On the leader, it can still miss the newest writes of other
+   * clients, unless it follows {@link #catchUp} or another write.
+   */
   <T> T readLatest(ZnodeRequest<T> read) throws KeeperException {
     return call(readAfter(ZnodeRequest.sync(), read));
+  }
+
+  /**
+   * Waits until this client's server has applied all that the ensemble has committed so far. A
+   * transaction that only checks a znode changes nothing and needs no permission to write, but a
+   * quorum orders it like any other write.
+   */
+  void catchUp() {
+    try {
+      call(ZnodeRequest.transaction(List.of(Op.check(location.root(), -1))));
+    } catch (KeeperException e) {
+      // A failed check is ordered too. A read-only server has no quorum to catch up with.
+      if (!Set.of(Code.NONODE, Code.NOAUTH, Code.NOTREADONLY).contains(e.code())) {
+        throw failure(location.root(), e);
+      }
+    }
   }
 
   /**

@@ -118,6 +118,8 @@ record JournalAppender(
   private boolean exists(RecordZnode znode, int known, UnansweredException loss) {
     try {
       EnsembleClient searching = client.withSharedTimeout();
+      // The new server may be a leader that has yet to apply the append.
+      searching.catchUp();
       int end = searching.readLatest(ZnodeRequest.exists(journal)).getCversion();
       RecordFetcher fetcher = new RecordFetcher(searching, RecordFetcher.isLarge(znode.data()));
       fetcher.add(journal, known, end);

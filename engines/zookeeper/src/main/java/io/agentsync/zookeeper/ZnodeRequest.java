@@ -89,7 +89,7 @@ interface ZnodeRequest<T> {
                 });
   }
 
-  /** Lets the requests behind it see all that the ensemble has committed so far. */
+  /** Makes a follower catch up with its leader. The leader treats it as a plain read. */
   static ZnodeRequest<String> sync() {
     return client -> {
       Answer<String> answer = new Answer<>();

@@ -1,6 +1,7 @@
 package io.agentsync.zookeeper;
 
 import io.agentsync.internal.engine.IdentifiedStore;
+import io.agentsync.internal.engine.LaggingStore;
 import io.agentsync.internal.engine.NamePruningStore;
 import io.agentsync.internal.engine.ReplacingStore;
 import io.agentsync.journal.Contents;
@@ -35,7 +36,12 @@ import java.util.stream.Collectors;
  * for it.
  */
 final class ZooKeeperStore
-    implements JournalStore, IdentifiedStore, NamePruningStore, ReplacingStore, StoreCheckup {
+    implements JournalStore,
+        IdentifiedStore,
+        LaggingStore,
+        NamePruningStore,
+        ReplacingStore,
+        StoreCheckup {
 
   private final EnsembleLocation location;
   private final ClientSettings settings;
@@ -127,6 +133,11 @@ final class ZooKeeperStore
   @Override
   public Durability durability() {
     return Durability.POWER;
+  }
+
+  @Override
+  public void catchUp() {
+    client.catchUp();
   }
 
   @Override

@@ -10,11 +10,16 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntPredicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,12 +40,14 @@ final class FaultyProxy implements Closeable {
   /** The client sends requests from this type on by itself, such as its credentials. */
   private static final int FIRST_INTERNAL = 100;
 
+  private static final int PING = 11;
   private static final int NOTIFICATION = -1;
 
   private final int serverPort;
   private final ServerSocket listener;
   private final Set<Socket> open = ConcurrentHashMap.newKeySet();
   private final AtomicInteger requests = new AtomicInteger();
+  private final Queue<Integer> types = new ConcurrentLinkedQueue<>();
   private final AtomicInteger events = new AtomicInteger();
   private volatile boolean cut;
   private volatile IntPredicate cutsBefore = type -> false;
@@ -106,6 +113,11 @@ final class FaultyProxy implements Closeable {
     return requests.getAndSet(0);
   }
 
+  /** Returns the types of the requests since the last call, in their order. */
+  List<Integer> takeTypes() {
+    return Stream.generate(types::poll).takeWhile(Objects::nonNull).toList();
+  }
+
   /** Returns the number of watch events since the last call. */
   int takeEvents() {
     return events.getAndSet(0);
@@ -167,6 +179,9 @@ final class FaultyProxy implements Closeable {
         if (counted && (requesting ? cutsBefore(type) : swallows(packet))) {
           closeConnections();
           return;
+        }
+        if (counted && requesting && type > 0 && type < FIRST_INTERNAL && type != PING) {
+          types.add(type);
         }
         out.writeInt(packet.length);
         out.write(packet);
