@@ -1,22 +1,29 @@
 package io.agentsync.cli.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.agentsync.cli.testing.Container;
 import io.agentsync.cli.testing.LocalEnsemble;
 import io.agentsync.cli.testing.LocalPostgres;
+import io.agentsync.cli.testing.NeedsProc;
 import io.agentsync.cli.testing.ShortPath;
 import io.agentsync.cli.testing.TestSize;
 import io.agentsync.cli.upgrade.MixedTeam.Signal;
 import io.agentsync.cli.upgrade.MixedTeam.While;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A team stays in step while its members are upgraded one at a time from a released commit, whose
@@ -66,6 +73,29 @@ class RollingUpgradeTest {
     MemberBuild old = MemberBuild.released(release, scratch);
     assertStaysInStep(
         LocalEnsemble.freshLocation(Duration.ofSeconds(6)), old, restartsOnServers(old));
+  }
+
+  @Test
+  @NeedsProc
+  void sp11_anOldToolOnTheHostSeesTheAgeOfAHeartbeatFromAContainer() throws Exception {
+    assumeTrue(Container.WORKS, "needs namespaces");
+    MemberBuild old = MemberBuild.released(TestSize.FULL ? LATEST : RELEASE, scratch);
+    String store = directory.resolve("store").toString();
+    try (MixedTeam team = new MixedTeam(store, directory)) {
+      for (String member : LedgerMember.TEAM) {
+        team.start(member, member.equals("scorer") ? CURRENT.contained() : old);
+      }
+      team.awaitRounds(1);
+
+      List<String> command = new ArrayList<>(old.tool());
+      command.addAll(List.of("registry", "--store", store, "--json"));
+      JsonNode report =
+          JsonMapper.shared().readTree(new ProcessBuilder(command).start().getInputStream());
+
+      assertThat(report.path("agents").valueStream().map(it -> it.path("evidence").asString()))
+          .hasSameSizeAs(LedgerMember.TEAM)
+          .allMatch(it -> it.matches(".*last heartbeat .* ago"));
+    }
   }
 
   static List<String> releases() {
