@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.agentsync.cli.testing.Installed;
+import io.agentsync.cli.testing.Language;
 import io.agentsync.cli.testing.TestStore;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.cli.testing.Tool.Ran;
@@ -24,15 +26,24 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The tool without disk space, permissions, file descriptors or a reader of its output. */
+/**
+ * The tool without disk space, permissions, file descriptors or a reader of its output. The tests
+ * that start a process also run it in a locale that translates the system's errors.
+ */
 @Timeout(120)
 @Tag("needs-time")
 class ScarceTest {
 
   @TempDir Path directory;
   private final List<Path> mounts = new ArrayList<>();
+
+  static List<Language> languages() {
+    return Language.sample();
+  }
 
   @AfterEach
   void unmount() throws Exception {
@@ -64,9 +75,9 @@ class ScarceTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {10, 70_000})
-  void aBatchWaitsForSpace_withOneNote(int size) throws Exception {
-    Said said = batchOnAFullDisk(size, "30m", "1");
+  @CsvSource({"ENGLISH, 10", "GERMAN, 70000"})
+  void aBatchWaitsForSpace_withOneNote(Language language, int size) throws Exception {
+    Said said = batchOnAFullDisk(language, size, "30m", "1");
 
     assertThat(said.out()).hasLineCount(2).contains("the store is full").endsWith("\n0 0 60\n");
   }
@@ -74,7 +85,7 @@ class ScarceTest {
   @Test
   @Tag("full-size-only")
   void aBatchKeepsItsResultsForLongerThanItsTimeout() throws Exception {
-    assertThat(batchOnAFullDisk(70_000, "5s", "40").out())
+    assertThat(batchOnAFullDisk(Language.ENGLISH, 70_000, "5s", "40").out())
         .doesNotContain("\tat ")
         .endsWith("\n0 0 60\n");
   }
@@ -83,13 +94,14 @@ class ScarceTest {
    * Runs 60 commands, of which the fifth fills the disk. The last line has the exit code, the calls
    * while the disk was full, and all calls.
    */
-  private Said batchOnAFullDisk(int size, String timeout, String seconds) throws Exception {
+  private Said batchOnAFullDisk(Language language, int size, String timeout, String seconds)
+      throws Exception {
     tmpfs("size=16m");
     String script =
         """
         cd '%s'; : >err
         seq 60 | "$@" 2>err >/dev/null &
-        until grep -q 'is full' err; do sleep 0.1; done
+        until grep -q 'is full' err || ! kill -0 $!; do sleep 0.1; done
         before=$(wc -l <calls); sleep %s; meanwhile=$(($(wc -l <calls) - before))
         rm disk/ballast; wait $!; code=$?
         cat err; echo $code $meanwhile $(wc -l <calls)
@@ -97,6 +109,7 @@ class ScarceTest {
     String work =
         "echo $1 >>calls; [ $1 != 5 ] || cat /dev/zero 2>&- >disk/ballast; yes | head -c $0";
     return java(
+        language,
         script.formatted(directory, seconds),
         MAIN,
         "fanout",
@@ -110,6 +123,28 @@ class ScarceTest {
         "-c",
         work,
         size);
+  }
+
+  @ParameterizedTest
+  @MethodSource("languages")
+  void aDeliveryWaitsForInodes(Language language) throws Exception {
+    Path disk = tmpfs("size=16m,nr_inodes=100");
+    try (TestStore points = new TestStore(disk.resolve("store"))) {
+      points.completed("p");
+    }
+    String script =
+        """
+        cd '%s'; : >err; mkdir disk/ballast; touch disk/ballast/{1..100} 2>/dev/null
+        "$@" --store=disk/store deliver g --agent a 2>err >/dev/null &
+        until [ -s err ] || ! kill -0 $!; do sleep 0.1; done
+        rm -r disk/ballast; wait $!; code=$?
+        cat err; exit $code
+        """;
+
+    Said said = java(language, script.formatted(directory), MAIN);
+
+    assertThat(said.out()).contains(language.noSpace());
+    assertThat(said.code()).as(said.out()).isZero();
   }
 
   @Test
@@ -205,14 +240,19 @@ class ScarceTest {
     assertThat(doctor.out()).contains("is read-only for you, so writing was not tested");
   }
 
-  @Test
-  void withoutFileDescriptorsTheStoreIsNotCalledEmpty() throws Exception {
+  @ParameterizedTest
+  @MethodSource("languages")
+  void withoutFileDescriptorsTheStoreIsNotCalledEmpty(Language language) throws Exception {
     Path store = directory.resolve("store");
     try (TestStore points = new TestStore(store)) {
       points.completed("p");
     }
     Said said =
-        java("ulimit -n 256; exec \"$@\" </dev/null", "io.agentsync.cli.StarvedTool", store);
+        java(
+            language,
+            "ulimit -n 256; exec \"$@\" </dev/null",
+            "io.agentsync.cli.StarvedTool",
+            store);
     assertThat(said.code()).as(said.out()).isZero();
     List<String> lines = said.out().lines().toList();
     String found = lines.get(0);
@@ -224,21 +264,36 @@ class ScarceTest {
         .allMatch(line -> line.contains("cannot be"));
   }
 
-  @Test
-  void aFullOutputDeviceExitsWith4() throws Exception {
+  @ParameterizedTest
+  @MethodSource("languages")
+  void aLackOfDescriptorsIsRetried_unlikeAWrongPath(Language language) throws Exception {
+    Said said =
+        java(
+            language,
+            "ulimit -n 256; exec \"$@\"",
+            StarvedWriter.class.getName(),
+            directory.resolve("store"));
+
+    assertThat(said.out().lines()).containsExactly("true", "false", "true", "false");
+  }
+
+  @ParameterizedTest
+  @MethodSource("languages")
+  void aFullOutputDeviceExitsWith4(Language language) throws Exception {
     assumeTrue(Files.exists(Path.of("/dev/full")), "needs /dev/full");
     Path store = directory.resolve("store");
     try (TestStore points = new TestStore(store)) {
       points.completed("p");
     }
-    Said said = java("exec \"$@\" --store '%s' list >/dev/full".formatted(store), MAIN);
+    Said said = java(language, "exec \"$@\" --store '%s' list >/dev/full".formatted(store), MAIN);
     assertThat(said.code()).isEqualTo(4);
     assertThat(said.out())
-        .isEqualTo("sync-diag: cannot write the output: No space left on device\n");
+        .isEqualTo("sync-diag: cannot write the output: " + language.noSpace() + "\n");
   }
 
-  @Test
-  void aClosedPipeExitsWith0() throws Exception {
+  @ParameterizedTest
+  @MethodSource("languages")
+  void aClosedPipeExitsWith0(Language language) throws Exception {
     Path store = directory.resolve("store");
     try (TestStore points = new TestStore(store)) {
       for (int i = 0; i < 300; i++) {
@@ -248,32 +303,58 @@ class ScarceTest {
     String script = "\"$@\" --store '%s' explain %s | true; echo ${PIPESTATUS[0]}";
     Said said =
         java(
+            language,
             script.formatted(
                 store, "a-point-with-a-long-name-so-that-the-pipe-is-full-" + "x".repeat(60) + 1),
             MAIN);
     assertThat(said.out()).isEqualTo("0\n");
     Said list =
-        java("\"$@\" --store '%s' list | head -n 1; echo ${PIPESTATUS[0]}".formatted(store), MAIN);
+        java(
+            language,
+            "\"$@\" --store '%s' list | head -n 1; echo ${PIPESTATUS[0]}".formatted(store),
+            MAIN);
     assertThat(list.out()).isEqualTo("Store: " + store + "\n0\n");
   }
 
-  @Test
-  void aClosedPipeDoesNotHideAFailure() throws Exception {
+  @ParameterizedTest
+  @CsvSource({"full, 4", "closed, 0"})
+  void aNonBlockingPipeIsNotClosedJustBecauseItIsFull(String state, int code) throws Exception {
+    Installed.assumeInstalled("python3");
+    String script =
+        """
+        exec python3 -c '
+        import os, subprocess, sys
+        reader, writer = os.pipe()
+        os.set_blocking(writer, False)
+        os.write(writer, bytes(1 << 21))
+        if "%s" == "closed": os.close(reader)
+        sys.exit(subprocess.call(sys.argv[1:], stdout=writer))' "$@"
+        """;
+
+    assertThat(java(Language.GERMAN, script.formatted(state), MAIN, "--help").code())
+        .isEqualTo(code);
+  }
+
+  @ParameterizedTest
+  @MethodSource("languages")
+  void aClosedPipeDoesNotHideAFailure(Language language) throws Exception {
     String call =
         "\"$@\" --store '%s' %%s | true; echo ${PIPESTATUS[0]}"
             .formatted(directory.resolve("store"));
 
-    assertThat(java(call.formatted("sync p --agent a --with b --timeout 100ms"), MAIN).out())
+    assertThat(
+            java(language, call.formatted("sync p --agent a --with b --timeout 100ms"), MAIN).out())
         .contains("timed out")
         .endsWith("1\n");
-    assertThat(java(call.formatted("stats --check"), MAIN).out()).endsWith("1\n");
+    assertThat(java(language, call.formatted("stats --check"), MAIN).out()).endsWith("1\n");
   }
 
   private static final String MAIN = "io.agentsync.cli.Main";
 
   private record Said(int code, String out) {}
 
-  private static Said java(String script, String main, Object... arguments) throws Exception {
+  private Said java(Language language, String script, String main, Object... arguments)
+      throws Exception {
     List<String> command = new ArrayList<>(List.of("bash", "-c", script, "bash"));
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", main));
@@ -281,6 +362,7 @@ class ScarceTest {
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
     builder.environment().put("CLASSPATH", System.getProperty("java.class.path"));
     builder.environment().remove("JAVA_TOOL_OPTIONS");
+    language.select(builder.environment(), directory.resolve("locales"));
     Process process = builder.start();
     String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     return new Said(process.waitFor(), out);

@@ -1,6 +1,7 @@
 package io.agentsync.cli.invocation;
 
 import io.agentsync.cli.text.TextStyle;
+import io.agentsync.internal.machine.Pipes;
 import io.agentsync.internal.machine.Terminals;
 import io.agentsync.model.TimeSource;
 import java.io.FileDescriptor;
@@ -97,7 +98,8 @@ public record Console(
       out.write(text.getBytes(as));
       out.flush();
     } catch (IOException e) {
-      throw new OutputException(e);
+      throw new OutputException(
+          e, out instanceof FileOutputStream && Pipes.stdoutIsBlockingPipeOrSocket());
     }
   }
 

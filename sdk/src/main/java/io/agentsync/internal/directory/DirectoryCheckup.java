@@ -8,7 +8,6 @@ import io.agentsync.model.Durability;
 import io.agentsync.model.Durations;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.text.ShellWord;
-import java.io.File;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.nio.channels.FileChannel;
@@ -137,13 +136,11 @@ final class DirectoryCheckup {
 
   /** Says that the disk is full, unless it has room or does not tell its size. */
   Optional<String> fullDisk() {
-    File disk = FileSystems.existing(root).toFile();
-    long free = disk.getUsableSpace();
-    // Some file systems refuse writes before they have run out, and a tiny disk is never roomy.
-    return free < Math.min(MEBIBYTE, disk.getTotalSpace() / 100)
+    Path disk = FileSystems.existing(root);
+    return FileSystems.isFull(disk)
         ? Optional.of(
             "the disk is full, with %d KiB free. Free some space, so that agents can write"
-                .formatted(free / 1024))
+                .formatted(disk.toFile().getUsableSpace() / 1024))
         : Optional.empty();
   }
 

@@ -1,16 +1,22 @@
 package io.agentsync.internal.directory;
 
+import io.agentsync.internal.engine.ShortageException;
+import io.agentsync.internal.machine.SystemError;
 import io.agentsync.model.StoreException;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 
-/** Turns I/O errors into exceptions that name the file and give the reason in plain words. */
+/**
+ * Turns I/O errors into exceptions that name the file and give the reason in plain words. The type
+ * of the exception says whether the reason is a shortage.
+ */
 final class FileErrors {
 
   private FileErrors() {}
@@ -22,7 +28,26 @@ final class FileErrors {
    */
   static StoreException of(Path path, String failure, IOException cause) {
     String owner = cause instanceof AccessDeniedException ? ". " + FileOwnership.explain(path) : "";
-    return new StoreException(path.toString(), failure + " (" + reason(cause) + ")" + owner, cause);
+    String text = failure + " (" + reason(cause) + ")" + owner;
+    SystemError error = SystemError.of(cause).orElse(null);
+    if (error == SystemError.NO_SPACE || isOnFullDisk(path, cause)) {
+      return ShortageException.ofSpace(path.toString(), text, cause);
+    }
+    return error == SystemError.TOO_MANY_FILES
+        ? ShortageException.ofDescriptors(path.toString(), text, cause)
+        : new StoreException(path.toString(), text, cause);
+  }
+
+  /** Asks the disk, for systems whose messages {@link SystemError} does not know, like Windows. */
+  private static boolean isOnFullDisk(Path path, IOException cause) {
+    if (cause.getClass() != IOException.class && cause.getClass() != FileSystemException.class) {
+      return false;
+    }
+    // Space does not help a read-only disk, or a path that leads through a file.
+    Path existing = FileSystems.existing(path);
+    return (existing.equals(path) || Files.isDirectory(existing))
+        && Files.isWritable(existing)
+        && FileSystems.isFull(existing);
   }
 
   /** Returns the reason in a few words. */

@@ -3,6 +3,7 @@ package io.agentsync.internal.directory;
 import io.agentsync.internal.machine.Volumes;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.text.Passwords;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -91,6 +92,13 @@ final class FileSystems {
       existing = existing.getParent();
     }
     return existing;
+  }
+
+  /** Returns whether the disk that holds an existing file is full. */
+  static boolean isFull(Path existing) {
+    File disk = existing.toFile();
+    // Some file systems refuse writes before they have run out, and a tiny disk is never roomy.
+    return disk.getUsableSpace() < Math.min(1024 * 1024, disk.getTotalSpace() / 100);
   }
 
   static void check(Path root, String type) {

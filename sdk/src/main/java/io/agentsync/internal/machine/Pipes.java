@@ -32,6 +32,21 @@ public final class Pipes {
   }
 
   /**
+   * Returns whether this process's standard output is an unnamed pipe or a socket, and waits for
+   * its reader. A write to it then fails only if the reader has gone. Only Linux shows that.
+   */
+  public static boolean stdoutIsBlockingPipeOrSocket() {
+    if (OperatingSystem.CURRENT != OperatingSystem.LINUX) {
+      return false;
+    }
+    String file = ProcFiles.SYSTEM.link("self/fd/1");
+    DescriptorFlags flags = DescriptorFlags.in(ProcFiles.SYSTEM.text("self/fdinfo/1"));
+    return (file.startsWith("pipe:") || file.startsWith("socket:"))
+        && !flags.isNonBlocking()
+        && !flags.isReadOnly();
+  }
+
+  /**
    * Tries to give a named pipe the wanted capacity, and returns the capacity that it has. The
    * change lasts as long as some process has the pipe open.
    */

@@ -3,6 +3,7 @@ package io.agentsync.internal.machine;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -23,6 +24,14 @@ final class SystemCommand {
 
   /** Returns what the command prints; empty if it fails, or does not end in time. */
   static String output(Duration maxWait, String... command) {
+    return output(maxWait, StandardCharsets.UTF_8, command);
+  }
+
+  static String output(Charset charset, String... command) {
+    return output(TIMEOUT, charset, command);
+  }
+
+  private static String output(Duration maxWait, Charset charset, String... command) {
     try {
       Process process =
           new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD).start();
@@ -41,7 +50,7 @@ final class SystemCommand {
           exit.copy().completeOnTimeout(process, DRAIN_MILLIS, TimeUnit.MILLISECONDS).join();
         }
         in.transferTo(printed);
-        return process.exitValue() == 0 ? printed.toString(StandardCharsets.UTF_8).strip() : "";
+        return process.exitValue() == 0 ? printed.toString(charset).strip() : "";
       }
     } catch (IOException | UnsupportedOperationException e) {
       // This system does not have the program.

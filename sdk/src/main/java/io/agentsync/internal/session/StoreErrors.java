@@ -1,16 +1,18 @@
 package io.agentsync.internal.session;
 
+import io.agentsync.internal.engine.ShortageException;
 import io.agentsync.model.NotDurableException;
 import io.agentsync.model.StoreBusyException;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.StoreUnreachableException;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.util.concurrent.TimeoutException;
 
 /** Tells the errors of a store that are worth retrying from those that are not (SP-12). */
 public final class StoreErrors {
 
-  /** The JDK has no type for these errors, and PostgreSQL passes on the system's words too. */
+  /** Our engines throw a {@link ShortageException}. These English words are the fallback. */
   private static final String FULL =
       "(?is).*(no space left|not enough space|quota exceeded|could not extend file).*";
 
@@ -24,6 +26,7 @@ public final class StoreErrors {
     if (error instanceof StoreUnreachableException
         || error instanceof StoreBusyException
         || error instanceof NotDurableException
+        || error instanceof ShortageException
         || cause instanceof TimeoutException) {
       return true;
     }
@@ -34,11 +37,17 @@ public final class StoreErrors {
   }
 
   public static boolean isFull(StoreException error) {
-    return hasCause(error, FULL);
+    return (error instanceof ShortageException shortage && shortage.isFull())
+        || hasCause(error, FULL);
   }
 
   private static boolean hasCause(StoreException error, String pattern) {
     Throwable cause = error.getCause();
-    return cause != null && String.valueOf(cause.getMessage()).matches(pattern);
+    if (cause == null) {
+      return false;
+    }
+    // The name of a file may contain any words.
+    String said = cause instanceof FileSystemException e ? e.getReason() : cause.getMessage();
+    return said != null && said.matches(pattern);
   }
 }

@@ -75,6 +75,7 @@ class DeliveryRetriesTest implements DeliveryRetries.Target {
     return Stream.of(
         causedBy(null),
         causedBy(new AccessDeniedException("f")),
+        causedBy(new AccessDeniedException("quota exceeded/f")),
         causedBy(new FileSystemException("f", null, "Not a directory")));
   }
 
