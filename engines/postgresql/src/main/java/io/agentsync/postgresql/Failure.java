@@ -1,5 +1,6 @@
 package io.agentsync.postgresql;
 
+import io.agentsync.internal.engine.ShortageException;
 import io.agentsync.model.ReadOnlyStoreException;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.StoreUnreachableException;
@@ -22,6 +23,11 @@ final class Failure extends SQLException {
 
   /** Neon's proxy and Supavisor use this state for most errors of their own. */
   private static final String INTERNAL_ERROR = "XX000";
+
+  private static final String DISK_FULL = "53100";
+
+  /** The server has this state for too many open files. */
+  private static final String INSUFFICIENT_RESOURCES = "53000";
 
   private enum Kind {
     UNAVAILABLE("the server is unavailable (%s)"),
@@ -121,15 +127,39 @@ final class Failure extends SQLException {
 
   /** The driver gives these errors the same state as a lost connection. */
   private static boolean isAboutClientKey(SQLException error) {
+    return isThrownIn(error, ".*KeyManager\\.[^.]+");
+  }
+
+  /**
+   * Returns whether the class and method that created an error match a pattern. The driver gives
+   * many errors the same state, and translates their messages into the JVM's language.
+   */
+  private static boolean isThrownIn(SQLException error, String pattern) {
     StackTraceElement[] stack = error.getStackTrace();
-    return stack.length > 0 && stack[0].getClassName().endsWith("KeyManager");
+    return stack.length > 0
+        && (stack[0].getClassName() + "." + stack[0].getMethodName()).matches(pattern);
   }
 
   /** Translates a driver error. */
   static Failure of(SQLException error) {
-    ServerErrorMessage sent =
-        error instanceof PSQLException driver ? driver.getServerErrorMessage() : null;
-    return of(error, sent != null && "FATAL".equals(sent.getSeverity()));
+    return of(error, endsConnection(error));
+  }
+
+  /** The server translates the severity, but the driver adds an error if the connection ends. */
+  private static boolean endsConnection(SQLException error) {
+    for (SQLException next = error.getNextException();
+        next != null;
+        next = next.getNextException()) {
+      if (String.valueOf(next.getSQLState()).startsWith("08")) {
+        return true;
+      }
+    }
+    ServerErrorMessage sent = fromServer(error);
+    return sent != null && "FATAL".equals(sent.getSeverity());
+  }
+
+  private static @Nullable ServerErrorMessage fromServer(SQLException error) {
+    return error instanceof PSQLException driver ? driver.getServerErrorMessage() : null;
   }
 
   private static Failure of(SQLException error, boolean endsConnection) {
@@ -138,7 +168,8 @@ final class Failure extends SQLException {
     }
     String state = String.valueOf(error.getSQLState());
     String said = said(error);
-    if (said.matches("(?is).*(channel binding|requireAuth|GSS Enc).*")) {
+    if (isThrownIn(error, ".*\\.(enableGSSEncrypted|AuthMethod\\.checkAuth)")
+        || said.matches("(?is).*(channel binding|requireAuth|GSS Enc).*")) {
       return new Failure(
           Kind.PERMANENT,
           "the server does not meet the security requirements (%s)".formatted(said),
@@ -149,7 +180,7 @@ final class Failure extends SQLException {
         state.matches("08(?!004)...|57P..|53300|25006|25P0[34]")
             || (endsConnection && state.equals(INTERNAL_ERROR));
     String remedy =
-        switch (isAboutTls(error) ? "TLS" : state) {
+        switch (isAboutTls(error) ? "TLS" : isFull(error) ? DISK_FULL : state) {
           case "TLS" -> "Check sslmode and the certificates";
           case "28P01", "08004" -> LoginRefusal.AUTHENTICATION.remedy;
           case "28000" -> "Check that the user exists and that pg_hba.conf allows it to connect";
@@ -159,7 +190,7 @@ final class Failure extends SQLException {
           case "42501" ->
               "Have the owner of the tables (or of the database, if there are no tables yet) run the script that sync-diag doctor --sql prints for this store";
           case "42P01", "42P07", "42883" -> "Use a schema that no other program modifies";
-          case "53100" -> "Free some disk space on the server, then run sync-diag cleanup";
+          case DISK_FULL -> "Free some disk space on the server, then run sync-diag cleanup";
           case "53300" -> "Raise max_connections, allowing two connections for each process";
           default -> temporary ? CHECK_SERVER : "Check the server log";
         };
@@ -178,7 +209,18 @@ final class Failure extends SQLException {
 
   static boolean isAboutTls(SQLException error) {
     return String.valueOf(error.getSQLState()).startsWith("08")
-        && String.valueOf(error.getMessage()).matches("(?s).*(SSL|hostnameverifier).*");
+        && (isThrownIn(error, ".*\\.(enableSSL|MakeSSL\\.\\w+|LibPQFactory\\.<init>)")
+            || String.valueOf(error.getMessage()).matches("(?s).*(SSL|hostnameverifier).*"));
+  }
+
+  /** An exceeded quota has no state of its own, but the server names the routine that failed. */
+  private static boolean isFull(SQLException error) {
+    String state = String.valueOf(error.getSQLState());
+    ServerErrorMessage sent = fromServer(error);
+    return state.equals(DISK_FULL)
+        || (sent != null
+            && state.matches(INTERNAL_ERROR + "|58030")
+            && String.valueOf(sent.getRoutine()).matches("mdcreate|md(zero)?extend"));
   }
 
   private static String said(SQLException error) {
@@ -188,11 +230,12 @@ final class Failure extends SQLException {
     if (error.getCause() instanceof SocketTimeoutException) {
       return "it is not responding";
     }
-    return String.valueOf(error.getMessage())
+    ServerErrorMessage sent = fromServer(error);
+    return String.valueOf(sent == null ? error.getMessage() : sent.getMessage())
         .lines()
         .findFirst()
         .orElse("")
-        .replaceAll("^(ERROR|FATAL): |\\. Check that.*|\\.$", "");
+        .replaceAll("\\. Check that.*|\\.$", "");
   }
 
   /** Returns whether a new connection might succeed. */
@@ -204,6 +247,14 @@ final class Failure extends SQLException {
     String reason = kind.form.formatted(getMessage()) + ". " + remedy;
     if (isTemporary()) {
       return new StoreUnreachableException(location, reason, getCause());
+    }
+    if (getCause() instanceof SQLException error) {
+      if (isFull(error)) {
+        return ShortageException.ofSpace(location, reason, error);
+      }
+      if (INSUFFICIENT_RESOURCES.equals(error.getSQLState())) {
+        return ShortageException.ofDescriptors(location, reason, error);
+      }
     }
     return kind == Kind.READ_ONLY
         ? new ReadOnlyStoreException(location, reason, getCause())

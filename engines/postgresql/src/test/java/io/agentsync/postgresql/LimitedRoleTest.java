@@ -30,7 +30,7 @@ class LimitedRoleTest {
 
   private static final JournalName POINT = Space.of("syncpoints").journal("p");
 
-  private final TestServer server = TestServer.shared();
+  private final TestServer server = TestServer.translated();
   private final String name = TestServer.newName();
   private final String location = server.location(name, name);
 

@@ -14,6 +14,7 @@ import io.agentsync.journal.StoreCheckup;
 import io.agentsync.model.Check;
 import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.ManualTime;
+import io.agentsync.model.StoreException;
 import io.agentsync.model.SyncState;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -36,7 +37,7 @@ class OperatorsTest {
 
   private static final JournalName POINT = Space.of("syncpoints").journal("p");
 
-  private final TestServer server = TestServer.shared();
+  private final TestServer server = TestServer.translated();
   private final String name = TestServer.newName();
   private final String location = server.location(name, name);
 
@@ -120,7 +121,7 @@ class OperatorsTest {
   void aStoreThatMayNotBeReadIsNotEmpty() {
     runScript();
     try (JournalStore store = open(server.location("agents", name))) {
-      assertThatThrownBy(() -> store.list(POINT.space())).hasMessageContaining("permission denied");
+      assertThatThrownBy(() -> store.list(POINT.space())).hasMessageContaining("doctor --sql");
     }
   }
 
@@ -192,7 +193,8 @@ class OperatorsTest {
 
     assertThat(logsIn(location, Map.of("PGPASSWORD", "se:cret"))).isTrue();
     assertThatThrownBy(() -> logsIn(location, Map.of("PGPASSWORD", "mistyped")))
-        .hasMessageContaining("password authentication failed")
+        .isExactlyInstanceOf(StoreException.class)
+        .hasMessageContaining("Check the user name and the password")
         .hasMessageNotContaining("mistyped");
   }
 

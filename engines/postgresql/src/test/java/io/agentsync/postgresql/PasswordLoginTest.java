@@ -33,7 +33,7 @@ class PasswordLoginTest {
 
   private static final String PASSWORD = "hunter2@/#$x%&+ ü";
 
-  private final TestServer server = TestServer.shared();
+  private final TestServer server = TestServer.translated();
   private final String user = TestServer.newName();
   private final String location = server.location(user, user);
 

@@ -37,7 +37,7 @@ class ReadOnlyAccessTest {
   private static final Set<String> TEAM = Set.of("a", "b");
   private static final Duration LONG = Duration.ofMinutes(1);
 
-  private final TestServer server = TestServer.shared();
+  private final TestServer server = TestServer.translated();
   private final String name = TestServer.newName();
   private final AgentSynchronizer writer = AgentSynchronizer.open(server.location("agents", name));
   private final AgentSynchronizer reader = AgentSynchronizer.open(server.location(name, name));

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ReadOnlyDatabaseTest {
   private static final String SETTING = " default_transaction_read_only";
 
-  private final TestServer server = TestServer.shared();
+  private final TestServer server = TestServer.translated();
   private final String name = TestServer.newName();
 
   private AgentSynchronizer open(String user) {

@@ -19,7 +19,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * The engine never connects where psql refuses. The server has TLS 1.2 only. Each role is named
- * after the way in which it may log in, and DIR stands for the test's directory.
+ * after the way in which it may log in, DIR stands for the test's directory, and HOST replaces the
+ * server's address.
  */
 @Timeout(120)
 class SecuritySettingsTest {
@@ -62,8 +63,10 @@ class SecuritySettingsTest {
       environment.put(parts[0], parts[1]);
     }
     String query = settings == null ? "" : "&" + settings.replace("DIR", directory.toString());
+    String host = environment.getOrDefault("HOST", "127.0.0.1");
     DatabaseLocation location =
-        DatabaseLocation.parse(server.location(user, "s") + query, environment);
+        DatabaseLocation.parse(
+            server.location(user, "s").replace("127.0.0.1", host) + query, environment);
     try (DatabaseConnection connection =
         new Connector(location).open(Database.newKey(), Duration.ofSeconds(30))) {
       return connection.is("SELECT ssl FROM pg_stat_ssl WHERE pid = pg_backend_pid()");
@@ -79,7 +82,7 @@ class SecuritySettingsTest {
     "scram,channel_binding=require&sslmode=disable,,security requirements",
     "agents,require_auth=scram-sha-256,,security requirements",
     "scram,,PGREQUIREAUTH=md5,security requirements",
-    "agents,,PGGSSENCMODE=require,GSS",
+    "agents,,PGGSSENCMODE=require,security requirements",
     "agents,sslmode=require&sslrootcert=DIR/other.crt,,certificates",
     "agents,sslmode=require,PGSSLROOTCERT=DIR/other.crt,certificates",
     "agents,sslmode=require,HOME=DIR/wrong,certificates",
@@ -87,17 +90,21 @@ class SecuritySettingsTest {
     "tls,,HOME=DIR/wrong,certificates",
     "tls,sslmode=allow,HOME=DIR/wrong,certificates",
     "agents,sslrootcert=system,,certificates",
+    "agents,sslmode=verify-full&sslrootcert=DIR/data/server.crt,HOST=localhost,certificates",
     "agents,sslmode=require,PGSSLMINPROTOCOLVERSION=TLSv1.3,SSL",
     "agents,sslmode=require&sslrootcert=DIR/data/server.crt,PGSSLCRL=DIR/list,PGSSLCRL",
     "agents,sslmode=require,HOME=DIR/revoking,root.crl",
     "agents,,PGSSLMODE=required,PGSSLMODE"
   })
   void aRequirementThatIsNotMetIsRefused(
-      String user, String settings, String variable, String named) {
-    assertThatThrownBy(() -> isEncrypted(user, settings, variable))
-        .isInstanceOf(AgentSyncException.class)
-        .hasMessageContaining(named)
-        .hasMessageNotContaining("secret");
+      String user, String settings, String variable, String named)
+      throws ReflectiveOperationException {
+    DriverLanguage.inEach(
+        () ->
+            assertThatThrownBy(() -> isEncrypted(user, settings, variable))
+                .isInstanceOf(AgentSyncException.class)
+                .hasMessageContaining(named)
+                .hasMessageNotContaining("secret"));
   }
 
   @ParameterizedTest
@@ -112,7 +119,9 @@ class SecuritySettingsTest {
     "agents,sslmode=prefer,HOME=DIR/wrong,false"
   })
   void otherwiseItConnectsAsPsqlDoes(
-      String user, String settings, String variable, boolean encrypted) {
-    assertThat(isEncrypted(user, settings, variable)).isEqualTo(encrypted);
+      String user, String settings, String variable, boolean encrypted)
+      throws ReflectiveOperationException {
+    DriverLanguage.inEach(
+        () -> assertThat(isEncrypted(user, settings, variable)).isEqualTo(encrypted));
   }
 }

@@ -20,7 +20,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
-import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -46,7 +46,7 @@ final class TestServer implements AutoCloseable {
     }
   }
 
-  private static final Map<Version, TestServer> SHARED = new EnumMap<>(Version.class);
+  private static final Map<PgBinaryResolver, TestServer> SHARED = new HashMap<>();
   private static final AtomicInteger NAMES = new AtomicInteger();
 
   private final EmbeddedPostgres.Builder settings;
@@ -82,6 +82,23 @@ final class TestServer implements AutoCloseable {
 
   static TestServer shared() {
     return shared(Version.OLDEST);
+  }
+
+  /**
+   * Returns a shared server for tests of errors. Its messages are not in English, if such a server
+   * is installed, so that those tests fail if a decision depends on a message.
+   */
+  static synchronized TestServer translated() {
+    return RussianServer.installed()
+        .map(russian -> SHARED.computeIfAbsent(russian, TestServer::speakingRussian))
+        .orElseGet(TestServer::shared);
+  }
+
+  private static TestServer speakingRussian(PgBinaryResolver programs) {
+    return new TestServer(
+        EmbeddedPostgres.builder()
+            .setPgBinaryResolver(programs)
+            .setServerConfig("lc_messages", RussianServer.LOCALE));
   }
 
   static String newName() {
