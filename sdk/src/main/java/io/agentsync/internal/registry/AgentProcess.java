@@ -68,9 +68,9 @@ public record AgentProcess(
 
   /** Like {@link #isSameAs}, and also true if there is no process on either side. */
   static boolean areSame(Optional<AgentProcess> one, Optional<AgentProcess> other) {
-    return one.isPresent() && other.isPresent()
+    return (one.isPresent() && other.isPresent())
         ? one.get().isSameAs(other.get())
-        : one.isEmpty() && other.isEmpty();
+        : (one.isEmpty() && other.isEmpty());
   }
 
   /** Returns the process for people, as {@code pid 42 on host}. */
