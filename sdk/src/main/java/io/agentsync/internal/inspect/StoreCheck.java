@@ -105,8 +105,7 @@ public record StoreCheck(JournalStore store, String kind, TimeSource time) {
           "clock",
           "this process is in a time namespace whose clock may differ from the machine's, so across"
               + " its boundary, heartbeats have no age and waits may time out late",
-          "start the container without clock offsets (see /proc/self/timens_offsets), or in the"
-              + " host's time namespace");
+          "start the container without clock offsets, or in the host's time namespace");
     }
     return now.domain().filter(SystemTime::isShared).isPresent()
         ? Check.ok(
