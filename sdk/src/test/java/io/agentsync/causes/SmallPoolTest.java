@@ -104,7 +104,8 @@ class SmallPoolTest extends BlameTestBase {
     CompletableFuture<SyncResult> gamma = waitAtP("gamma", "alpha", 2);
     causeOfTimeout();
 
-    assertThat(advice(gamma.join().cause().orElseThrow())).startsWith("Give every agent a thread");
+    assertThat(advice(gamma.join().cause().orElseThrow()))
+        .startsWith("Give every agent its own thread");
   }
 
   private CompletableFuture<SyncResult> waitAtP(String agent, String other, long generation) {

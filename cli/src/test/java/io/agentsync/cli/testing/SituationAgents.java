@@ -12,6 +12,7 @@ import io.agentsync.model.Moment;
 import io.agentsync.model.WorkerFailure;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -55,7 +56,7 @@ final class SituationAgents {
     System.exit(ran.code());
   }
 
-  private static Moment readTime(Path file) {
+  static Moment readTime(Path file) {
     try {
       return SituationClock.at(Instant.parse(Files.readString(file)));
     } catch (IOException e) {
@@ -66,6 +67,11 @@ final class SituationAgents {
   private Path writeTime() throws IOException {
     return Files.writeString(
         Files.createTempFile(store.getParent(), "time", ""), clock.now().wall().toString());
+  }
+
+  private void setClock(Process process) throws IOException {
+    Files.move(
+        writeTime(), Objects.requireNonNull(clocks.get(process)), StandardCopyOption.ATOMIC_MOVE);
   }
 
   /** Starts the tool in a process whose clock stays at the present time. */
@@ -79,6 +85,35 @@ final class SituationAgents {
     processes.put(agent, process);
     clocks.put(process, time);
     return process;
+  }
+
+  /** Starts an {@link UnregisteredProgram} for an agent. */
+  void startProgram(String agent) throws IOException {
+    Path time = writeTime();
+    List<String> command = Tool.java(UnregisteredProgram.class.getName());
+    command.addAll(List.of(store.toString(), time.toString()));
+    Process process = new ProcessBuilder(command).redirectError(Redirect.DISCARD).start();
+    processes.put(agent, process);
+    clocks.put(process, time);
+  }
+
+  /** Lets an unregistered agent arrive: in its program if it has one, and otherwise in this JVM. */
+  void meet(String syncId, String agent, String team) throws IOException {
+    String call = String.join(" ", syncId, agent, team);
+    Process program = processes.get(agent);
+    if (program == null) {
+      UnregisteredProgram.meet(synchronizer, call);
+      return;
+    }
+    setClock(program);
+    program.outputWriter().append(call + "\n").flush();
+  }
+
+  /** Ends an agent's program with an exception. */
+  void crash(String agent) throws IOException {
+    setClock(process(agent));
+    process(agent).getOutputStream().close();
+    process(agent).onExit().join();
   }
 
   /** Starts a shell, and records what {@code exec} would, without the cost of another JVM. */
@@ -100,9 +135,8 @@ final class SituationAgents {
   }
 
   void exit(String agent, int code) throws IOException {
-    Path time = clocks.get(process(agent));
-    if (time != null) {
-      Files.move(writeTime(), time, StandardCopyOption.ATOMIC_MOVE);
+    if (clocks.containsKey(process(agent))) {
+      setClock(process(agent));
       process(agent).outputWriter().append(code + "\n").flush();
       process(agent).onExit().join();
       return;

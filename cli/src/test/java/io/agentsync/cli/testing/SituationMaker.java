@@ -129,6 +129,9 @@ public final class SituationMaker implements AutoCloseable {
       case "stop" -> agents.suspend(step.word(1), true);
       case "resume" -> agents.suspend(step.word(1), false);
       case "kill" -> agents.kill(step.word(1));
+      case "program" -> agents.startProgram(step.word(1));
+      case "meet" -> meet(step);
+      case "crash" -> agents.crash(step.word(1));
       case "ask" -> agents.ask(step.word(1));
       case "throw" -> agents.runFailingBlock(step);
       case "thread", "process" ->
@@ -318,6 +321,12 @@ public final class SituationMaker implements AutoCloseable {
       // A registered agent's arrival becomes its progress after a second of real time.
       until("the arrival is progress", () -> call.result().isDone() || !agents.lacksProgress(step));
     }
+  }
+
+  private void meet(SituationStep step) throws Exception {
+    int before = arrivals(step).size();
+    agents.meet(step.word(1), step.word(2), step.word(3));
+    until("the agent arrives", () -> arrivals(step).size() > before);
   }
 
   private List<String> arrivals(SituationStep step) throws IOException {

@@ -149,6 +149,9 @@ public final class FailedWaits {
       if (root.reason() instanceof Outage) {
         return Set.of();
       }
+      if (root.isExplainedByLag()) {
+        return Set.of(root.behind().orElseThrow().agent());
+      }
       if (root.reason() instanceof Latecomer late) {
         return LatecomerRules.responsible(late, point);
       }

@@ -19,6 +19,7 @@ import io.agentsync.internal.diagnosis.reason.WaitProblem.Deadlock;
 import io.agentsync.internal.diagnosis.rules.Absence;
 import io.agentsync.internal.diagnosis.rules.AbsentAgents;
 import io.agentsync.internal.diagnosis.rules.GatherRules;
+import io.agentsync.internal.diagnosis.rules.LagRules;
 import io.agentsync.internal.diagnosis.rules.LastSeenIndex;
 import io.agentsync.internal.diagnosis.rules.LoopRules;
 import io.agentsync.internal.diagnosis.rules.ProgressRules;
@@ -79,6 +80,7 @@ public final class RootCauses {
   private final Map<String, Facts> points = new TreeMap<>();
   private final AbsentAgents absent;
   private final LoopRules loops;
+  private final LagRules lags;
   private final Map<Boolean, List<Root>> knownRoots = new TreeMap<>();
 
   /** A cause, and the waits that it holds up. */
@@ -93,6 +95,7 @@ public final class RootCauses {
   public RootCauses(Collection<Facts> syncPoints, LastSeenIndex lastSeenIndex, Instant horizon) {
     syncPoints.forEach(facts -> points.put(facts.status().syncId(), facts));
     this.absent = new AbsentAgents(points, lastSeenIndex, horizon);
+    this.lags = new LagRules(lastSeenIndex, horizon);
     this.loops = new LoopRules(lastSeenIndex, horizon);
   }
 
@@ -126,7 +129,8 @@ public final class RootCauses {
   /** Returns the cause of a wait that fails at this moment. */
   public Optional<RootCause> ofFailure(String syncId) {
     return OtherAgentsText.firstOf(
-        rootsAt(syncId, true).map(root -> at(Timing.PASSED, root)).toList());
+            rootsAt(syncId, true).map(root -> at(Timing.PASSED, root)).toList())
+        .map(cause -> lags.addTo(cause, point(syncId)));
   }
 
   /** Lets the deadline name the cause, if nothing else is wrong. */
@@ -135,7 +139,7 @@ public final class RootCauses {
     if (cause.reason() instanceof CatchingUp it) {
       return cause.because(new CatchingUp(timing, it.rounds(), it.work()));
     }
-    if (!isVague(root)) {
+    if (!isVague(root) && !(cause.reason() instanceof Busy)) {
       return cause;
     }
     return cause.because(
@@ -452,8 +456,16 @@ public final class RootCauses {
                 root.where().syncIds().stream().map(id -> loops.afterRestart(agent, point(id))))
         .filter(it -> it != AfterRestart.UNKNOWN)
         .findFirst()
-        .map(it -> new Root(root.where(), cause.with(it), root.severity()))
+        .map(cause::with)
+        .or(() -> firstPassedTogether(root).map(cause::mayBeginAgainAt))
+        .map(it -> new Root(root.where(), it, root.severity()))
         .orElse(root);
+  }
+
+  private Optional<String> firstPassedTogether(Root root) {
+    return root.cause().agents().stream()
+        .findFirst()
+        .flatMap(agent -> loops.firstPassedTogether(agent, point(root.where().syncId())));
   }
 
   private Root circle(WaitRoot blocker) {

@@ -5,6 +5,7 @@ import io.agentsync.internal.codec.UnknownFormatException;
 import io.agentsync.internal.diagnosis.facts.AgentExit;
 import io.agentsync.internal.diagnosis.facts.Facts;
 import io.agentsync.internal.diagnosis.facts.Facts.AgentEnd;
+import io.agentsync.internal.diagnosis.reason.LastProcess;
 import io.agentsync.internal.follow.ActivityReader;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.AgentReader;
@@ -26,6 +27,7 @@ import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
+import io.agentsync.journal.JournalStore.SessionInfo;
 import io.agentsync.journal.Space;
 import io.agentsync.model.AgentActivity;
 import io.agentsync.model.AgentInfo;
@@ -475,6 +477,26 @@ public final class AgentFacts implements Facts.Registry {
           }
         });
     return duplicates;
+  }
+
+  @Override
+  public Facts.SessionProcess processOf(String session) {
+    return all.read(
+        List.of(),
+        () ->
+            statuses
+                .watched(session)
+                .map(it -> new Facts.SessionProcess(stateOf(it), statuses.process(session)))
+                .orElse(new Facts.SessionProcess(LastProcess.GONE, Optional.empty())),
+        Facts.SessionProcess.UNKNOWN);
+  }
+
+  private static LastProcess stateOf(SessionInfo session) {
+    return switch (session.life()) {
+      case ALIVE -> LastProcess.RUNNING;
+      case DEAD -> session.ended().isPresent() ? LastProcess.GONE : LastProcess.KILLED;
+      case UNKNOWN -> LastProcess.UNKNOWN;
+    };
   }
 
   @Override

@@ -127,7 +127,13 @@ public record Subject(
                 (worker, at) ->
                     seen.put(
                         worker,
-                        new LastSeen(name.id(), scope, at, Optional.empty(), Optional.of(gather))));
+                        new LastSeen(
+                            name.id(),
+                            scope,
+                            at,
+                            Optional.empty(),
+                            Optional.of(gather),
+                            Map.of())));
       }
       generation
           .missing()

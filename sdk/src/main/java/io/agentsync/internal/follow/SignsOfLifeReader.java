@@ -226,9 +226,20 @@ public final class SignsOfLifeReader {
 
   /** Returns the process of a session, such as {@code pid 42 on host}. */
   public Optional<String> process(String session) {
-    return (fetched.containsKey(session) ? fetched.get(session) : listed(session))
+    return info(session)
         .flatMap(SessionInfo::holder)
         .map(holder -> "pid " + holder.pid() + " on " + holder.host());
+  }
+
+  /** Returns a session unless it has left no trace, and includes it in {@link #areUnchanged}. */
+  public Optional<SessionInfo> watched(String session) {
+    Optional<SessionInfo> found = info(session);
+    found.ifPresent(it -> lives.putIfAbsent(session, words(it.life())));
+    return found;
+  }
+
+  private Optional<SessionInfo> info(String session) {
+    return fetched.containsKey(session) ? fetched.get(session) : listed(session);
   }
 
   private Optional<SessionInfo> listed(String session) {

@@ -27,8 +27,10 @@ record SavedSyncPoints(SurveyFiles files) {
    * What is kept of one sync point.
    *
    * @param seen when each agent arrived, in the order of their names
+   * @param sessions the session from which each agent arrived
    */
-  private record Point(long version, SyncStatus status, List<Moment> seen) {}
+  private record Point(
+      long version, SyncStatus status, List<Moment> seen, Map<String, Optional<String>> sessions) {}
 
   private record Points(List<Point> all) {}
 
@@ -51,7 +53,10 @@ record SavedSyncPoints(SurveyFiles files) {
     Iterator<Moment> times = point.seen().iterator();
     Map<String, LastSeen> seen = new HashMap<>();
     for (String agent : point.status().arrived()) {
-      seen.put(agent, new LastSeen(id, scope, times.next(), Optional.empty()));
+      seen.put(
+          agent,
+          new LastSeen(
+              id, scope, times.next(), Optional.empty(), Optional.empty(), point.sessions()));
     }
     return new Known(
         point.version(),
@@ -84,7 +89,8 @@ record SavedSyncPoints(SurveyFiles files) {
         subject.status(),
         subject.status().arrived().stream()
             .map(it -> Objects.requireNonNull(subject.seen().get(it)).moment())
-            .toList());
+            .toList(),
+        subject.seen().values().stream().findFirst().map(LastSeen::sessions).orElse(Map.of()));
   }
 
   /** Returns whether a sync point has completed, and with nothing that the file does not keep. */

@@ -92,7 +92,12 @@ public record CauseFacts(
     LIMIT,
     MARKS,
     PHASE,
-    ORPHANED
+    ORPHANED,
+    SESSION,
+    FIRST,
+    SERIAL,
+    BEHIND,
+    MISSED
   }
 
   /** The agents that wait at a sync point, and those that they wait for. */

@@ -308,6 +308,7 @@ class RunningAgentsTest {
             Optional.of(Duration.ofMinutes(usualMinutes)),
             Optional.empty(),
             Map.of(),
+            TrackRecord.Lag.NONE,
             TrackRecord.Usage.NONE);
 
     assertThat(stored().cause().kind()).isEqualTo(kind);

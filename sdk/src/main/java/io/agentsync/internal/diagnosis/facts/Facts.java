@@ -1,6 +1,7 @@
 package io.agentsync.internal.diagnosis.facts;
 
 import io.agentsync.internal.deadlock.WaitingAgents;
+import io.agentsync.internal.diagnosis.reason.LastProcess;
 import io.agentsync.internal.registry.ActivityRecord.Sampled;
 import io.agentsync.internal.registry.AgentFailure;
 import io.agentsync.internal.registry.Assignment;
@@ -151,6 +152,11 @@ public record Facts(
       return List.of();
     }
 
+    /** Returns what has become of the process of a session. */
+    default SessionProcess processOf(String session) {
+      return SessionProcess.UNKNOWN;
+    }
+
     /** Returns the agents that arrived in a generation from processes that have died since. */
     default Set<String> died(Generation generation) {
       return Set.of();
@@ -168,6 +174,12 @@ public record Facts(
 
     /** Returns the parts that were needed so far, and cannot be read. */
     List<Problem> problems();
+  }
+
+  /** The process of a session, with a label such as {@code pid 42 on host}. */
+  public record SessionProcess(LastProcess state, Optional<String> label) {
+    public static final SessionProcess UNKNOWN =
+        new SessionProcess(LastProcess.UNKNOWN, Optional.empty());
   }
 
   /**

@@ -28,6 +28,7 @@ import java.util.TreeSet;
  * @param previous the last of them, unless all agents had arrived there and it was completed
  * @param leftOut the agents without which a generation has ended, each with the time of the last
  *     such end
+ * @param lag the generations that went on without some agents
  * @param usage how the sync point has been used; known only while a generation is open
  */
 public record TrackRecord(
@@ -36,11 +37,13 @@ public record TrackRecord(
     Optional<Duration> usual,
     Optional<Generation> previous,
     Map<String, Instant> leftOut,
+    Lag lag,
     Usage usage) {
 
   /** A past of which nothing is known. */
   public static final TrackRecord NONE =
-      new TrackRecord(0, Set.of(), Optional.empty(), Optional.empty(), Map.of(), Usage.NONE);
+      new TrackRecord(
+          0, Set.of(), Optional.empty(), Optional.empty(), Map.of(), Lag.NONE, Usage.NONE);
 
   /** Fewer generations than this are not a pattern. */
   private static final int ENOUGH = 3;
@@ -111,6 +114,42 @@ public record TrackRecord(
     }
   }
 
+  /**
+   * What tells whether a script has fallen behind its team.
+   *
+   * @param incomplete the generations that were forced, or had an excuse, the oldest first
+   * @param sessions the session of each agent's last arrival, if there are such generations
+   */
+  public record Lag(List<Generation> incomplete, Map<String, String> sessions) {
+    public static final Lag NONE = new Lag(List.of(), Map.of());
+
+    private static Lag of(List<Generation> generations) {
+      List<Generation> incomplete =
+          generations.stream()
+              .filter(it -> it.completed() && it.spec().quorum().isEmpty())
+              .filter(it -> it.arrived().size() < it.spec().required().size())
+              .toList();
+      if (incomplete.isEmpty()) {
+        return NONE;
+      }
+      Map<String, String> sessions = new HashMap<>();
+      for (Generation generation : generations) {
+        for (Arrive claim : generation.claims()) {
+          claim.session().ifPresent(it -> sessions.put(claim.agent(), it));
+        }
+      }
+      return new Lag(incomplete, sessions);
+    }
+
+    /** Returns the generations that have ended without an agent since a time. */
+    public List<Generation> missedBy(String agent, Instant since) {
+      return incomplete.stream()
+          .filter(it -> it.end().orElseThrow().at().wall().isAfter(since))
+          .filter(it -> it.spec().required().contains(agent) && !it.arrived().contains(agent))
+          .toList();
+    }
+  }
+
   /** Judges the last of some ended generations, the oldest first. */
   public static TrackRecord of(List<Generation> all) {
     // The attempts of a gather await different workers, so one says nothing about the next.
@@ -143,6 +182,7 @@ public record TrackRecord(
         previous.filter(
             last -> !last.completed() || !last.arrived().equals(last.spec().required())),
         leftOut(generations),
+        Lag.of(generations),
         Usage.NONE);
   }
 
@@ -162,7 +202,7 @@ public record TrackRecord(
     Optional<Long> round = ended.asPhase().map(PhaseAttempt::round);
     return round.isEmpty()
         ? this
-        : new TrackRecord(failures, missing, usual, previous, leftOut, Usage.ended(round));
+        : new TrackRecord(failures, missing, usual, previous, leftOut, lag, Usage.ended(round));
   }
 
   /** Adds how a sync point has been used, if it is open. */
@@ -196,8 +236,8 @@ public record TrackRecord(
             phase.map(PhaseAttempt::round));
     // The attempts at a phase are one wait, and a member that has missed one catches up by itself.
     return phase.isPresent()
-        ? new TrackRecord(0, Set.of(), usual, Optional.empty(), leftOut, used)
-        : new TrackRecord(failures, missing, usual, previous, leftOut, used);
+        ? new TrackRecord(0, Set.of(), usual, Optional.empty(), leftOut, lag, used)
+        : new TrackRecord(failures, missing, usual, previous, leftOut, lag, used);
   }
 
   /** Returns whether an agent is missing repeatedly, counting {@code more} further failures. */

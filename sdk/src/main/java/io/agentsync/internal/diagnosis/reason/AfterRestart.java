@@ -21,6 +21,7 @@ public enum AfterRestart {
         || reason instanceof RunningAgent.Stuck
         || reason instanceof RunningAgent.NoHeartbeat
         || reason instanceof RunningAgent.ExecEnded
+        || reason.work().lastProcess() == LastProcess.KILLED
         || reason instanceof RunningAgent.FailsRepeatedly;
   }
 }

@@ -127,8 +127,13 @@ public sealed interface EarlierWait extends Reason {
     }
   }
 
-  /** It was on time, and the waiting agents came after its generation had ended. */
-  record Latecomer(GoneOn missed, NameList late, Optional<Instant> arrived) implements EarlierWait {
+  /**
+   * It was on time, and the waiting agents came after its generation had ended.
+   *
+   * @param inTurn whether they came from the same process, and just when that generation had ended
+   */
+  record Latecomer(GoneOn missed, NameList late, Optional<Instant> arrived, boolean inTurn)
+      implements EarlierWait {
     @Override
     public Traits traits() {
       return Traits.of(
@@ -137,7 +142,7 @@ public sealed interface EarlierWait extends Reason {
 
     @Override
     public List<?> key() {
-      return List.of(missed.key(), late);
+      return List.of(missed.key(), late, inTurn);
     }
 
     @Override

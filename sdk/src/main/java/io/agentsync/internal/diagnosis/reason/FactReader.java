@@ -228,7 +228,9 @@ record FactReader(CauseFacts facts) {
             outcome,
             time(Fact.SINCE),
             facts.get(Fact.NAMES).map(FactReader::split));
-    return has(Fact.LATE) ? new Latecomer(gone, names(Fact.LATE), time(Fact.BEGAN)) : gone;
+    return has(Fact.LATE)
+        ? new Latecomer(gone, names(Fact.LATE), time(Fact.BEGAN), has(Fact.SERIAL))
+        : gone;
   }
 
   private Scope scope() {
@@ -257,7 +259,8 @@ record FactReader(CauseFacts facts) {
         facts
             .get(Fact.OBSERVED)
             .map(seen -> new Work.Sample(seen, List.of(seen), length(Fact.USUAL))),
-        facts.get(Fact.TEXT));
+        facts.get(Fact.TEXT),
+        constant(Fact.SESSION, LastProcess.values()).orElse(LastProcess.UNKNOWN));
   }
 
   private boolean has(Fact fact) {

@@ -290,7 +290,9 @@ record FactWriter(CauseFacts bare)
 
   @Override
   public CauseFacts visit(Latecomer it) {
-    return visit(it.missed()).with(Fact.LATE, it.late().joined()).with(Fact.BEGAN, it.arrived());
+    CauseFacts late =
+        visit(it.missed()).with(Fact.LATE, it.late().joined()).with(Fact.BEGAN, it.arrived());
+    return it.inTurn() ? late.with(Fact.SERIAL, true) : late;
   }
 
   @Override
@@ -371,6 +373,11 @@ record FactWriter(CauseFacts bare)
                 Fact.ACTIVITY,
                 Optional.of(work.activity())
                     .filter(it -> it != Activity.UNKNOWN)
+                    .map(StoredReasons::word))
+            .with(
+                Fact.SESSION,
+                Optional.of(work.lastProcess())
+                    .filter(it -> it != LastProcess.UNKNOWN)
                     .map(StoredReasons::word))
             .with(Fact.PROGRESS, work.progress())
             .with(Fact.STEP, work.stepBegan())

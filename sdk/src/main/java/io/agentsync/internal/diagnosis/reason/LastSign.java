@@ -46,6 +46,10 @@ public record LastSign(
     return new LastSign(Optional.empty(), Optional.empty(), at, point, Optional.empty());
   }
 
+  public LastSign withProcess(Optional<String> label) {
+    return new LastSign(label, began, at, point, action, stall);
+  }
+
   public LastSign withStart(Instant time) {
     return new LastSign(process, Optional.of(time), at, point, action, stall);
   }

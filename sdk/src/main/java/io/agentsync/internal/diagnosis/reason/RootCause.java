@@ -30,6 +30,8 @@ import java.util.stream.Stream;
  * @param others the stored note on agents with other reasons, since a failed wait has only one
  *     cause
  * @param afterRestart what the first agent would do if it alone were restarted
+ * @param firstPoint the sync point at which that agent may then begin again
+ * @param behind a waiting script that has missed a generation
  */
 public record RootCause(
     Reason reason,
@@ -40,10 +42,15 @@ public record RootCause(
     Optional<String> pool,
     Optional<ForeignWaits> foreign,
     Optional<Text> others,
-    AfterRestart afterRestart) {
+    AfterRestart afterRestart,
+    Optional<String> firstPoint,
+    Optional<Behind> behind) {
 
   /** Says how many of the first waits are in another run, or outside any run. */
   public record ForeignWaits(long count, Optional<String> run) {}
+
+  /** A script, and the last generation that went on without it. */
+  public record Behind(String agent, long generation) {}
 
   public RootCause {
     agents = Names.sorted(agents);
@@ -60,7 +67,9 @@ public record RootCause(
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
-        AfterRestart.UNKNOWN);
+        AfterRestart.UNKNOWN,
+        Optional.empty(),
+        Optional.empty());
   }
 
   /** Merges the causes that share a reason, and keeps their order. */
@@ -125,12 +134,33 @@ public record RootCause(
   }
 
   public RootCause because(Reason other) {
-    return new RootCause(other, agents, more, waits, gather, pool, foreign, others, afterRestart);
+    return new RootCause(
+        other,
+        agents,
+        more,
+        waits,
+        gather,
+        pool,
+        foreign,
+        others,
+        afterRestart,
+        firstPoint,
+        behind);
   }
 
   public RootCause about(Set<String> otherAgents, List<Wait> theirWaits) {
     return new RootCause(
-        reason, otherAgents, more, theirWaits, gather, pool, foreign, others, afterRestart);
+        reason,
+        otherAgents,
+        more,
+        theirWaits,
+        gather,
+        pool,
+        foreign,
+        others,
+        afterRestart,
+        firstPoint,
+        behind);
   }
 
   public RootCause leadingTo(Wait next) {
@@ -149,26 +179,94 @@ public record RootCause(
   public RootCause inGather(String id) {
     return waits.isEmpty() && gather.isEmpty()
         ? new RootCause(
-            reason, agents, more, waits, Optional.of(id), pool, foreign, others, afterRestart)
+            reason,
+            agents,
+            more,
+            waits,
+            Optional.of(id),
+            pool,
+            foreign,
+            others,
+            afterRestart,
+            firstPoint,
+            behind)
         : this;
   }
 
   public RootCause inPool(Optional<String> name) {
-    return new RootCause(reason, agents, more, waits, gather, name, foreign, others, afterRestart);
+    return new RootCause(
+        reason,
+        agents,
+        more,
+        waits,
+        gather,
+        name,
+        foreign,
+        others,
+        afterRestart,
+        firstPoint,
+        behind);
   }
 
   /** Notes that the waits so far are in another run, unless a run is already noted. */
   public RootCause fromRun(Optional<String> run) {
     ForeignWaits first = foreign.orElse(new ForeignWaits(waits.size(), run));
     return new RootCause(
-        reason, agents, more, waits, gather, pool, Optional.of(first), others, afterRestart);
+        reason,
+        agents,
+        more,
+        waits,
+        gather,
+        pool,
+        Optional.of(first),
+        others,
+        afterRestart,
+        firstPoint,
+        behind);
   }
 
   public RootCause withOthers(Optional<Text> note) {
-    return new RootCause(reason, agents, more, waits, gather, pool, foreign, note, afterRestart);
+    return new RootCause(
+        reason, agents, more, waits, gather, pool, foreign, note, afterRestart, firstPoint, behind);
   }
 
   public RootCause with(AfterRestart next) {
-    return new RootCause(reason, agents, more, waits, gather, pool, foreign, others, next);
+    return new RootCause(
+        reason, agents, more, waits, gather, pool, foreign, others, next, firstPoint, behind);
+  }
+
+  public RootCause mayBeginAgainAt(String syncId) {
+    return new RootCause(
+        reason,
+        agents,
+        more,
+        waits,
+        gather,
+        pool,
+        foreign,
+        others,
+        afterRestart,
+        Optional.of(syncId),
+        behind);
+  }
+
+  public RootCause with(Behind script) {
+    return new RootCause(
+        reason,
+        agents,
+        more,
+        waits,
+        gather,
+        pool,
+        foreign,
+        others,
+        afterRestart,
+        firstPoint,
+        Optional.of(script));
+  }
+
+  /** Returns whether the agents have only finished their rounds before a script that is behind. */
+  public boolean isExplainedByLag() {
+    return behind.isPresent() && reason instanceof EndedAgent.Left;
   }
 }

@@ -18,7 +18,9 @@ public sealed interface RunningAgent extends Reason {
 
     @Override
     public Traits traits() {
-      return timing.traits();
+      return work.lastProcess() == LastProcess.KILLED
+          ? Traits.of(timing.traits().kind(), Repairs.CONTINUE_WITHOUT)
+          : timing.traits();
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.agentsync.internal.diagnosis.reason.EndedAgent.Died;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.Failed;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.Left;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.ResultTooLarge;
+import io.agentsync.internal.diagnosis.reason.RootCause.Behind;
 import io.agentsync.internal.diagnosis.reason.RootCause.ForeignWaits;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.Suspended;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Canceled;
@@ -49,6 +50,9 @@ public final class StoredReasons {
                 Optional.of(cause.afterRestart())
                     .filter(it -> it != AfterRestart.UNKNOWN)
                     .map(StoredReasons::word))
+            .with(Fact.FIRST, cause.firstPoint())
+            .with(Fact.BEHIND, cause.behind().map(Behind::agent))
+            .with(Fact.MISSED, cause.behind().map(Behind::generation))
             .with(Fact.FOREIGN, cause.foreign().map(ForeignWaits::count))
             .with(Fact.RUN, cause.foreign().flatMap(ForeignWaits::run));
     return cause
@@ -75,7 +79,11 @@ public final class StoredReasons {
         facts.get(Fact.POOL),
         in.number(Fact.FOREIGN).map(count -> new ForeignWaits(count, facts.get(Fact.RUN))),
         facts.get(Fact.OTHERS).map(it -> MarkedText.read(it, facts.get(Fact.MARKS))),
-        in.constant(Fact.RESTART, AfterRestart.values()).orElse(AfterRestart.UNKNOWN));
+        in.constant(Fact.RESTART, AfterRestart.values()).orElse(AfterRestart.UNKNOWN),
+        facts.get(Fact.FIRST),
+        facts
+            .get(Fact.BEHIND)
+            .flatMap(agent -> in.number(Fact.MISSED).map(it -> new Behind(agent, it))));
   }
 
   /** Returns the cause for the {@code abort} record of a wait whose job is canceled (JOB-5). */

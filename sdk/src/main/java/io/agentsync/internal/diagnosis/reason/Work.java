@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param expected how long it expected that step to take
  * @param longest the longest of its earlier steps
  * @param rejected where and why its attempt to arrive was rejected
+ * @param lastProcess what is known of its process, if it is not registered
  */
 public record Work(
     LastSign sign,
@@ -24,7 +25,8 @@ public record Work(
     Optional<Duration> longest,
     Optional<String> rejected,
     Optional<Sample> sample,
-    Optional<String> error) {
+    Optional<String> error,
+    LastProcess lastProcess) {
 
   public Work(
       LastSign sign,
@@ -36,12 +38,36 @@ public record Work(
       Optional<String> rejected,
       Optional<Sample> sample) {
     this(
-        sign, activity, progress, stepBegan, expected, longest, rejected, sample, Optional.empty());
+        sign,
+        activity,
+        progress,
+        stepBegan,
+        expected,
+        longest,
+        rejected,
+        sample,
+        Optional.empty(),
+        LastProcess.UNKNOWN);
   }
 
   /** Adds the last error that the agent's command has printed. */
   public Work withError(Optional<String> line) {
-    return new Work(sign, activity, progress, stepBegan, expected, longest, rejected, sample, line);
+    return new Work(
+        sign,
+        activity,
+        progress,
+        stepBegan,
+        expected,
+        longest,
+        rejected,
+        sample,
+        line,
+        lastProcess);
+  }
+
+  public Work with(LastProcess state) {
+    return new Work(
+        sign, activity, progress, stepBegan, expected, longest, rejected, sample, error, state);
   }
 
   /** Progress this recent counts in any wait. Samplers need about as long to notice a pause. */
@@ -70,7 +96,16 @@ public record Work(
 
   public Work withSign(LastSign other) {
     return new Work(
-        other, activity, progress, stepBegan, expected, longest, rejected, sample, error);
+        other,
+        activity,
+        progress,
+        stepBegan,
+        expected,
+        longest,
+        rejected,
+        sample,
+        error,
+        lastProcess);
   }
 
   /** Agents that are making progress are alike, wherever a sample happened to catch them. */
@@ -78,6 +113,7 @@ public record Work(
     return List.of(
         sign.action(),
         activity,
+        lastProcess,
         rejected,
         error.map(it -> it.replaceAll("\\d+", "0")),
         sample.filter(any -> !activity.isProgress()).map(Sample::place));

@@ -62,7 +62,7 @@ public final class AbsentAgents {
           RunningAgentRules::heartbeatIsLate,
           RunningAgentRules::running,
           EarlierWaitRules::failedElsewhere,
-          RunningAgentRules::seenElsewhere,
+          LastProcessRules::seenElsewhere,
           // The agent has never been seen.
           UnknownAgentRules::spellingOfAWaiter,
           UnknownAgentRules::typo,
@@ -75,6 +75,7 @@ public final class AbsentAgents {
 
   private static final List<Refinement> REFINEMENTS =
       List.of(
+          (agent, found, ending) -> LatecomerRules.waitedInTurn(agent, found),
           (agent, found, ending) -> LatecomerRules.missedItsWait(agent, found),
           WaitInOtherRun::heldUp,
           (agent, found, ending) -> CrashLoopRules.keepsCrashing(agent, found),

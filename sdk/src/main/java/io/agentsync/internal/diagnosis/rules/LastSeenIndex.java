@@ -7,6 +7,7 @@ import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.internal.syncpoint.SyncStatuses;
 import io.agentsync.model.Moment;
 import io.agentsync.model.text.Scope;
@@ -153,17 +154,41 @@ public final class LastSeenIndex {
    * @param generation its generation; may be empty if all agents have completed it, and is empty
    *     for a worker, which waits for no one
    * @param workerOf the gather for which the agent has started or delivered
+   * @param saved the {@link #sessions} of a completed generation that is not at hand
    */
   public record LastSeen(
       String syncId,
       Scope scope,
       Moment moment,
       Optional<Generation> generation,
-      Optional<Gather> workerOf) {
+      Optional<Gather> workerOf,
+      Map<String, Optional<String>> saved) {
 
     /** Creates the entry for an agent that is not a worker there. */
     public LastSeen(String syncId, Scope scope, Moment at, Optional<Generation> generation) {
-      this(syncId, scope, at, generation, Optional.empty());
+      this(syncId, scope, at, generation, Optional.empty(), Map.of());
+    }
+
+    /** Returns the agents that have arrived in its generation, each with its last session. */
+    public Map<String, Optional<String>> sessions() {
+      Map<String, Optional<String>> sessions = new HashMap<>(saved);
+      generation.ifPresent(
+          it -> it.claims().forEach(claim -> sessions.put(claim.agent(), claim.session())));
+      return sessions;
+    }
+
+    Optional<String> sessionOf(String agent) {
+      Optional<String> session = saved.getOrDefault(agent, Optional.empty());
+      for (Arrive claim : generation.map(Generation::claims).orElse(List.of())) {
+        session = claim.agent().equals(agent) ? claim.session() : session;
+      }
+      return session;
+    }
+
+    /** Returns whether it is an arrival at a barrier that has completed. */
+    boolean hasPassed() {
+      return workerOf.isEmpty()
+          && generation.map(it -> it.completed() && it.asGather().isEmpty()).orElse(true);
     }
 
     public Instant at() {

@@ -6,14 +6,18 @@ import io.agentsync.internal.diagnosis.reason.EndedAgent.Left;
 import io.agentsync.internal.diagnosis.reason.NameList;
 import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.Busy;
+import io.agentsync.internal.diagnosis.rules.LastSeenIndex.LastSeen;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.model.Severity;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncStatus;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Rules for a wait in which the missing agent was on time, and the waiting agents came too late.
@@ -23,6 +27,53 @@ import java.util.Set;
 public final class LatecomerRules {
 
   private LatecomerRules() {}
+
+  /**
+   * Applies if one process lets its agents wait one after another, as a loop in a single thread
+   * does: the agent's wait here has timed out, and the waiting agents came from the same session
+   * just when the previous generation had.
+   */
+  static Optional<Absence> waitedInTurn(MissingAgent agent, Absence own) {
+    Generation before = agent.at().past().previous().orElse(null);
+    Generation open = before == null ? null : agent.generation().orElse(null);
+    LastSeen seen =
+        agent.lastFailure().filter(it -> it.syncId().equals(agent.here().syncId())).orElse(null);
+    boolean hasOnlyMovedOn = own.reason() instanceof GoneOn || own.reason() instanceof Left;
+    if (before == null || open == null || seen == null || !hasOnlyMovedOn) {
+      return Optional.empty();
+    }
+    Optional<String> session = sessionInTurn(before, open);
+    // A pool with too few threads has the same effect, and ThreadPoolRules can name it.
+    boolean inPool = JournalCauses.stored(before).flatMap(RootCause::pool).isPresent();
+    if (inPool || session.isEmpty() || !session.equals(seen.sessionOf(agent.id()))) {
+      return Optional.empty();
+    }
+    Latecomer reason =
+        new Latecomer(
+            endOf(before, seen.syncId()),
+            NameList.of(open.arrived()),
+            Optional.of(agent.waitBegan()),
+            true);
+    return Optional.of(agent.warning(reason));
+  }
+
+  /** Returns the only session of two generations, if one began when the other had timed out. */
+  private static Optional<String> sessionInTurn(Generation before, Generation next) {
+    End end = before.end().orElseThrow();
+    List<Optional<String>> sessions =
+        Stream.concat(before.claims().stream(), next.claims().stream())
+            .map(Arrive::session)
+            .distinct()
+            .toList();
+    boolean inTurn =
+        end.outcome() == SyncOutcome.TIMED_OUT
+            && sessions.size() == 1
+            && allMissed(next.arrived(), before)
+            && next.claims().stream()
+                .allMatch(
+                    it -> end.at().elapsedUntil(it.at()).compareTo(ThreadPoolRules.MOMENT) < 0);
+    return inTurn ? sessions.get(0) : Optional.empty();
+  }
 
   /** Applies if the agent waited until the end of a generation that all waiting agents missed. */
   static Optional<Absence> missedItsWait(MissingAgent agent, Absence own) {
@@ -71,7 +122,10 @@ public final class LatecomerRules {
         ? Optional.of(
             RootCause.of(
                 new Latecomer(
-                    endOf(before, syncId), NameList.of(failed.arrived()), Optional.of(began)),
+                    endOf(before, syncId),
+                    NameList.of(failed.arrived()),
+                    Optional.of(began),
+                    sessionInTurn(before, failed).isPresent()),
                 failed.missing()))
         : Optional.empty();
   }
@@ -126,7 +180,8 @@ public final class LatecomerRules {
 
   private static RootCause late(GoneOn missed, MissingAgent agent, Generation before) {
     Latecomer reason =
-        new Latecomer(missed, NameList.of(agent.here().arrived()), Optional.of(agent.waitBegan()));
+        new Latecomer(
+            missed, NameList.of(agent.here().arrived()), Optional.of(agent.waitBegan()), false);
     return RootCause.of(reason, Set.of(agent.id()))
         .inPool(ThreadPoolRules.heldUpLatecomers(agent, before));
   }

@@ -20,6 +20,7 @@ import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Severity;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -36,6 +37,9 @@ public record LoopRules(LastSeenIndex lastSeenIndex, Instant horizon) {
 
   /** Fewer rounds than this are not a pattern. */
   private static final int LOOP = 3;
+
+  /** Bounds the work for a large team, whose members usually share their sync points. */
+  private static final int MOST_WAITERS = 10;
 
   /** Applies if a running agent has been restarted in a job or run, and has not arrived since. */
   static Optional<Absence> catchingUp(MissingAgent agent, Absence own) {
@@ -78,6 +82,45 @@ public record LoopRules(LastSeenIndex lastSeenIndex, Instant horizon) {
       return pass != null && pass.looping() ? AfterRestart.REPLAYS : AfterRestart.UNKNOWN;
     }
     return hasMetElsewhere(agent, at) ? AfterRestart.STARTS_OVER : AfterRestart.UNKNOWN;
+  }
+
+  /**
+   * Returns the first other barrier that an agent has passed with a waiting agent, since that one
+   * began. Nothing shows whether the agent's program would begin there again.
+   */
+  public Optional<String> firstPassedTogether(String agent, Facts at) {
+    if (at.gather().isPresent() || at.scope().run().isPresent() || at.isPhase()) {
+      return Optional.empty();
+    }
+    return at.status().arrived().stream()
+        .filter(waiter -> !waiter.equals(agent))
+        .limit(MOST_WAITERS)
+        .flatMap(waiter -> sinceItBegan(waiter, at).stream())
+        .filter(seen -> seen.hasPassed() && !seen.syncId().equals(at.status().syncId()))
+        .sorted(Comparator.comparing(LastSeen::at))
+        .filter(seen -> seen.sessions().containsKey(agent))
+        .findFirst()
+        .filter(seen -> seen.generation().flatMap(Generation::asPhase).isEmpty())
+        .map(LastSeen::syncId);
+  }
+
+  /** Returns where an agent was seen in its registration or, without one, in its session. */
+  private List<LastSeen> sinceItBegan(String agent, Facts at) {
+    Optional<Instant> registered = registeredAt(agent, at);
+    Optional<String> session =
+        lastSeenIndex.lastArrival(agent, horizon).flatMap(it -> it.sessionOf(agent));
+    List<LastSeen> found = new ArrayList<>();
+    for (LastSeen seen : lastSeenIndex.upTo(agent, horizon)) {
+      boolean same =
+          registered.isPresent()
+              ? !seen.at().isBefore(registered.get())
+              : (session.isPresent() && session.equals(seen.sessionOf(agent)));
+      if (!same) {
+        break;
+      }
+      found.add(seen);
+    }
+    return found;
   }
 
   /**

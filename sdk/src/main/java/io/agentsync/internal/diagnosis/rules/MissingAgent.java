@@ -49,6 +49,18 @@ record MissingAgent(
     return at.status();
   }
 
+  /** Returns the generation from which the agent is missing, if an agent has arrived there. */
+  Optional<Generation> generation() {
+    for (String waiter : here().arrived()) {
+      for (LastSeen seen : lastSeenIndex.upTo(waiter, horizon)) {
+        if (seen.syncId().equals(here().syncId())) {
+          return seen.generation();
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
   Instant waitBegan() {
     return here().startedAt().orElse(at.now());
   }

@@ -90,21 +90,6 @@ final class RunningAgentRules {
     return agent.registered().map(info -> agent.info(new Busy(Timing.IN_TIME, work(agent))));
   }
 
-  /** Applies if the agent is not registered, but has used a sync point. */
-  static Optional<Absence> seenElsewhere(MissingAgent agent) {
-    return agent
-        .lastWait()
-        .map(
-            seen -> {
-              Activity activity =
-                  ProgressRules.isRecent(
-                          agent.at().skipSleep(seen.moment()), agent.id(), agent.at())
-                      ? Activity.ADVANCING
-                      : Activity.UNKNOWN;
-              return agent.info(new Busy(Timing.IN_TIME, Work.of(seen.sign(), activity)));
-            });
-  }
-
   private static Work work(MissingAgent agent) {
     AgentInfo info = agent.registered().orElseThrow();
     LastSign sign = LastSign.of(info).withStart(info.registeredAt());

@@ -28,7 +28,7 @@ final class ThreadPoolRules {
   private static final int MOST_WAITERS = 10;
 
   /** A queued task starts, and registers its agent, within this time of getting a thread. */
-  private static final Duration MOMENT = Duration.ofSeconds(1);
+  static final Duration MOMENT = Duration.ofSeconds(1);
 
   /** The calls in which a thread waits for the tasks that it has submitted. */
   private static final Pattern AWAITS_TASKS =

@@ -95,7 +95,7 @@ public record CauseText(
                     new UnknownAgentText(this),
                     new EarlierWaitText(this),
                     new WaitProblemText(this)));
-    return ThreadPoolText.addTo(usual, this);
+    return LagText.addTo(LastProcessText.addTo(ThreadPoolText.addTo(usual, this), this), this);
   }
 
   /** Returns the sentences of the cause, without its advice. */
@@ -147,6 +147,9 @@ public record CauseText(
 
   /** Returns what follows the step. A team in a loop retries by itself. */
   private Text end() {
+    if (cause.isExplainedByLag()) {
+      return Text.of(".");
+    }
     return switch (cause.afterRestart()) {
       case REJOINS -> rejoining();
       case WAITS_ALONE ->
@@ -168,9 +171,21 @@ public record CauseText(
             cause.reason() instanceof OutOfStep
                 || cause.reason() instanceof RepeatedPhase
                 || cause.reason() instanceof CatchingUp;
-        yield over() && severity == Severity.ERROR && !inLoop ? Text.of(retry()) : Text.of(".");
+        yield Text.of(
+            over() && severity == Severity.ERROR && !inLoop ? retry() : ".", mayBeginAgain());
       }
     };
+  }
+
+  private Text mayBeginAgain() {
+    // The advice for a stuck agent need not have mentioned a restart.
+    boolean stuck = cause.reason() instanceof RunningAgent.Stuck;
+    String subject =
+        stuck
+            ? agree("a restart makes it begin", "a restart makes them begin")
+            : agree("it begins", "they begin");
+    return say(
+        " If " + subject + " again at %s, restart the whole team instead.", cause.firstPoint());
   }
 
   private Text rejoining() {

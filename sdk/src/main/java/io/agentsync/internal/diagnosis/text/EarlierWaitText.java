@@ -107,7 +107,7 @@ record EarlierWaitText(CauseText text) implements EarlierWait.Visitor<Wording> {
         evidence,
         text.inGather()
             ? GatherWarnings.NEW_ID
-            : "Unless this is a restart, give each job its own run name, such as one that includes the date");
+            : "In a loop, a script needs --round or the phases subcommand. Otherwise, unless this is a restart, give each job its own run name, such as one that includes the date");
   }
 
   /** Returns what a refused agent and the others disagree on. */

@@ -38,7 +38,7 @@ public final class GatherWarnings {
 
   /** A sync point cannot be redone. */
   static final String REPLAY_AT_BARRIER =
-      "In a loop, put the round into the ID. For new work, use a new job ID";
+      "In a loop, put the round into the ID, or use --round or the phases subcommand. For new work, use a new job ID";
 
   /** Explains why a later attempt may have no room for a small result (G-10). */
   public static final String SUPERSEDED =

@@ -12,12 +12,25 @@ import java.time.Instant;
 record LatecomerText(CauseText text, Latecomer reason) {
 
   private static final String USE_A_RUN =
-      "the job a run name (AGENT_SYNC_RUN or --run), so that a latecomer receives the outcome that it missed";
+      "the job a run name (AGENT_SYNC_RUN or --run), so that a latecomer receives the outcome that it missed (in a loop, a script also needs --round, or else the phases subcommand)";
 
   Wording wording() {
     GoneOn missed = reason.missed();
     Text late = text.some(reason.late());
+    if (reason.inTurn()) {
+      return inTurn(late);
+    }
     return missed.outcome().success() ? afterSuccess(missed, late) : afterFailure(missed, late);
+  }
+
+  /** No timeout would be long enough. */
+  private Wording inTurn(Text late) {
+    return new Wording(
+        Text.format("%s arrived only after %s had stopped waiting", late, text.agents()),
+        Text.format(
+            "the agents share one process, and generation %s timed out just before that arrival",
+            reason.missed().generation()),
+        "Give every agent its own thread, so that they wait at the same time");
   }
 
   private Wording afterFailure(GoneOn missed, Text late) {

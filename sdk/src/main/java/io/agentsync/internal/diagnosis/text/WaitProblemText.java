@@ -62,7 +62,7 @@ record WaitProblemText(CauseText text) implements WaitProblem.Visitor<Wording> {
                 text.isOrWas(),
                 one ? "it" : "them",
                 places.isEmpty() ? "at another sync point" : "at " + Phrases.some(places)),
-        "Restart the whole team, and stop every agent before you start any. Forcing a wait would not put the agents back in step. "
+        "Restart the whole team, and stop every agent before you start any. "
             + CauseText.USE_PHASES);
   }
 
