@@ -21,11 +21,13 @@ import io.agentsync.internal.inspect.cleanup.StoreCleanup;
 import io.agentsync.internal.inspect.health.StoreSurveyor;
 import io.agentsync.internal.session.ArrivalLog;
 import io.agentsync.internal.session.StoreHandle;
+import io.agentsync.internal.session.StoreSession;
 import io.agentsync.internal.synchronizer.ScopeContext;
 import io.agentsync.internal.synchronizer.StoredGathers;
 import io.agentsync.internal.syncpoint.FanOutStages;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.syncpoint.MissedOperation;
 import io.agentsync.internal.syncpoint.ResultLimits;
 import io.agentsync.internal.view.BoundedRead;
 import io.agentsync.internal.view.CombinedStore;
@@ -537,6 +539,31 @@ public final class StoreAdmin {
    */
   public void recordArrivalsOf(String agent) {
     arrivals.follow(Arguments.require("agent", agent));
+  }
+
+  /**
+   * Returns the generations that have continued without a registered agent, since its registration
+   * and its previous arrival. There are none in a job or run, which keeps its outcomes for later
+   * calls (SP-4). For an agent that arrived in the previous generation, this reads nothing.
+   *
+   * @param generation the generation in which the agent has arrived through this synchronizer, or 0
+   *     for the open one
+   */
+  public List<Long> missedBefore(String syncId, long generation, String agent) {
+    StoreSession session = handle.present().orElse(null);
+    if (session == null || scope().run().isPresent()) {
+      return List.of();
+    }
+    JournalName point = point(syncId);
+    Optional<Long> arrival =
+        session.findInMemory(point, it -> MissedOperation.arrivalAfterGap(it, agent, generation));
+    if (arrival.isEmpty()) {
+      return List.of();
+    }
+    return agents
+        .running(agent)
+        .map(it -> session.run(point, new MissedOperation(agent, arrival.get(), it.since())))
+        .orElse(List.of());
   }
 
   /**

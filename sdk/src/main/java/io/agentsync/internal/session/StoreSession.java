@@ -471,6 +471,12 @@ public final class StoreSession {
     }
   }
 
+  /** Looks for something in what this process has already read of a sync point. */
+  public <T> Optional<T> findInMemory(JournalName point, Function<SyncPoint, Optional<T>> reader) {
+    SyncPointWorker worker = workers.all().get(point);
+    return worker == null ? Optional.empty() : worker.inMemory(reader);
+  }
+
   /** Returns whether this process has a job's gather in memory, apart from its newest records. */
   public boolean follows(JournalName gather) {
     SyncPointWorker worker = workers.all().get(gather);

@@ -90,10 +90,14 @@ public final class SyncCommand extends Subcommand<ExitCode> {
   }
 
   private SyncResult meet(AgentSynchronizer synchronizer, String agent, SyncOptions options) {
-    try (WaitingNotice unused = WaitingNotice.start(call, synchronizer, id)) {
-      return arrival.others.isEmpty()
-          ? synchronizer.meetAsDeclared(id, agent, options)
-          : synchronizer.meet(id, agent, arrival.others, options);
+    try (WaitingNotice unused = WaitingNotice.start(call, synchronizer, id);
+        MissedWarning warning = MissedWarning.start(call, synchronizer.admin(), id, agent)) {
+      SyncResult result =
+          arrival.others.isEmpty()
+              ? synchronizer.meetAsDeclared(id, agent, options)
+              : synchronizer.meet(id, agent, arrival.others, options);
+      warning.checkAfter(result);
+      return result;
     } catch (InterruptedException e) {
       // Only a test that runs the tool within its process interrupts this thread.
       Thread.currentThread().interrupt();

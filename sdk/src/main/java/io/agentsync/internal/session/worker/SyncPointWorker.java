@@ -302,6 +302,21 @@ public final class SyncPointWorker {
     }
   }
 
+  /**
+   * Passes the state to a reader as it was last read, without a request to the store. This waits
+   * for its turn.
+   *
+   * @param reader runs under the lock, and must neither change the state nor keep a part of it
+   */
+  public <T> T inMemory(Function<SyncPoint, T> reader) {
+    lock.lock();
+    try {
+      return reader.apply(journal.state());
+    } finally {
+      unlockAndCatchUp();
+    }
+  }
+
   /** Returns whether {@link #readGather} is likely to read only the newest records. */
   public boolean followsGather() {
     return hasGather && !hasJustFailed();
