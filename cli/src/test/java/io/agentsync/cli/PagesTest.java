@@ -139,7 +139,9 @@ class PagesTest {
         Files.readString(Page.ROOT.resolve("docs/java.md"))
             + Files.readString(Page.ROOT.resolve("docs/reference.md"));
     String version = "<version>" + between(pom, "<version>", "</version>") + "</version>";
-    assertThat(Page.ROOT.resolve("README.md")).content().contains(version);
+    assertThat(Page.ROOT.resolve("README.md"))
+        .content()
+        .contains(version, "<version>" + between(pom, "<slf4j.version>", "<") + "</version>");
     assertThat(text)
         .contains(version)
         .contains("jackson-databind-" + between(pom, "<jackson.version>", "<") + ".jar")

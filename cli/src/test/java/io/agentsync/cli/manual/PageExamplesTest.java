@@ -141,6 +141,31 @@ class PageExamplesTest {
   }
 
   @Test
+  void theCallsThatReplaceThePythonOriginalsCompileWithTheImportsOfItsSample() throws IOException {
+    Page page = Page.of("docs/from-python.md");
+    String worker = page.program("Worker.java");
+    List<String> calls =
+        page.prose().stream()
+            .dropWhile(line -> !line.equals("## Calls"))
+            .takeWhile(line -> !line.equals("## Differences"))
+            .filter(line -> line.matches("\\|[^|]+\\| `.*"))
+            .map(row -> "{ %s; }".formatted(row.split("\\|", -1)[2].replace("`", "")))
+            .toList();
+    assertThat(calls).isNotEmpty();
+
+    compile(
+        "Worker.java",
+        """
+        %s
+          AgentSynchronizer sync; SynchronizedAgentRegistry registry; SyncResult result;
+          String id, name; Set<String> agents; Duration timeout, maxAge;
+          void calls() throws Exception { %s }
+        }
+        """
+            .formatted(worker.substring(0, worker.lastIndexOf('}')), String.join("\n", calls)));
+  }
+
+  @Test
   void theReadmeOpensWithOutputFromTheTutorial() {
     List<String> opening = Page.of("README.md").blocks("text").get(0).lines();
     assertThat(Page.of("docs/getting-started.md").blocks("console"))
