@@ -5,10 +5,12 @@ import io.agentsync.cli.text.ScopeOption;
 import io.agentsync.model.NearNames;
 import io.agentsync.model.StoreSurvey;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Builds the error message for a sync point that does not exist. The message suggests the same ID
@@ -17,6 +19,10 @@ import java.util.List;
 record UnknownSyncPoint(Invocation call, AgentSynchronizer synchronizer, String syncId) {
 
   private static final int MOST_RUNS = 3;
+  private static final int MOST_COMPLETIONS = 3;
+
+  /** Fewer characters occur in too many IDs by chance. */
+  private static final int SHORTEST_PART = 3;
 
   String line() {
     List<WaitStatus> elsewhere = synchronizer.admin().reports().findInAllRuns(syncId);
@@ -29,9 +35,10 @@ record UnknownSyncPoint(Invocation call, AgentSynchronizer synchronizer, String 
     }
     StoreSurvey survey = synchronizer.admin().survey();
     call.messages().printProblems(survey.problems());
-    List<String> near =
-        NearNames.of(
-            syncId, survey.syncPoints().stream().map(SyncStatus::syncId).distinct().toList());
+    List<String> near = near(survey.syncPoints().stream().map(SyncStatus::syncId));
+    if (near.isEmpty()) {
+      near = near(cleanedUp());
+    }
     String hint =
         near.isEmpty()
             ? "; run `%s` to see all sync points"
@@ -40,6 +47,27 @@ record UnknownSyncPoint(Invocation call, AgentSynchronizer synchronizer, String 
                         .toString())
             : NearNames.question(near);
     return "no sync point named \"%s\" %s%s".formatted(syncId, here(), hint);
+  }
+
+  /** Returns the IDs with a few other characters, or else those that were typed only in part. */
+  private List<String> near(Stream<String> known) {
+    List<String> ids = known.filter(id -> !id.equals(syncId)).distinct().sorted().toList();
+    List<String> similar = NearNames.of(syncId, ids);
+    String typed = NearNames.spelling(syncId);
+    if (!similar.isEmpty() || typed.length() < SHORTEST_PART) {
+      return similar;
+    }
+    return ids.stream()
+        .filter(id -> NearNames.spelling(id).contains(typed))
+        .limit(MOST_COMPLETIONS)
+        .toList();
+  }
+
+  /** Includes the IDs that only the history has. Reading that is slow, so it comes last. */
+  private Stream<String> cleanedUp() {
+    return synchronizer.admin().reports().statistics().byWait().keySet().stream()
+        .filter(it -> it.scope().equals(call.scope()))
+        .map(ScopedName::id);
   }
 
   CommandException forArrival() {

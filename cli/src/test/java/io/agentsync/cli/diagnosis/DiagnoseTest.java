@@ -146,6 +146,19 @@ class DiagnoseTest {
   }
 
   @Test
+  void aPartOfAnIdLeadsToTheWholeId() {
+    points.completed("phase1_complete");
+    assertThat(tool.run("diagnose", "phase1").err()).contains("did you mean \"phase1_complete\"?");
+  }
+
+  @Test
+  void aTypoIsRecognizedAfterACleanup() {
+    points.completed("build");
+    tool.run("cleanup");
+    assertThat(tool.run("diagnose", "biuld").err()).contains("did you mean \"build\"?");
+  }
+
+  @Test
   void anUnreadableJournalExitsWith4() throws IOException {
     points.ready("p").unreadable("broken");
     Ran ran = tool.run("diagnose", "broken");
