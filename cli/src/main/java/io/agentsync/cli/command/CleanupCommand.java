@@ -12,6 +12,7 @@ import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.CleanupReport;
 import io.agentsync.model.StoreBusyException;
 import io.agentsync.model.SyncState;
+import io.agentsync.model.report.WaitStatus;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
@@ -129,12 +130,35 @@ final class CleanupCommand extends Subcommand<ExitCode> {
               .orElseGet(() -> synchronizer.cleanup(options));
       // Under cron, any output becomes an email. The result of a dry run is always wanted.
       call.answers()
-          .print(new CleanupSummary(synchronizer.location(), cleanup, call.verbose()), dryRun);
+          .print(
+              new CleanupSummary(
+                  synchronizer.location(),
+                  cleanup,
+                  options,
+                  keptFailures(synchronizer, cleanup),
+                  call.verbose()),
+              dryRun);
       cleanup.warnings().forEach(warning -> call.messages().printNote("Warning: " + warning));
       return call.messages().printProblems(cleanup.problems());
     } catch (StoreBusyException e) {
       return orSilent(ExitCode.BUSY, e);
     }
+  }
+
+  /**
+   * Returns the failed sync points, if a person may wonder why no sync point was removed. Finding
+   * them takes another pass over the store, which cron and programs are spared.
+   */
+  private List<WaitStatus> keptFailures(AgentSynchronizer synchronizer, CleanupReport cleanup) {
+    if (!call.forPeople()
+        || (call.quiet() && !dryRun)
+        || cleanup.removed().stream().anyMatch(it -> it.kind() == CleanupReport.Kind.SYNC_POINT)) {
+      return List.of();
+    }
+    // The report already lists an uncollected gather as skipped.
+    return synchronizer.admin().reports().survey().points().stream()
+        .filter(it -> it.countsAs(SyncState.ERROR) && !it.uncollected())
+        .toList();
   }
 
   /** A cleanup selects by the four basic states, so a narrower word would remove too much. */

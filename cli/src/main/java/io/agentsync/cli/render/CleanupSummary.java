@@ -5,10 +5,13 @@ import io.agentsync.cli.text.PlainLine;
 import io.agentsync.cli.text.Table;
 import io.agentsync.cli.text.TextStyle;
 import io.agentsync.cli.text.Tone;
+import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.CleanupReport;
 import io.agentsync.model.CleanupReport.Item;
 import io.agentsync.model.CleanupReport.Kind;
+import io.agentsync.model.SyncState;
 import io.agentsync.model.report.TrimmedJobs;
+import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Phrases;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,9 +25,15 @@ import java.util.stream.Collectors;
 /**
  * What a cleanup removed, or would remove.
  *
+ * @param failed the failed sync points that remain, if the text should mention them
  * @param verbose whether the table lists every item, however many there are
  */
-public record CleanupSummary(String store, CleanupReport cleanup, boolean verbose)
+public record CleanupSummary(
+    String store,
+    CleanupReport cleanup,
+    CleanupOptions options,
+    List<WaitStatus> failed,
+    boolean verbose)
     implements Report {
 
   /** Few enough that all three kinds fit on one screen, with their wrapped reasons. */
@@ -148,12 +157,29 @@ public record CleanupSummary(String store, CleanupReport cleanup, boolean verbos
               + Phrases.count(trimmed, "job"));
     }
     if (sentences.isEmpty()) {
-      sentences.add("Nothing to clean up");
+      String nothing = cleanup.dryRun() ? "Nothing would be removed" : "Nothing was removed";
+      sentences.add(failed.isEmpty() ? "Nothing to clean up" : nothing);
+    }
+    if (!failed.isEmpty()) {
+      sentences.addAll(keptFailures());
     }
     if (!cleanup.skipped().isEmpty()) {
       sentences.add("Skipped: " + counts(cleanup.skipped()));
     }
     return sentences;
+  }
+
+  private List<String> keptFailures() {
+    List<String> ids = failed.stream().map(it -> it.name().label()).toList();
+    String kept =
+        "Kept %s: %s"
+            .formatted(Phrases.count(failed.size(), "failed sync point"), Phrases.some(ids));
+    if (!options.states().contains(SyncState.ERROR)) {
+      return List.of(kept, "To remove failures too, use --state completed,error");
+    }
+    return options.olderThan().isZero()
+        ? List.of(kept)
+        : List.of(kept, "To remove more recent failures, use a shorter --older-than");
   }
 
   private static String counts(List<Item> items) {

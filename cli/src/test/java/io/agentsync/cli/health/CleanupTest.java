@@ -202,6 +202,21 @@ class CleanupTest {
   }
 
   @Test
+  void keptFailuresAreNamed() {
+    points.timedOut("z");
+    assertThat(tool.run("cleanup").out())
+        .contains("Kept 1 failed sync point: z", "--state completed,error")
+        .doesNotContain("Nothing to clean up");
+  }
+
+  @Test
+  void aFailureThatIsTooRecentIsKeptByOlderThan() {
+    points.timedOut("z");
+    assertThat(tool.run("cleanup", "--state=error", "--older-than=1d").lastLine())
+        .endsWith("a shorter --older-than");
+  }
+
+  @Test
   void aDirectoryThatIsNoStoreIsKept() throws IOException {
     Files.writeString(directory.resolve("precious"), "text");
     Ran ran = tool.run("cleanup");
