@@ -53,7 +53,7 @@ record TimelineCauses(
         "%s%s%s",
         Html.section(
             "Needs attention now",
-            "Wait times are totals for all waiting agents. A wait with two causes counts toward both.",
+            "A wait with two causes counts toward both.",
             cards(open.stream().filter(it -> it.cause().urgent()).map(this::ofOpenWaits).toList())),
         Html.section(
             "Past failures",
@@ -176,7 +176,7 @@ record TimelineCauses(
       return Html.of("No agent is waiting.");
     }
     return Html.of(
-        "<b>%s</b> %s",
+        "<b>%s</b> %s, summed over all agents",
         TimeText.exact(card.cost()), cause.over() ? "lost" : "spent waiting so far");
   }
 
@@ -204,7 +204,7 @@ record TimelineCauses(
         "agent",
         last ->
             Html.of(
-                "<p class='slow'><span><b>%s</b> was last to arrive %s</span> <span>others waited <b>%s</b></span></p>",
+                "<p class='slow'><span><b>%s</b> was last to arrive %s</span> <span>others waited <b>%s</b> in total</span></p>",
                 last.agent(), times(last.timesLast()), TimeText.exact(last.cost())));
   }
 

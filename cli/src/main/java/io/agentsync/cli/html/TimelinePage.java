@@ -183,7 +183,9 @@ public record TimelinePage(
     all.failures().stream()
         .map(FailedGeneration::cost)
         .reduce(Duration::plus)
-        .ifPresent(cost -> numbers.put("lost in failed waits", TimeText.exact(cost)));
+        .ifPresent(
+            cost ->
+                numbers.put("lost in failed waits, summed over all agents", TimeText.exact(cost)));
     return Html.each(
         numbers.entrySet(),
         number -> Html.of("<div><b>%s</b>%s</div>", number.getValue(), number.getKey()));

@@ -103,7 +103,8 @@ class TimelineTest {
     PastWaits waits =
         new PastWaits(directory).arrive("p", List.of("a", "b"), 1).pause(Duration.ofDays(1));
     assertThat(page(waits.tool()))
-        .containsSubsequence("Needs attention now", "<b>1m</b> spent waiting so far");
+        .containsSubsequence(
+            "Needs attention now", "<b>1m</b> spent waiting so far, summed over all agents");
   }
 
   @Test
