@@ -60,11 +60,11 @@ import org.jspecify.annotations.Nullable;
  * Map<String, Draft> drafts = writer.at("written").exchange(new Draft("Intro", 800), Draft.class);
  * }</pre>
  *
- * <p><b>Failures.</b> A wait fails if its deadline passes (after 30 seconds by default), if a
- * missing agent dies and is not restarted in time, or if the generation is aborted. Every waiting
- * agent then gets a {@link SyncFailedException} that explains the cause. To retry, call {@code
- * meet} again. If the block of {@link Builder#run} throws, the agents that are waiting for this one
- * get its exception as the cause. To fail one generation and keep running, use {@link
+ * <p><b>Failures.</b> A wait fails if its deadline passes (by default, 30 seconds after the first
+ * arrival), if a missing agent dies and is not restarted in time, or if the generation is aborted.
+ * Every waiting agent then gets a {@link SyncFailedException} that explains the cause. To retry,
+ * call {@code meet} again. If the block of {@link Builder#run} throws, the agents that are waiting
+ * for this one get its exception as the cause. To fail one generation and keep running, use {@link
  * Arrival#fail}.
  *
  * <p><b>Progress.</b> If an agent is quiet for a few seconds, its process records where its thread
@@ -393,8 +393,8 @@ public final class Agent implements AutoCloseable {
     }
 
     /**
-     * Sets the timeout for this arrival. Each agent's timeout starts when it arrives, and the first
-     * one to expire ends the wait for everyone.
+     * Sets the timeout for this arrival. The timeout starts when the agent arrives. If another
+     * agent is already waiting, it can only bring the common deadline forward.
      *
      * @throws InvalidRequestException if the timeout is shorter than 1 millisecond or longer than
      *     10 years

@@ -79,7 +79,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AgentSynchronizer implements AutoCloseable {
 
-  /** The timeout that applies when neither the call nor the builder sets one: 30 seconds. */
+  /**
+   * The timeout of a wait if neither the call that opens it nor the builder sets one: 30 seconds.
+   */
   public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
 
   final ScopeContext context;
@@ -398,8 +400,8 @@ public final class AgentSynchronizer implements AutoCloseable {
    * Unlike {@link SynchronizedAgent#syncWithAgents(String, Set) syncWithAgents}, records an arrival
    * and returns without waiting. This suits agents that can only make short calls. The arrival
    * outlives this process: it stays until the generation ends or you {@linkplain #withdraw
-   * withdraw} it. The default timeout is 30 minutes. Use {@link #awaitSyncPoint(String, long,
-   * Duration)} to get the outcome.
+   * withdraw} it. If it is the first arrival, the default timeout is 30 minutes. Use {@link
+   * #awaitSyncPoint(String, long, Duration)} to get the outcome.
    *
    * <p>Calls with the same {@link SyncOptions.Builder#after after} option always refer to the same
    * generation, even once it has ended, so they are safe to retry.

@@ -115,7 +115,9 @@ public final class SynchronizerBuilder {
 
   /**
    * Sets the timeout for calls that do not {@linkplain
-   * io.agentsync.model.SyncOptions.Builder#timeout set their own}. The default is 30 seconds.
+   * io.agentsync.model.SyncOptions.Builder#timeout set their own}. The default is 30 seconds. At a
+   * sync point, it applies only to the first agent to arrive. A later agent takes over the open
+   * deadline.
    *
    * @throws InvalidRequestException if the timeout is shorter than 1 millisecond or longer than 10
    *     years

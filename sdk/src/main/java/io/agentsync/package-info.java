@@ -59,9 +59,10 @@
  *
  * <h2 id="deadlines">Deadlines</h2>
  *
- * <p>Every wait has a deadline, which by default is 30 seconds after the first arrival. Each
- * agent's timeout starts when it arrives, and the first one to expire ends the wait for everyone.
- * An operator can {@linkplain io.agentsync.AgentSynchronizer#extendSync extend} the deadline.
+ * <p>Every wait has a deadline, which by default is 30 seconds after the first arrival. The first
+ * agent to arrive sets the deadline for everyone. A later agent takes it over, unless that agent's
+ * call has a timeout that expires sooner. An operator can {@linkplain
+ * io.agentsync.AgentSynchronizer#extendSync extend} the deadline.
  *
  * <h2 id="outcomes">Outcomes</h2>
  *

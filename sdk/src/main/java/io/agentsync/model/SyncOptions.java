@@ -146,8 +146,9 @@ public final class SyncOptions {
     private Builder() {}
 
     /**
-     * Sets the timeout. Each agent's timeout starts when it arrives, and the first one to expire
-     * ends the wait for everyone.
+     * Sets the timeout, which starts when the agent arrives. The first agent to arrive sets the
+     * deadline for everyone. A later agent can only shorten the wait, and takes over the open
+     * deadline if it sets no timeout.
      *
      * @throws InvalidRequestException if the timeout is shorter than 1 millisecond or longer than
      *     10 years
