@@ -1,6 +1,7 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.admin.HealthCheck;
 import io.agentsync.admin.Reports;
 import io.agentsync.cli.help.ToolVersion;
 import io.agentsync.cli.invocation.EmptyReport;
@@ -31,9 +32,7 @@ import picocli.CommandLine.ScopeType;
     mixinStandardHelpOptions = true,
     versionProvider = ToolVersion.class,
     sortOptions = false,
-    description =
-        "Make processes (agents) wait for each other at named barriers, called sync"
-            + " points. Find out why an agent is still waiting, and repair a wait that is stuck.")
+    description = "Synchronize agents at barriers (sync points), and find out why a wait is stuck.")
 final class OverviewCommand extends Subcommand<ExitCode> {
 
   @Mixin final GlobalOptions options;
@@ -71,7 +70,9 @@ final class OverviewCommand extends Subcommand<ExitCode> {
               reports,
               reports.agents(),
               survey.explanations(),
-              Optional.empty(),
+              call.forPeople()
+                  ? Optional.of(reports.health().verdict(HealthCheck.usual(now), survey))
+                  : Optional.empty(),
               false,
               points,
               call);

@@ -54,13 +54,18 @@ import picocli.CommandLine.Option;
     description = "Show which agents fail or cost most, or check the store's health.",
     footer =
         """
-        With jobs, the statistics show each stage's runs, failures and usual time, the errors by
+        The statistics begin with what is wrong now: the problems that --check would report, and
+        the agents that others are waiting for. Only --check changes the exit code.
+
+        With jobs, they then show each stage's runs, failures and usual time, the errors by
         reason, and the agents that are dead or were waited for longest. -v adds the figures below.
 
-        Otherwise, they begin with how generations ended, which agent costs the most waiting time,
+        Otherwise, they show how generations ended, which agent costs the most waiting time,
         and which workers fail most, with their most common errors. A gather that only met its
         minimum counts as PARTIAL, not as a success. Names are shown without their job or run, and
-        the later tables group agents by role if there are too many to name.
+        the later tables group agents by role if there are too many to name. A total is
+        summed over all waiting agents: 7 agents that wait for 3s make 21s. -v adds the journals
+        and the durability of the store, and names the causes as JSON does.
         With -o nagios, `stats` always runs the health check and uses the Nagios exit codes.
         """)
 final class StatsCommand extends Subcommand<Object> {
@@ -137,12 +142,18 @@ final class StatsCommand extends Subcommand<Object> {
             || !required.isEmpty();
     try (AgentSynchronizer synchronizer = checks ? openForCheck() : call.store().openForReport()) {
       Reports reports = synchronizer.admin().reports().inOnePass();
+      boolean needsStore = checks || call.format() == Format.PROMETHEUS;
       Optional<Diagnoses> diagnosis =
-          checks || call.format() == Format.PROMETHEUS
+          needsStore || call.forPeople()
               ? Optional.of(call.forReader(reports.diagnoseAll()))
               : Optional.empty();
       Roster agents = diagnosis.map(Diagnoses::roster).orElseGet(reports::agents);
-      Optional<Health> verdict = diagnosis.map(found -> verdict(synchronizer, reports, found));
+      Optional<Health> verdict =
+          diagnosis.map(
+              found ->
+                  needsStore
+                      ? verdict(synchronizer, reports, found)
+                      : reports.health().verdict(health(), found.toSurvey()));
       Survey survey = diagnosis.map(Diagnoses::toSurvey).orElseGet(reports::survey);
       List<WaitStatus> points = survey.points();
       StatsReport report =
@@ -153,6 +164,9 @@ final class StatsCommand extends Subcommand<Object> {
         printUnhealthy(synchronizer.location(), unhealthy, points);
       } else {
         call.answers().print(report);
+      }
+      if (!checks && call.forPeople() && !verdict.orElseThrow().problems().isEmpty()) {
+        call.messages().printNext(call.scope(), "diagnose");
       }
       if (points.isEmpty()) {
         new EmptyReport(call, synchronizer).unknownRun().ifPresent(call.messages()::printNote);

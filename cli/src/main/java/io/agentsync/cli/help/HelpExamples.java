@@ -11,9 +11,6 @@ final class HelpExamples {
   private static final String OF_TOOL =
       """
       sync-diag sync build --agent a --with b --timeout 5m      As a, wait for b
-      sync-diag --list                                          Who is missing?
-      sync-diag --diagnose                                      What is stuck? Why?
-      sync-diag explain build                                   What has happened?
       sync-diag fanout notes --job j1 --files *.txt -- ./work   Run it for each file
       sync-diag resume --job j1 -- ./work                       Run it, or continue
       """;

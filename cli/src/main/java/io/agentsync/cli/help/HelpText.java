@@ -2,8 +2,8 @@ package io.agentsync.cli.help;
 
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.internal.machine.UserShell;
+import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 import picocli.CommandLine;
 
@@ -16,8 +16,16 @@ public final class HelpText {
   private static final int SUBCOMMAND_COLUMN = 14;
 
   /** The subcommands that are best known by their spelling as an option. */
-  private static final Set<String> SHOWN_AS_FLAGS =
-      Set.of("list", "stats", "monitor", "diagnose", "registry", "cleanup");
+  private static final List<Flag> FLAGS =
+      List.of(
+          new Flag("list", "List the sync points, and the agents that are missing."),
+          new Flag("stats", "Show what is wrong now, and which agents fail or are slow."),
+          new Flag("monitor", "Watch the sync points and the agents live."),
+          new Flag("diagnose", "Explain why agents are waiting, and what to do about it."),
+          new Flag("registry", "List the registered agents, and whether they are alive."),
+          new Flag("cleanup", "Move completed sync points and jobs to the history."));
+
+  private record Flag(String subcommand, String meaning) {}
 
   private final StringBuilder text = new StringBuilder();
 
@@ -29,13 +37,13 @@ public final class HelpText {
     text.paragraph(help.description()).line("").line("Usage: " + help.synopsis());
     if (subcommand.getParent() == null) {
       // One line for each group and example, so that this screen fits in 24 rows.
+      FLAGS.forEach(it -> text.entry("--" + it.subcommand(), it.meaning(), GROUP_COLUMN));
       text.line("").groups();
       int column = longest(help.examples()) + 4;
       text.line("").line("Examples:");
       help.examples().forEach((command, meaning) -> text.entry(command, meaning, column));
       text.line("");
-      text.line("The dashes of --list and so on are optional. See also: sync-diag help SUBCOMMAND");
-      text.line("For all subcommands, global options and exit codes, run: sync-diag help --all");
+      text.line("For options and exit codes: sync-diag help SUBCOMMAND, or sync-diag help --all");
     } else {
       text.line("").line(help.examples().size() == 1 ? "Example:" : "Examples:");
       help.examples().forEach((command, meaning) -> text.line("  # " + meaning).command(command));
@@ -84,7 +92,7 @@ public final class HelpText {
           title + " ".repeat(GROUP_COLUMN - title.length()),
           " ".repeat(GROUP_COLUMN),
           group.names().stream()
-              .map(name -> SHOWN_AS_FLAGS.contains(name) ? "--" + name : name)
+              .filter(name -> FLAGS.stream().noneMatch(it -> it.subcommand().equals(name)))
               .collect(Collectors.joining(", ")));
     }
   }

@@ -22,7 +22,9 @@ final class CostliestAgent {
 
   private CostliestAgent() {}
 
-  static List<String> lines(WaitHistory history, AgentLabels labels, TextStyle style) {
+  /** Names no one if a wait that is still open may have cost more, which is {@code openCost}. */
+  static List<String> lines(
+      WaitHistory history, AgentLabels labels, Duration openCost, TextStyle style) {
     List<Cost> costs = costs(history);
     if (costs.isEmpty()) {
       return List.of();
@@ -41,6 +43,9 @@ final class CostliestAgent {
     rows.forEach((label, own) -> own.forEach(it -> totals.merge(label, it.time(), Duration::plus)));
     Map.Entry<String, Duration> worst =
         Collections.max(totals.entrySet(), Map.Entry.comparingByValue());
+    if (worst.getValue().compareTo(openCost) < 0) {
+      return List.of();
+    }
     Map<String, Duration> parts = new TreeMap<>();
     rows.getOrDefault(worst.getKey(), List.of())
         .forEach(it -> parts.merge(it.where(), it.time(), Duration::plus));
@@ -55,7 +60,7 @@ final class CostliestAgent {
         style.plain("Costliest agent: ")
             + style.paint(Tone.STRONG, worst.getKey())
             + style.plain(
-                " kept others waiting for %s %s"
+                " cost the others %s in total %s"
                     .formatted(TimeText.exact(worst.getValue()), where)));
   }
 

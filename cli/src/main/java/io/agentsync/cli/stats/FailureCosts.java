@@ -6,6 +6,7 @@ import io.agentsync.cli.text.Table;
 import io.agentsync.cli.text.TextStyle;
 import io.agentsync.cli.text.TimeText;
 import io.agentsync.cli.text.Tone;
+import io.agentsync.model.CauseKind;
 import io.agentsync.model.FailedGeneration;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.WaitHistory;
@@ -19,6 +20,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** The time that agents lost in failed generations, by kind of cause and by agent. */
@@ -71,10 +73,40 @@ final class FailureCosts {
         .toList();
   }
 
-  List<String> lines(TextStyle style) {
-    List<String> lines = table("CAUSE", kinds, style);
-    lines.addAll(table("CAUSED BY", agents, style));
+  List<String> lines(TextStyle style, boolean verbose) {
+    List<String> lines =
+        table("CAUSE", kinds, kind -> verbose ? kind : words(CauseKind.valueOf(kind)), style);
+    lines.addAll(table("CAUSED BY", agents, agent -> agent, style));
     return lines;
+  }
+
+  private static String words(CauseKind kind) {
+    return switch (kind) {
+      case NEEDS_PERSON -> "agent needed input";
+      case DEADLOCK -> "deadlock";
+      case DIED -> "agent died";
+      case FAILED -> "agent failed";
+      case DIED_WAITING -> "agent died while waiting";
+      case LEFT -> "agent had left";
+      case NEVER_STARTED -> "agent never seen";
+      case MISSPELT_AGENT -> "typo in an agent's name";
+      case MISSPELT_SYNC_POINT -> "typo in a sync point's ID";
+      case DIFFERENT_SETS -> "team mismatch";
+      case FAILS_REPEATEDLY -> "agent missing repeatedly";
+      case TIMEOUT_TOO_SHORT -> "timeout too short";
+      case DEADLINE_PASSED -> "deadline passed";
+      case DEADLINE_NEAR -> "agent running late";
+      case SILENT -> "agent silent or stuck";
+      case BUSY -> "agent still working";
+      case ABORTED -> "aborted";
+      case DAMAGED -> "damaged records";
+      case OTHER_RUN -> "agent in another run";
+      case RUN_USED_AGAIN -> "run name reused";
+      case GONE_ON -> "agents missed each other";
+      case STOPPED -> "agent suspended";
+      case DUPLICATE_AGENT -> "agent name used twice";
+      case WAITS_FOR_ITSELF -> "agent waited for itself";
+    };
   }
 
   List<String> plain() {
@@ -104,13 +136,14 @@ final class FailureCosts {
         .toList();
   }
 
-  private static List<String> table(String heading, Map<String, Sum> sums, TextStyle style) {
+  private static List<String> table(
+      String heading, Map<String, Sum> sums, UnaryOperator<String> shown, TextStyle style) {
     List<String> lines = new ArrayList<>();
     if (!sums.isEmpty()) {
-      Table table = new Table(heading, "FAILURES", "TIME LOST");
+      Table table = new Table(heading, "FAILURES", "TOTAL WAIT");
       for (Sum sum : costliestFirst(sums).limit(SHOWN).toList()) {
         table.row(
-            Table.shortened(Tone.STRONG, sum.name()),
+            Table.shortened(Tone.STRONG, shown.apply(sum.name())),
             Table.cell(Long.toString(sum.failures())),
             Table.cell(TimeText.exact(sum.cost())));
       }

@@ -18,6 +18,7 @@ import io.agentsync.model.report.WaitHistory;
 import io.agentsync.model.text.Phrases;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -38,8 +39,18 @@ record GenerationNumbers(WaitHistory history, SyncStatistics numbers, Map<String
     return new GenerationNumbers(history, history.statistics(), calledOff);
   }
 
+  /**
+   * Returns the figures for people.
+   *
+   * @param openCost the most that a wait which is still open can have cost
+   */
   List<String> lines(
-      TextStyle style, Instant now, AgentRoles roles, Optional<Instant> waitingSince) {
+      TextStyle style,
+      Instant now,
+      AgentRoles roles,
+      Optional<Instant> waitingSince,
+      Duration openCost,
+      boolean verbose) {
     List<String> lines = new ArrayList<>(counts().lines(style, "READY"));
     if (!calledOff.isEmpty()) {
       lines.add(
@@ -61,10 +72,11 @@ record GenerationNumbers(WaitHistory history, SyncStatistics numbers, Map<String
     waitingSince.ifPresent(
         since -> lines.add(style.plain("Longest current wait: " + TimeText.since(since, now))));
     AgentLabels labels = AgentLabels.of(history, roles);
-    lines.addAll(CostliestAgent.lines(history, labels, style));
+    lines.addAll(CostliestAgent.lines(history, labels, openCost, style));
     lines.addAll(workers().lines(style, labels));
     List<ScopedName> charged = FailureCosts.charged(history.failures());
-    lines.addAll(new FailureCosts(history.failures(), labels.byRole(charged)).lines(style));
+    lines.addAll(
+        new FailureCosts(history.failures(), labels.byRole(charged)).lines(style, verbose));
     lines.addAll(withoutCause(style));
     List<AgentFigures.Delay> delays = history.agents().delays();
     List<Straggler> stragglers = labels.stragglers(delays);
@@ -75,6 +87,11 @@ record GenerationNumbers(WaitHistory history, SyncStatistics numbers, Map<String
       if (more > 0) {
         lines.add(style.paint(Tone.MUTED, "and %d more".formatted(more)));
       }
+    }
+    if (!stragglers.isEmpty() || !history.failures().isEmpty()) {
+      String note =
+          "Totals are summed over all waiting agents, so they can exceed the elapsed time";
+      lines.addAll(style.wrap(style.paint(Tone.MUTED, note)));
     }
     if (labels.groupsByRole(charged)
         || labels.groupsByRole(delays.stream().map(AgentFigures.Delay::agent).toList())) {
@@ -177,7 +194,7 @@ record GenerationNumbers(WaitHistory history, SyncStatistics numbers, Map<String
   }
 
   private static Table stragglers(List<Straggler> stragglers) {
-    Table table = new Table("LAST TO ARRIVE", "TIMES", "OTHERS WAITED");
+    Table table = new Table("LAST TO ARRIVE", "TIMES", "TOTAL WAIT");
     for (Straggler straggler : stragglers.stream().limit(STRAGGLERS_SHOWN).toList()) {
       table.row(
           Table.shortened(Tone.STRONG, straggler.agent()),

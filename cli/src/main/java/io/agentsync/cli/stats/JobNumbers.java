@@ -207,7 +207,7 @@ record JobNumbers(WaitHistory history, List<JobSummary> jobs, TextStyle style) {
             .filter(it -> it.getValue().compareTo(NOTABLE) >= 0)
             .sorted(Map.Entry.<String, Duration>comparingByValue().reversed())
             .limit(MOST_WORKERS)
-            .map(it -> "%s (%s)".formatted(it.getKey(), TimeText.exact(it.getValue())))
+            .map(it -> "%s (%s in total)".formatted(it.getKey(), TimeText.exact(it.getValue())))
             .toList();
     return worst.isEmpty()
         ? List.of()

@@ -29,7 +29,7 @@ public record OverviewReport(StatsReport stats, ListReport list, ProgressMark pr
                   "Use jobs for a summary by job or run, and stats for the statistics.")));
     } else {
       lines.add("");
-      lines.addAll(stats.body(style));
+      lines.addAll(stats.afterList(style));
     }
     return lines;
   }

@@ -9,7 +9,6 @@ import io.agentsync.cli.render.Report;
 import io.agentsync.cli.render.ShownAgents;
 import io.agentsync.cli.render.WaitingFor;
 import io.agentsync.cli.text.JsonFields;
-import io.agentsync.cli.text.Table;
 import io.agentsync.cli.text.TextStyle;
 import io.agentsync.cli.text.Tone;
 import io.agentsync.model.Problem;
@@ -36,12 +35,12 @@ import java.util.Optional;
  * @param progress the progress of the agents, which only the metrics show
  * @param causes why agents are waiting, or why their waits failed
  * @param problems what could not be read
- * @param health the verdict, if the check or the metrics need it
+ * @param health the verdict, if people, the check or the metrics need it
  * @param checked whether the user has asked for the check
  * @param points the sync points and gathers that have not been cleaned up
  * @param jobs all jobs, which only the table shows
  * @param crashes the crashes of the members of teams, which fail no wait
- * @param verbose whether the table has all figures even if there are jobs
+ * @param verbose whether the table has all figures even if there are jobs, and the technical ones
  */
 public record StatsReport(
     String store,
@@ -70,15 +69,35 @@ public record StatsReport(
   }
 
   @Override
-  public List<String> table(TextStyle style) {
+  public List<String> table(TextStyle ofTerminal) {
+    TextStyle style = ofTerminal.naming(generations.agents().names());
+    CurrentProblems current = current();
+    List<String> opening =
+        new ArrayList<>(checked ? current.all(style) : current.first(isOfJobs(), style));
+    opening.addAll(current.normalWaits(style));
     List<String> lines = style.pageOf(store);
-    lines.addAll(body(style));
+    lines.addAll(
+        paragraphs(
+            List.of(
+                opening, figures(style), checked ? List.of(current.verdict(style)) : List.of())));
     return lines;
   }
 
-  /** Returns the statistics without the store's location. */
-  List<String> body(TextStyle ofTerminal) {
+  /** Returns the statistics that follow a list of the sync points and their causes. */
+  List<String> afterList(TextStyle ofTerminal) {
     TextStyle style = ofTerminal.naming(generations.agents().names());
+    return paragraphs(List.of(current().besidesWaits(style), figures(style)));
+  }
+
+  private CurrentProblems current() {
+    return new CurrentProblems(health.orElse(Health.HEALTHY), causes, now);
+  }
+
+  private boolean isOfJobs() {
+    return !jobs.isEmpty() && JobNumbers.appliesTo(generations);
+  }
+
+  private List<String> figures(TextStyle style) {
     List<String> dead =
         new ArrayList<>(
             DeadAgents.lines(new ShownAgents(agents.agents(), progress, gathers()), now, style));
@@ -87,7 +106,7 @@ public record StatsReport(
     if (!jobs.isEmpty()) {
       lines.addAll(style.wrap(style.paint(Tone.STRONG, JobsReport.tally(jobs))));
     }
-    boolean ofJobs = !jobs.isEmpty() && JobNumbers.appliesTo(generations);
+    boolean ofJobs = isOfJobs();
     if (ofJobs) {
       lines.addAll(dead);
       lines.addAll(new JobNumbers(generations, jobs, style).lines());
@@ -96,26 +115,32 @@ public record StatsReport(
         lines.addAll(style.wrap(style.plain(gatherCounts())));
       }
     }
-    if (!ofJobs || verbose || !problems.isEmpty()) {
-      lines.addAll(lines.isEmpty() ? List.of() : List.of(""));
-      lines.addAll(allFigures(ofJobs ? List.of() : dead, style));
-    }
-    verdict().ifPresent(found -> lines.addAll(verdict(found, style)));
-    return lines;
+    return !ofJobs || verbose || !problems.isEmpty()
+        ? paragraphs(List.of(lines, allFigures(ofJobs ? List.of() : dead, style)))
+        : lines;
   }
 
   private List<String> allFigures(List<String> dead, TextStyle style) {
-    List<String> lines =
-        new ArrayList<>(GenerationNumbers.of(generations).lines(style, now, roles, waitingSince()));
-    lines.add("");
-    lines.addAll(new AgentNumbers(agents).lines(style));
-    lines.addAll(dead);
-    lines.add("");
-    if (!gathers().isEmpty()) {
-      lines.addAll(style.wrap(style.plain(gatherCounts())));
-      lines.add("");
+    List<String> ofAgents = new ArrayList<>(new AgentNumbers(agents).lines(style));
+    ofAgents.addAll(dead);
+    return paragraphs(
+        List.of(
+            GenerationNumbers.of(generations)
+                .lines(style, now, roles, waitingSince(), current().highestCost(), verbose),
+            ofAgents,
+            gathers().isEmpty() ? List.of() : style.wrap(style.plain(gatherCounts())),
+            style.wrap(storeNumbers().lines(style, verbose))));
+  }
+
+  /** Joins the parts that are not empty, with an empty line between them. */
+  private static List<String> paragraphs(List<List<String>> parts) {
+    List<String> lines = new ArrayList<>();
+    for (List<String> part : parts) {
+      if (!lines.isEmpty() && !part.isEmpty()) {
+        lines.add("");
+      }
+      lines.addAll(part);
     }
-    lines.addAll(style.wrap(storeNumbers().lines(style)));
     return lines;
   }
 
@@ -188,37 +213,5 @@ public record StatsReport(
 
   private StoreNumbers storeNumbers() {
     return new StoreNumbers(generations.statistics().store(), problems);
-  }
-
-  private List<String> verdict(Health verdict, TextStyle style) {
-    List<HealthProblem> found = verdict.problems();
-    List<String> lines = new ArrayList<>();
-    lines.add("");
-    if (found.isEmpty()) {
-      lines.add(
-          verdict.healthy()
-              ? style.paint(Tone.GOOD, "HEALTHY")
-              : style.paint(Tone.BAD, "UNHEALTHY: part of the store cannot be read"));
-      return lines;
-    }
-    Table table = new Table("UNHEALTHY", "ID", "REASON");
-    HealthSummary summary = HealthSummary.of(found, Integer.MAX_VALUE, now);
-    for (HealthRow each : summary.rows()) {
-      table.row(
-          Table.cell(Tone.BAD, each.shownNoun()),
-          Table.cell(Tone.STRONG, each.shownId()),
-          Table.cell(each.shownReason()));
-    }
-    lines.addAll(table.wrapped(style));
-    if (summary.rows().size() < found.size()) {
-      String note =
-          summary.hidden() == 0
-              ? "Use -o plain to see each problem."
-              : "and %d more (use -o plain to see each problem)".formatted(summary.hidden());
-      lines.addAll(style.wrap(style.paint(Tone.MUTED, note)));
-    }
-    lines.add("");
-    lines.add(style.paint(Tone.BAD, "UNHEALTHY: " + Phrases.count(found.size(), "problem")));
-    return lines;
   }
 }

@@ -7,28 +7,32 @@ import io.agentsync.cli.text.Tone;
 import io.agentsync.model.Problem;
 import io.agentsync.model.StoreHealth;
 import io.agentsync.model.text.Phrases;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
 /** Statistics of the store: journals, durability and whether everything is readable. */
 record StoreNumbers(StoreHealth numbers, List<Problem> problems) {
 
-  List<String> lines(TextStyle style) {
-    String archived =
-        numbers.removedJournals() == 0
-            ? ""
-            : ", %d archived (%s)"
-                .formatted(numbers.removedJournals(), Phrases.size(numbers.historyBytes()));
-    String unreadable =
-        problems.isEmpty()
-            ? ""
-            : "; %s could not be read, so these statistics may be incomplete"
-                .formatted(Phrases.count(problems.size(), "item"));
-    return List.of(
-        style.plain("Journals: %d current%s".formatted(numbers.journals(), archived)),
-        style.paint(
-            problems.isEmpty() ? Tone.PLAIN : Tone.BAD,
-            "Durability: " + durability() + unreadable));
+  List<String> lines(TextStyle style, boolean verbose) {
+    List<String> lines = new ArrayList<>();
+    if (verbose) {
+      String archived =
+          numbers.removedJournals() == 0
+              ? ""
+              : ", %d archived (%s)"
+                  .formatted(numbers.removedJournals(), Phrases.size(numbers.historyBytes()));
+      lines.add(style.plain("Journals: %d current%s".formatted(numbers.journals(), archived)));
+      lines.add(style.plain("Durability: " + durability()));
+    }
+    if (!problems.isEmpty()) {
+      lines.add(
+          style.paint(
+              Tone.BAD,
+              "%s could not be read, so these statistics may be incomplete"
+                  .formatted(Phrases.count(problems.size(), "item"))));
+    }
+    return lines;
   }
 
   List<String> plain() {

@@ -29,8 +29,14 @@ class FailureCostsTest {
             .failed("q", ABC, CauseKind.SILENT)
             .tool();
     assertThat(tool.run("stats").out())
-        .containsPattern("SILENT +1 +1m59s\nDIED +1 +1m\n")
+        .containsPattern("agent silent or stuck +1 +1m59s\nagent died +1 +1m\n")
         .containsPattern("c +1 +1m59s\nb +1 +1m\n");
+  }
+
+  @Test
+  void verboseStatsNameTheKindAsJsonDoes() throws IOException {
+    Tool tool = new PastWaits(store).failed("p", AB, CauseKind.DIED).tool();
+    assertThat(tool.run("stats", "-v").out()).containsPattern("\nDIED +1 +1m\n");
   }
 
   @Test

@@ -184,7 +184,14 @@ class ProgramScreensTest {
   }
 
   @Test
-  void theStatisticsBeginWithTheJobs_andNameWhatIsDead() {
+  void theStatisticsBeginWithTheNamesOfTheFailedJobs() {
+    assertThat(screen("stats").lines().filter(it -> !it.isEmpty()).toList().get(1))
+        .startsWith("UNHEALTHY: 3 problems; failed jobs: ")
+        .contains("report-1", "report-3", "report-4");
+  }
+
+  @Test
+  void theStatisticsCountTheJobs_andNameWhatIsDead() {
     assertThat(words("stats"))
         .contains("5 jobs, 2 completed, 3 failed Dead: the program and wind in job report-4")
         .containsOnlyOnce("429");

@@ -37,19 +37,72 @@ class StatsTest {
   void statsHaveGenerationsAgentsAndStore() {
     points.completed("x").completed("x").timedOut("z").ready("r");
     points.synchronizer().registry().registerUnattended("b", "", List.of("review"));
-    Ran ran = tool.run("stats");
+    Ran ran = tool.run("stats", "-v");
     assertThat(ran.lines().get(0)).isEqualTo("Store: " + directory);
-    assertThat(ran.lines().get(2))
-        .matches("GENERATIONS +READY +SYNCING +COMPLETED +ERROR +SUCCESS");
-    assertThat(ran.lines().get(3)).matches("4 +1 +0 +2 +1 +66\\.67%");
     assertThat(ran.out())
+        .containsPattern("GENERATIONS +READY +SYNCING +COMPLETED +ERROR +SUCCESS\n")
+        .containsPattern("\n4 +1 +0 +2 +1 +66\\.67%\n")
         .containsPattern("Wait time: median \\S+, p95 \\S+, max \\S+\n")
-        .containsPattern("LAST TO ARRIVE +TIMES +OTHERS WAITED\nb +2 +\\S+\n")
+        .containsPattern("LAST TO ARRIVE +TIMES +TOTAL WAIT\nb +2 +\\S+\n")
         .contains(
             "1 registered agent: 1 ALIVE\nLast reported status: 1 ACTIVE\nCapabilities: review (1)\n")
         .contains("Journals: 3 current\nDurability: power\n");
-    assertThat(ran.err()).isEmpty();
+    assertThat(tool.run("stats").err()).isEmpty();
     assertThat(ran.code()).isZero();
+  }
+
+  @Test
+  void journalsAndDurabilityAreShownOnlyOnRequest() {
+    points.completed("x");
+    assertThat(tool.run("stats").out()).doesNotContain("Journals", "Durability");
+  }
+
+  @Test
+  void statsBeginWithTheProblemsOfTheCheck() {
+    points.timedOut("z");
+    failedAgent("indexer");
+    assertThat(tool.run("stats").out())
+        .containsSubsequence("UNHEALTHY", "indexer", " z ", "UNHEALTHY: 2 problems", "GENERATIONS");
+  }
+
+  @Test
+  void pastFailuresDoNotHideAFailedAgent() {
+    List.of("p", "q", "r", "s", "t").forEach(id -> points.aborted(id, "because of " + id));
+    failedAgent("indexer");
+    assertThat(tool.run("stats").out()).contains("indexer", "and 1 more (use --check");
+  }
+
+  @Test
+  void theOverviewNamesAFailedAgent() {
+    points.completed("x");
+    failedAgent("indexer");
+    assertThat(tool.run().out()).containsPattern("agent +indexer +reported status ERROR");
+  }
+
+  private void failedAgent(String name) {
+    tool.run("register", name, "-q");
+    tool.run("status", name, "error", "-q");
+  }
+
+  @Test
+  void statsBeginWithTheAgentThatOthersAreWaitingFor() {
+    points.waiting("p");
+    assertThat(tool.run("stats").lines().get(2)).containsPattern(" b .*: 1 agent waiting for ");
+  }
+
+  @Test
+  void noAgentIsTheCostliestWhileAnOpenWaitHasCostMore() throws IOException {
+    PastWaits waits = new PastWaits(directory).arrive("p", List.of("a", "b"), 2);
+    assertThat(waits.tool().run("stats").out()).contains("Costliest agent: b ");
+    waits.arrive("q", List.of("b", "a"), 1).pause(Duration.ofSeconds(20));
+    assertThat(waits.tool().run("stats").out()).doesNotContain("Costliest");
+  }
+
+  @Test
+  void aSumOverTheWaitingAgentsIsCalledOne() throws IOException {
+    Tool past = new PastWaits(directory).arrive("p", List.of("a", "b", "c"), 3).tool();
+    assertThat(past.run("stats").out())
+        .contains("c cost the others 2s in total", "summed over all waiting agents");
   }
 
   @Test
@@ -99,7 +152,7 @@ class StatsTest {
   void archivedGenerationsCount() {
     points.completed("x").completed("y");
     tool.run("cleanup", "-q");
-    Ran ran = tool.run("stats");
+    Ran ran = tool.run("stats", "-v");
     assertThat(ran.lines().get(3)).matches("2 +0 +0 +2 +0 +100%");
     assertThat(ran.out()).containsPattern("Journals: 0 current, 2 archived \\(\\d+ \\S+\\)");
   }

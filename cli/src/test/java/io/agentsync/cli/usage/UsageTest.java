@@ -206,7 +206,8 @@ class UsageTest {
   @ValueSource(
       strings = {"--list", "--stats", "--monitor", "--diagnose", "--registry", "--cleanup"})
   void theHelpShowsEachOfTheSixFlags(String flag) {
-    assertThat(Tool.in(Map.of()).run("--help").out()).containsPattern(" " + flag + "[,\n]");
+    assertThat(Tool.in(Map.of()).run("--help").out())
+        .containsPattern("(?s)\n  " + flag + " .*\nMeeting:");
   }
 
   @Test

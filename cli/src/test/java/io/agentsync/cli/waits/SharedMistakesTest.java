@@ -92,7 +92,7 @@ class SharedMistakesTest {
       gathers.deliver("g", "slow", "done");
     }
 
-    assertThat(run("stats").out()).contains("Waited longest for: slow at g (44s)\n");
+    assertThat(run("stats").out()).contains("Waited longest for: slow at g (44s in total)\n");
     assertThat(run("stats -v").out()).containsPattern("CAUSED BY.*\nearly +1 +0s");
   }
 

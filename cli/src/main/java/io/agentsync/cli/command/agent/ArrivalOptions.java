@@ -48,9 +48,11 @@ final class ArrivalOptions {
       paramLabel = "DURATION",
       converter = DurationConverter.class,
       description =
-          "How long the other agents have to arrive (default: 30s for `sync`, 30m for"
-              + " `arrive`). Each agent's timeout starts when it arrives, and the first one to"
-              + " expire ends the wait for everyone. Requires --with.")
+          "How long the other agents have to arrive. The first agent to arrive sets the deadline"
+              + " for everyone (default: 30s for `sync`, 30m for `arrive`; without --with, the"
+              + " sync point's last timeout). An agent that joins an open wait takes over its"
+              + " deadline. If it gives a timeout, that counts from its own arrival, and can only"
+              + " shorten the wait. Requires --with.")
   Optional<Duration> timeout = Optional.empty();
 
   @Option(
