@@ -43,12 +43,12 @@ public record ProcessEvidence(
    * @param program the name of its program
    * @param pid its process ID, on the agent's machine
    * @param on what it is waiting for
-   * @param detail what it is doing, in words that follow "is", such as {@code waiting for a lock on
+   * @param detail what it is doing, in words that follow "is", such as {@code blocked by a lock on
    *     build.lock, which make (pid 7) holds}; may be empty
    */
   public record Blocked(String program, long pid, Wait on, String detail) {
 
-    /** Describes the process as a clause, such as {@code cat (pid 7) is waiting on a pipe}. */
+    /** Describes the process as a clause, such as {@code cat (pid 7) is blocked on a pipe}. */
     public String describe() {
       return name() + " is " + (detail.isEmpty() ? inGeneral() : detail);
     }
@@ -60,9 +60,9 @@ public record ProcessEvidence(
     private String inGeneral() {
       return switch (on) {
         case STANDARD_INPUT -> "reading from its standard input";
-        case PIPE -> "waiting on a pipe";
-        case FILE_LOCK -> "waiting for a file lock";
-        case NETWORK -> "waiting for the network";
+        case PIPE -> "blocked on a pipe";
+        case FILE_LOCK -> "blocked by a file lock";
+        case NETWORK -> "blocked on the network";
         case SLEEP -> "sleeping";
         case OTHER -> "idle";
       };

@@ -87,7 +87,7 @@ public record ThreadEvidence(
   }
 
   /**
-   * Describes the sample as a lowercase clause, such as {@code its thread main is waiting for the
+   * Describes the sample as a lowercase clause, such as {@code its thread main is blocked on the
    * network in HttpClient.send, called from Reviewer.askModel(Reviewer.java:88)}.
    */
   public String describe() {
@@ -110,18 +110,19 @@ public record ThreadEvidence(
     return "; other threads in its JVM are computing (" + example + shown(busyThreads.get(0)) + ")";
   }
 
+  /** Messages reserve the word "waiting" for a wait at a sync point. */
   private String activity() {
     return switch (state) {
       case COMPUTING -> "is computing" + place();
       case RECEIVING -> "is receiving data from the network" + place();
-      case DELEGATING -> "is waiting" + place();
-      case NETWORK -> "is waiting for the network" + place();
-      case LOCK -> "is waiting for a lock" + holder() + place() + upgrade();
+      case DELEGATING -> "is blocked" + place();
+      case NETWORK -> "is blocked on the network" + place();
+      case LOCK -> "is blocked on a lock" + holder() + place() + upgrade();
       case DEADLOCKED -> deadlock();
       case WAITING ->
           isIdle()
               ? "has finished its task without closing the agent, and is idle"
-              : "is waiting" + place();
+              : "is blocked" + place();
       case AT_SYNC_POINT -> "is waiting at a sync point" + place();
       case ENDED -> "has ended without closing the agent";
     };
@@ -153,7 +154,7 @@ public record ThreadEvidence(
       return "is deadlocked" + place();
     } else if (!lockOwners.get(others).equals(name)) {
       // The cycle does not lead back to this thread.
-      return "is waiting for a lock held by the deadlocked thread "
+      return "is blocked on a lock held by the deadlocked thread "
           + shown(lockOwners.get(0))
           + place();
     }

@@ -64,18 +64,18 @@ class HungAgentsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "http, is waiting for the network in HttpClient.send",
-    "url, is waiting for the network in HttpURLConnection.getInputStream",
-    "socket, is waiting for the network in Socket\\$SocketInputStream.read",
-    "future, is waiting in Future.get",
-    "queue, is waiting in LinkedBlockingQueue.take",
-    "latch, is waiting in CountDownLatch.await",
-    "process, is waiting in Process.waitFor",
-    "file, is waiting for a lock in FileChannel.lock",
-    "sleep, is waiting in Thread.sleep",
-    "poll, is waiting in Thread.sleep",
+    "http, is blocked on the network in HttpClient.send",
+    "url, is blocked on the network in HttpURLConnection.getInputStream",
+    "socket, is blocked on the network in Socket\\$SocketInputStream.read",
+    "future, is blocked in Future.get",
+    "queue, is blocked in LinkedBlockingQueue.take",
+    "latch, is blocked in CountDownLatch.await",
+    "process, is blocked in Process.waitFor",
+    "file, is blocked on a lock in FileChannel.lock",
+    "sleep, is blocked in Thread.sleep",
+    "poll, is blocked in Thread.sleep",
     "locks, is deadlocked with thread rival in ReentrantLock.lock",
-    "trylock, is waiting for a lock held by thread rival in ReentrantLock.tryLock"
+    "trylock, is blocked on a lock held by thread rival in ReentrantLock.tryLock"
   })
   void namesTheBlockingCallAndItsCaller(String agent, String what) throws Exception {
     shared.awaitDescription(
@@ -87,7 +87,7 @@ class HungAgentsTest {
   @CsvSource({"stdin, System.in.read|BufferedReader.readLine", "pipe, \\w+InputStream.read"})
   void namesTheStreamThatIsBeingRead(String agent, String call) throws Exception {
     shared.awaitDescription(
-        agent, ".* is waiting in (%s), called from %s".formatted(call, OWN_CODE));
+        agent, ".* is blocked in (%s), called from %s".formatted(call, OWN_CODE));
   }
 
   @Test
@@ -113,7 +113,7 @@ class HungAgentsTest {
 
   @Test
   void followsTheThreadThatLastCalledTheAgent() throws Exception {
-    shared.awaitDescription("handover", "its thread successor is waiting in Thread.sleep.*");
+    shared.awaitDescription("handover", "its thread successor is blocked in Thread.sleep.*");
   }
 
   @ParameterizedTest
@@ -133,8 +133,7 @@ class HungAgentsTest {
   void tellsComputingFromTheNetwork_alsoWithoutJavaManagement(String option) throws Exception {
     try (Jvm jvm = new Jvm(directory, "compute socket", option)) {
       jvm.awaitDescription("compute", "its thread compute is computing.*");
-      jvm.awaitDescription(
-          "socket", ".* is waiting for the network in .*, called from " + OWN_CODE);
+      jvm.awaitDescription("socket", ".* is blocked on the network in .*, called from " + OWN_CODE);
     }
   }
 
@@ -151,7 +150,7 @@ class HungAgentsTest {
   @Test
   void samplesAgainAfterTheHeapWasFull() throws Exception {
     try (Jvm jvm = new Jvm(directory, "oom", "-Xmx24m", "-XX:+UseSerialGC")) {
-      jvm.awaitDescription("oom", ".* is waiting in CountDownLatch.await.*");
+      jvm.awaitDescription("oom", ".* is blocked in CountDownLatch.await.*");
     }
   }
 
@@ -161,7 +160,7 @@ class HungAgentsTest {
     try (Jvm jvm = new Jvm(directory, "virtual-http virtual-sleep")) {
       jvm.awaitDescription("virtual-http", "its thread #\\d+ .* network in HttpClient.send.*");
       jvm.awaitDescription(
-          "virtual-sleep", ".* is waiting in Thread.sleep, called from " + OWN_CODE);
+          "virtual-sleep", ".* is blocked in Thread.sleep, called from " + OWN_CODE);
     }
   }
 

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** When the cause of an agent's end says where the agent was waiting. */
 class StoppedAgentsTest {
-  private static final String PLACE = "last sample: python is waiting for the network";
+  private static final String PLACE = "last sample: python is blocked on the network";
 
   @TempDir Path directory;
   private final ManualTime time = new ManualTime();
@@ -134,7 +134,7 @@ class StoppedAgentsTest {
 
   private ActivitySample sample(boolean working) {
     Blocked python =
-        new Blocked("python", 42, ProcessEvidence.Wait.NETWORK, "waiting for the network");
+        new Blocked("python", 42, ProcessEvidence.Wait.NETWORK, "blocked on the network");
     ProcessEvidence processes =
         new ProcessEvidence(working, Duration.ofSeconds(1), 0, 0, 0, List.of(python), false);
     return new ActivitySample(

@@ -52,7 +52,10 @@ class TeamLogTest {
   void theFirstAndSecondOfThreeFailedAttemptsAreLogged_onceEach() {
     assertThat(log.subList(1, log.size()))
         .satisfiesExactly(
-            it -> assertThat(it).contains("attempt 1 failed", "Start dan").doesNotContain("retry"),
+            it ->
+                assertThat(it)
+                    .contains("attempt 1 failed", "Make sure that dan is running")
+                    .doesNotContain("retry"),
             it -> assertThat(it).contains("attempt 2 failed", "dan"));
   }
 }

@@ -23,7 +23,7 @@ record TimelineAgents(
         agents.stream().sorted(Comparator.comparing(agent -> !progress.stalled(agent))).toList();
     return Html.section(
         "Progress",
-        "A quiet agent may be hung, or may be waiting for a slow call or reading a stream.",
+        "A quiet agent may be hung, or may be making a slow call or reading a stream.",
         Html.folded(sorted, SHOWN, "agent", this::row));
   }
 

@@ -104,7 +104,7 @@ class ExecEvidenceTest {
 
     await(() -> evidence().filter(it -> it.startsWith("cat")).isPresent());
     exec.descendants().forEach(started::add);
-    assertThat(evidence().orElseThrow()).endsWith("is waiting for input from another process");
+    assertThat(evidence().orElseThrow()).endsWith("is blocked on input from another process");
   }
 
   @Test

@@ -75,8 +75,8 @@ class DiagnoseTest {
         .contains("p  generation 1  · TIMED_OUT\n")
         .contains(
             "· b was never seen in this store: p timed out, ",
-            "there was no record of b in the registry or at any other sync point")
-        .contains("  Start b with this store ")
+            "agents are not seen until they register or arrive")
+        .contains("  Make sure that b is running with this store, ")
         .containsPattern("AGENT  ARRIVAL\na      arrived \\d+s ago\nb      missing\n");
     assertThat(ran.lastLine()).isEqualTo("UNHEALTHY: 1 error");
   }
@@ -312,7 +312,7 @@ class DiagnoseTest {
     assertThat(ran.out())
         .containsSubsequence(
             "· b was never seen in this store: late timed out",
-            "Start b",
+            "Make sure that b is running",
             "◐ b has not been seen yet: 1 agent waiting")
         .doesNotContain("a is waiting at p");
     assertThat(ran.code()).isEqualTo(1);

@@ -105,7 +105,7 @@ record FaultyTeam(boolean gather, Map<String, Fault> faults, List<String> steps)
               List.of(start, "thread % NETWORK --from Job.run(" + place + ")"), place, List.of());
       case 6 ->
           new Fault(
-              List.of(start, "process % FILE_LOCK flock --is 'waiting for a lock on " + lock + "'"),
+              List.of(start, "process % FILE_LOCK flock --is 'blocked by a lock on " + lock + "'"),
               lock,
               List.of());
       case 7 -> new Fault(List.of(start, "kill %"), "", List.of("died"));

@@ -105,7 +105,7 @@ class DistantCauseTest {
       SyncResult result = store.far().meet("p", "a", Set.of("a", "b"), within(5));
 
       assertThat(String.join(" ", result.cause().orElseThrow().summary()))
-          .contains("had been waiting for", "its thread");
+          .contains("had shown no progress for", "its thread");
     } finally {
       never.complete(null);
     }

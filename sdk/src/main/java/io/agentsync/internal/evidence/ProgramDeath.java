@@ -172,11 +172,14 @@ record ProgramDeath(WaitStatus point, AgentFacts agents) {
           .map("running (last sample: %s)"::formatted);
     }
     String call = thread.call().map(it -> it + ", called from ").orElse("");
-    return thread
-        .caller()
-        .map(
-            caller ->
-                (thread.state().isProgress() ? "working in " : "waiting in ") + call + caller);
+    return thread.caller().map(caller -> verb(thread.state()) + " in " + call + caller);
+  }
+
+  private static String verb(ThreadEvidence.State state) {
+    if (state == ThreadEvidence.State.AT_SYNC_POINT) {
+      return "waiting";
+    }
+    return state.isProgress() ? "working" : "blocked";
   }
 
   private Advice advice(FanOutStage stage, Gather gather, Deaths deaths) {

@@ -202,7 +202,7 @@ final class LinuxProbe implements ProcessProbe {
     if (main.filter(Blocking::specific).isPresent()) {
       return main;
     } else if (state.equals("D")) {
-      return Optional.of(Blocking.specific(Wait.OTHER, "waiting for a disk or a file system"));
+      return Optional.of(Blocking.specific(Wait.OTHER, "blocked on a disk or a file system"));
     }
     // The main thread often just waits for the one that does the work, as in every JVM.
     return threads(pid, process.threads()).stream()

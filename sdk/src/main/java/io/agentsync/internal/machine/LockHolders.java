@@ -40,7 +40,7 @@ final class LockHolders {
             .or(() -> file.isEmpty() ? Optional.empty() : search(waiter, file).flatMap(this::name))
             .map(name -> ", which " + name + " holds")
             .orElse("");
-    return Blocking.specific(Wait.FILE_LOCK, "waiting for " + lock + holder);
+    return Blocking.specific(Wait.FILE_LOCK, "blocked by " + lock + holder);
   }
 
   /** In {@code /proc/locks}, the waiters for a lock follow the row of the process that took it. */

@@ -18,21 +18,21 @@ final class ThreadWaits {
   static final int MOST_DESCRIPTORS = 256;
 
   private static final String FILE_WATCHER = "anon_inode:inotify";
-  private static final String PROMPT = "waiting for input from the terminal";
+  private static final String PROMPT = "blocked on input from the terminal";
 
   private static final Blocking SLEEPING = vague(Wait.SLEEP, "sleeping");
-  private static final Blocking EVENT = vague(Wait.OTHER, "waiting for an event or a timer");
-  private static final Blocking FILE_CHANGE = vague(Wait.OTHER, "waiting for a file to change");
+  private static final Blocking EVENT = vague(Wait.OTHER, "blocked on an event or a timer");
+  private static final Blocking FILE_CHANGE = vague(Wait.OTHER, "watching for a file to change");
   private static final Blocking FUTEX =
-      vague(Wait.OTHER, "waiting for a thread lock, another thread or a timer");
-  private static final Blocking LISTENING = vague(Wait.OTHER, "waiting for a client to connect");
+      vague(Wait.OTHER, "blocked on a thread lock, another thread or a timer");
+  private static final Blocking LISTENING = vague(Wait.OTHER, "listening for connections");
   private static final Blocking PIPE_READ = vague(Wait.PIPE, "reading from a pipe");
   private static final Blocking PIPE_FULL =
       specific(Wait.PIPE, "writing to a pipe that is full, because nothing is reading from it");
   private static final Blocking FIFO_OPEN =
-      specific(Wait.PIPE, "waiting for another process to open a named pipe (FIFO)");
+      specific(Wait.PIPE, "trying to open a named pipe (FIFO) whose other end is not open");
   private static final Blocking RECEIVING =
-      specific(Wait.NETWORK, "waiting for data from the network");
+      specific(Wait.NETWORK, "blocked on data from the network");
 
   private final ProcFiles proc;
   private final String architecture;
@@ -58,7 +58,7 @@ final class ThreadWaits {
       case WRITE -> writing(pid, task, call);
       case OPEN -> byKernelFunction(pid, task);
       case LOCK -> Optional.of(locks.waitFor(pid, file(pid, call.descriptor())));
-      case CONNECT -> Optional.of(specific(Wait.NETWORK, "waiting for a network connection"));
+      case CONNECT -> Optional.of(specific(Wait.NETWORK, "opening a network connection"));
       case ACCEPT -> Optional.of(LISTENING);
       case POLL, PPOLL -> Optional.of(polling(pid, task, call, descriptors(pid)));
       case SELECT -> Optional.of(selecting(pid, task, call));
@@ -82,7 +82,7 @@ final class ThreadWaits {
     } else if (file.equals(FILE_WATCHER)) {
       return Optional.of(FILE_CHANGE);
     } else if (file.startsWith("socket:")) {
-      return Optional.of(vague(Wait.OTHER, "waiting for data on a local socket"));
+      return Optional.of(vague(Wait.OTHER, "reading from a local socket"));
     } else if (file.startsWith("/") && isInPipe(task)) {
       return Optional.of(specific(Wait.PIPE, "reading from a named pipe (FIFO)").from(file));
     }
@@ -92,7 +92,7 @@ final class ThreadWaits {
   private Optional<Blocking> writing(long pid, String task, SystemCall call) {
     String file = file(pid, call.descriptor());
     if (sockets.isConnection(pid, file)) {
-      return Optional.of(specific(Wait.NETWORK, "waiting to send data over the network"));
+      return Optional.of(specific(Wait.NETWORK, "blocked while sending data over the network"));
     } else if (file.startsWith("socket:")) {
       return Optional.of(specific(Wait.PIPE, "writing to a local socket that is full"));
     } else if (isTerminal(file)) {

@@ -27,7 +27,7 @@ final class BlockedProcesses {
 
   /** A helper, such as a tool server, waits for its next request whenever it is idle. */
   private static final Blocking INTERNAL_INPUT =
-      Blocking.vague(Wait.OTHER, "waiting for input from another process");
+      Blocking.vague(Wait.OTHER, "blocked on input from another process");
 
   private final ProcessTree tree;
   private final Map<ProcessUsage, ProcessUsage> writerByReader = new LinkedHashMap<>();
@@ -80,7 +80,7 @@ final class BlockedProcesses {
 
   /** The writer's ID is left out, because in a loop it would change the sample each time. */
   private Blocked reader(ProcessUsage reader, ProcessUsage writer) {
-    return blocked(reader, Wait.PIPE, "waiting for output from " + program(named(writer)));
+    return blocked(reader, Wait.PIPE, "blocked on output from " + program(named(writer)));
   }
 
   private boolean isLeaf(ProcessUsage process) {

@@ -68,8 +68,24 @@ class RunningAgentsTest {
     b.thread(State.NETWORK);
 
     assertThat(live().severity()).isEqualTo(Severity.INFO);
-    assertThat(live().evidence()).contains("b has been waiting for 4m", CALLER);
-    assertThat(live().summary().get(1)).contains("may be slow or hung");
+    assertThat(live().evidence()).contains("b has shown no progress for 4m", CALLER);
+    assertThat(live().summary().get(1)).contains("is slow or hung");
+  }
+
+  @ParameterizedTest
+  @EnumSource(value = State.class, mode = EnumSource.Mode.EXCLUDE, names = "AT_SYNC_POINT")
+  void aThreadIsSaidToWaitOnlyAtASyncPoint(State state) {
+    b.thread(state);
+
+    assertThat(String.join(" ", live().summary())).doesNotContain("waiting");
+  }
+
+  @ParameterizedTest
+  @EnumSource(Wait.class)
+  void aBlockedCommandIsNotSaidToWait(Wait wait) {
+    b.blocked(wait);
+
+    assertThat(String.join(" ", live().summary())).doesNotContain("waiting");
   }
 
   @Test
@@ -125,7 +141,7 @@ class RunningAgentsTest {
   void theStoredCauseNamesTheCall() {
     b.thread(State.NETWORK);
 
-    assertThat(stored().evidence()).contains("b had been waiting for 4m", CALLER);
+    assertThat(stored().evidence()).contains("b had shown no progress for 4m", CALLER);
   }
 
   @Test
@@ -226,7 +242,7 @@ class RunningAgentsTest {
   @Test
   void withoutEvidenceTheAdviceSaysHowToGetSome() {
     assertThat(allAdvice()).noneMatch(advice -> advice.matches(MORE_TIME));
-    assertThat(stored().advice().text()).contains("Nothing shows whether", "Agent.doing");
+    assertThat(stored().advice().text()).contains("working or hung", "Agent.doing");
   }
 
   @Test

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 class CommandSamplerTest {
 
   private static final Blocking INPUT = Blocking.specific(Wait.STANDARD_INPUT, "reading input");
-  private static final Blocking LOCK = Blocking.specific(Wait.FILE_LOCK, "waiting for a lock");
+  private static final Blocking LOCK = Blocking.specific(Wait.FILE_LOCK, "blocked by a lock");
   private static final Blocking SLEEP = Blocking.vague(Wait.SLEEP, "sleeping");
 
   private final ManualTime time = new ManualTime();
@@ -269,7 +269,7 @@ class CommandSamplerTest {
     command.waits(LOCK);
     read(2);
 
-    assertThat(latest().describe()).endsWith("waiting for a lock");
+    assertThat(latest().describe()).endsWith("blocked by a lock");
   }
 
   @Test
@@ -297,8 +297,7 @@ class CommandSamplerTest {
     read(5);
 
     assertThat(latest().describe())
-        .isEqualTo(
-            "tail (pid 102) is watching, and grep (pid 103) is waiting for output from tail");
+        .isEqualTo("tail (pid 102) is watching, and grep (pid 103) is blocked on output from tail");
   }
 
   @Test
@@ -312,7 +311,7 @@ class CommandSamplerTest {
     assertThat(latest().blocked())
         .extracting("detail")
         .containsExactly(
-            "reading input", "waiting for output from cat", "waiting for output from jq");
+            "reading input", "blocked on output from cat", "blocked on output from jq");
   }
 
   @Test
@@ -322,7 +321,7 @@ class CommandSamplerTest {
 
     assertThat(latest().blocked())
         .containsExactly(
-            new ProcessEvidence.Blocked("cat", 101, Wait.PIPE, "waiting for output from sh"));
+            new ProcessEvidence.Blocked("cat", 101, Wait.PIPE, "blocked on output from sh"));
   }
 
   @Test

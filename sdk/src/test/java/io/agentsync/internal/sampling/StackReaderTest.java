@@ -27,7 +27,7 @@ class StackReaderTest {
   void namesTheLibraryMethodThatTheApplicationCalled(String frame, String call) {
     assertThat(read("sun.nio.ch.NioSocketImpl.read", frame, "com.acme.Reviewer.ask").describe())
         .isEqualTo(
-            "its thread main is waiting for the network in %s, called from Reviewer.ask(Source.java:88)",
+            "its thread main is blocked on the network in %s, called from Reviewer.ask(Source.java:88)",
             call);
   }
 

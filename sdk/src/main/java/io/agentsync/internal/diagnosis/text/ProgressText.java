@@ -45,7 +45,7 @@ record ProgressText(CauseText text, Work work) {
     } else if (activity.isStandstill()) {
       return Text.format("%s %s made no progress for %s", agent, has, pause);
     } else if (activity.outlook() == Activity.Outlook.SLOW_OR_HUNG || activity == Activity.LOCK) {
-      return Text.format("%s %s been waiting for %s", agent, has, pause);
+      return Text.format("%s %s shown no progress for %s", agent, has, pause);
     }
     // The agent may well have been working in silence since.
     return Text.format(
@@ -147,7 +147,6 @@ record ProgressText(CauseText text, Work work) {
 
   private CharSequence nextStep(Text moreTime) {
     Text agents = text.agents();
-    String are = " " + text.are();
     return switch (work.activity()) {
       // CPU time and output do not prove that the work is useful.
       case WORKING ->
@@ -163,17 +162,12 @@ record ProgressText(CauseText text, Work work) {
               "If %s still reading a stream, the stream has stalled. Check the service at its other end",
               Text.of(agents, " ", text.be()));
       case NETWORK ->
-          Text.format(
-              "The other end of the connection may be slow or hung. Check the service that %s called",
-              agents);
+          Text.format("Check whether the service that %s called is slow or hung", agents);
       case SLEEP ->
           Text.format(
-              "The sleep may be intended, or part of an endless retry loop. Check why %s sleeping",
-              Text.of(agents, are));
-      case WAITING ->
-          Text.format(
-              "Check what %s waiting for, which may be slow or hung",
-              text.one() ? Text.of(agents, are) : "they are");
+              "Check whether %s %s sleeping on purpose or in an endless retry loop",
+              agents, text.are());
+      case WAITING -> Text.format("Check what is holding up %s", text.again());
       case SYNC_POINT ->
           "Find out where that thread is waiting. If it runs several agents, give each agent its own thread";
       case THREAD_ENDED ->
@@ -203,9 +197,9 @@ record ProgressText(CauseText text, Work work) {
     String how =
         work.progress().isPresent() || work.sign().began().isPresent()
             ? "have %s report each step (Agent.doing in Java, or the status subcommand with --action)"
-            : "register %s (with Agent or SynchronizedAgent.execute() in Java, or the exec subcommand)";
+            : "register %s (Agent or SynchronizedAgent.execute() in Java, or the exec subcommand)";
     return Text.format(
-        "Nothing shows whether %s %s working or hung. To find out, %s",
-        text.agents(), text.be(), how.formatted(text.them()));
+        "To find out whether %s %s working or hung, %s",
+        text.agents(), text.are(), how.formatted(text.them()));
   }
 }

@@ -122,15 +122,14 @@ public record TeamChange(String syncId, long generation, Scope scope, boolean de
 
   /** Returns the advice for an open generation that is waiting for a name that no agent uses. */
   Advice afterTypo(CauseText cause) {
-    return abort(
+    if (!cause.one()) {
+      return abort(
+          Text.format("%s If %s are the typos,", cause.advice().text(), cause.agents()), "name");
+    }
+    return withAbort(
         Text.format(
-            "%s If %s %s,",
-            cause.advice().text(),
-            cause.agents(),
-            cause.cause().agents().size() == 1
-                ? "is right, restart the other agent under that name. If it is the typo"
-                : "are the typos"),
-        "name");
+            "If %s is right, restart the other agent under that name. Otherwise, correct it, abort %s#%d%s and restart all agents:",
+            cause.agents(), syncId, generation, declared ? ", " + DECLARE.formatted(syncId) : ""));
   }
 
   /**
@@ -164,14 +163,18 @@ public record TeamChange(String syncId, long generation, Scope scope, boolean de
   }
 
   private Advice abort(Text condition, String setting) {
-    return new Advice(
+    return withAbort(
         Text.format(
             "%s abort %s#%d, which still requires the old %s, and then %srestart all agents:",
             condition,
             syncId,
             generation,
             setting,
-            declared ? DECLARE.formatted(syncId) + " and " : ""),
-        new Action.Abort(new Action.Target(WaitKind.BARRIER, scope, syncId, generation)));
+            declared ? DECLARE.formatted(syncId) + " and " : ""));
+  }
+
+  private Advice withAbort(Text words) {
+    return new Advice(
+        words, new Action.Abort(new Action.Target(WaitKind.BARRIER, scope, syncId, generation)));
   }
 }

@@ -35,7 +35,9 @@ record UnknownAgentText(CauseText text) implements UnknownAgent.Visitor<Wording>
         text.severity() == Severity.INFO ? " not been seen yet" : " not been seen in this store";
     return new Wording(
         text.headline(text.over() ? text.were() + " never seen in this store" : text.have() + open),
-        Text.of(ProgressText.of(text).evidence(), strangers(reason)),
+        Text.of(
+            "agents are not seen until they register or " + text.kind().arrive(),
+            strangers(reason)),
         start());
   }
 
@@ -243,23 +245,18 @@ record UnknownAgentText(CauseText text) implements UnknownAgent.Visitor<Wording>
   }
 
   private Advice start() {
-    Text step =
-        Text.format(
-            "Start %s with this store%s",
-            text.agents(), text.say(" in " + text.scope().noun() + " %s", text.scope().run()));
+    Text scope = text.say(" in " + text.scope().noun() + " %s", text.scope().run());
+    Text step = Text.format("Start %s with this store%s", text.agents(), scope);
     if (text.over() && text.inGather()) {
       step =
           Text.format(
               "Make sure that %s %s started with this store and the lead's %s",
               text.agents(), text.are(), text.scope().noun());
     } else if (text.over()) {
+      // The agent may be running already, and only have been late.
       step =
           Text.format(
-              "%s (if %s already running, register %s at startup so that %s progress can be seen)",
-              step,
-              text.one() ? Text.of(text.agents(), " is") : "they are",
-              text.them(),
-              text.agree("its", "their"));
+              "Make sure that %s %s running with this store%s", text.agents(), text.are(), scope);
     }
     return new Advice(step, new Action.CheckStore());
   }

@@ -32,7 +32,7 @@ class CauseTextTest {
         "SILENT           | a is hanging. If so, restart it | a and b are hanging. If so, restart them",
         "FAILS_REPEATEDLY | Restart it or remove it | Restart them or remove them",
         "LEFT             | that it arrives | that they arrive",
-        "NEVER_STARTED    | if a is already running | if they are already running",
+        "NEVER_STARTED    | that a is running | that a and b are running",
       })
   void theAdviceAgreesWithTheNumberOfAgents(CauseKind kind, String singular, String plural) {
     assertThat(ended(cause(kind, "a")).advice().text()).contains(singular);
