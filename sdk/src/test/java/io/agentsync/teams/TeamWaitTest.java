@@ -325,7 +325,7 @@ class TeamWaitTest {
     team.operator.registry().heartbeat("bob");
 
     assertThat(team.operator.causes().get(0).remedies().get(0).advice())
-        .contains("If it is hung, restart it");
+        .contains("is hung, restart it");
   }
 
   @Test

@@ -62,7 +62,7 @@ class TeamAnswersTest {
           blocks   | dead     | diagnose --fix --yes      | continue without scorer. The phase's result
           classes  | two dead | diagnose                  | no payload from publisher and scorer
           classes  | dead     | force collect --dry-run   | no payload from scorer
-          classes  | hung     | diagnose                  | If it is hung, restart it
+          classes  | hung     | diagnose                  | is hung, restart it
           commands | crashed  | list                      | BLOCKED collect 2 0/3
           blocks   | crashed  | list                      | BLOCKED collect 2 0/3
           classes  | crashed  | list --job j              | BLOCKED collect j 2 0/3

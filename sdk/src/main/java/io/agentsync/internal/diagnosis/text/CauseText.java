@@ -195,8 +195,7 @@ public record CauseText(
       return Text.of(".");
     }
     if (mayBeHung()) {
-      return Text.of(
-          ". If %s hung, restart %s: %s.".formatted(agree("it is", "they are"), them(), rejoins));
+      return Text.format(". If %s %s hung, restart %s: %s.", agents(), are(), them(), rejoins);
     }
     if (AfterRestart.mattersFor(reason)) {
       return Text.of(". After a restart, " + rejoins + ", and the others keep waiting.", forGood());
