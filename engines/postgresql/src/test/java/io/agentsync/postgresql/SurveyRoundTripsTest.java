@@ -95,7 +95,7 @@ class SurveyRoundTripsTest {
 
   private static SyncStatistics stats(AgentSynchronizer sync) {
     sync.admin().agents();
-    sync.survey();
+    sync.diagnoseAll();
     return sync.statistics();
   }
 
