@@ -132,6 +132,11 @@ final class RegistryCommand extends Subcommand<ExitCode> {
         EmptyReport empty = new EmptyReport(call, synchronizer);
         call.messages()
             .printNote(own.size() == wanted.size() ? empty.noAgents() : empty.noMatchingAgents());
+        if (own.isEmpty() && waits.stream().anyMatch(it -> it.status().open())) {
+          call.messages()
+              .printNote(
+                  "Agents are listed only if they are registered, as under execute() or exec. `list` shows the waiting ones too.");
+        }
       }
       if (own.size() < survey.agents().size()) {
         call.messages()

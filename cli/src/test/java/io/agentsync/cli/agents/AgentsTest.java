@@ -131,6 +131,13 @@ class AgentsTest {
   }
 
   @Test
+  void anEmptyListSaysWhyItLacksTheWaitingAgents() {
+    tool.run("arrive", "p", "--agent", "a", "--with", "b");
+
+    assertThat(tool.run("registry").err()).contains("only if they are registered");
+  }
+
+  @Test
   void anEmptyListIsExplainedOnStderr() {
     assertThat(tool.run("registry")).isEqualTo(new Ran(0, "", "No agents in " + directory + "\n"));
     two();

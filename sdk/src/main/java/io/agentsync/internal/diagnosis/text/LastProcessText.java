@@ -1,11 +1,14 @@
 package io.agentsync.internal.diagnosis.text;
 
+import io.agentsync.internal.diagnosis.reason.RunningAgent.Busy;
 import io.agentsync.internal.diagnosis.reason.Work;
 import io.agentsync.model.report.Advice;
 import io.agentsync.model.text.Text;
 
 /** Adds what has become of the process in which an unregistered agent last arrived. */
 final class LastProcessText {
+
+  private static final String FOR_A_SCRIPT = ". For a script, that is normal, so ";
 
   private LastProcessText() {}
 
@@ -43,11 +46,14 @@ final class LastProcessText {
                 "If %s is a Java agent, it has exited: check its output, and run it with execute(), which would record an error",
                 "If %s are Java agents, they have exited: check their output, and run them with execute(), which would record an error"),
             text.agents());
-    return work.activity().isProgress() && !usual.text().isEmpty()
-        ? new Advice(Text.of(usual.text(), ". ", ifJava), usual.action())
-        : Advice.manual(
-            Text.of(
-                "That is normal for a script, which shows more under the exec subcommand. ",
-                ifJava));
+    if (!work.activity().isProgress() || usual.text().isEmpty()) {
+      return Advice.manual(
+          Text.of(ifJava, FOR_A_SCRIPT, "run it under the exec subcommand to see more"));
+    }
+    return new Advice(
+        text.cause().reason() instanceof Busy
+            ? Text.of(ifJava, FOR_A_SCRIPT, text.over() ? "use a longer timeout" : "wait for it")
+            : Text.of(ifJava, ". ", usual.text()),
+        usual.action());
   }
 }

@@ -15,6 +15,7 @@ import io.agentsync.internal.diagnosis.reason.UnknownAgent.Queued;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.SpellingOfWaiter;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.UnnamedWorkers;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.Unstarted;
+import io.agentsync.model.NearNames;
 import io.agentsync.model.Severity;
 import io.agentsync.model.report.Action;
 import io.agentsync.model.report.Advice;
@@ -37,8 +38,23 @@ record UnknownAgentText(CauseText text) implements UnknownAgent.Visitor<Wording>
         text.headline(text.over() ? text.were() + " never seen in this store" : text.have() + open),
         Text.of(
             "agents are not seen until they register or " + text.kind().arrive(),
-            strangers(reason)),
+            strangers(reason),
+            similarWaiter()),
         start());
+  }
+
+  /** The first agent to arrive adds itself to the team, so its own typo is not refused. */
+  private Text similarWaiter() {
+    String missing = text.cause().agents().stream().findFirst().orElse("");
+    Text similar =
+        text.cause().waits().stream()
+            .filter(it -> !text.inGather() && it.missing().contains(missing))
+            .flatMap(it -> it.arrived().stream())
+            .filter(it -> NearNames.sameSpelling(missing, it))
+            .findFirst()
+            .map(Text::agent)
+            .orElse(Text.EMPTY);
+    return text.say("; %s has arrived, and its name may be a typo", similar);
   }
 
   @Override
