@@ -150,6 +150,11 @@ public abstract sealed class Generation permits Barrier, Gather {
     return claims.inOrder();
   }
 
+  /** Returns the session of an agent's latest arrival. */
+  public Optional<String> sessionOf(String agent) {
+    return claims.latestOf(agent).flatMap(Arrive::session);
+  }
+
   /** Returns the arrival from which the timeout counts: the first since no agent was there. */
   public Optional<Arrive> first() {
     return deadlines.first();

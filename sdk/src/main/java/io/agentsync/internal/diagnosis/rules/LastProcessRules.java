@@ -8,10 +8,7 @@ import io.agentsync.internal.diagnosis.reason.RunningAgent.Busy;
 import io.agentsync.internal.diagnosis.reason.Timing;
 import io.agentsync.internal.diagnosis.reason.Work;
 import io.agentsync.internal.diagnosis.rules.LastSeenIndex.LastSeen;
-import io.agentsync.internal.syncpoint.Generation;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /** Rules for an unregistered agent, of which only the session of its last arrival is known. */
 final class LastProcessRules {
@@ -28,7 +25,8 @@ final class LastProcessRules {
     SessionProcess process =
         seen.sessionOf(agent.id()).map(at.registry()::processOf).orElse(SessionProcess.UNKNOWN);
     LastProcess state = process.state();
-    if (state == LastProcess.KILLED && !hasMetAWaitingSession(seen, agent)) {
+    if (state == LastProcess.KILLED
+        && !agent.lastSeenIndex().sharesSessionWithWaiters(seen, agent)) {
       // It may belong to an earlier start of the team.
       state = LastProcess.GONE;
     }
@@ -41,16 +39,5 @@ final class LastProcessRules {
     }
     Busy reason = new Busy(Timing.IN_TIME, work);
     return killed ? agent.warning(reason) : agent.info(reason);
-  }
-
-  private static boolean hasMetAWaitingSession(LastSeen seen, MissingAgent agent) {
-    Set<String> dead = agent.at().diedWaiting();
-    Set<String> waiting =
-        agent.generation().map(Generation::claims).stream()
-            .flatMap(claims -> claims.stream())
-            .filter(claim -> !dead.contains(claim.agent()))
-            .flatMap(claim -> claim.session().stream())
-            .collect(Collectors.toSet());
-    return seen.sessions().values().stream().flatMap(Optional::stream).anyMatch(waiting::contains);
   }
 }

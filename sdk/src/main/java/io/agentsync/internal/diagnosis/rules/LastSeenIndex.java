@@ -7,7 +7,6 @@ import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.Generation;
-import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.internal.syncpoint.SyncStatuses;
 import io.agentsync.model.Moment;
 import io.agentsync.model.text.Scope;
@@ -37,6 +36,7 @@ public final class LastSeenIndex {
   private final Map<String, NavigableMap<Instant, LastSeen>> byTime = new HashMap<>();
   private final Function<String, List<Map<String, LastSeen>>> otherRuns;
   private final Function<String, Optional<WaitInOtherRun>> waitsInOtherRuns;
+  private final Map<List<?>, Boolean> sharedSessions = new HashMap<>();
   private @Nullable Spellings spellings;
 
   /** Creates an index that does not look for an agent's waits in other runs. */
@@ -134,6 +134,25 @@ public final class LastSeenIndex {
     return !hasOwnTeam || seen.scope().run().isEmpty();
   }
 
+  /**
+   * Returns whether an arrival shared its generation with a session that is waiting where an agent
+   * is missing. The answer is kept, so that a large team is compared only once.
+   */
+  boolean sharesSessionWithWaiters(LastSeen seen, MissingAgent agent) {
+    return sharedSessions.computeIfAbsent(
+        List.of(
+            seen.syncId(),
+            seen.generation().map(Generation::number),
+            agent.here().syncId(),
+            agent.here().generation()),
+        any -> {
+          Set<String> waiting = agent.waitingSessions();
+          return seen.sessions().values().stream()
+              .flatMap(Optional::stream)
+              .anyMatch(waiting::contains);
+        });
+  }
+
   Optional<WaitInOtherRun> waitInOtherRun(String agent) {
     return waitsInOtherRuns.apply(agent);
   }
@@ -178,11 +197,9 @@ public final class LastSeenIndex {
     }
 
     Optional<String> sessionOf(String agent) {
-      Optional<String> session = saved.getOrDefault(agent, Optional.empty());
-      for (Arrive claim : generation.map(Generation::claims).orElse(List.of())) {
-        session = claim.agent().equals(agent) ? claim.session() : session;
-      }
-      return session;
+      return generation.isPresent()
+          ? generation.get().sessionOf(agent)
+          : saved.getOrDefault(agent, Optional.empty());
     }
 
     /** Returns whether it is an arrival at a barrier that has completed. */

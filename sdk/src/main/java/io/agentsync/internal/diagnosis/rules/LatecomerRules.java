@@ -14,10 +14,8 @@ import io.agentsync.model.Severity;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncStatus;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * Rules for a wait in which the missing agent was on time, and the waiting agents came too late.
@@ -60,19 +58,18 @@ public final class LatecomerRules {
   /** Returns the only session of two generations, if one began when the other had timed out. */
   private static Optional<String> sessionInTurn(Generation before, Generation next) {
     End end = before.end().orElseThrow();
-    List<Optional<String>> sessions =
-        Stream.concat(before.claims().stream(), next.claims().stream())
-            .map(Arrive::session)
-            .distinct()
-            .toList();
+    Optional<String> session = next.first().flatMap(Arrive::session);
     boolean inTurn =
         end.outcome() == SyncOutcome.TIMED_OUT
-            && sessions.size() == 1
-            && allMissed(next.arrived(), before)
             && next.claims().stream()
                 .allMatch(
-                    it -> end.at().elapsedUntil(it.at()).compareTo(ThreadPoolRules.MOMENT) < 0);
-    return inTurn ? sessions.get(0) : Optional.empty();
+                    it ->
+                        !before.hasSeen(it.agent())
+                            && it.session().equals(session)
+                            && end.at().elapsedUntil(it.at()).compareTo(ThreadPoolRules.MOMENT) < 0)
+            && before.claims().stream().allMatch(it -> it.session().equals(session))
+            && allMissed(next.arrived(), before);
+    return inTurn ? session : Optional.empty();
   }
 
   /** Applies if the agent waited until the end of a generation that all waiting agents missed. */

@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -59,6 +60,16 @@ record MissingAgent(
       }
     }
     return Optional.empty();
+  }
+
+  /** Returns the sessions that are waiting for the agent. */
+  Set<String> waitingSessions() {
+    Set<String> dead = at.diedWaiting();
+    return generation().stream()
+        .flatMap(it -> it.claims().stream())
+        .filter(claim -> !dead.contains(claim.agent()))
+        .flatMap(claim -> claim.session().stream())
+        .collect(Collectors.toSet());
   }
 
   Instant waitBegan() {
