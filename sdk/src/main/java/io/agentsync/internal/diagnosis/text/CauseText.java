@@ -178,14 +178,14 @@ public record CauseText(
   }
 
   private Text mayBeginAgain() {
-    // The advice for a stuck agent need not have mentioned a restart.
-    boolean stuck = cause.reason() instanceof RunningAgent.Stuck;
-    String subject =
-        stuck
-            ? agree("a restart makes it begin", "a restart makes them begin")
-            : agree("it begins", "they begin");
-    return say(
-        " If " + subject + " again at %s, restart the whole team instead.", cause.firstPoint());
+    boolean advisesRestart =
+        switch (cause.reason().work().activity()) {
+          case THREAD_ENDED, GARBAGE_COLLECTION, DEADLOCKED -> true;
+          default -> !(cause.reason() instanceof RunningAgent.Stuck);
+        };
+    String words =
+        " If " + agree("it begins", "they begin") + " again at %s, restart the whole team instead.";
+    return advisesRestart ? say(words, cause.firstPoint()) : Text.EMPTY;
   }
 
   private Text rejoining() {
