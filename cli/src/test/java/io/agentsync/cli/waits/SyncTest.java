@@ -98,7 +98,8 @@ class SyncTest {
     assertThat(ran.code()).isEqualTo(1);
     assertThat(ran.out()).contains("TIMED_OUT", "Missing: b", "Store: ");
     assertThat(ran.err())
-        .matches("sync-diag: p timed out after \\d+m?s; missing: b\n  b was .*\n  Start b .*\n");
+        .matches(
+            "sync-diag: p timed out after \\d+m?s; missing: b\n  b was .*\n  Make sure that b .*\n");
     Ran quiet = tool().run("sync", "q", "--agent", "a", "--with", "b", "--timeout", "50ms", "-q");
     assertThat(quiet.out()).isEmpty();
     assertThat(quiet.err()).contains("missing: b");
