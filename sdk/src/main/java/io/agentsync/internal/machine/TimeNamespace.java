@@ -12,7 +12,7 @@ import java.util.Optional;
  * offsets at zero, so the container's clock is still the machine's.
  *
  * @param id the ID by which the kernel knows the namespace
- * @param hasMachineClock whether the clocks are known to equal those of the initial namespace
+ * @param hasMachineClock whether the namespace is known to have no clock offsets
  */
 public record TimeNamespace(String id, boolean hasMachineClock) {
 

@@ -28,7 +28,7 @@ import java.util.TreeSet;
  * @param previous the last of them, unless all agents had arrived there and it was completed
  * @param leftOut the agents without which a generation has ended, each with the time of the last
  *     such end
- * @param lag the generations that went on without some agents
+ * @param lag the generations that continued without some agents
  * @param usage how the sync point has been used; known only while a generation is open
  */
 public record TrackRecord(
@@ -115,7 +115,7 @@ public record TrackRecord(
   }
 
   /**
-   * What tells whether a script has fallen behind its team.
+   * The facts that show whether a script has fallen behind its team.
    *
    * @param incomplete the generations that were forced, or had an excuse, the oldest first
    * @param sessions the session of each agent's last arrival, if there are such generations

@@ -49,7 +49,7 @@ public record RootCause(
   /** Says how many of the first waits are in another run, or outside any run. */
   public record ForeignWaits(long count, Optional<String> run) {}
 
-  /** A script, and the last generation that went on without it. */
+  /** A script, and the last generation that continued without it. */
   public record Behind(String agent, long generation) {}
 
   public RootCause {

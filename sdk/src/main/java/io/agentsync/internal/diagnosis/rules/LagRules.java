@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /**
  * Recognizes a script that is a round behind its team. Each of its calls is a new session, so it
- * never receives the outcome of a generation that went on without it (SP-3).
+ * never receives the outcome of a generation that continued without it (SP-3).
  */
 public record LagRules(LastSeenIndex lastSeenIndex, Instant horizon) {
 

@@ -29,7 +29,7 @@ public final class LatecomerRules {
   /**
    * Applies if one process lets its agents wait one after another, as a loop in a single thread
    * does: the agent's wait here has timed out, and the waiting agents came from the same session
-   * just when the previous generation had.
+   * just after the previous generation timed out.
    */
   static Optional<Absence> waitedInTurn(MissingAgent agent, Absence own) {
     Generation before = agent.at().past().previous().orElse(null);

@@ -85,8 +85,8 @@ public record LoopRules(LastSeenIndex lastSeenIndex, Instant horizon) {
   }
 
   /**
-   * Returns the first other barrier that an agent has passed with a waiting agent, since that one
-   * began. Nothing shows whether the agent's program would begin there again.
+   * Returns the first other barrier that an agent has passed with a waiting agent, since the
+   * waiting agent began. Nothing shows whether the agent's program would begin there again.
    */
   public Optional<String> firstPassedTogether(String agent, Facts at) {
     if (at.gather().isPresent() || at.scope().run().isPresent() || at.isPhase()) {
