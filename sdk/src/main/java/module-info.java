@@ -17,6 +17,8 @@ module io.agentsync {
   exports io.agentsync.model;
   exports io.agentsync.admin to
       io.agentsync.cli;
+  exports io.agentsync.internal.alert to
+      io.agentsync.cli;
   exports io.agentsync.internal.command to
       io.agentsync.cli;
   exports io.agentsync.internal.delivery to

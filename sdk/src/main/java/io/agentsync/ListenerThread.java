@@ -1,6 +1,6 @@
 package io.agentsync;
 
-import io.agentsync.admin.NewCauses;
+import io.agentsync.internal.alert.NewCauses;
 import io.agentsync.internal.thread.Threads;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.TimeSource;
@@ -71,7 +71,7 @@ final class ListenerThread implements AutoCloseable, BiConsumer<String, SyncResu
     try {
       List<Explanation> found = current.get();
       nextPoll = began + PAUSE_FACTOR * (System.nanoTime() - began);
-      for (Explanation news : causes.amongExplanations(found, time.now().wall())) {
+      for (Explanation news : causes.among(found, time.now().wall())) {
         notifyListeners(listener -> listener.onCause(news.cause()));
       }
       failed = false;

@@ -55,6 +55,7 @@ class ArchitectureTest {
   private static final String DIAGNOSIS = ROOT + "diagnosis..";
   private static final String HISTORY = ROOT + "history..";
   private static final String JUDGE = ROOT + "judge..";
+  private static final String ALERT = ROOT + "alert..";
   private static final String VIEW = ROOT + "view..";
   private static final String CODEC = ROOT + "codec..";
   private static final String FOLLOW = ROOT + "follow..";
@@ -67,7 +68,7 @@ class ArchitectureTest {
   private static final String ENGINE = ROOT + "engine..";
   private static final String MACHINE = ROOT + "machine..";
   private static final String[] PURE = {
-    MODEL, STATE, SYNCPOINT, REGISTRY, DEADLOCK, DIAGNOSIS, HISTORY, JUDGE
+    MODEL, STATE, SYNCPOINT, REGISTRY, DEADLOCK, DIAGNOSIS, HISTORY, JUDGE, ALERT
   };
   private static final String[] VALUES = {
     "java.lang..",
@@ -80,6 +81,8 @@ class ArchitectureTest {
   };
 
   @ArchTest static final ArchRule modelDependsOnNothing = pure(MODEL);
+
+  @ArchTest static final ArchRule alertsDependOnModel = pure(ALERT, MODEL);
 
   @ArchTest static final ArchRule stateDependsOnModel = pure(STATE, MODEL);
 

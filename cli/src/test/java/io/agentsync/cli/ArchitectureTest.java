@@ -61,6 +61,7 @@ class ArchitectureTest {
                 "invocation",
                 "help",
                 "runner",
+                "changes",
                 "command.agent",
                 "command")
             .map("io.agentsync.cli."::concat)
@@ -185,6 +186,7 @@ class ArchitectureTest {
                               "io.agentsync",
                               "io.agentsync.admin",
                               "io.agentsync.model..",
+                              "io.agentsync.internal.alert",
                               "io.agentsync.internal.command",
                               "io.agentsync.internal.delivery",
                               "io.agentsync.internal.machine")

@@ -114,20 +114,20 @@ public record HealthCheck(
   Health judge(String location, Survey found, List<MissingRequiredAgent> missing) {
     List<Incident> incidents = new ArrayList<>();
     List<Incident> muted = new ArrayList<>();
-    Map<ScopedName, AgentTrouble> crashed = new HashMap<>();
+    Map<ScopedName, AgentTrouble> troubled = new HashMap<>();
     found.agents().stream()
-        .filter(it -> it.severity() == Severity.ERROR)
-        .forEach(it -> crashed.put(it.name(), it));
+        .sorted(Comparator.comparing(AgentTrouble::severity))
+        .forEach(it -> troubled.put(it.name(), it));
     addWaits(found, incidents, muted);
-    incidents.replaceAll(it -> Incidents.withErrors(it, crashed));
+    incidents.replaceAll(it -> Incidents.withErrors(it, troubled));
     List<Explanation> alarms =
         incidents.stream().flatMap(it -> it.problem().explanation().stream()).toList();
     incidents.addAll(ofAgents(unexplained(agentsBesides(found, missing), alarms).toList()));
 
     Map<ScopedName, Severity> named = new HashMap<>();
-    incidents.forEach(it -> namesAnAgentFirst(it, named));
+    incidents.stream().filter(it -> !it.isEvent()).forEach(it -> namesAnAgentFirst(it, named));
     for (MissingRequiredAgent agent : missing) {
-      Incident incident = Incidents.withErrors(Incidents.ofMissing(agent), crashed);
+      Incident incident = Incidents.withErrors(Incidents.ofMissing(agent), troubled);
       if (hasJustStopped(agent.stoppedAt())) {
         muted.add(incident);
       } else if (namesAnAgentFirst(incident, named)) {

@@ -1,6 +1,8 @@
 package io.agentsync.admin;
 
+import io.agentsync.internal.alert.Check;
 import io.agentsync.internal.inspect.JobIndex;
+import io.agentsync.internal.inspect.health.FinishedAgents;
 import io.agentsync.internal.inspect.health.LaterSuccesses;
 import io.agentsync.internal.inspect.health.RequiredAgents;
 import io.agentsync.internal.inspect.health.VanishedFailures;
@@ -13,6 +15,7 @@ import io.agentsync.model.Severity;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.StoreSurvey;
 import io.agentsync.model.TimeSource;
+import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.Diagnoses;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.Health;
@@ -186,6 +189,28 @@ public final class HealthReports {
   private static boolean haveSucceeded(
       Set<String> ids, Scope failed, Instant at, LaterSuccesses later) {
     return ids.stream().allMatch(id -> later.ofWait(new ScopedName(id, failed), at));
+  }
+
+  /**
+   * Returns what it takes to compare a verdict with the earlier ones.
+   *
+   * @param unreadable what the check could not read
+   */
+  public Check forAlerts(
+      HealthCheck check,
+      Survey found,
+      Health verdict,
+      List<AgentEntry> registered,
+      Collection<Problem> unreadable) {
+    return new Check(
+        check.now(),
+        verdict,
+        found,
+        found.agents().stream().filter(it -> !check.hasForgotten(it)).toList(),
+        registered,
+        unreadable,
+        (since, problems) -> vanishedSince(since, found.points(), problems),
+        new FinishedAgents(jobs.get().view(), time)::among);
   }
 
   /**

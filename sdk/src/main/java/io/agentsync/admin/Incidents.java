@@ -1,8 +1,8 @@
 package io.agentsync.admin;
 
+import java.util.Locale;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Severity;
-import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.report.AgentTrouble;
 import io.agentsync.model.report.Explanation;
@@ -60,31 +60,26 @@ final class Incidents {
           .forEach(it -> errors.put(it.getKey(), it.getValue().message()));
     }
     Set<String> marks =
-        waits.stream().map(it -> mark(it.name(), it.firstGeneration())).collect(Collectors.toSet());
+        waits.stream()
+            .map(it -> Incident.mark(it.name(), it.firstGeneration()))
+            .collect(Collectors.toSet());
     // Between two attempts, the wait of a team has failed only for a moment.
     Optional<Instant> endedAt =
         problem.failedAt().filter(any -> waits.stream().noneMatch(Incidents::isRetried));
     List<Culprit> culprits =
-        endedAt.isEmpty() && problem.type() == HealthProblem.Type.CAUSE
-            ? culprits(problem)
-            : List.of();
-    return new Incident(
-        problem, problem.scope(), marks, signs(problem, waits), endedAt, errors, culprits);
+        problem.type() == HealthProblem.Type.CAUSE ? culprits(problem) : List.of();
+    Set<String> blamed = new HashSet<>(problem.agents());
+    // A wait whose agents have all died stays open until a cleanup notices its deadline.
+    waits.stream()
+        .filter(it -> endedAt.isEmpty() && isDeserted(it, problem))
+        .forEach(it -> blamed.addAll(it.status().missing()));
+    return new Incident(problem, problem.scope(), marks, blamed, endedAt, errors, culprits);
   }
 
   /** A failed attempt at a phase keeps its culprits, which may have been reported elsewhere. */
   static Incident ofVanished(HealthProblem problem, WaitStatus wait) {
     Incident it = ofWaits(problem, Map.of(wait.name(), wait));
-    return wait.phase().isEmpty()
-        ? it
-        : new Incident(
-            problem,
-            it.run(),
-            it.marks(),
-            it.signs(),
-            it.endedAt(),
-            it.errors(),
-            culprits(problem));
+    return wait.phase().isPresent() ? it : it.with(it.errors(), List.of());
   }
 
   private static boolean isRetried(WaitStatus wait) {
@@ -111,42 +106,6 @@ final class Incidents {
                     false,
                     found.stoppedAt()))
         .toList();
-  }
-
-  /** Returns the key of a generation, which is part of the state file's format. */
-  static String mark(ScopedName wait, long generation) {
-    return wait.label() + " #" + generation;
-  }
-
-  /** These keys are part of the state file's format. */
-  private static Set<String> signs(HealthProblem problem, List<WaitStatus> waits) {
-    Set<String> signs = new HashSet<>();
-    // An error at an open wait announces the failure, unless that has only other culprits.
-    if (problem.severity() == Severity.ERROR) {
-      signs.add(blaming(problem.agents()));
-      // At a plain barrier, the failure may be the only report about an agent that died later.
-      if (problem.failedAt().isEmpty()
-          || waits.stream().anyMatch(it -> it.gather().isPresent() || it.phase().isPresent())) {
-        problem.agents().forEach(it -> signs.add(blaming(Set.of(it))));
-      }
-    }
-    // A wait whose agents have all died stays open until a cleanup notices its deadline.
-    if (waits.stream()
-        .allMatch(
-            it -> problem.failedAt().isPresent() ? endedAtDeadline(it) : isDeserted(it, problem))) {
-      signs.add("deadline");
-    }
-    return signs;
-  }
-
-  private static String blaming(Set<String> agents) {
-    return String.valueOf(agents.hashCode());
-  }
-
-  private static boolean endedAtDeadline(WaitStatus wait) {
-    SyncOutcome outcome = wait.status().outcome().orElse(null);
-    return outcome == SyncOutcome.TIMED_OUT
-        || (outcome == SyncOutcome.FORCED && wait.status().actor().isEmpty());
   }
 
   private static boolean isDeserted(WaitStatus wait, HealthProblem problem) {
@@ -241,7 +200,8 @@ final class Incidents {
             type,
             Set.of(),
             Optional.empty(),
-            type.key(),
+            // The reason is part of a state file's format.
+            type.name().toLowerCase(Locale.ROOT),
             Optional.empty());
     return new Incident(problem, run, Set.of(), Set.of(), Optional.empty(), Map.of(), culprits);
   }
@@ -250,9 +210,9 @@ final class Incidents {
    * Adds the errors of an incident's agents, so that it shows them, and is recognized by them
    * whether or not anyone is waiting.
    *
-   * @param crashed the agents that have failed or died
+   * @param troubled the agents that have failed, died or stopped responding
    */
-  static Incident withErrors(Incident incident, Map<ScopedName, AgentTrouble> crashed) {
+  static Incident withErrors(Incident incident, Map<ScopedName, AgentTrouble> troubled) {
     HealthProblem problem = incident.problem();
     Map<String, String> errors = new TreeMap<>(incident.errors());
     boolean died = problem.cause().filter(it -> it.kind() == CauseKind.DIED).isPresent();
@@ -260,28 +220,34 @@ final class Incidents {
         died
             ? problem.agents()
             : problem.kind() == Kind.AGENT ? Set.of(problem.id()) : Set.<String>of()) {
-      AgentTrouble agent = crashed.get(ScopedName.ofAgent(id, problem.scope()));
+      AgentTrouble agent = troubled.get(ScopedName.ofAgent(id, problem.scope()));
       if (agent != null && agent.since().isBefore(problem.failedAt().orElse(Instant.MAX))) {
         errors.putAll(clueBesides(problem, agent));
       }
     }
     List<Culprit> culprits = new ArrayList<>();
     for (Culprit each : incident.culprits()) {
-      AgentTrouble agent = crashed.get(each.name());
-      boolean isDown = agent != null && agent.endedAt().isPresent();
-      culprits.add(
-          agent != null && (isDown || each.condition() == Condition.CRASHED)
-              ? culprit(agent)
-              : each);
+      AgentTrouble agent = troubled.get(each.name());
+      if (incident.endedAt().isPresent()) {
+        if (agent != null && isUnchanged(agent, each, incident.endedAt().get())) {
+          culprits.add(culprit(agent));
+        }
+      } else if (agent != null
+          && agent.severity() == Severity.ERROR
+          && (agent.endedAt().isPresent() || each.condition() == Condition.CRASHED)) {
+        culprits.add(culprit(agent));
+      } else {
+        culprits.add(each);
+      }
     }
-    return new Incident(
-        problem,
-        incident.run(),
-        incident.marks(),
-        incident.signs(),
-        incident.endedAt(),
-        errors,
-        culprits);
+    return incident.with(errors, culprits);
+  }
+
+  /** Returns whether an agent is still as the wait that has failed because of it found it. */
+  private static boolean isUnchanged(AgentTrouble agent, Culprit blamed, Instant failedAt) {
+    return !agent.since().isAfter(failedAt)
+        && culprit(agent).condition() == blamed.condition()
+        && (agent.concern() == AgentTrouble.Concern.UNHEALTHY || agent.worksIn().isJob());
   }
 
   private static Map<String, String> clueBesides(HealthProblem problem, AgentTrouble agent) {
@@ -330,7 +296,6 @@ final class Incidents {
             fails);
     // An agent outside runs is a problem until it is restarted or removed.
     Optional<Instant> endedAt = agent.endedAt().filter(any -> agent.worksIn().run().isPresent());
-    boolean failed = agent.severity() == Severity.ERROR;
     // Runs share their agents, and a program fails once in each of its runs.
     boolean lasts =
         endedAt.isEmpty() || (agent.worksIn().isJob() && !Programs.standsForProgram(agent.id()));
@@ -338,7 +303,7 @@ final class Incidents {
         problem,
         agent.worksIn(),
         Set.of(agent.mark()),
-        failed ? Set.of(blaming(Set.of())) : Set.of(),
+        Set.of(agent.id()),
         endedAt,
         clueBesides(problem, agent),
         lasts ? List.of(culprit(agent)) : List.of());

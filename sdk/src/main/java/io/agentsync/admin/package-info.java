@@ -1,6 +1,5 @@
 /**
- * The operations behind {@code sync-diag}: inspecting, repairing and cleaning up a store, and
- * remembering which problems have been reported.
+ * The operations behind {@code sync-diag}: inspecting, repairing and cleaning up a store.
  *
  * <p>{@link io.agentsync.admin.StoreAdmin} is the tool's entry point. To run commands, the tool
  * also uses the types of {@code internal.command}, {@code internal.delivery} and {@code

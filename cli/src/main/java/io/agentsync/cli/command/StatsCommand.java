@@ -3,6 +3,7 @@ package io.agentsync.cli.command;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.admin.HealthCheck;
 import io.agentsync.admin.Reports;
+import io.agentsync.cli.changes.ChangesCheck;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.DurationConverter;
 import io.agentsync.cli.invocation.EmptyReport;

@@ -1,9 +1,9 @@
 package io.agentsync.cli.live;
 
-import io.agentsync.admin.ProblemTracker;
 import io.agentsync.cli.live.NewProblems.Notice;
 import io.agentsync.cli.monitor.PollResult;
 import io.agentsync.cli.text.ScopeOption;
+import io.agentsync.internal.alert.Check;
 import io.agentsync.internal.machine.UserShell;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Durations;
@@ -63,8 +63,8 @@ public final class CauseNotifier {
   /**
    * Takes the verdict of a poll, and runs the command for each problem that is new or due again.
    */
-  void check(ProblemTracker.Reading read) {
-    send(problems.check(read), read.check().now());
+  void check(Check check) {
+    send(problems.check(check), check.now());
   }
 
   /** Does the same for a poll that could not read the store. */

@@ -1,16 +1,16 @@
 package io.agentsync.cli.live;
 
 import io.agentsync.admin.HealthCheck;
-import io.agentsync.admin.KnownProblems;
-import io.agentsync.admin.KnownProblems.Delays;
-import io.agentsync.admin.ProblemPlaces;
-import io.agentsync.admin.ProblemTracker;
-import io.agentsync.admin.ProblemTracker.Alarm;
-import io.agentsync.admin.ProblemTracker.Changes;
-import io.agentsync.admin.ProblemTracker.Reading;
-import io.agentsync.admin.ProblemTracker.Standing;
-import io.agentsync.admin.ReportedReasons.State;
 import io.agentsync.cli.stats.HealthRow;
+import io.agentsync.internal.alert.Changes;
+import io.agentsync.internal.alert.Changes.Alarm;
+import io.agentsync.internal.alert.Changes.Standing;
+import io.agentsync.internal.alert.Check;
+import io.agentsync.internal.alert.Memory;
+import io.agentsync.internal.alert.Pace;
+import io.agentsync.internal.alert.ProblemKey;
+import io.agentsync.internal.alert.ProblemKey.Kind;
+import io.agentsync.internal.alert.Tracker;
 import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Problem;
@@ -23,15 +23,12 @@ import io.agentsync.model.report.Incident;
 import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.Survey;
 import io.agentsync.model.text.Scope;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the health check for the monitor, and picks out the problems that are new. Unlike {@code
@@ -43,8 +40,8 @@ final class NewProblems {
    * What the command of {@code --notify} is told.
    *
    * @param kind empty if no kind of cause describes the problem
-   * @param place identifies the problem while it lasts; empty for a failure that the store no
-   *     longer shows
+   * @param keys identify the problem while it lasts; empty for a failure that the store no longer
+   *     shows
    */
   record Notice(
       Scope scope,
@@ -53,61 +50,49 @@ final class NewProblems {
       Set<String> agents,
       Set<String> syncIds,
       String remedy,
-      String place) {}
-
-  /**
-   * A problem that comes back within this time is not reported again, unless it then lasts as long.
-   */
-  private static final Duration PAUSE = Duration.ofMinutes(1);
-
-  /** Each check looks back a little beyond the previous one, because clocks differ. */
-  private static final Duration OVERLAP = Duration.ofSeconds(10);
+      Set<ProblemKey> keys) {}
 
   private static final int MOST_ERRORS = 3;
 
-  private final KnownProblems known =
-      new KnownProblems(new Delays(Duration.ZERO, PAUSE, PAUSE, PAUSE), Map.of());
-  private final ProblemTracker tracker = new ProblemTracker(known, OVERLAP);
-  private @Nullable State last;
+  private Memory memory = Memory.EMPTY;
 
   /** Takes the verdict of one poll, and returns what no earlier call has returned. */
-  List<Notice> check(Reading read) {
-    Instant now = read.check().now();
-    ShownNames names = ShownNames.of(read.found().points());
-    Changes changes = tracker.compare(read, last == null ? State.startingAt(now) : last, true);
+  List<Notice> check(Check check) {
+    ShownNames names = ShownNames.of(check.found().points());
+    Tracker tracker = new Tracker(memory, Pace.MONITOR, check.now());
+    // The monitor sends neither all-clears nor counted repeats, which need these words.
+    Changes changes = tracker.compare(check, any -> new Memory.Words("", ""));
+    memory = tracker.memory();
     List<Notice> notices = new ArrayList<>();
     for (Alarm alarm : changes.alarms()) {
-      if (alarm.standing() == Standing.COUNTS) {
-        String place = ProblemPlaces.current(alarm.incident(), names).place();
-        notices.add(of(alarm.incident(), read.found(), names, place, now));
-      } else if (alarm.standing() == Standing.VANISHED && last != null) {
-        notices.add(of(alarm.incident(), read.found(), names, "", now));
+      if (alarm.standing() != Standing.FORGOTTEN) {
+        notices.add(of(alarm.incident(), check.found(), names, alarm.keys(), check.now()));
       }
     }
-    changes.unreadable().forEach(it -> notices.add(of(it, it.path())));
-    // A file that stays unreadable must not make each poll look back further.
-    last = new State(now, changes.reasons().finish(changes.complete()).counted(), Map.of());
+    changes.unreadable().forEach(it -> notices.add(of(it, ProblemKey.of(Kind.PATH, it.path()))));
     return notices;
   }
 
   /** Returns whether a problem is still there. A failure that is gone is news for a day. */
   boolean lasts(Notice notice, Instant noticed, Instant now) {
-    return notice.place().isEmpty()
+    return notice.keys().isEmpty()
         ? noticed.plus(HealthCheck.FORGET_AFTER).isAfter(now)
-        : known.wasSeenAt(notice.place(), now);
+        : memory.hasLasting(notice.keys());
   }
 
   /** Notes that the store could not be read at all, and returns that problem if it is new. */
   List<Notice> failed(Problem problem, Instant now) {
-
     // The place and the reason can change from one attempt to the next.
-    boolean isNew = tracker.nothingIsReadable("store", problem.reason(), now);
-    return isNew ? List.of(of(problem, "store")) : List.of();
+    ProblemKey store = ProblemKey.of(Kind.UNREADABLE_STORE, "");
+    Tracker tracker = new Tracker(memory, Pace.MONITOR, now);
+    boolean isNew = tracker.cannotRead(store, "");
+    memory = tracker.memory();
+    return isNew ? List.of(of(problem, store)) : List.of();
   }
 
-  private static Notice of(Problem problem, String place) {
+  private static Notice of(Problem problem, ProblemKey key) {
     String message = problem.path() + ": " + problem.reason();
-    return new Notice(Scope.NONE, message, Optional.empty(), Set.of(), Set.of(), "", place);
+    return new Notice(Scope.NONE, message, Optional.empty(), Set.of(), Set.of(), "", Set.of(key));
   }
 
   private static String errors(Incident incident) {
@@ -119,10 +104,10 @@ final class NewProblems {
   }
 
   private static Notice of(
-      Incident incident, Survey survey, ShownNames names, String place, Instant now) {
+      Incident incident, Survey survey, ShownNames names, Set<ProblemKey> keys, Instant now) {
     Explanation found = incident.problem().explanation().orElse(null);
     if (found == null) {
-      return withoutCause(incident, survey, names, place, now);
+      return withoutCause(incident, survey, names, keys, now);
     }
     Cause cause = found.cause();
     return new Notice(
@@ -132,17 +117,16 @@ final class NewProblems {
         cause.agents(),
         cause.syncIds(),
         found.fix().map(found::remedy).map(Remedy::line).orElse(""),
-        place);
+        keys);
   }
 
   private static Notice withoutCause(
-      Incident incident, Survey found, ShownNames names, String place, Instant now) {
+      Incident incident, Survey found, ShownNames names, Set<ProblemKey> keys, Instant now) {
     HealthProblem problem = incident.problem();
     String message = HealthRow.of(problem, now).sentence(names) + errors(incident);
     if (problem.kind() != HealthProblem.Kind.AGENT) {
       Set<String> ids = problem.kind() == HealthProblem.Kind.STORE ? Set.of() : problem.ids();
-      return new Notice(
-          incident.run(), message, Optional.empty(), problem.agents(), ids, "", place);
+      return new Notice(incident.run(), message, Optional.empty(), problem.agents(), ids, "", keys);
     }
     Optional<CauseKind> kind =
         problem.type() != HealthProblem.Type.STUCK && !problem.isQuiet()
@@ -151,7 +135,7 @@ final class NewProblems {
                 .findFirst()
                 .map(NewProblems::kind)
             : Optional.of(CauseKind.SILENT);
-    return new Notice(incident.run(), message, kind, Set.of(problem.id()), Set.of(), "", place);
+    return new Notice(incident.run(), message, kind, Set.of(problem.id()), Set.of(), "", keys);
   }
 
   private static CauseKind kind(AgentTrouble agent) {

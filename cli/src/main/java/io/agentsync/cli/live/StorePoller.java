@@ -2,7 +2,6 @@ package io.agentsync.cli.live;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.admin.HealthCheck;
-import io.agentsync.admin.ProblemTracker;
 import io.agentsync.admin.Reports;
 import io.agentsync.cli.monitor.PollResult;
 import io.agentsync.cli.render.ProgressMark;
@@ -74,13 +73,9 @@ public final class StorePoller {
       notifier.ifPresent(
           it ->
               it.check(
-                  new ProblemTracker.Reading(
-                      reports.health(),
-                      check,
-                      survey,
-                      agents,
-                      survey.standstill().unreadable(),
-                      health)));
+                  reports
+                      .health()
+                      .forAlerts(check, survey, health, agents, survey.standstill().unreadable())));
       boolean unused = survey.points().isEmpty() && agents.isEmpty() && health.healthy();
       return new PollResult.Snapshot(
           now, survey, agents, progress, diagnosis, Optional.of(health).filter(any -> !unused));

@@ -111,15 +111,16 @@ class ChangesTest {
   }
 
   @Test
-  void anAgentIsToldWithItsSyncPoint_andByItselfIfItStaysInTrouble() {
+  void anAgentThatWasReportedWithItsWaitIsNeitherNewNorOverAfterACleanup() {
     try (TestStore points = new TestStore(store)) {
       tool.run("register", "b", "-q");
       tool.run("status", "b", "error", "-q");
       points.timedOut("deploy");
       assertThat(check().out()).contains("b has failed").doesNotContain("agent b");
       tool.run("cleanup", "-q", "--state", "error");
-      assertThat(check().out()).contains("New: agent b");
-      assertThat(check().out()).isEmpty();
+      assertThat(check()).isEqualTo(new Ran(1, "", ""));
+      tool.run("status", "b", "active", "-q");
+      assertThat(check().out()).contains("Resolved: sync point deploy: b has failed");
     }
   }
 
@@ -267,7 +268,7 @@ class ChangesTest {
               "\0\0\0",
               "{}",
               whole.substring(0, 60),
-              whole.replace("\"version\":1", "\"version\":2"),
+              whole.replace("\"version\":2", "\"version\":3"),
               whole.replace("\"severity\":\"ERROR\",", ""))) {
         Files.writeString(memory(), damage);
         assertThat(check().out()).as(damage).contains("New: sync point deploy");

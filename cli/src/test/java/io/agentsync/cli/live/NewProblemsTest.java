@@ -4,13 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.admin.HealthCheck;
-import io.agentsync.admin.ProblemTracker;
 import io.agentsync.admin.Reports;
 import io.agentsync.cli.live.NewProblems.Notice;
+import io.agentsync.internal.alert.ProblemKey;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Problem;
 import io.agentsync.model.report.Health;
+import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.Survey;
 import io.agentsync.model.text.Scope;
 import java.io.IOException;
@@ -51,13 +52,14 @@ class NewProblemsTest {
     Survey found = reports.surveyWithAgents().forPeople();
     Health verdict = reports.health().verdict(HealthCheck.usual(now), found);
     return problems.check(
-        new ProblemTracker.Reading(
-            reports.health(),
-            HealthCheck.usual(now),
-            found,
-            reports.agents().agents(),
-            found.standstill().unreadable(),
-            verdict));
+        reports
+            .health()
+            .forAlerts(
+                HealthCheck.usual(now),
+                found,
+                verdict,
+                reports.agents().agents(),
+                found.standstill().unreadable()));
   }
 
   private void fail(Scope job, String agent) {
@@ -86,7 +88,7 @@ class NewProblemsTest {
                 Set.of("w"),
                 Set.of(),
                 "",
-                "agent w (job j)"));
+                Set.of(ProblemKey.of(ProblemKey.Kind.AGENT, new ScopedName("w", JOB)))));
     assertThat(poll()).isEmpty();
   }
 

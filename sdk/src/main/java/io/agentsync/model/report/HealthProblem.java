@@ -34,37 +34,23 @@ public record HealthProblem(
   /** What is wrong. */
   public enum Type {
     /** The cause of a wait. */
-    CAUSE(""),
+    CAUSE,
     /** A sync point's journal is damaged. */
-    DAMAGE("damaged"),
+    DAMAGE,
     /** Any other finding about a wait. Its code is the problem's reason. */
-    FINDING(""),
+    FINDING,
     /** An agent has failed, died or stopped responding, or is required and not running. */
-    AGENT_DOWN(""),
+    AGENT_DOWN,
     /** A block outside jobs and runs has thrown, which has also deregistered its agent. */
-    FAILED_BLOCK(""),
+    FAILED_BLOCK,
     /** An agent keeps crashing, even if it is running at the moment. */
-    CRASH_LOOP(""),
+    CRASH_LOOP,
     /** An agent is deadlocked, or its step is overdue. */
-    STUCK("stuck"),
+    STUCK,
     /** A program or a team makes no progress. */
-    QUIET("quiet"),
+    QUIET,
     /** The store is missing, or cannot be written. */
-    STORE("");
-
-    private final String key;
-
-    Type(String key) {
-      this.key = key;
-    }
-
-    /**
-     * Tells apart the problems that one sync point or agent can have at the same time. It is part
-     * of a state file's format.
-     */
-    public String key() {
-      return key;
-    }
+    STORE
   }
 
   /** What is unhealthy. */

@@ -14,18 +14,17 @@ import java.util.TreeSet;
  *
  * @param run where it happened, even for an agent that all runs share
  * @param marks identify the generations or the registration that it concerns
- * @param signs say how the waits are going to fail or, once they have, what could have shown that
- *     before. A failure is no news if one of its signs has been reported.
+ * @param blamed the agents that it names or, while it lasts, that its failure would name
  * @param endedAt when it happened, if it is over
  * @param errors further errors by agent, which the problem's message does not show
- * @param culprits the agents that are causing it; empty if it is over, except for a phase or a
- *     job's agent
+ * @param culprits the agents that are causing it or, after a failure, whose problem is still the
+ *     same
  */
 public record Incident(
     HealthProblem problem,
     Scope run,
     Set<String> marks,
-    Set<String> signs,
+    Set<String> blamed,
     Optional<Instant> endedAt,
     Map<String, String> errors,
     List<Culprit> culprits) {
@@ -53,6 +52,24 @@ public record Incident(
     STUCK,
     /** It is late or absent for any other reason. */
     MISSING
+  }
+
+  /** Returns the key of a generation, which is part of the state file's format. */
+  public static String mark(ScopedName wait, long generation) {
+    return wait.label() + " #" + generation;
+  }
+
+  /**
+   * Returns whether this is a failure that happens once: that of a wait, of a job's program, or of
+   * an agent in a run. Any other problem lasts until it is fixed.
+   */
+  public boolean isEvent() {
+    return endedAt.isPresent()
+        && (problem.kind() != HealthProblem.Kind.AGENT || culprits.isEmpty());
+  }
+
+  public Incident with(Map<String, String> moreErrors, List<Culprit> otherCulprits) {
+    return new Incident(problem, run, marks, blamed, endedAt, moreErrors, otherCulprits);
   }
 
   /** Returns whether agents are standing still now, although none is known to have crashed. */

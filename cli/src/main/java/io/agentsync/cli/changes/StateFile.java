@@ -1,4 +1,4 @@
-package io.agentsync.cli.command;
+package io.agentsync.cli.changes;
 
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.OutputFile;

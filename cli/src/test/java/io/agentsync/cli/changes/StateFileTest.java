@@ -1,4 +1,4 @@
-package io.agentsync.cli.command;
+package io.agentsync.cli.changes;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;

@@ -1,14 +1,13 @@
-package io.agentsync.cli.command;
+package io.agentsync.cli.changes;
 
-import io.agentsync.admin.KnownProblem;
-import io.agentsync.admin.ReportedReasons;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.OutputFile;
 import io.agentsync.cli.text.JsonText;
+import io.agentsync.internal.alert.Memory;
 import io.agentsync.internal.machine.PathSyntax;
-import io.agentsync.model.Severity;
+import io.agentsync.model.report.Health;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
@@ -20,11 +19,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 
 /**
  * The state file in which {@code stats --changes} records the problems that it has reported. Only
@@ -33,37 +29,17 @@ import java.util.UUID;
 final class ProblemMemory implements AutoCloseable {
 
   /**
-   * Increment this if a field of {@link KnownProblem} changes. A file with another version is
+   * Increment this if a component of {@link Memory} changes. A file with an unknown version is
    * ignored.
    */
-  private static final int VERSION = 1;
+  private static final int VERSION = 2;
 
   private static final Duration LOCK_TIMEOUT = Duration.ofMinutes(1);
 
   /** The content of the file. */
-  record Saved(int version, Map<String, KnownProblem> problems, ReportedReasons.State reasons) {}
+  record Saved(int version, Memory memory) {}
 
-  /** The part of the file that is always written. */
-  record Places(int version, Map<String, KnownProblem> problems) {}
-
-  /** A problem as the versions without {@link KnownProblem#causes} have saved it. */
-  record OldProblem(
-      Severity severity,
-      Set<String> agents,
-      Instant told,
-      Instant seen,
-      boolean ended,
-      boolean relapsed,
-      String message) {
-
-    KnownProblem upgraded() {
-      return new KnownProblem(severity, agents, Set.of(), told, seen, ended, relapsed, message);
-    }
-  }
-
-  record OldPlaces(int version, Map<String, OldProblem> problems) {}
-
-  record Reasons(ReportedReasons.State reasons) {}
+  record Versioned(int version) {}
 
   private final Invocation call;
   private final Path file;
@@ -150,41 +126,24 @@ final class ProblemMemory implements AutoCloseable {
     }
   }
 
-  /** Returns whether anything was ever saved. */
-  boolean exists() {
-    return Files.exists(file);
-  }
-
-  /** Returns the saved problems, or none if the file is damaged, so that all are reported again. */
-  Map<String, KnownProblem> read() {
-    try {
-      Places saved = places(new StateFile(file).read());
-      return saved.version() == VERSION ? saved.problems() : Map.of();
-    } catch (IOException | IllegalArgumentException e) {
-      return Map.of();
-    }
-  }
-
-  private static Places places(String text) {
-    try {
-      return JsonText.read(text, Places.class);
-    } catch (IllegalArgumentException withoutCauses) {
-      OldPlaces old = JsonText.read(text, OldPlaces.class);
-      Map<String, KnownProblem> problems = new HashMap<>();
-      old.problems().forEach((place, problem) -> problems.put(place, problem.upgraded()));
-      return new Places(old.version(), problems);
-    }
-  }
-
-  /** Returns the saved reasons, unless the file is damaged or was written by an older version. */
-  Optional<ReportedReasons.State> readReasons() {
+  /**
+   * Returns what was saved, or nothing if the file is damaged, so that all is reported again.
+   *
+   * @return a function, because only the verdict shows which failures the oldest files have
+   *     reported
+   */
+  Function<Health, Memory> read(Instant now) {
     try {
       String text = new StateFile(file).read();
-      return places(text).version() == VERSION
-          ? Optional.of(JsonText.read(text, Reasons.class).reasons())
-          : Optional.empty();
+      int version = JsonText.read(text, Versioned.class).version();
+      if (version == OldStateFile.VERSION) {
+        OldStateFile old = new OldStateFile(text);
+        return verdict -> old.toMemory(verdict, now);
+      }
+      Memory saved = version == VERSION ? JsonText.read(text, Saved.class).memory() : Memory.EMPTY;
+      return any -> saved;
     } catch (IOException | IllegalArgumentException e) {
-      return Optional.empty();
+      return any -> Memory.EMPTY;
     }
   }
 
@@ -193,12 +152,8 @@ final class ProblemMemory implements AutoCloseable {
    *
    * @throws CommandException if the file cannot be written; the next check then reports them again
    */
-  void save(Map<String, KnownProblem> problems, Optional<ReportedReasons.State> reasons) {
-    String text =
-        JsonText.write(
-            reasons.isPresent()
-                ? new Saved(VERSION, problems, reasons.get())
-                : new Places(VERSION, problems));
+  void save(Memory memory) {
+    String text = JsonText.write(new Saved(VERSION, memory));
     try {
       new StateFile(file).write(text, call.messages()::warnOfLostAccess);
     } catch (CommandException e) {

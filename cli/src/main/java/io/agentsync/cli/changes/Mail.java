@@ -1,0 +1,102 @@
+package io.agentsync.cli.changes;
+
+import io.agentsync.cli.stats.AgentAlarms;
+import io.agentsync.cli.text.ScopeOption;
+import io.agentsync.internal.alert.Changes;
+import io.agentsync.internal.alert.Changes.Alarm;
+import io.agentsync.internal.alert.Changes.Standing;
+import io.agentsync.internal.alert.Memory.Reason;
+import io.agentsync.model.report.HealthProblem;
+import io.agentsync.model.report.HealthProblem.Kind;
+import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Scope;
+import io.agentsync.model.text.Text;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** What one check prints: the store, a line for each change, and the commands that show more. */
+final class Mail {
+  private static final int MOST_PAST_COMMANDS = 3;
+
+  /** Keeps an email from cron short enough to read at a glance. */
+  private static final int MOST_LINES = 20;
+
+  private final String store;
+  private final Scope checked;
+  private final List<String> lines = new ArrayList<>();
+  private final Set<String> diagnoses = new LinkedHashSet<>();
+  private final List<HealthProblem> agents = new ArrayList<>();
+  private final Set<String> otherCommands = new LinkedHashSet<>();
+  private final Set<String> pastCommands = new LinkedHashSet<>();
+
+  Mail(String store, Scope checked) {
+    this.store = store;
+    this.checked = checked;
+  }
+
+  void add(Changes changes, MailLines words) {
+    for (Alarm alarm : changes.alarms()) {
+      lines.add(words.of(alarm));
+      HealthProblem problem = alarm.incident().problem();
+      if (alarm.standing() != Standing.COUNTS) {
+        pastCommands.add(words.words(alarm.incident()).command());
+      } else if (problem.kind() == Kind.AGENT) {
+        agents.add(problem);
+      } else if (problem.kind() == Kind.STORE || problem.isQuiet()) {
+        otherCommands.add("diagnose" + ScopeOption.of(problem.scope()));
+      } else {
+        diagnoses.add("diagnose " + problem.id() + ScopeOption.of(problem.scope()));
+      }
+    }
+    for (Reason each : changes.repeats()) {
+      lines.add(
+          "Again (%s since the last report): %s"
+              .formatted(Phrases.count(each.repeats(), "time"), each.latest().text()));
+      pastCommands.add(each.latest().command());
+    }
+    changes.unreadable().forEach(it -> addUnreadable(it.path() + ": " + it.reason()));
+    changes.allClears().forEach(it -> lines.add(words.of(it)));
+  }
+
+  void addUnreadable(String sentence) {
+    lines.add("New: " + sentence);
+    otherCommands.add("doctor");
+  }
+
+  boolean isEmpty() {
+    return lines.isEmpty();
+  }
+
+  List<CharSequence> lines() {
+    List<CharSequence> mail = new ArrayList<>();
+    mail.add("Store: " + store);
+    List<String> steps = nextSteps();
+    // The store and the number of further lines take one line each.
+    int room = MOST_LINES - 2 - Math.max(1, steps.size());
+    lines.stream().limit(room).forEach(mail::add);
+    if (lines.size() > room) {
+      mail.add("and %d more".formatted(lines.size() - room));
+    }
+    // Name the store, because the reader of the email will paste this into another shell.
+    Text tool = Text.syncDiag(Scope.NONE).withStore(store);
+    steps.forEach(step -> mail.add(Text.format("What to do: %s %s", tool, step)));
+    return mail;
+  }
+
+  /** Returns the commands that together print the remedies of all new problems. */
+  private List<String> nextSteps() {
+    return Stream.of(
+            diagnoses.size() < 2
+                ? diagnoses.stream()
+                : Stream.of("diagnose --all" + ScopeOption.of(checked)),
+            AgentAlarms.commands(agents, checked).stream(),
+            otherCommands.stream(),
+            pastCommands.stream().limit(MOST_PAST_COMMANDS))
+        .flatMap(it -> it)
+        .distinct()
+        .toList();
+  }
+}

@@ -1,0 +1,124 @@
+package io.agentsync.cli.changes;
+
+import io.agentsync.admin.HealthCheck;
+import io.agentsync.cli.stats.AgentAlarms;
+import io.agentsync.cli.stats.HealthRow;
+import io.agentsync.cli.text.ScopeOption;
+import io.agentsync.cli.text.TimeText;
+import io.agentsync.internal.alert.Changes.Alarm;
+import io.agentsync.internal.alert.Changes.AllClear;
+import io.agentsync.internal.alert.Check;
+import io.agentsync.internal.alert.Memory.Words;
+import io.agentsync.internal.alert.ProblemKey;
+import io.agentsync.model.report.AgentEntry;
+import io.agentsync.model.report.HealthProblem;
+import io.agentsync.model.report.HealthProblem.Kind;
+import io.agentsync.model.report.Incident;
+import io.agentsync.model.report.SameReason;
+import io.agentsync.model.report.ShownNames;
+import io.agentsync.model.report.WaitStatus;
+import io.agentsync.model.text.FreeText;
+import io.agentsync.model.text.Programs;
+import io.agentsync.model.text.Text;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Words the alarms and all-clears of one check. */
+final class MailLines {
+  private static final int MOST_ERRORS = 3;
+  private static final int LONGEST_ERROR = 200;
+
+  private final Check check;
+  private final ShownNames names;
+
+  /** What has become of the waits and agents that can be read. */
+  private final Map<ProblemKey, String> fates = new HashMap<>();
+
+  MailLines(Check check) {
+    this.check = check;
+    this.names = ShownNames.of(check.found().points());
+    for (AgentEntry agent : check.registered()) {
+      fates.put(
+          ProblemKey.of(ProblemKey.Kind.AGENT, agent.name()),
+          agent.canceled() ? " (canceled)" : agent.stopped() ? " (stopped)" : "");
+    }
+    for (WaitStatus wait : check.found().points()) {
+      fates.put(ProblemKey.of(ProblemKey.Kind.WAIT, wait.name()), fate(wait));
+    }
+    for (Incident each : check.verdict().forgotten()) {
+      fates.put(ProblemKey.subjectOf(each), " (a later run has succeeded)");
+    }
+  }
+
+  private String fate(WaitStatus wait) {
+    if (wait.calledOff()) {
+      return " (" + wait.standing().name().toLowerCase(Locale.ROOT) + ")";
+    }
+    String when = wait.status().endedAt().map(it -> " " + TimeText.ago(it, check.now())).orElse("");
+    return wait.status().outcome().isPresent() ? " (%s%s)".formatted(wait.word(), when) : "";
+  }
+
+  /** Returns the words by which later mails refer to an incident. */
+  Words words(Incident incident) {
+    HealthProblem problem = incident.problem();
+    Text subject =
+        problem.kind() == Kind.STORE
+            ? Text.of("store")
+            : Text.of(
+                Programs.standsForProgram(problem.id()) ? "" : problem.kind().noun() + " ",
+                problem.name());
+    return new Words(
+        names.show(Text.of(subject, ": ", problem.message())).toString(),
+        problem.kind() == Kind.AGENT
+            ? AgentAlarms.command(problem, problem.scope())
+            : "explain " + problem.id() + ScopeOption.of(problem.scope()));
+  }
+
+  String of(Alarm alarm) {
+    HealthProblem problem = alarm.incident().problem();
+    String past =
+        switch (alarm.standing()) {
+          case COUNTS -> "";
+          case FORGOTTEN -> " (a later run has succeeded), which no longer counts";
+          case VANISHED -> " (since retried or cleaned up), which no longer counts";
+        };
+    return (alarm.worse() ? "Worse: " : "New: ")
+        + HealthRow.of(problem, check.now()).sentence(names)
+        + errors(alarm.incident())
+        + past
+        + (alarm.repeats() > 0
+            ? " (the latest of %d with this reason)".formatted(alarm.repeats() + 1)
+            : "")
+        + HealthCheck.afterRateLimit(problem, check.found().points()).map("; "::concat).orElse("");
+  }
+
+  private String errors(Incident incident) {
+    Set<String> shown = new HashSet<>();
+    return incident.errors().entrySet().stream()
+        .filter(it -> shown.add(SameReason.ofError(it.getValue(), incident.run())))
+        .limit(MOST_ERRORS)
+        .map(
+            it ->
+                "; %s%s"
+                    .formatted(
+                        incident.problem().kind() == Kind.AGENT
+                            ? ""
+                            : names.inTable(incident.run(), it.getKey()) + ": ",
+                        FreeText.truncate(it.getValue(), LONGEST_ERROR).replaceAll("\\s+", " ")))
+        .collect(Collectors.joining());
+  }
+
+  String of(AllClear end) {
+    if (end.resolved()) {
+      return "Resolved: " + end.text() + fates.getOrDefault(end.subject(), "");
+    }
+    boolean agent = end.subject().kind() == ProblemKey.Kind.AGENT;
+    return "No longer counts: "
+        + end.text()
+        + fates.getOrDefault(end.subject(), agent ? " (no longer registered)" : " (cleaned up)");
+  }
+}

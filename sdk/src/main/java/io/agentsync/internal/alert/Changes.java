@@ -1,0 +1,52 @@
+package io.agentsync.internal.alert;
+
+import io.agentsync.model.Problem;
+import io.agentsync.model.report.Incident;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * What one check has to report.
+ *
+ * @param repeats the reasons whose counted repeats are due
+ * @param unreadable the parts of the store that have become unreadable
+ * @param complete whether the whole store could be read
+ */
+public record Changes(
+    List<Alarm> alarms,
+    List<Memory.Reason> repeats,
+    List<Problem> unreadable,
+    List<AllClear> allClears,
+    boolean complete) {
+
+  /** Whether an incident counts for the verdict. */
+  public enum Standing {
+    COUNTS,
+    /** A later run has succeeded. */
+    FORGOTTEN,
+    /** Its wait has been retried or cleaned up. */
+    VANISHED
+  }
+
+  /**
+   * An incident to report.
+   *
+   * @param worse whether it was reported as a warning before
+   * @param repeats how many others with its reason it stands for
+   * @param keys the keys that make it up, if it counts
+   */
+  public record Alarm(
+      Incident incident, Standing standing, boolean worse, long repeats, Set<ProblemKey> keys) {
+
+    Alarm withRepeats(long count) {
+      return new Alarm(incident, standing, worse, count, keys);
+    }
+  }
+
+  /**
+   * The end of a reported problem.
+   *
+   * @param resolved false if it has only been removed from the store
+   */
+  public record AllClear(ProblemKey subject, String text, boolean resolved) {}
+}

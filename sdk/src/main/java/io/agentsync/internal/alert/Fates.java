@@ -1,0 +1,201 @@
+package io.agentsync.internal.alert;
+
+import io.agentsync.internal.alert.Memory.Entry;
+import io.agentsync.internal.alert.Observation.Absent;
+import io.agentsync.internal.alert.ProblemKey.Kind;
+import io.agentsync.model.GatherStatus;
+import io.agentsync.model.SyncState;
+import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.AgentTrouble;
+import io.agentsync.model.report.AgentTrouble.Concern;
+import io.agentsync.model.report.Incident;
+import io.agentsync.model.report.Incident.Condition;
+import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.report.Team;
+import io.agentsync.model.report.WaitStatus;
+import io.agentsync.model.text.Programs;
+import io.agentsync.model.text.Scope;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Says what has become of the keys that a check no longer finds. An instance serves one check. */
+final class Fates {
+  /** How long an unreadable part of the store may be what hides a problem. */
+  static final Duration LONGEST_DOUBT = Duration.ofDays(30);
+
+  /** How a wait, an agent or a team is now. */
+  private enum Fate {
+    /** It has not got through yet, such as a wait that is being retried. */
+    PENDING,
+    /** It is still failed or down, although the verdict shows that under another key, if at all. */
+    BROKEN,
+    FINE,
+    GONE
+  }
+
+  private final Instant now;
+  private final boolean complete;
+  private final Map<ScopedName, WaitStatus> waits = new HashMap<>();
+  private final Map<ScopedName, Team> teams = new HashMap<>();
+  private final Set<ScopedName> agents = new HashSet<>();
+  private final Set<ScopedName> brokenAgents = new HashSet<>();
+  private final Set<ProblemKey> muted = new HashSet<>();
+  private final Map<ScopedName, Instant> succeeded;
+
+  /** The jobs and runs whose failures have all stopped counting. */
+  private final Set<Scope> recovered = new HashSet<>();
+
+  /**
+   * Prepares the answers for some keys.
+   *
+   * @param complete whether the check could read the whole store
+   */
+  Fates(Check check, List<Entry> absent, boolean complete) {
+    this.now = check.now();
+    this.complete = complete;
+    check.verdict().forgotten().forEach(it -> recovered.add(it.run()));
+    check.verdict().incidents().forEach(it -> recovered.remove(it.run()));
+    for (Incident each : check.verdict().muted()) {
+      each.problem().ids().forEach(id -> muted.add(ProblemKey.subjectOf(each, id)));
+      each.culprits().forEach(it -> muted.add(ProblemKey.of(Kind.AGENT, it.name())));
+    }
+    check.found().teams().forEach(it -> teams.put(new ScopedName(it.phase(), it.scope()), it));
+    check.registered().stream().filter(it -> !it.stopped()).forEach(it -> agents.add(it.name()));
+    Set<Scope> failed = new HashSet<>();
+    for (WaitStatus wait : check.found().points()) {
+      waits.put(wait.name(), wait);
+      // The program of a job is registered only while it is running or has failed.
+      agents.add(new ScopedName(Programs.AGENT, wait.scope()));
+      if (wait.countsAs(SyncState.ERROR)) {
+        failed.add(wait.scope());
+      }
+    }
+    check.troubled().forEach(it -> noteAgent(it, failed.contains(it.worksIn())));
+    succeeded =
+        check
+            .succeeded()
+            .apply(
+                absent.stream()
+                    .filter(it -> it.alert().open())
+                    .flatMap(it -> Stream.of(it.key(), it.report().subject()))
+                    .filter(it -> it.kind() == Kind.AGENT && !agents.contains(registered(it)))
+                    .map(Fates::registered)
+                    .collect(Collectors.toSet()));
+  }
+
+  private void noteAgent(AgentTrouble agent, boolean besideFailedWait) {
+    ScopedName there = new ScopedName(agent.id(), agent.worksIn());
+    if (agent.worksIn().run().isPresent()) {
+      // An exception deregisters an agent, but its job or run still knows it.
+      agents.add(there);
+    }
+    if (!recovered.contains(agent.worksIn())
+        && (agent.concern() != Concern.NONE || besideFailedWait)) {
+      brokenAgents.add(agent.concern() == Concern.UNHEALTHY ? agent.name() : there);
+    }
+  }
+
+  private static ScopedName registered(ProblemKey agent) {
+    return ScopedName.ofAgent(agent.name().id(), agent.name().scope());
+  }
+
+  /**
+   * Returns what has become of a key. That depends on the key itself, and on the subject of its
+   * alarm: an agent that was reported for holding up a wait is not fixed by a restart alone.
+   *
+   * @param covered whether a key that is present has an alarm about the same subject
+   */
+  Absent of(Entry entry, boolean covered) {
+    Fate own = of(entry.key(), entry);
+    Fate subject = of(entry.report().subject(), entry);
+    // A failed wait may stay for days, and must not hide the next problem of its agent.
+    boolean released = covered && entry.key().kind() == Kind.AGENT;
+    if (own == Fate.PENDING
+        || own == Fate.BROKEN
+        || subject == Fate.PENDING
+        || (subject == Fate.BROKEN && !released)) {
+      return Absent.UNKNOWN;
+    }
+    boolean crashed = entry.alert().symptoms().conditions().contains(Condition.CRASHED);
+    if (subject == Fate.FINE || (own == Fate.FINE && crashed)) {
+      return Absent.FIXED;
+    }
+    return complete || Alert.hasPassed(LONGEST_DOUBT, entry.alert().seen(), now)
+        ? Absent.REMOVED
+        : Absent.UNKNOWN;
+  }
+
+  private Fate of(ProblemKey key, Entry entry) {
+    if (muted.contains(key)) {
+      return Fate.PENDING;
+    }
+    return switch (key.kind()) {
+      case AGENT -> ofAgent(key, entry.alert().seen());
+      case WAIT -> ofWait(key, entry.report().at());
+      case QUIET_TEAM -> ofQuietTeam(key, entry.report().at());
+      case BLOCK_ERROR, REASON -> Fate.GONE;
+      case QUIET_PROGRAM, PATH, UNWRITABLE_STORE, UNREADABLE_STORE, MISSING_STORE -> Fate.FINE;
+    };
+  }
+
+  private Fate ofAgent(ProblemKey key, Instant lastSeen) {
+    if (brokenAgents.contains(key.name())) {
+      return Fate.BROKEN;
+    }
+    // The run that had the problem also ends cleanly if someone deregisters its agent.
+    boolean fine =
+        agents.contains(key.name())
+            || agents.contains(registered(key))
+            || !succeeded.getOrDefault(registered(key), Instant.MIN).isBefore(lastSeen);
+    return fine ? Fate.FINE : Fate.GONE;
+  }
+
+  private Fate ofWait(ProblemKey key, Instant reported) {
+    WaitStatus wait = waits.get(key.name());
+    if (wait == null) {
+      return Fate.GONE;
+    }
+    if (recovered.contains(wait.scope()) || hasMovedOn(wait, reported)) {
+      return Fate.FINE;
+    }
+    if (wait.countsAs(SyncState.ERROR)) {
+      return Fate.BROKEN;
+    }
+    boolean done =
+        wait.status().state() == SyncState.COMPLETED
+            && wait.gather().map(GatherStatus::collected).orElse(true);
+    boolean isFinding = !key.detail().isEmpty();
+    return done || wait.calledOff() || isFinding ? Fate.FINE : Fate.PENDING;
+  }
+
+  /** Busy agents may be waiting at the same barrier in every check, but in another round. */
+  private static boolean hasMovedOn(WaitStatus wait, Instant reported) {
+    if (wait.gather().isPresent()) {
+      return false;
+    }
+    if (wait.phase().isPresent()) {
+      return wait.phase().get().completedAt().filter(reported::isBefore).isPresent();
+    }
+    SyncStatus status = wait.status();
+    return status.open()
+        && status.startedAt().filter(reported::isBefore).isPresent()
+        && wait.setbacks().stream()
+            .noneMatch(
+                it -> it.generation() == status.generation() - 1 && it.state() == SyncState.ERROR);
+  }
+
+  /** A restart interrupts the silence of a team, but only a completed phase ends it. */
+  private Fate ofQuietTeam(ProblemKey key, Instant reported) {
+    Team team = teams.get(key.name());
+    return team != null && team.running() && team.phaseBegan().filter(reported::isBefore).isEmpty()
+        ? Fate.PENDING
+        : Fate.FINE;
+  }
+}

@@ -1,0 +1,69 @@
+package io.agentsync.internal.alert;
+
+import io.agentsync.model.report.Incident;
+import io.agentsync.model.text.Scope;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * What one check passes on to the next. The state file of {@code stats --changes} is this record as
+ * JSON, so the names of all components and constants in it are part of a file format.
+ *
+ * @param checked where the next check begins to look for failures; empty if no check has been able
+ *     to read the store
+ * @param failures by their {@link Incident#marks}
+ * @param reasons by {@link Incident#reason}
+ */
+public record Memory(
+    Optional<Instant> checked,
+    List<Entry> alerts,
+    Map<String, Failure> failures,
+    Map<String, Reason> reasons) {
+
+  public static final Memory EMPTY = new Memory(Optional.empty(), List.of(), Map.of(), Map.of());
+
+  /** Returns whether any of some keys has neither ended nor paused. */
+  public boolean hasLasting(Set<ProblemKey> keys) {
+    return alerts.stream()
+        .anyMatch(
+            it ->
+                keys.contains(it.key())
+                    && it.alert().open()
+                    && it.alert().phase() != Alert.Phase.PAUSED);
+  }
+
+  /** A key, its state, and the alarm that covers it. */
+  public record Entry(ProblemKey key, Alert alert, Report report) {}
+
+  /**
+   * An alarm that has been sent. Several keys may share one.
+   *
+   * @param subject what its message is about
+   * @param text the words for its all-clear; empty if there has been no alarm, so none is owed
+   */
+  public record Report(ProblemKey subject, Instant at, Optional<String> text) {}
+
+  /**
+   * A failure that has been counted, or a problem that may turn into one.
+   *
+   * @param blamed the agents that an error has blamed before the failure
+   */
+  public record Failure(Instant seen, boolean counted, Set<String> blamed) {}
+
+  /**
+   * A reason that has been reported.
+   *
+   * @param details the {@link Incident#details} that have been reported with it
+   * @param scopes the jobs and runs for which it has been reported
+   * @param repeats how often it has occurred since
+   * @param latest describes the latest of these repeats
+   */
+  public record Reason(
+      Instant at, Set<String> details, Set<Scope> scopes, long repeats, Words latest) {}
+
+  /** The words for one incident, and the command that explains it. */
+  public record Words(String text, String command) {}
+}

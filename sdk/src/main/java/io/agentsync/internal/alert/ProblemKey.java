@@ -1,0 +1,65 @@
+package io.agentsync.internal.alert;
+
+import io.agentsync.model.report.HealthProblem;
+import io.agentsync.model.report.Incident;
+import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.text.Scope;
+
+/**
+ * The identity of a problem, which never depends on its wording.
+ *
+ * @param detail what the kind needs besides a name, or an empty string
+ */
+public record ProblemKey(Kind kind, ScopedName name, String detail) {
+
+  /** What has the problem. */
+  public enum Kind {
+    /** An agent, whether or not a wait shows its problem. */
+    AGENT,
+    /** A wait that has failed, or has no culprit. The detail is the code of a finding, if any. */
+    WAIT,
+    /** A quiet team, named after its phase. */
+    QUIET_TEAM,
+    QUIET_PROGRAM,
+    /** The error in the detail, which blocks with any name may share. */
+    BLOCK_ERROR,
+    /** The {@link Incident#reason} in the detail, which many jobs or runs may share. */
+    REASON,
+    /** The unreadable path in the detail. */
+    PATH,
+    UNWRITABLE_STORE,
+    UNREADABLE_STORE,
+    MISSING_STORE
+  }
+
+  public static ProblemKey of(Kind kind, ScopedName name) {
+    return new ProblemKey(kind, name, "");
+  }
+
+  public static ProblemKey of(Kind kind, String detail) {
+    return new ProblemKey(kind, new ScopedName("", Scope.NONE), detail);
+  }
+
+  /** Returns the key of what an incident's message is about. */
+  public static ProblemKey subjectOf(Incident incident) {
+    return subjectOf(incident, incident.problem().id());
+  }
+
+  /** Does the same for another one of the incident's waits. */
+  static ProblemKey subjectOf(Incident incident, String id) {
+    HealthProblem problem = incident.problem();
+    // All runs share an agent, but its failure in one of them stays with that run.
+    ScopedName name = new ScopedName(id, incident.isEvent() ? incident.run() : problem.scope());
+    return switch (problem.type()) {
+      case CAUSE -> of(Kind.WAIT, name);
+      case DAMAGE -> new ProblemKey(Kind.WAIT, name, "damaged");
+      case FINDING -> new ProblemKey(Kind.WAIT, name, problem.reason());
+      case AGENT_DOWN, FAILED_BLOCK, CRASH_LOOP, STUCK -> of(Kind.AGENT, name);
+      case QUIET ->
+          of(
+              problem.kind() == HealthProblem.Kind.AGENT ? Kind.QUIET_PROGRAM : Kind.QUIET_TEAM,
+              name);
+      case STORE -> of(Kind.UNWRITABLE_STORE, "");
+    };
+  }
+}

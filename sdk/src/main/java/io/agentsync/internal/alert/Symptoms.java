@@ -1,0 +1,78 @@
+package io.agentsync.internal.alert;
+
+import io.agentsync.model.report.Incident.Condition;
+import io.agentsync.model.report.Incident.Culprit;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * The forms that a problem has had. A new one is reported, although the key stays the same.
+ *
+ * @param agents whom a wait has blamed
+ * @param conditions how an agent has been
+ * @param ownErrors the keys of the errors in an agent's own records; an empty one stands for a
+ *     crash without an error
+ * @param quotedErrors the same from the causes of waits, which word an error differently
+ */
+public record Symptoms(
+    Set<String> agents,
+    Set<Condition> conditions,
+    Set<String> ownErrors,
+    Set<String> quotedErrors) {
+
+  public static final Symptoms NONE = blaming(Set.of());
+
+  public static Symptoms blaming(Set<String> agents) {
+    return new Symptoms(agents, Set.of(), Set.of(), Set.of());
+  }
+
+  static Symptoms of(Culprit agent) {
+    Set<String> errors =
+        agent.condition() == Condition.CRASHED || !agent.error().isEmpty()
+            ? Set.of(agent.error())
+            : Set.of();
+    return new Symptoms(
+        Set.of(),
+        Set.of(agent.condition()),
+        agent.ownError() ? errors : Set.of(),
+        agent.ownError() ? Set.of() : errors);
+  }
+
+  /**
+   * Returns whether these symptoms have another agent or another error than the known ones. That
+   * includes a crash after a hang and a hang after a crash, but not a late agent that turns out to
+   * hang, or a death after an exception.
+   */
+  boolean addTo(Symptoms known) {
+    boolean crashOrHang =
+        conditions.contains(Condition.CRASHED)
+            || (conditions.contains(Condition.STUCK)
+                && known.conditions.contains(Condition.CRASHED));
+    return !known.agents.containsAll(agents)
+        || (crashOrHang && haveOtherConditionThan(known))
+        || isOtherError(ownErrors, known.ownErrors)
+        || isOtherError(quotedErrors, known.quotedErrors);
+  }
+
+  boolean haveOtherConditionThan(Symptoms known) {
+    return !known.conditions.isEmpty() && !known.conditions.containsAll(conditions);
+  }
+
+  private static boolean isOtherError(Set<String> errors, Set<String> known) {
+    return !known.isEmpty() && errors.stream().anyMatch(it -> !it.isEmpty() && !known.contains(it));
+  }
+
+  public Symptoms plus(Symptoms other) {
+    return new Symptoms(
+        union(agents, other.agents),
+        union(conditions, other.conditions),
+        union(ownErrors, other.ownErrors),
+        union(quotedErrors, other.quotedErrors));
+  }
+
+  static <T extends Comparable<T>> Set<T> union(Set<T> some, Set<T> others) {
+    Set<T> all = new TreeSet<>(some);
+    all.addAll(others);
+    return all;
+  }
+}

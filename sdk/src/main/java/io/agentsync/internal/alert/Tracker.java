@@ -1,0 +1,277 @@
+package io.agentsync.internal.alert;
+
+import io.agentsync.internal.alert.Alert.Notice;
+import io.agentsync.internal.alert.Alert.Phase;
+import io.agentsync.internal.alert.Changes.Alarm;
+import io.agentsync.internal.alert.Changes.AllClear;
+import io.agentsync.internal.alert.Changes.Standing;
+import io.agentsync.internal.alert.Failures.Novelty;
+import io.agentsync.internal.alert.Memory.Report;
+import io.agentsync.internal.alert.Memory.Words;
+import io.agentsync.internal.alert.Observation.Present;
+import io.agentsync.internal.alert.ProblemKey.Kind;
+import io.agentsync.model.Problem;
+import io.agentsync.model.Severity;
+import io.agentsync.model.report.HealthProblem;
+import io.agentsync.model.report.Incident;
+import io.agentsync.model.report.Incident.Culprit;
+import io.agentsync.model.report.ScopedName;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Compares one check with the earlier ones, and groups the notices of its keys into alarms.
+ *
+ * <p>A problem is <i>news</i> if one of its keys has a notice or, for an event, if that has been
+ * neither counted nor announced. News is reported unless a <i>shared key</i> shows that others have
+ * been reported for the same thing. A key that begins without an alarm of its own joins the alarm
+ * that made one unnecessary, and so holds up that alarm's all-clear.
+ */
+public final class Tracker {
+  /** How far the first check looks back for failures of jobs and runs. */
+  private static final Duration FIRST_PERIOD = Duration.ofDays(1);
+
+  private final Memory before;
+  private final Pace pace;
+  private final Instant now;
+  private final Alerts alerts;
+  private final Failures failures;
+  private final Limiter limiter;
+  private final List<Alarm> alarms = new ArrayList<>();
+  private Memory after;
+
+  public Tracker(Memory before, Pace pace, Instant now) {
+    this.before = before;
+    this.after = before;
+    this.pace = pace;
+    this.now = now;
+    this.alerts = new Alerts(before.alerts(), pace, now);
+    this.failures = new Failures(before.failures(), now);
+    this.limiter = new Limiter(before.reasons(), pace.quiet(), now);
+  }
+
+  /** Returns what to pass on to the next check. */
+  public Memory memory() {
+    return after;
+  }
+
+  /** Takes a check that could not read the store, and returns whether that is new. */
+  public boolean cannotRead(ProblemKey store, String text) {
+    boolean isNew = isUnreadable(store, text);
+    after = new Memory(before.checked(), alerts.all(), before.failures(), before.reasons());
+    return isNew;
+  }
+
+  /** Takes a check that has read the store, or part of it. */
+  public Changes compare(Check check, Function<Incident, Words> words) {
+    // An error makes a warning about the same agent redundant, so the errors come first.
+    latestFirst(check.verdict().incidents())
+        .sorted(Comparator.comparing((Incident it) -> it.problem().severity()).reversed())
+        .forEach(it -> addCounting(it, words.apply(it)));
+    latestFirst(check.verdict().forgotten())
+        .filter(it -> failures.note(it) == Novelty.NEW)
+        .forEach(it -> addPast(it, Standing.FORGOTTEN, words.apply(it)));
+    Set<Problem> unreadable = new LinkedHashSet<>(check.unreadable());
+    Instant since = before.checked().orElse(pace.catchesUp() ? now.minus(FIRST_PERIOD) : now);
+    latestFirst(check.vanished().apply(since.minus(pace.overlap()), unreadable))
+        .filter(it -> failures.note(it) == Novelty.NEW && isWorthReporting(it))
+        .forEach(it -> addPast(it, Standing.VANISHED, words.apply(it)));
+    check.troubled().forEach(failures::note);
+
+    boolean complete = unreadable.isEmpty();
+    unreadable.removeIf(
+        it -> !isUnreadable(ProblemKey.of(Kind.PATH, it.path()), it.path() + ": " + it.reason()));
+    alarms.replaceAll(it -> it.withRepeats(limiter.takeRepeatsOf(it.incident())));
+    List<Memory.Reason> repeats = limiter.takeDueRepeats();
+    List<AllClear> allClears = alerts.finish(check, complete);
+    // What could not be read may hold a failure, so the next check covers this period again.
+    boolean again =
+        !complete && pace.catchesUp() && !Alert.hasPassed(Fates.LONGEST_DOUBT, since, now);
+    after =
+        new Memory(
+            Optional.of(again ? since : now),
+            alerts.all(),
+            failures.finish(complete),
+            limiter.state());
+    return new Changes(alarms, repeats, List.copyOf(unreadable), allClears, complete);
+  }
+
+  private Stream<Incident> latestFirst(List<Incident> incidents) {
+    return incidents.stream()
+        .sorted(Comparator.comparing((Incident it) -> it.endedAt().orElse(Instant.MAX)).reversed());
+  }
+
+  private void addCounting(Incident incident, Words words) {
+    Map<ProblemKey, Present> keys = keysOf(incident);
+    Map<ProblemKey, Notice> notices = new LinkedHashMap<>();
+    keys.forEach((key, it) -> alerts.observe(key, it).ifPresent(its -> notices.put(key, its)));
+    Novelty novelty = failures.note(incident);
+    boolean news =
+        incident.isEvent()
+            ? novelty == Novelty.NEW
+                || (novelty == Novelty.ANNOUNCED
+                    && culprits(incident).anyMatch(notices::containsKey))
+            : !notices.isEmpty();
+    Set<ProblemKey> changed = new LinkedHashSet<>(notices.keySet());
+
+    boolean report = news;
+    ProblemKey shared = sharedKeyOf(incident).orElse(null);
+    if (shared != null) {
+      // An agent of a job that has been reported is treated like an agent outside jobs.
+      boolean limited = news && (incident.isEvent() || !limiter.wasReportedThere(incident));
+      boolean sharedIsNew = false;
+      if (limited || alerts.get(shared).filter(Alert::open).isPresent()) {
+        sharedIsNew = alerts.observe(shared, presence(incident)).isPresent();
+        changed.add(shared);
+      }
+      if (shared.kind() == Kind.BLOCK_ERROR) {
+        report = sharedIsNew;
+      } else if (limited) {
+        report = limiter.admits(incident, words, sharedIsNew);
+      }
+    }
+
+    if (report) {
+      boolean worse =
+          incident.isEvent()
+              ? wasWarning(incident)
+              : !notices.isEmpty() && !notices.containsValue(Notice.NEW);
+      alarms.add(new Alarm(incident, Standing.COUNTS, worse, 0, keys.keySet()));
+      changed.forEach(it -> alerts.cover(it, reportOf(incident, words)));
+    } else if (!notices.isEmpty()) {
+      Stream.of(keys.keySet().stream(), blamed(incident), Stream.ofNullable(shared))
+          .flatMap(it -> it)
+          .map(alerts::reportOf)
+          .flatMap(Optional::stream)
+          .findFirst()
+          .ifPresent(earlier -> join(changed, earlier));
+    }
+  }
+
+  private void join(Set<ProblemKey> keys, Report report) {
+    keys.stream()
+        .filter(it -> alerts.reportOf(it).isEmpty())
+        .forEach(it -> alerts.cover(it, report));
+  }
+
+  /**
+   * Returns the keys of a problem: those of its culprits or, without any, its own. An event has
+   * both, because it still counts when its culprits have recovered.
+   */
+  private Map<ProblemKey, Present> keysOf(Incident incident) {
+    Map<ProblemKey, Present> keys = new LinkedHashMap<>();
+    HealthProblem problem = incident.problem();
+    for (Culprit each : incident.culprits()) {
+      if (each.ownError() || !isKnownAtItsWait(incident, each)) {
+        keys.put(ProblemKey.of(Kind.AGENT, each.name()), presence(incident, each));
+      }
+    }
+    if (incident.isEvent() || keys.isEmpty()) {
+      Present blaming = new Present(problem.severity(), Symptoms.blaming(problem.agents()));
+      for (String id : incident.isEvent() ? problem.ids() : Set.of(problem.id())) {
+        keys.put(ProblemKey.subjectOf(incident, id), blaming);
+      }
+    }
+    return keys;
+  }
+
+  /** An agent that is missing from the retry of a failed wait has the same problem as before. */
+  private boolean isKnownAtItsWait(Incident incident, Culprit agent) {
+    return alerts
+        .get(ProblemKey.subjectOf(incident))
+        .filter(it -> it.phase() == Phase.FIRING)
+        .filter(it -> it.severity().compareTo(incident.problem().severity()) >= 0)
+        .filter(it -> it.symptoms().agents().contains(agent.name().id()))
+        .isPresent();
+  }
+
+  private static Optional<ProblemKey> sharedKeyOf(Incident incident) {
+    if (incident.problem().type() == HealthProblem.Type.FAILED_BLOCK) {
+      return Optional.of(ProblemKey.of(Kind.BLOCK_ERROR, incident.culprits().get(0).error()));
+    }
+    return incident.isEvent() || incident.run().run().isPresent()
+        ? Optional.of(ProblemKey.of(Kind.REASON, incident.reason()))
+        : Optional.empty();
+  }
+
+  /** Returns whether a failure's wait, or all of its agents, had been reported as less severe. */
+  private boolean wasWarning(Incident failure) {
+    List<Optional<Alert>> agents = blamed(failure).map(this::openBefore).toList();
+    return Stream.concat(
+            agents.contains(Optional.empty()) ? Stream.empty() : agents.stream(),
+            Stream.of(openBefore(ProblemKey.subjectOf(failure))))
+        .flatMap(Optional::stream)
+        .anyMatch(it -> it.severity().compareTo(failure.problem().severity()) < 0);
+  }
+
+  private Optional<Alert> openBefore(ProblemKey key) {
+    return alerts.previous(key).filter(Alert::open);
+  }
+
+  /**
+   * The first check does not go through the past of a sync point that is used again and again. And
+   * a team's failed attempt adds nothing if its culprits have been reported.
+   */
+  private boolean isWorthReporting(Incident vanished) {
+    if (before.checked().isEmpty() && !(pace.catchesUp() && vanished.run().run().isPresent())) {
+      return false;
+    }
+    return vanished.culprits().isEmpty()
+        || vanished.culprits().stream()
+            .map(it -> alerts.preview(ProblemKey.of(Kind.AGENT, it.name()), presence(vanished, it)))
+            .anyMatch(it -> it.notice().isPresent());
+  }
+
+  /** A failure that no longer counts begins no alert, but shows that its reason has come back. */
+  private void addPast(Incident failure, Standing standing, Words words) {
+    ProblemKey reason = ProblemKey.of(Kind.REASON, failure.reason());
+    boolean relapse =
+        alerts.get(reason).filter(it -> it.phase() != Phase.FIRING).isPresent()
+            && alerts.observe(reason, presence(failure)).isPresent();
+    if (relapse) {
+      alerts.cover(reason, reportOf(failure, words));
+    }
+    if (limiter.admits(failure, words, relapse)) {
+      alarms.add(new Alarm(failure, standing, wasWarning(failure), 0, Set.of()));
+    }
+  }
+
+  private boolean isUnreadable(ProblemKey key, String text) {
+    boolean isNew = alerts.observe(key, new Present(Severity.ERROR, Symptoms.NONE)).isPresent();
+    if (isNew) {
+      alerts.cover(key, new Report(key, now, Optional.of(text)));
+    }
+    return isNew;
+  }
+
+  private Report reportOf(Incident incident, Words words) {
+    return new Report(ProblemKey.subjectOf(incident), now, Optional.of(words.text()));
+  }
+
+  private static Present presence(Incident incident) {
+    return new Present(incident.problem().severity(), Symptoms.NONE);
+  }
+
+  private static Present presence(Incident incident, Culprit agent) {
+    return new Present(incident.problem().severity(), Symptoms.of(agent), agent.downSince());
+  }
+
+  private static Stream<ProblemKey> culprits(Incident incident) {
+    return incident.culprits().stream().map(it -> ProblemKey.of(Kind.AGENT, it.name()));
+  }
+
+  private static Stream<ProblemKey> blamed(Incident incident) {
+    return incident.blamed().stream()
+        .map(it -> ProblemKey.of(Kind.AGENT, ScopedName.ofAgent(it, incident.run())));
+  }
+}
