@@ -97,6 +97,7 @@ final class Mail {
             pastCommands.stream().limit(MOST_PAST_COMMANDS))
         .flatMap(it -> it)
         .distinct()
+        .limit(MOST_LINES / 2)
         .toList();
   }
 }

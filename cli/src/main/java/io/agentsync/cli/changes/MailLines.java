@@ -36,25 +36,25 @@ final class MailLines {
   private final ShownNames names;
 
   /** What has become of the waits and agents that can be read. */
-  private final Map<ProblemKey, String> fates = new HashMap<>();
+  private final Map<ProblemKey, String> outcomes = new HashMap<>();
 
   MailLines(Check check) {
     this.check = check;
     this.names = ShownNames.of(check.found().points());
     for (AgentEntry agent : check.registered()) {
-      fates.put(
+      outcomes.put(
           ProblemKey.of(ProblemKey.Kind.AGENT, agent.name()),
           agent.canceled() ? " (canceled)" : agent.stopped() ? " (stopped)" : "");
     }
     for (WaitStatus wait : check.found().points()) {
-      fates.put(ProblemKey.of(ProblemKey.Kind.WAIT, wait.name()), fate(wait));
+      outcomes.put(ProblemKey.of(ProblemKey.Kind.WAIT, wait.name()), outcome(wait));
     }
     for (Incident each : check.verdict().forgotten()) {
-      fates.put(ProblemKey.subjectOf(each), " (a later run has succeeded)");
+      outcomes.put(ProblemKey.subjectOf(each), " (a later run has succeeded)");
     }
   }
 
-  private String fate(WaitStatus wait) {
+  private String outcome(WaitStatus wait) {
     if (wait.calledOff()) {
       return " (" + wait.standing().name().toLowerCase(Locale.ROOT) + ")";
     }
@@ -114,11 +114,11 @@ final class MailLines {
 
   String of(AllClear end) {
     if (end.resolved()) {
-      return "Resolved: " + end.text() + fates.getOrDefault(end.subject(), "");
+      return "Resolved: " + end.text() + outcomes.getOrDefault(end.subject(), "");
     }
     boolean agent = end.subject().kind() == ProblemKey.Kind.AGENT;
     return "No longer counts: "
         + end.text()
-        + fates.getOrDefault(end.subject(), agent ? " (no longer registered)" : " (cleaned up)");
+        + outcomes.getOrDefault(end.subject(), agent ? " (no longer registered)" : " (cleaned up)");
   }
 }

@@ -67,7 +67,7 @@ final class ProblemMemory implements AutoCloseable {
               StandardOpenOption.CREATE,
               StandardOpenOption.WRITE);
       ProblemMemory memory = new ProblemMemory(call, file, lock);
-      if (memory.isLocked()) {
+      if (memory.acquire()) {
         return memory;
       }
       memory.close();
@@ -101,7 +101,7 @@ final class ProblemMemory implements AutoCloseable {
         .resolve("sync-diag");
   }
 
-  private boolean isLocked() throws IOException {
+  private boolean acquire() throws IOException {
     long end = System.nanoTime() + LOCK_TIMEOUT.toNanos();
     try {
       while (!tryLock()) {

@@ -354,6 +354,31 @@ class ChangesTest {
   }
 
   @Test
+  void theCommandsOfManyJobsLeaveRoomForTheirProblems() {
+    Instant start = Instant.now();
+    for (char name = 'a'; name <= 't'; name++) {
+      String job = "--job=job-" + name + name;
+      tool.run("register", "agent-" + name, job);
+    }
+
+    Ran mail = tool.at(start.plusSeconds(600)).run(CHECK);
+
+    assertThat(mail.lines()).hasSize(20).contains("and 12 more");
+  }
+
+  @Test
+  void anUnreadableFileIsNotResolvedWhenItsDirectoryBecomesUnreadable() throws IOException {
+    try (TestStore points = new TestStore(store)) {
+      points.unreadable("deploy");
+    }
+    check();
+    Files.move(store.resolve("syncpoints"), directory.resolve("away"));
+    Files.createSymbolicLink(store.resolve("syncpoints"), directory.resolve("away"));
+
+    assertThat(check().out()).contains("New: ").doesNotContain("Resolved");
+  }
+
+  @Test
   void itIsForPeople() {
     assertThat(tool.run(Tool.plus(CHECK, "--json")))
         .isEqualTo(

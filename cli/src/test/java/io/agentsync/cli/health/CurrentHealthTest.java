@@ -149,6 +149,43 @@ class CurrentHealthTest {
 
   @ParameterizedTest
   @EnumSource
+  void theFirstRepeatAfterAnAllClearIsMailed(Unit unit) throws Exception {
+    service.next(unit).fails("HTTP 429");
+    mail();
+    service.after(Duration.ofHours(2));
+    service.run(CLEANUP);
+    assertThat(mail()).contains("No longer counts");
+    service.next(unit).fails("HTTP 429");
+    assertThat(mail()).contains("New:", "task2");
+  }
+
+  @Test
+  void aFailureIsMailedAlthoughItsJournalWasUnreadableForSomeChecks() throws Exception {
+    service.next(Unit.JOB).succeeds();
+    assertThat(mail()).isEmpty();
+    service.next(Unit.JOB).fails("HTTP 429");
+    service.run("reopen --job task2");
+    service.request(Unit.JOB, "task2").succeeds();
+    Path journal;
+    try (Stream<Path> files = Files.walk(directory.resolve("store"))) {
+      journal =
+          files
+              .filter(it -> it.toString().matches(".*task2.*findings.*\\.jsonl"))
+              .findFirst()
+              .orElseThrow();
+    }
+    Path away = Files.move(journal, directory.resolve("away"));
+    Files.createDirectory(journal);
+    service.after(Duration.ofHours(1));
+    assertThat(mail()).contains(journal.toString()).doesNotContain("HTTP 429");
+    Files.delete(journal);
+    Files.move(away, journal);
+
+    assertThat(mail()).contains("HTTP 429");
+  }
+
+  @ParameterizedTest
+  @EnumSource
   void anotherErrorIsMailedImmediately(Unit unit) throws Exception {
     service.next(unit).fails("HTTP 429");
     mail();
@@ -170,19 +207,6 @@ class CurrentHealthTest {
         .contains("a later run has succeeded")
         .hasLineCount(2);
     assertThat(service.run(CLEANUP).code()).isZero();
-    assertThat(mail()).isEmpty();
-  }
-
-  @Test
-  void anOlderStateFileIsStillRead() throws Exception {
-    service.next(Unit.JOB).fails("HTTP 429");
-    mail();
-    try (Stream<Path> files = Files.list(directory.resolve("sync-diag"))) {
-      Path file = files.filter(it -> it.toString().endsWith(".json")).findFirst().orElseThrow();
-      String text = Files.readString(file);
-      Files.writeString(file, text.substring(0, text.indexOf(",\"reasons\"")) + "}");
-    }
-    assertThat(mail()).isEmpty();
     assertThat(mail()).isEmpty();
   }
 

@@ -14,11 +14,9 @@ import io.agentsync.journal.Engines;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.Durability;
 import io.agentsync.model.text.Scope;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -158,21 +156,6 @@ class DeadTeamTest {
     given("kill b");
 
     assertThat(mail()).contains("New: sync point p: b died");
-    assertThat(mail()).isEmpty();
-  }
-
-  @Test
-  void aStateFileWithoutCausesRepeatsNoMail() throws Exception {
-    given("start b", "arrive p --agent a --with b --timeout 1h", "kill b");
-    assertThat(mail()).contains("b died");
-    try (Stream<Path> files = Files.list(directory.resolve("sync-diag"))) {
-      Path file = files.filter(it -> it.toString().endsWith(".json")).findFirst().orElseThrow();
-      String saved = Files.readString(file);
-      String older = saved.replaceAll("\"causes\":\\[[^]]*],", "");
-      assertThat(older).isNotEqualTo(saved);
-      Files.writeString(file, older);
-    }
-
     assertThat(mail()).isEmpty();
   }
 

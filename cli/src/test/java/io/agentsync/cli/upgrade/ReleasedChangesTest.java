@@ -67,6 +67,20 @@ class ReleasedChangesTest {
     assertThat(mailed).isEmpty();
   }
 
+  /** The earliest releases have saved neither of these fields. */
+  @ParameterizedTest
+  @ValueSource(strings = {"\"causes\":\\[[^]]*],", ",\"reasons\":.*(?=})"})
+  void anOlderFileRepeatsNoMail(String field) throws IOException {
+    Path file = directory.resolve(stateFile(store.toString()));
+    String saved = Files.readString(file);
+    assertThat(saved).containsPattern(field);
+    Files.writeString(file, saved.replaceAll(field, ""));
+
+    checkAfter("1s", "2s");
+
+    assertThat(mailsAbout("open|relapsed|blocked|awaited|expired|monday")).isEmpty();
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"open", "relapsed", "resolved", "blocked|awaited", "expired"})
   void anUnchangedProblemIsNeverMailedAgain(String subject) {

@@ -94,7 +94,7 @@ public record Alert(
   }
 
   private Step present(Present found, Instant now, Delays delays) {
-    boolean other = found.symptoms().addTo(symptoms);
+    boolean other = found.symptoms().goBeyond(symptoms);
     boolean worse = found.severity().compareTo(severity) > 0;
     if (phase == Phase.FIRING) {
       Severity worst = worse ? found.severity() : severity;

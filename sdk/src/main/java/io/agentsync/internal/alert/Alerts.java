@@ -4,6 +4,7 @@ import io.agentsync.internal.alert.Alert.Notice;
 import io.agentsync.internal.alert.Changes.AllClear;
 import io.agentsync.internal.alert.Memory.Entry;
 import io.agentsync.internal.alert.Memory.Report;
+import io.agentsync.model.Problem;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -77,15 +78,15 @@ final class Alerts {
    * Observes the keys that the check has not found. Returns one all-clear for each subject whose
    * last key has ended, with the words of its latest alarm.
    */
-  List<AllClear> finish(Check check, boolean complete) {
+  List<AllClear> finish(Check check, Set<Problem> unreadable) {
     List<Entry> absent = all().stream().filter(it -> !present.contains(it.key())).toList();
-    Fates fates = new Fates(check, absent, complete);
+    Fates fates = new Fates(check, absent, unreadable);
     Set<ProblemKey> covered = subjects(it -> present.contains(it.key()));
     List<Report> ended = new ArrayList<>();
     Set<ProblemKey> removed = new HashSet<>();
     for (Entry each : absent) {
       ProblemKey subject = each.report().subject();
-      Optional<Notice> notice = observe(each.key(), fates.of(each, covered.contains(subject)));
+      Optional<Notice> notice = observe(each.key(), fates.observe(each, covered.contains(subject)));
       if (notice.isPresent() && each.report().text().isPresent()) {
         ended.add(each.report());
         if (notice.get() == Notice.NO_LONGER_COUNTS) {
@@ -93,11 +94,12 @@ final class Alerts {
         }
       }
     }
-    Set<ProblemKey> notNow = subjects(it -> it.alert().open() && it.report().text().isPresent());
+    // A subject gets no all-clear while one of its keys is open, and never two at once.
+    Set<ProblemKey> skipped = subjects(it -> it.alert().open() && it.report().text().isPresent());
     List<AllClear> allClears = new ArrayList<>();
     ended.sort(Comparator.comparing(Report::at).reversed());
     for (Report each : ended) {
-      if (notNow.add(each.subject())) {
+      if (skipped.add(each.subject())) {
         String text = each.text().orElseThrow();
         allClears.add(new AllClear(each.subject(), text, !removed.contains(each.subject())));
       }

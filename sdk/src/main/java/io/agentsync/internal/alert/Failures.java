@@ -90,7 +90,7 @@ final class Failures {
   Map<String, Failure> finish(boolean complete) {
     before.forEach(
         (mark, it) -> {
-          if (!complete && !Alert.hasPassed(Fates.LONGEST_DOUBT, it.seen(), now)) {
+          if (!complete && !Alert.hasPassed(Fates.LONGEST_HIDDEN, it.seen(), now)) {
             current.putIfAbsent(mark, it);
           }
         });

@@ -4,6 +4,7 @@ import io.agentsync.internal.alert.Memory.Entry;
 import io.agentsync.internal.alert.Observation.Absent;
 import io.agentsync.internal.alert.ProblemKey.Kind;
 import io.agentsync.model.GatherStatus;
+import io.agentsync.model.Problem;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.AgentTrouble;
@@ -28,7 +29,7 @@ import java.util.stream.Stream;
 /** Says what has become of the keys that a check no longer finds. An instance serves one check. */
 final class Fates {
   /** How long an unreadable part of the store may be what hides a problem. */
-  static final Duration LONGEST_DOUBT = Duration.ofDays(30);
+  static final Duration LONGEST_HIDDEN = Duration.ofDays(30);
 
   /** How a wait, an agent or a team is now. */
   private enum Fate {
@@ -41,7 +42,7 @@ final class Fates {
   }
 
   private final Instant now;
-  private final boolean complete;
+  private final Set<Problem> unreadable;
   private final Map<ScopedName, WaitStatus> waits = new HashMap<>();
   private final Map<ScopedName, Team> teams = new HashMap<>();
   private final Set<ScopedName> agents = new HashSet<>();
@@ -55,11 +56,11 @@ final class Fates {
   /**
    * Prepares the answers for some keys.
    *
-   * @param complete whether the check could read the whole store
+   * @param unreadable the parts of the store that the check could not read
    */
-  Fates(Check check, List<Entry> absent, boolean complete) {
+  Fates(Check check, List<Entry> absent, Set<Problem> unreadable) {
     this.now = check.now();
-    this.complete = complete;
+    this.unreadable = unreadable;
     check.verdict().forgotten().forEach(it -> recovered.add(it.run()));
     check.verdict().incidents().forEach(it -> recovered.remove(it.run()));
     for (Incident each : check.verdict().muted()) {
@@ -112,22 +113,22 @@ final class Fates {
    *
    * @param covered whether a key that is present has an alarm about the same subject
    */
-  Absent of(Entry entry, boolean covered) {
+  Absent observe(Entry entry, boolean covered) {
     Fate own = of(entry.key(), entry);
     Fate subject = of(entry.report().subject(), entry);
     // A failed wait may stay for days, and must not hide the next problem of its agent.
-    boolean released = covered && entry.key().kind() == Kind.AGENT;
+    boolean freeToEnd = covered && entry.key().kind() == Kind.AGENT;
     if (own == Fate.PENDING
         || own == Fate.BROKEN
         || subject == Fate.PENDING
-        || (subject == Fate.BROKEN && !released)) {
+        || (subject == Fate.BROKEN && !freeToEnd)) {
       return Absent.UNKNOWN;
     }
     boolean crashed = entry.alert().symptoms().conditions().contains(Condition.CRASHED);
     if (subject == Fate.FINE || (own == Fate.FINE && crashed)) {
       return Absent.FIXED;
     }
-    return complete || Alert.hasPassed(LONGEST_DOUBT, entry.alert().seen(), now)
+    return unreadable.isEmpty() || Alert.hasPassed(LONGEST_HIDDEN, entry.alert().seen(), now)
         ? Absent.REMOVED
         : Absent.UNKNOWN;
   }
@@ -141,7 +142,12 @@ final class Fates {
       case WAIT -> ofWait(key, entry.report().at());
       case QUIET_TEAM -> ofQuietTeam(key, entry.report().at());
       case BLOCK_ERROR, REASON -> Fate.GONE;
-      case QUIET_PROGRAM, PATH, UNWRITABLE_STORE, UNREADABLE_STORE, MISSING_STORE -> Fate.FINE;
+      case QUIET_PROGRAM -> agents.contains(key.name()) ? Fate.FINE : finished();
+      case PATH ->
+          unreadable.stream().anyMatch(it -> key.detail().startsWith(it.path()))
+              ? Fate.PENDING
+              : Fate.FINE;
+      case UNWRITABLE_STORE, UNREADABLE_STORE, MISSING_STORE -> Fate.FINE;
     };
   }
 
@@ -149,7 +155,7 @@ final class Fates {
     if (brokenAgents.contains(key.name())) {
       return Fate.BROKEN;
     }
-    // The run that had the problem also ends cleanly if someone deregisters its agent.
+    // Deregistering an agent looks like a clean end too, so only a run that began later counts.
     boolean fine =
         agents.contains(key.name())
             || agents.contains(registered(key))
@@ -194,8 +200,16 @@ final class Fates {
   /** A restart interrupts the silence of a team, but only a completed phase ends it. */
   private Fate ofQuietTeam(ProblemKey key, Instant reported) {
     Team team = teams.get(key.name());
-    return team != null && team.running() && team.phaseBegan().filter(reported::isBefore).isEmpty()
+    if (team == null) {
+      return finished();
+    }
+    return team.running() && team.phaseBegan().filter(reported::isBefore).isEmpty()
         ? Fate.PENDING
         : Fate.FINE;
+  }
+
+  /** A team or program that is not found has finished, unless its records could not be read. */
+  private Fate finished() {
+    return unreadable.isEmpty() ? Fate.FINE : Fate.GONE;
   }
 }

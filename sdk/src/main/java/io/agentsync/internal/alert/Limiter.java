@@ -14,26 +14,26 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Lets each reason through once in a quiet period, and counts its repeats. With 12 hours, a job
- * that fails every night is reported every night, but one that fails every minute only twice a day.
- * An instance serves one check.
+ * Lets each reason through once in an interval, and counts its repeats. With 12 hours, a job that
+ * fails every night is reported every night, but one that fails every minute only twice a day. An
+ * instance serves one check.
  */
 final class Limiter {
   /** Keeps the state small if a reason never ends, and its agents always have new names. */
   private static final int MOST_DETAILS = 1_000;
 
   private final Map<String, Reason> reasons;
-  private final Duration quiet;
+  private final Duration interval;
   private final Instant now;
 
-  /** The reasons whose quiet period has begun in this check. */
+  /** The reasons whose interval has begun in this check. */
   private final Set<String> begun = new HashSet<>();
 
   private final Map<String, Words> latest = new HashMap<>();
 
-  Limiter(Map<String, Reason> before, Duration quiet, Instant now) {
+  Limiter(Map<String, Reason> before, Duration interval, Instant now) {
     this.reasons = new TreeMap<>(before);
-    this.quiet = quiet;
+    this.interval = interval;
     this.now = now;
   }
 
@@ -41,7 +41,7 @@ final class Limiter {
    * Returns whether to report an incident: its reason is due, or it has another agent or error.
    * Otherwise, it is counted. Pass the latest incidents first.
    *
-   * @param due true to end the quiet period early
+   * @param due true to end the interval early
    */
   boolean admits(Incident incident, Words words, boolean due) {
     String key = incident.reason();
@@ -97,7 +97,7 @@ final class Limiter {
   }
 
   private boolean isDue(Reason reason) {
-    return Alert.hasPassed(quiet, reason.at(), now);
+    return Alert.hasPassed(interval, reason.at(), now);
   }
 
   Map<String, Reason> state() {

@@ -8,11 +8,11 @@ import java.time.temporal.ChronoUnit;
 /**
  * All that differs between cron and the monitor.
  *
- * @param quiet the time between two reports of one reason
+ * @param repeatInterval the time between two reports of one reason
  * @param overlap how far each check looks back beyond the previous one, because clocks differ
  * @param catchesUp whether a check looks for failures in periods that no check could read
  */
-public record Pace(Delays delays, Duration quiet, Duration overlap, boolean catchesUp) {
+public record Pace(Delays delays, Duration repeatInterval, Duration overlap, boolean catchesUp) {
 
   private static final Duration MINUTE = Duration.ofMinutes(1);
 
@@ -34,11 +34,11 @@ public record Pace(Delays delays, Duration quiet, Duration overlap, boolean catc
 
   /**
    * A reason that comes back after its all-clear is reported once more. From then on, the limiter
-   * alone reports it, until it has stayed away for a whole quiet period.
+   * alone reports it, until it has stayed away for a whole repeat interval.
    */
   Delays delaysOf(ProblemKey key) {
     return key.kind() == ProblemKey.Kind.REASON
-        ? new Delays(delays.pause(), quiet, ChronoUnit.FOREVER.getDuration())
+        ? new Delays(delays.pause(), repeatInterval, ChronoUnit.FOREVER.getDuration())
         : delays;
   }
 }

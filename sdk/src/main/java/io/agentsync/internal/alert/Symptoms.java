@@ -43,7 +43,7 @@ public record Symptoms(
    * includes a crash after a hang and a hang after a crash, but not a late agent that turns out to
    * hang, or a death after an exception.
    */
-  boolean addTo(Symptoms known) {
+  boolean goBeyond(Symptoms known) {
     boolean crashOrHang =
         conditions.contains(Condition.CRASHED)
             || (conditions.contains(Condition.STUCK)

@@ -57,7 +57,7 @@ public final class Tracker {
     this.now = now;
     this.alerts = new Alerts(before.alerts(), pace, now);
     this.failures = new Failures(before.failures(), now);
-    this.limiter = new Limiter(before.reasons(), pace.quiet(), now);
+    this.limiter = new Limiter(before.reasons(), pace.repeatInterval(), now);
   }
 
   /** Returns what to pass on to the next check. */
@@ -67,7 +67,7 @@ public final class Tracker {
 
   /** Takes a check that could not read the store, and returns whether that is new. */
   public boolean cannotRead(ProblemKey store, String text) {
-    boolean isNew = isUnreadable(store, text);
+    boolean isNew = noteUnreadable(store, text);
     after = new Memory(before.checked(), alerts.all(), before.failures(), before.reasons());
     return isNew;
   }
@@ -89,21 +89,22 @@ public final class Tracker {
     check.troubled().forEach(failures::note);
 
     boolean complete = unreadable.isEmpty();
-    unreadable.removeIf(
-        it -> !isUnreadable(ProblemKey.of(Kind.PATH, it.path()), it.path() + ": " + it.reason()));
+    List<Problem> newlyUnreadable = new ArrayList<>(unreadable);
+    newlyUnreadable.removeIf(
+        it -> !noteUnreadable(ProblemKey.of(Kind.PATH, it.path()), it.path() + ": " + it.reason()));
     alarms.replaceAll(it -> it.withRepeats(limiter.takeRepeatsOf(it.incident())));
     List<Memory.Reason> repeats = limiter.takeDueRepeats();
-    List<AllClear> allClears = alerts.finish(check, complete);
+    List<AllClear> allClears = alerts.finish(check, unreadable);
     // What could not be read may hold a failure, so the next check covers this period again.
     boolean again =
-        !complete && pace.catchesUp() && !Alert.hasPassed(Fates.LONGEST_DOUBT, since, now);
+        !complete && pace.catchesUp() && !Alert.hasPassed(Fates.LONGEST_HIDDEN, since, now);
     after =
         new Memory(
             Optional.of(again ? since : now),
             alerts.all(),
             failures.finish(complete),
             limiter.state());
-    return new Changes(alarms, repeats, List.copyOf(unreadable), allClears, complete);
+    return new Changes(alarms, repeats, newlyUnreadable, allClears, complete);
   }
 
   private Stream<Incident> latestFirst(List<Incident> incidents) {
@@ -127,7 +128,8 @@ public final class Tracker {
     boolean report = news;
     ProblemKey shared = sharedKeyOf(incident).orElse(null);
     if (shared != null) {
-      // An agent of a job that has been reported is treated like an agent outside jobs.
+      // The limiter is for other jobs. An agent that fails again in the same job follows its own
+      // key.
       boolean limited = news && (incident.isEvent() || !limiter.wasReportedThere(incident));
       boolean sharedIsNew = false;
       if (limited || alerts.get(shared).filter(Alert::open).isPresent()) {
@@ -246,7 +248,8 @@ public final class Tracker {
     }
   }
 
-  private boolean isUnreadable(ProblemKey key, String text) {
+  /** Returns whether that is new. */
+  private boolean noteUnreadable(ProblemKey key, String text) {
     boolean isNew = alerts.observe(key, new Present(Severity.ERROR, Symptoms.NONE)).isPresent();
     if (isNew) {
       alerts.cover(key, new Report(key, now, Optional.of(text)));

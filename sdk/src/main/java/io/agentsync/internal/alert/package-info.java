@@ -13,7 +13,8 @@
  * </ol>
  *
  * <p>A failure is also an event. {@code Failures} counts each one once, and {@code Limiter} holds
- * back those whose reason has been reported recently.
+ * back those whose reason has been reported recently. {@link io.agentsync.internal.alert.NewCauses}
+ * runs the same state machine for listeners.
  */
 @NullMarked
 package io.agentsync.internal.alert;
