@@ -354,19 +354,6 @@ class ChangesTest {
   }
 
   @Test
-  void theCommandsOfManyJobsLeaveRoomForTheirProblems() {
-    Instant start = Instant.now();
-    for (char name = 'a'; name <= 't'; name++) {
-      String job = "--job=job-" + name + name;
-      tool.run("register", "agent-" + name, job);
-    }
-
-    Ran mail = tool.at(start.plusSeconds(600)).run(CHECK);
-
-    assertThat(mail.lines()).hasSize(20).contains("and 12 more");
-  }
-
-  @Test
   void anUnreadableFileIsNotResolvedWhenItsDirectoryBecomesUnreadable() throws IOException {
     try (TestStore points = new TestStore(store)) {
       points.unreadable("deploy");

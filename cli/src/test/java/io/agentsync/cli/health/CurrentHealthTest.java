@@ -184,6 +184,18 @@ class CurrentHealthTest {
     assertThat(mail()).contains("HTTP 429");
   }
 
+  @Test
+  void theCommandsOfManyJobsLeaveRoomForTheirProblems() {
+    for (char name = 'a'; name <= 't'; name++) {
+      service.sync.job("task" + (int) name).agent("agent-" + name).join().doing("work", Duration.ofSeconds(1));
+    }
+    service.after(Duration.ofSeconds(20));
+
+    assertThat(service.run("stats --changes --warn-after 10s").lines())
+        .hasSize(20)
+        .contains("and 12 more");
+  }
+
   @ParameterizedTest
   @EnumSource
   void anotherErrorIsMailedImmediately(Unit unit) throws Exception {
