@@ -127,7 +127,7 @@ public record HealthCheck(
     Map<ScopedName, Severity> named = new HashMap<>();
     incidents.stream().filter(it -> !it.isEvent()).forEach(it -> namesAnAgentFirst(it, named));
     for (MissingRequiredAgent agent : missing) {
-      Incident incident = Incidents.withErrors(Incidents.ofMissing(agent), troubled);
+      Incident incident = Incidents.ofMissing(agent, troubled);
       if (hasJustStopped(agent.stoppedAt())) {
         muted.add(incident);
       } else if (namesAnAgentFirst(incident, named)) {

@@ -38,8 +38,6 @@ import java.util.stream.Collectors;
 /** Turns health problems into incidents. */
 final class Incidents {
 
-  private static final int RECOGNIZABLE = 100;
-
   private Incidents() {}
 
   static Incident ofWaits(HealthProblem problem, Map<ScopedName, WaitStatus> all) {
@@ -125,7 +123,7 @@ final class Incidents {
         List.of());
   }
 
-  static Incident ofMissing(MissingRequiredAgent agent) {
+  static Incident ofMissing(MissingRequiredAgent agent, Map<ScopedName, AgentTrouble> troubled) {
     List<Culprit> culprits =
         List.of(
             new Culprit(
@@ -134,14 +132,21 @@ final class Incidents {
                 "",
                 true,
                 agent.stoppedAt()));
-    return ongoing(
-        Kind.AGENT,
-        agent.name(),
-        Scope.NONE,
-        Severity.ERROR,
-        HealthProblem.Type.AGENT_DOWN,
-        agent.message(),
-        culprits);
+    Map<String, String> errors =
+        Optional.ofNullable(troubled.get(agent.name()))
+            .flatMap(it -> it.clueBesides(agent))
+            .map(it -> Map.of(agent.name().id(), it))
+            .orElse(Map.of());
+    Incident incident =
+        ongoing(
+            Kind.AGENT,
+            agent.name(),
+            Scope.NONE,
+            Severity.ERROR,
+            HealthProblem.Type.AGENT_DOWN,
+            agent.message(),
+            culprits);
+    return withErrors(incident.with(errors, culprits), troubled);
   }
 
   static Incident ofStuck(StuckAgent agent, Severity severity) {
@@ -215,14 +220,14 @@ final class Incidents {
   static Incident withErrors(Incident incident, Map<ScopedName, AgentTrouble> troubled) {
     HealthProblem problem = incident.problem();
     Map<String, String> errors = new TreeMap<>(incident.errors());
+    // The headline of a death quotes the error only if a command has printed it and then exited.
     boolean died = problem.cause().filter(it -> it.kind() == CauseKind.DIED).isPresent();
-    for (String id :
-        died
-            ? problem.agents()
-            : problem.kind() == Kind.AGENT ? Set.of(problem.id()) : Set.<String>of()) {
-      AgentTrouble agent = troubled.get(ScopedName.ofAgent(id, problem.scope()));
-      if (agent != null && agent.since().isBefore(problem.failedAt().orElse(Instant.MAX))) {
-        errors.putAll(clueBesides(problem, agent));
+    if (died && !problem.message().hasQuote()) {
+      for (String id : problem.agents()) {
+        AgentTrouble agent = troubled.get(ScopedName.ofAgent(id, problem.scope()));
+        if (agent != null && agent.since().isBefore(problem.failedAt().orElse(Instant.MAX))) {
+          agent.clue().ifPresent(it -> errors.put(id, it));
+        }
       }
     }
     List<Culprit> culprits = new ArrayList<>();
@@ -248,14 +253,6 @@ final class Incidents {
     return !agent.since().isAfter(failedAt)
         && culprit(agent).condition() == blamed.condition()
         && (agent.concern() == AgentTrouble.Concern.UNHEALTHY || agent.worksIn().isJob());
-  }
-
-  private static Map<String, String> clueBesides(HealthProblem problem, AgentTrouble agent) {
-    String clue = agent.clue().orElse("");
-    // A message may have shortened the error.
-    String start =
-        clue.substring(0, Math.min(clue.length(), RECOGNIZABLE)).lines().findFirst().orElse("");
-    return problem.message().toString().contains(start) ? Map.of() : Map.of(agent.id(), clue);
   }
 
   private static Culprit culprit(AgentTrouble agent) {
@@ -305,7 +302,7 @@ final class Incidents {
         Set.of(agent.mark()),
         Set.of(agent.id()),
         endedAt,
-        clueBesides(problem, agent),
+        agent.clueBesidesMessage().map(it -> Map.of(agent.id(), it)).orElse(Map.of()),
         lasts ? List.of(culprit(agent)) : List.of());
   }
 }

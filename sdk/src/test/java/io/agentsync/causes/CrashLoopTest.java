@@ -6,6 +6,7 @@ import io.agentsync.Agent;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
+import io.agentsync.model.ErrorDetail;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -117,10 +118,24 @@ class CrashLoopTest extends BlameTestBase {
   }
 
   @ParameterizedTest
-  @CsvSource({"1, 3", "4, 143"})
-  void aRetryOrARollingRestartRaisesNoAlarm(int times, int code) throws Exception {
+  @CsvSource({"1, 3, false", "2, 143, true"})
+  void oneRetryRaisesNoAlarm_butASignalWithoutAStopIsACrash(int times, int code, boolean alarm)
+      throws Exception {
     arrive(0, "lead", "worker");
     crash(times, code);
+    startWorker();
+
+    assertThat(cause().urgent()).isEqualTo(alarm);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1", "143"})
+  void aRollingRestartRaisesNoAlarm(int code) throws Exception {
+    arrive(0, "lead", "worker");
+    for (int i = 0; i < 2; i++) {
+      kill(1);
+      sync.admin().recordStop("worker", code, ErrorDetail.NONE);
+    }
     startWorker();
 
     assertThat(cause().urgent()).isFalse();

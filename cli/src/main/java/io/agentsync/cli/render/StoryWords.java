@@ -289,14 +289,7 @@ public record StoryWords(
 
   /** Returns an error on one line, without the packages of exceptions. */
   public static String error(Fault fault) {
-    String printed =
-        fault
-            .detail()
-            .errorLine()
-            .filter(it -> fault.detail().rootException().isEmpty() && !fault.message().contains(it))
-            .map(": "::concat)
-            .orElse("");
-    return onOneLine(fault.message() + printed);
+    return onOneLine(fault.message() + fault.printed().map(": "::concat).orElse(""));
   }
 
   static String onOneLine(String error) {

@@ -24,18 +24,15 @@ record UnhealthyAgentLines(String store, List<AgentTrouble> agents) {
     for (AgentTrouble agent : agents.subList(0, Math.min(most, agents.size()))) {
       String what = agent.died() ? " is dead" : ": " + agent.message();
       String when =
-          agent
-              .endedAt()
-              .filter(any -> agent.died())
-              .map(it -> ", last seen " + TimeText.ago(it, now))
-              .orElse("");
+          agent.died()
+              ? agent.endedAt().map(it -> ", last seen " + TimeText.ago(it, now)).orElse("")
+              : "";
       lines.addAll(
           style.wrap(
               style.paint(Tone.BAD, Text.of("! ", agent.name().asAgent(), what))
                   + style.plain(when)));
       agent
-          .clue()
-          .filter(it -> !agent.message().contains(it))
+          .clueBesidesMessage()
           .ifPresent(it -> lines.addAll(style.wrap(style.paint(Tone.MUTED, "  " + it))));
     }
     if (agents.size() > most) {

@@ -107,7 +107,7 @@ public final class BatchRunner implements AutoCloseable {
     this.node = new BlockingNode(call);
     this.directory = directory;
     try {
-      this.signals = new BatchSignals();
+      this.signals = new BatchSignals(call.time());
     } catch (IOException e) {
       throw notReady(e);
     }

@@ -1,6 +1,7 @@
 package io.agentsync.cli.runner;
 
 import io.agentsync.cli.live.SignalHandlers;
+import io.agentsync.model.TimeSource;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -10,10 +11,11 @@ final class BatchSignals implements AutoCloseable {
   private final Thread lead = Thread.currentThread();
   private final SignalWitness witness;
   private final SignalHandlers handlers;
-  private final StopSignal first = new StopSignal();
+  private final StopSignal first;
   private boolean listening = true;
 
-  BatchSignals() throws IOException {
+  BatchSignals(TimeSource time) throws IOException {
+    first = new StopSignal(time);
     witness = SignalWitness.answering();
     witness.onSignal(this::received);
     handlers = new SignalHandlers(SignalHandlers.FORWARDED, this::received);

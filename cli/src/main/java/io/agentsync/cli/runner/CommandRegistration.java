@@ -7,6 +7,7 @@ import io.agentsync.model.AgentStatus;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.Liveness;
+import io.agentsync.model.Moment;
 import java.util.Optional;
 import java.util.function.IntFunction;
 
@@ -56,25 +57,26 @@ public final class CommandRegistration {
   }
 
   /** Returns false if a stop leaves work undone that a job, a run or a gather is counting on. */
-  public boolean canStopCleanly() {
+  boolean canStopCleanly() {
     return !isWorker && synchronizer.run().isEmpty();
   }
 
   /**
    * Records the exit of the command.
    *
-   * @param stopped whether it {@link #canStopCleanly}, and has ended with a signal that this
-   *     process has received too
+   * @param exit when it ended
+   * @param signal what this process has received
    * @param detail returns what the command has printed, given its exit code
    */
-  public void recordExit(Process process, boolean stopped, IntFunction<ErrorDetail> detail) {
+  public void recordExit(
+      Process process, Moment exit, StopSignal signal, IntFunction<ErrorDetail> detail) {
     AgentInfo info = ended().orElse(null);
     if (info == null) {
       return;
     }
     int code = process.exitValue();
     if (code != 0 && info.status() != AgentStatus.ERROR) {
-      if (stopped) {
+      if (canStopCleanly() && signal.explains(code, exit)) {
         synchronizer.admin().recordStop(agent, code, detail.apply(code));
       } else {
         registry.recordExit(agent, code, detail.apply(code));

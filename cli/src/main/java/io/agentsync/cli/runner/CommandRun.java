@@ -13,6 +13,7 @@ import io.agentsync.internal.machine.InheritedDescriptors;
 import io.agentsync.model.AgentConflictException;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentSyncException;
+import io.agentsync.model.Moment;
 import io.agentsync.model.report.Stop;
 import io.agentsync.model.text.ExitCodes;
 import io.agentsync.model.text.Scope;
@@ -67,7 +68,7 @@ public final class CommandRun {
   private final ExecStderr stderr;
   private final Optional<ExecJob> job;
   private final CompletableFuture<Process> started = new CompletableFuture<>();
-  private final StopSignal signal = new StopSignal();
+  private final StopSignal signal;
   private Optional<ExecWorker> worker = Optional.empty();
   private boolean wasStopped;
 
@@ -78,6 +79,7 @@ public final class CommandRun {
       CommandResult result,
       ExecStderr stderr) {
     this.call = call;
+    this.signal = new StopSignal(call.time());
     this.synchronizer = synchronizer;
     this.settings = settings;
     this.agent = settings.agent();
@@ -140,6 +142,7 @@ public final class CommandRun {
       DroppedDetails.between(earlier, registration.first())
           .ifPresent(it -> call.messages().printError("warning: " + it.sentence()));
       Optional<Stop> stop = await(process, registration::sendHeartbeat);
+      Moment exit = call.time().now();
       wasStopped = stop.isPresent();
       finishOutput(process, wasStopped);
       if (wasStopped || (signal.name().isPresent() && leavesUndone())) {
@@ -151,8 +154,10 @@ public final class CommandRun {
       }
       // The delivery comes first, so that a lead never finds the worker gone without it.
       int code = worker.map(it -> it.deliver(process.exitValue())).orElse(process.exitValue());
-      boolean stopped = registration.canStopCleanly() && signal.explainsExitOf(process);
-      recordEnd(() -> registration.recordExit(process, stopped, stderr::detail));
+      if (registration.canStopCleanly()) {
+        signal.awaitAfter(process);
+      }
+      recordEnd(() -> registration.recordExit(process, exit, signal, stderr::detail));
       return code;
     } catch (IOException e) {
       call.messages().printError("cannot start the command: " + e.getMessage());

@@ -35,7 +35,7 @@ public final class ProgramRunner implements ProgramCommand, AutoCloseable {
   private final ExecJob job;
   private final ExecStderr stderr;
   private final CompletableFuture<Process> started = new CompletableFuture<>();
-  private final StopSignal signal = new StopSignal();
+  private final StopSignal signal;
 
   private Optional<SignalHandlers> handlers = Optional.empty();
   private int exitCode = ExitCode.INTERRUPTED.code();
@@ -47,6 +47,7 @@ public final class ProgramRunner implements ProgramCommand, AutoCloseable {
       boolean keepsStderr,
       Consumer<ReopenReport> onPrepared) {
     this.call = call;
+    this.signal = new StopSignal(call.time());
     this.synchronizer = synchronizer;
     this.command = command;
     this.keepsStderr = keepsStderr;

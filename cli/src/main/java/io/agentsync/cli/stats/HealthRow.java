@@ -4,9 +4,11 @@ import io.agentsync.cli.render.CauseLines;
 import io.agentsync.cli.render.ModelFields;
 import io.agentsync.cli.text.JsonFields;
 import io.agentsync.cli.text.PlainLine;
+import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.HealthProblem.Kind;
 import io.agentsync.model.report.ShownNames;
+import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Programs;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.Text;
@@ -19,11 +21,17 @@ public record HealthRow(Kind kind, Text id, Scope scope, Text reason, boolean pr
   public static HealthRow of(HealthProblem problem, Instant now) {
     String effect =
         problem.explanation().map(it -> CauseLines.effect(it, now, ShownNames.STORED)).orElse("");
+    String runningAgain =
+        problem
+            .explanation()
+            .flatMap(Explanation::runningAgain)
+            .map(it -> ", running again for " + Phrases.time(it))
+            .orElse("");
     return new HealthRow(
         problem.kind(),
         problem.name(),
         problem.scope(),
-        Text.of(problem.message(), effect),
+        Text.of(problem.message(), runningAgain, effect),
         problem.kind() == Kind.AGENT && Programs.standsForProgram(problem.id()));
   }
 

@@ -6,6 +6,7 @@ import io.agentsync.model.Durability;
 import io.agentsync.model.text.Scope;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -18,20 +19,33 @@ public final class EndingAgentsMain {
   private EndingAgentsMain() {}
 
   /**
-   * Takes four arguments for each agent: its directory, its kind, its name, and whether it is in a
-   * job.
+   * Takes the ending, and then four arguments for each agent: its directory, its kind, its name,
+   * and whether it is in a job.
    */
   public static void main(String[] args) {
-    for (int i = 0; i < args.length; i += 4) {
-      Path directory = Path.of(args[i]);
-      SiteAgent.Kind kind = SiteAgent.Kind.valueOf(args[i + 1]);
-      String name = args[i + 2];
-      Scope scope = Boolean.parseBoolean(args[i + 3]) ? Scope.ofJob("j") : Scope.NONE;
-      new Thread(() -> live(directory, kind, name, scope)).start();
+    if (args[0].equals("exit")) {
+      exitWithin(args, 1);
+    }
+    for (int i = 1; i < args.length; i += 4) {
+      int first = i;
+      new Thread(() -> live(args, first, EndingAgentsMain::awaitEndOfInput)).start();
     }
   }
 
-  private static void live(Path directory, SiteAgent.Kind kind, String name, Scope scope) {
+  /** Only one thread can begin the exit of a JVM, so each agent runs inside the one before it. */
+  private static void exitWithin(String[] args, int first) {
+    if (first == args.length) {
+      awaitEndOfInput();
+      System.exit(1);
+    }
+    live(args, first, () -> exitWithin(args, first + 4));
+  }
+
+  private static void live(String[] args, int first, Runnable work) {
+    Path directory = Path.of(args[first]);
+    SiteAgent.Kind kind = SiteAgent.Kind.valueOf(args[first + 1]);
+    String name = args[first + 2];
+    Scope scope = Boolean.parseBoolean(args[first + 3]) ? Scope.ofJob("j") : Scope.NONE;
     Set<String> team = Set.copyOf(Site.TEAM);
     String[] phases = Site.PHASES.toArray(String[]::new);
     try (AgentSynchronizer root =
@@ -47,7 +61,7 @@ public final class EndingAgentsMain {
                   if (team.contains(name)) {
                     me.joinPhases(team, phases);
                   }
-                  throw awaitError(directory);
+                  throw errorAfter(work, directory);
                 });
       } else {
         new SynchronizedAgent(name, root.in(scope)) {
@@ -61,7 +75,7 @@ public final class EndingAgentsMain {
             if (team.contains(name)) {
               joinPhases(team, phases);
             }
-            throw awaitError(directory);
+            throw errorAfter(work, directory);
           }
         }.execute();
       }
@@ -70,10 +84,17 @@ public final class EndingAgentsMain {
     }
   }
 
-  /** Works until the end of standard input. */
-  private static RuntimeException awaitError(Path directory) throws IOException {
+  private static RuntimeException errorAfter(Runnable work, Path directory) throws IOException {
     Files.createFile(directory.resolve("up"));
-    System.in.transferTo(OutputStream.nullOutputStream());
+    work.run();
     return new IllegalStateException("boom");
+  }
+
+  private static void awaitEndOfInput() {
+    try {
+      System.in.transferTo(OutputStream.nullOutputStream());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 }

@@ -48,7 +48,8 @@ class RealEndingsTest {
   /**
    * One column for each {@link Runner}. In a job, a cell is the outcome, and ! marks an alarm. A
    * freeze is checked two minutes later. Of two verdicts, the second is for a check that cannot see
-   * the agent's processes.
+   * the agent's processes. In the row "trap", the whole process group gets SIGTERM, which the
+   * command answers with exit code 1. In the row "exit", the agent calls System.exit.
    */
   private static final String TABLE =
       """
@@ -56,12 +57,16 @@ class RealEndingsTest {
       error    -    alarm     alarm         alarm     alarm         alarm             alarm
       TERM     -    quiet     quiet         quiet     quiet         quiet             quiet
       INT      -    quiet     quiet         quiet     quiet         quiet             quiet
+      trap     -    -         -             -         -             quiet             quiet
+      exit     -    quiet     quiet         quiet     quiet         -                 -
       KILL     -    alarm     alarm         alarm     alarm         alarm             alarm
       freeze   -    alarm     alarm         alarm     alarm         quiet/alarm       alarm
       restart  -    quiet     quiet         quiet     quiet         quiet             quiet
       error    job  failed!   failed!       failed!   failed!       failed!           failed!
       TERM     job  good      abandoned     good      abandoned     failed!           abandoned
       INT      job  good      abandoned     good      abandoned     failed!           abandoned
+      trap     job  -         -             -         -             failed!           abandoned
+      exit     job  good      abandoned     good      abandoned     -                 -
       KILL     job  failed!   failed!       failed!   failed!       failed!/running!  failed!
       freeze   job  running!  running!      running!  running!      running/running!  running!
       restart  job  running   running       running   running       running           running
@@ -70,7 +75,7 @@ class RealEndingsTest {
   /** The endings that are played at the small size. */
   private static final Map<Place, Set<String>> SAMPLE =
       Map.of(
-          Place.HOST, Set.of("error", "TERM", "INT", "KILL"),
+          Place.HOST, Set.of("error", "TERM", "INT", "trap", "exit", "KILL"),
           Place.CONTAINER, Set.of("error", "KILL", "freeze"),
           Place.UNDER_INIT, Set.of("restart"));
 
@@ -82,6 +87,7 @@ class RealEndingsTest {
           "/action",
           "/stopped",
           "/teams",
+          "/exited",
           "/process/starter",
           "/detail/errorLine",
           "/detail/rootException",
@@ -162,6 +168,9 @@ class RealEndingsTest {
         }
       }
     }
+    cells.removeIf(it -> it.verdicts().equals("-"));
+    // In a container, the process that the test has started is in the agent's process group.
+    cells.removeIf(it -> it.ending().equals("trap") && it.place() != Place.HOST);
     cells.removeIf(it -> !TestSize.FULL && !SAMPLE.get(it.place()).contains(it.ending()));
     return cells;
   }
@@ -212,10 +221,11 @@ class RealEndingsTest {
     List<Process> processes = startAgents(place, cells);
     for (Process process : processes) {
       switch (ending) {
-        case "error" -> process.getOutputStream().close();
+        case "error", "exit" -> process.getOutputStream().close();
+        case "trap" -> signal(-process.pid(), "TERM");
         case "KILL", "restart" -> kill(process);
         case "freeze" -> freeze(place.agentOf(process));
-        default -> signal(place.agentOf(process), ending);
+        default -> signal(place.agentOf(process).pid(), ending);
       }
     }
     if (ending.equals("freeze")) {
@@ -230,6 +240,7 @@ class RealEndingsTest {
   private static List<Process> startAgents(Place place, List<Cell> cells) throws Exception {
     List<Process> processes = new ArrayList<>();
     List<String> java = Tool.java(EndingAgentsMain.class.getName());
+    java.add(cells.get(0).ending());
     for (Cell cell : cells) {
       Runner runner = cell.runner();
       Files.deleteIfExists(Files.createDirectories(cell.directory()).resolve("up"));
@@ -244,7 +255,9 @@ class RealEndingsTest {
                 String.valueOf(cell.inJob())));
       }
     }
-    processes.add(start(root, place.wrap(java)));
+    if (processes.size() < cells.size()) {
+      processes.add(start(root, place.wrap(java)));
+    }
     for (Cell cell : cells) {
       awaitStart(cell.directory());
       if (cell.runner() == Runner.EXEC) {
@@ -275,8 +288,11 @@ class RealEndingsTest {
         List.of(
             "sh",
             "-c",
-            ": >up; "
-                + (cell.ending().equals("error") ? "echo boom >&2; exit 1" : "exec sleep 400")));
+            switch (cell.ending()) {
+              case "error" -> ": >up; echo boom >&2; exit 1";
+              case "trap" -> "trap 'exit 1' TERM; sleep 400 & : >up; wait";
+              default -> ": >up; exec sleep 400";
+            }));
     return command;
   }
 
@@ -301,14 +317,14 @@ class RealEndingsTest {
     }
   }
 
-  private static void signal(ProcessHandle process, String signal) throws Exception {
-    new ProcessBuilder("sh", "-c", "kill -s " + signal + " " + process.pid()).start().waitFor();
+  private static void signal(long pid, String signal) throws Exception {
+    new ProcessBuilder("sh", "-c", "kill -s " + signal + " -- " + pid).start().waitFor();
   }
 
   private static void freeze(ProcessHandle agent) throws Exception {
-    signal(agent, "STOP");
+    signal(agent.pid(), "STOP");
     for (ProcessHandle command : agent.descendants().toList()) {
-      signal(command, "STOP");
+      signal(command.pid(), "STOP");
     }
   }
 
@@ -356,7 +372,7 @@ class RealEndingsTest {
   static Stream<Cell> simulatedCells() {
     return cells().stream()
         .filter(it -> it.place() == Place.HOST)
-        .filter(it -> Set.of("error", "TERM", "KILL").contains(it.ending()));
+        .filter(it -> Set.of("error", "TERM", "exit", "KILL").contains(it.ending()));
   }
 
   @ParameterizedTest
@@ -373,6 +389,7 @@ class RealEndingsTest {
           agent
               + switch (cell.ending()) {
                 case "error" -> " throws boom";
+                case "exit" -> " quits";
                 case "KILL" -> " dies";
                 default -> " stops";
               });
@@ -405,7 +422,7 @@ class RealEndingsTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"trap 'exit 130' TERM; kill $PPID; while :; do sleep 0.1; done", "kill $$"})
+      strings = {"trap 'kill -KILL $$' TERM; kill $PPID; while :; do sleep 0.1; done", "kill $$"})
   void aSignalThatExecHasNotReceivedIsAFailure(String script, @TempDir Path directory)
       throws Exception {
     start(directory, Tool.command(directory.resolve("store"), "exec", "pod", "sh", "-c", script))
@@ -418,11 +435,11 @@ class RealEndingsTest {
   void aJavaAgentUnderExecStopsCleanly(@TempDir Path directory) throws Exception {
     List<String> command = Tool.command(directory.resolve("store"), "exec", "pod");
     command.addAll(Tool.java(EndingAgentsMain.class.getName()));
-    command.addAll(List.of(directory.toString(), "BLOCKS", "pod", "false"));
+    command.addAll(List.of("TERM", directory.toString(), "BLOCKS", "pod", "false"));
     Process exec = start(directory, command);
     awaitStart(directory);
 
-    signal(exec.toHandle(), "TERM");
+    signal(exec.pid(), "TERM");
 
     assertThat(exec.waitFor()).isEqualTo(143);
     assertThat(check(directory, "--require-alive=pod").code()).isZero();

@@ -9,8 +9,11 @@ import io.agentsync.cli.testing.SituationMaker;
 import io.agentsync.cli.testing.SwitchedEngine;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.internal.follow.ActivityJournals;
+import io.agentsync.internal.follow.AgentJournals;
+import io.agentsync.internal.follow.JournalReader;
 import io.agentsync.journal.Engines;
 import io.agentsync.journal.Journal;
+import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.Durability;
 import io.agentsync.model.Durations;
@@ -19,9 +22,7 @@ import io.agentsync.model.SyncStatus;
 import io.agentsync.model.text.Scope;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -32,6 +33,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
@@ -140,6 +142,9 @@ final class Site implements AutoCloseable {
       case "stops" -> agent(name).stop();
       case "dies" -> agent(name).kill();
       case "throws" -> agent(name).fail(argument);
+      case "exits" -> agent(name).exit(Integer.parseInt(argument));
+      case "quits" -> quit(name);
+      case "receives" -> agent(name).receive(argument);
       case "announces" -> agent(name).announce(Durations.parse(argument).orElseThrow());
       case "progresses" -> progressing.add(name);
       case "asks" -> ask(name);
@@ -155,7 +160,7 @@ final class Site implements AutoCloseable {
 
   private void start(String name) {
     running.put(
-        name, new SiteAgent(name, kind, hasPhases && TEAM.contains(name), scope, this::open));
+        name, new SiteAgent(name, kind, hasPhases && TEAM.contains(name), scope, time, this::open));
   }
 
   static String payload(String member, String phase, long round) {
@@ -189,13 +194,31 @@ final class Site implements AutoCloseable {
 
   /** Writes the record that the hook of a coding agent would. */
   private void ask(String name) throws IOException {
-    Path journal = store.resolve("agents").resolve(name + ".jsonl");
-    String registration =
-        Files.readString(journal).replaceAll("(?s).*\"register\",\"op\":\"([^\"]+).*", "$1");
-    String status =
-        "\n{\"kind\":\"status\",\"op\":\"ask\",\"registration\":\"%s\",\"status\":\"ACTIVE\",\"needs\":\"an approval\",\"at\":\"%s\"}\n"
-            .formatted(registration, time.now().wall());
-    Files.writeString(journal, status, StandardOpenOption.APPEND);
+    append(name, "status", "\"status\":\"ACTIVE\",\"needs\":\"an approval\"");
+  }
+
+  /** Writes the record that the shutdown hook would after the agent's call to System.exit. */
+  private void quit(String name) throws Exception {
+    String teams = hasPhases && TEAM.contains(name) ? ",\"teams\":[\"collect\"]" : "";
+    append(name, "deregister", "\"stopped\":true,\"exited\":true" + teams);
+    agent(name).stop();
+  }
+
+  private void append(String agent, String recordKind, String fields) throws IOException {
+    JournalName name = AgentJournals.of(scope, agent);
+    try (JournalStore files = Engines.open(store.toString(), Durability.PROCESS);
+        Journal journal = files.create(name)) {
+      String registration =
+          AgentJournals.readAll(new JournalReader<>(AgentJournals.KIND, files), name).stream()
+              .flatMap(it -> it.registration().stream())
+              .reduce((earlier, later) -> later)
+              .orElseThrow()
+              .op();
+      String record =
+          "{\"kind\":\"%s\",\"op\":\"%s\",\"registration\":\"%s\",%s,\"at\":\"%s\"}"
+              .formatted(recordKind, UUID.randomUUID(), registration, fields, time.now().wall());
+      journal.append(List.of(record.getBytes(StandardCharsets.UTF_8)));
+    }
   }
 
   boolean isDiskFull() {

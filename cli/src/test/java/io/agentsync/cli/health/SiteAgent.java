@@ -6,6 +6,7 @@ import io.agentsync.Phases;
 import io.agentsync.SynchronizedAgent;
 import io.agentsync.SynchronizedAgentRegistry;
 import io.agentsync.cli.runner.CommandRegistration;
+import io.agentsync.cli.runner.StopSignal;
 import io.agentsync.cli.testing.SwitchedEngine;
 import io.agentsync.internal.command.CommandFailure;
 import io.agentsync.model.AgentStatus;
@@ -13,6 +14,7 @@ import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.Moment;
 import io.agentsync.model.SyncFailedException;
 import io.agentsync.model.SyncResult;
+import io.agentsync.model.TimeSource;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.text.Scope;
 import java.nio.charset.StandardCharsets;
@@ -54,6 +56,8 @@ final class SiteAgent {
   private final String name;
   private final Kind kind;
   private final boolean isMember;
+  private final TimeSource time;
+  private final StopSignal signal;
   private final AtomicBoolean killed = new AtomicBoolean();
   private final AgentSynchronizer root;
   private final AgentSynchronizer sync;
@@ -67,7 +71,6 @@ final class SiteAgent {
   private volatile @Nullable CommandRegistration exec;
   private volatile @Nullable Exception unexpected;
   private volatile boolean ending;
-  private volatile boolean signaled;
   private BiConsumer<String, Duration> announce = (action, expected) -> {};
   private Consumer<String> report = action -> {};
 
@@ -81,10 +84,13 @@ final class SiteAgent {
       Kind kind,
       boolean isMember,
       Scope scope,
+      TimeSource time,
       Function<AtomicBoolean, AgentSynchronizer> store) {
     this.name = name;
     this.kind = kind;
     this.isMember = isMember;
+    this.time = time;
+    this.signal = new StopSignal(time);
     this.root = store.apply(killed);
     this.sync = root.in(scope);
     thread.setDaemon(true);
@@ -160,7 +166,8 @@ final class SiteAgent {
       command.waitFor();
       registration.recordExit(
           command,
-          signaled && registration.canStopCleanly(),
+          time.now(),
+          signal,
           code -> sync.run().isPresent() ? printed : ErrorDetail.STDERR_NOT_KEPT);
     } finally {
       command.destroyForcibly();
@@ -179,7 +186,7 @@ final class SiteAgent {
       command.toHandle().destroy();
       return printed;
     } catch (CommandFailure e) {
-      code = 1;
+      code = e.failure().exitCode().orElseThrow();
       printed = e.detail();
     } catch (SyncFailedException e) {
       code = 1;
@@ -240,18 +247,34 @@ final class SiteAgent {
   }
 
   void fail(String error) throws InterruptedException {
+    end(
+        kind == Kind.COMMANDS
+            ? exited(1, ErrorDetail.ofStderr(error, Optional.of(error)))
+            : new IllegalStateException(error));
+  }
+
+  /** Makes its command exit without printing anything. */
+  void exit(int code) throws InterruptedException {
+    end(exited(code, ErrorDetail.NONE));
+  }
+
+  private static CommandFailure exited(int code, ErrorDetail printed) {
+    return new CommandFailure(
+        WorkerFailure.exited(code, "exited with code " + code), printed, Optional.empty());
+  }
+
+  private void end(Exception thrown) throws InterruptedException {
     ending = true;
     order(
         () -> {
-          if (kind != Kind.COMMANDS) {
-            throw new IllegalStateException(error);
-          }
-          throw new CommandFailure(
-              WorkerFailure.exited(1, "exited with code 1"),
-              ErrorDetail.ofStderr(error, Optional.of(error)),
-              Optional.empty());
+          throw thrown;
         });
     thread.join();
+  }
+
+  /** Sends {@code exec} a signal, such as {@code TERM}, which its command does not obey yet. */
+  void receive(String signalName) {
+    signal.note(signalName);
   }
 
   /**
@@ -259,7 +282,7 @@ final class SiteAgent {
    */
   void stop() throws InterruptedException {
     ending = true;
-    signaled = true;
+    receive("TERM");
     if (kind != Kind.COMMANDS) {
       root.close();
     }

@@ -202,7 +202,12 @@ public final class AgentRecordCodec {
       out.put("kind", "deregister").put("op", it.op()).put("registration", it.registration());
       out.at(it.at());
       it.failure().ifPresent(failure -> failure(out, failure));
-      it.stop().ifPresent(stop -> out.put("stopped", true).putIfAny("teams", stop.teams()));
+      it.stop()
+          .ifPresent(
+              stop ->
+                  out.put("stopped", true)
+                      .putIfAny("teams", stop.teams())
+                      .putIfTrue("exited", stop.exited()));
     } else if (record instanceof Removed it) {
       out.put("kind", "removed").put("op", it.op()).put("after", it.after());
       out.put("rotated", it.rotated()).putIfTrue("seal", it.seal()).at(it.at());
@@ -336,7 +341,8 @@ public final class AgentRecordCodec {
     List<?> teams = in.find("teams") instanceof List<?> list ? list : List.of();
     return Optional.of(
         new AgentStop(
-            teams.stream().filter(String.class::isInstance).map(String.class::cast).toList()));
+            teams.stream().filter(String.class::isInstance).map(String.class::cast).toList(),
+            in.optionalFlag("exited")));
   }
 
   private static Optional<AgentProcess> process(FieldReader in) throws DamagedRecordException {

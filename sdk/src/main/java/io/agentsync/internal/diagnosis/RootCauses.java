@@ -579,6 +579,8 @@ public final class RootCauses {
                 root.cause().identity(root.severity()))
             .withGist(root.cause().reason().gist())
             .withStop(root.cause().reason().cleanStop())
+            .withRunningAgain(
+                root.cause().reason().runningSince().map(it -> Duration.between(it, first.now())))
             .with(Sleeps.between(since.stream().toList(), first.moment()));
     return root.cause().is(Trait.SECONDARY) && !cause.urgent() ? found.asSecondary() : found;
   }

@@ -1,9 +1,9 @@
 package io.agentsync.internal.evidence;
 
+import io.agentsync.internal.diagnosis.EndingKind;
 import io.agentsync.internal.diagnosis.facts.AgentExit;
 import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.internal.machine.ProcessTable;
-import io.agentsync.internal.registry.AgentFailure;
 import io.agentsync.internal.registry.AgentProcess;
 import io.agentsync.internal.registry.AgentState.Change;
 import io.agentsync.internal.registry.Assignment;
@@ -14,7 +14,6 @@ import io.agentsync.journal.JournalStore.SessionInfo;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Moment;
-import io.agentsync.model.text.ExitCodes;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -57,12 +56,13 @@ final class AgentExits {
       } else if (running != null
           && code(running).isEmpty()
           && !wasQueued(running)
+          && isCrash(running)
           && hadDied(running, next)) {
         exits.add(new AgentExit(running.since().wall(), at, true, Optional.empty()));
       }
       boolean recorded =
           running != null && running.since().equals(next.since()) && code(running).isPresent();
-      if (!recorded && code(next).filter(code -> !ExitCodes.isRequestToStop(code)).isPresent()) {
+      if (!recorded && code(next).isPresent() && isCrash(next)) {
         exits.add(new AgentExit(next.since().wall(), at, true, code(next), next.detail()));
       }
       running = next;
@@ -76,24 +76,26 @@ final class AgentExits {
 
   /** A command that has left without being stopped has succeeded, which a session may not have. */
   private static Optional<AgentExit> left(Registration held, Change end) {
-    boolean succeeded = held.session().isEmpty() && end.stop().isEmpty();
+    EndingKind kind = EndingKind.ofDeregistration(held, end);
+    boolean succeeded = held.session().isEmpty() && kind == EndingKind.SUCCESS;
     if (succeeded || code(held).isPresent() || wasQueued(held)) {
       return Optional.empty();
     }
     // A gather reports the failures of its own workers.
-    Optional<AgentFailure> thrown =
-        end.failure()
-            .filter(
-                it ->
-                    it.passedOn().isEmpty()
-                        && held.profile().assignment().flatMap(Assignment::gather).isEmpty());
+    boolean threw =
+        kind == EndingKind.CRASH
+            && held.profile().assignment().flatMap(Assignment::gather).isEmpty();
     return Optional.of(
         new AgentExit(
             held.since().wall(),
             end.at().wall(),
-            thrown.isPresent() || held.detail().rootException().isPresent(),
+            threw || (held.detail().rootException().isPresent() && isCrash(held)),
             Optional.empty(),
-            thrown.map(AgentFailure::detail).orElse(held.detail())));
+            threw ? end.failure().orElseThrow().detail() : held.detail()));
+  }
+
+  private static boolean isCrash(Registration ended) {
+    return EndingKind.ofLastStatus(ended) == EndingKind.CRASH;
   }
 
   /** A worker that was waiting for its turn has had no part in the crash of its process. */

@@ -2,6 +2,7 @@ package io.agentsync.internal.evidence;
 
 import io.agentsync.internal.codec.DamagedRecordException;
 import io.agentsync.internal.codec.UnknownFormatException;
+import io.agentsync.internal.diagnosis.EndingKind;
 import io.agentsync.internal.diagnosis.facts.AgentExit;
 import io.agentsync.internal.diagnosis.facts.Facts;
 import io.agentsync.internal.diagnosis.facts.Facts.AgentEnd;
@@ -529,19 +530,22 @@ public final class AgentFacts implements Facts.Registry {
         List.of());
   }
 
-  /** Returns how often an agent has died or thrown, if it ever has. */
+  /** Returns how often an agent has crashed, if it ever has. */
   public Optional<Crashes> crashes(String id) {
     // An exception that has ended its process is among the exits too.
     Set<Instant> times = new HashSet<>();
     exits(id).stream().filter(AgentExit::crashed).forEach(it -> times.add(it.ended()));
     history(id).changes().stream()
-        .filter(it -> it.failure().isPresent())
+        .filter(it -> it.failure().map(EndingKind::of).equals(Optional.of(EndingKind.CRASH)))
         .forEach(it -> times.add(it.at().wall()));
     // The last death is not recorded until a restart, unless the process has left an exit code.
     agent(id)
         .filter(
             it ->
                 it.liveness() == Liveness.DEAD
+                    && all.registration(journal(id))
+                        .map(EndingKind::ofLastStatus)
+                        .equals(Optional.of(EndingKind.CRASH))
                     && times.stream().noneMatch(it.registeredAt()::isBefore))
         .ifPresent(it -> times.add(it.lastSeen()));
     return times.stream()

@@ -62,7 +62,10 @@ final class AgentHistory {
   /** A stopped command stays registered, but has left like any other stopped agent. */
   private static AgentState.Change asDeparture(AgentState.Change stop) {
     return new AgentState.Change(
-        stop.at(), Optional.empty(), Optional.empty(), Optional.of(new AgentStop(List.of())));
+        stop.at(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.of(new AgentStop(List.of(), false)));
   }
 
   List<RegistrationPeriod> periods() {

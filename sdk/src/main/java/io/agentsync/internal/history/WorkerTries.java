@@ -57,7 +57,7 @@ final class WorkerTries {
           State.FAILED,
           at,
           Optional.empty(),
-          Optional.of(new Fault(at, failure.get().message(), record.detail())));
+          Optional.of(fault(at, failure.get(), record.detail())));
     } else {
       end(
           record.agent(),
@@ -67,6 +67,17 @@ final class WorkerTries {
           Optional.empty());
     }
     return true;
+  }
+
+  /** The stored message includes an exception, and what a command has printed before its exit. */
+  private static Fault fault(Instant at, WorkerFailure failure, ErrorDetail detail) {
+    boolean isComplete = failure.exitCode().isPresent() || detail.rootException().isPresent();
+    return new Fault(
+        at,
+        failure.message(),
+        detail,
+        Optional.of(failure.message()),
+        isComplete ? Optional.empty() : detail.errorLine());
   }
 
   void lose(Lose record) {

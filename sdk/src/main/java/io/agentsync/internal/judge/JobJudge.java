@@ -1,7 +1,7 @@
 package io.agentsync.internal.judge;
 
+import io.agentsync.internal.diagnosis.EndingKind;
 import io.agentsync.internal.diagnosis.LostLead;
-import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.internal.registry.Ending;
 import io.agentsync.internal.registry.JobAgent;
 import io.agentsync.internal.syncpoint.Gather;
@@ -9,7 +9,6 @@ import io.agentsync.model.SyncState;
 import io.agentsync.model.report.JobOutcome;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.report.WaitStatus.Standing;
-import io.agentsync.model.text.ExitCodes;
 import io.agentsync.model.text.Programs;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -63,7 +62,7 @@ public final class JobJudge {
     }
     List<JobAgent> failed =
         needed(this::failsTheJob).sorted(Comparator.comparing(JobAgent::lastSign)).toList();
-    List<JobAgent> working = needed(this::isRunning).toList();
+    List<JobAgent> working = needed(it -> isRunning(it.ending())).toList();
     List<JobWait> toRedo = waits(it -> it.redoneAt().isPresent());
     if (program.filter(it -> isRunning(it.ending())).isPresent()) {
       // The program may still catch a failure, and make up for it.
@@ -203,10 +202,10 @@ public final class JobJudge {
     return ending instanceof Ending.Running && !job.cleanedUp();
   }
 
-  /** Returns the agents with a certain ending for which neither a wait nor the program answers. */
-  private Stream<JobAgent> needed(Predicate<Ending> ending) {
+  /** Returns the wanted agents for which neither a wait nor the program answers. */
+  private Stream<JobAgent> needed(Predicate<JobAgent> wanted) {
     return job.agents().stream()
-        .filter(agent -> ending.test(agent.ending()))
+        .filter(wanted)
         .filter(agent -> program.filter(it -> it.answersFor(agent)).isEmpty())
         .filter(agent -> job.waits().stream().noneMatch(it -> it.answersFor(agent)));
   }
@@ -215,18 +214,10 @@ public final class JobJudge {
     return job.waits().stream().filter(wanted).toList();
   }
 
-  private boolean failsTheJob(Ending ending) {
-    return ending.isFailure() && !(abandoned && wasAskedToStop(ending));
-  }
-
   /** The Ctrl-C that abandons a gather also ends the commands around its lead (G-14). */
-  private static boolean wasAskedToStop(Ending ending) {
-    return ending instanceof Ending.Failed failed
-        && failed
-            .action()
-            .flatMap(StoredReasons::exitCode)
-            .filter(ExitCodes::isRequestToStop)
-            .isPresent();
+  private boolean failsTheJob(JobAgent agent) {
+    return agent.ending().isFailure()
+        && !(abandoned && EndingKind.of(agent.latest(), agent.info()) == EndingKind.STOP);
   }
 
   private boolean hasLostItsLead(JobWait wait) {

@@ -33,9 +33,9 @@ public record ProgramText(Program program, List<JobWait> leftBehind) {
             () -> "ended with " + failed().flatMap(Ending.Failed::action).orElse("an error"));
   }
 
-  /** Returns what a command has printed, or the root of an exception, unless the words say it. */
+  /** Returns what a command has printed, which those words leave out. */
   public Optional<String> errorLine() {
-    return detail().errorLine().filter(it -> !failure().contains(it));
+    return failed().flatMap(Ending.Failed::printed);
   }
 
   public ErrorDetail detail() {

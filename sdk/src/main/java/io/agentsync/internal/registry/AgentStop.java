@@ -7,5 +7,6 @@ import java.util.List;
  *
  * @param teams the first phase of each team that it had joined. Until a member arrives there,
  *     nothing else in the store shows that the team exists.
+ * @param exited whether the stop was a call to {@code System.exit} on the agent's own thread
  */
-public record AgentStop(List<String> teams) {}
+public record AgentStop(List<String> teams, boolean exited) {}

@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /**
  * How one registration of an agent has ended, or that it has not. {@link RegistrationPeriod}
- * decides this.
+ * decides this, and {@code EndingKind} whether it counts as a stop or a crash.
  */
 public sealed interface Ending {
 
@@ -61,6 +61,11 @@ public sealed interface Ending {
     /** Returns whether the failure is an exception, as opposed to an exit code or a status. */
     public boolean isException() {
       return thrown.isPresent() || detail.rootException().isPresent();
+    }
+
+    /** Returns the error that a command has printed. An exception's own text includes its root. */
+    public Optional<String> printed() {
+      return isException() ? Optional.empty() : detail.errorLine();
     }
 
     /** Returns the most telling line that is known of the error. */

@@ -24,6 +24,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps an agent registered for one execution in this process. If the execution is withdrawn, the
@@ -44,6 +46,7 @@ public final class AgentLease implements Withdrawable, AutoCloseable {
   private volatile boolean withdrawn;
   private volatile boolean returned;
   private volatile boolean cutShort;
+  private volatile @Nullable Thread thread;
   private final Set<String> teams = new CopyOnWriteArraySet<>();
 
   private AgentLease(
@@ -126,6 +129,7 @@ public final class AgentLease implements Withdrawable, AutoCloseable {
 
   /** Notes that the calling thread runs the agent's block, and so remains the one to sample. */
   public void pinThread() {
+    thread = Thread.currentThread();
     agents.activity().sampled().pin(agent);
   }
 
@@ -205,7 +209,7 @@ public final class AgentLease implements Withdrawable, AutoCloseable {
     try {
       if (registered) {
         if (cutShort && !returned && failure.isEmpty()) {
-          agents.leased().stopIfHeld(agent, new AgentStop(List.copyOf(teams)));
+          agents.leased().stopIfHeld(agent, new AgentStop(List.copyOf(teams), hasCalledExit()));
         } else {
           agents.leased().deregisterIfHeld(agent, failure);
         }
@@ -214,6 +218,19 @@ public final class AgentLease implements Withdrawable, AutoCloseable {
     } finally {
       lock.unlock();
     }
+  }
+
+  /**
+   * Returns whether the thread of the agent's block has begun the exit of the JVM. Only the thread
+   * that began it runs the shutdown hooks. If a signal came first, a call to {@code System.exit}
+   * blocks before it gets that far.
+   */
+  private boolean hasCalledExit() {
+    Thread own = thread;
+    return own != null
+        && StoreHandle.isJvmShuttingDown()
+        && Stream.of(own.getStackTrace())
+            .anyMatch(it -> it.getClassName().equals("java.lang.ApplicationShutdownHooks"));
   }
 
   public boolean isRegistered() {

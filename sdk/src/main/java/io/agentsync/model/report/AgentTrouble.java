@@ -16,8 +16,9 @@ import java.util.Optional;
  * @param died whether it has ended without recording anything
  * @param deaths how many of its last runs in a row have ended that way
  * @param message the words that follow its name
- * @param errorLine the error that it has printed or thrown, unless the message shows that
+ * @param errorLine the error that its command has printed, which the message leaves out
  * @param clue its error in any case or, if it has failed and none is stored, where to look for it
+ * @param messageHasClue whether the clue is an exception or a status, which the message shows
  * @param reason equal for troubles with the {@link SameReason}
  * @param leftBehind for a job's program, the waits whose problems are only part of its failure,
  *     each with the number of its generation
@@ -35,6 +36,7 @@ public record AgentTrouble(
     String message,
     Optional<String> errorLine,
     Optional<String> clue,
+    boolean messageHasClue,
     String reason,
     Map<String, Long> leftBehind) {
 
@@ -46,6 +48,16 @@ public record AgentTrouble(
     UNHEALTHY,
     /** A wait answers for it, or no one needs it any more. */
     NONE
+  }
+
+  /** Returns the clue, unless {@link #message} shows it. */
+  public Optional<String> clueBesidesMessage() {
+    return messageHasClue ? Optional.empty() : clue;
+  }
+
+  /** Returns the clue, unless the message about the same agent as a required one shows it. */
+  public Optional<String> clueBesides(MissingRequiredAgent missing) {
+    return missing.crashed() && (messageHasClue || errorLine.isPresent()) ? Optional.empty() : clue;
   }
 
   public ScopedName name() {
@@ -77,6 +89,7 @@ public record AgentTrouble(
         "died during " + stage + Programs.afterDeath(deaths),
         errorLine,
         clue,
+        messageHasClue,
         reason,
         Map.of(stage, wait.decisiveGeneration()));
   }

@@ -22,6 +22,7 @@ import java.util.stream.Collectors;
  * @param secondary whether it is likely to follow from another cause
  * @param gist the error or exit code, which {@link SameReason} compares
  * @param stoppedAt when its agent has stopped, if the cause is only that it has stopped cleanly
+ * @param runningAgain how long its agent has been running, if it keeps crashing or exiting
  * @param sleeps the machine's sleep since the agents began to wait
  */
 public record Explanation(
@@ -33,6 +34,7 @@ public record Explanation(
     boolean secondary,
     String gist,
     Optional<Instant> stoppedAt,
+    Optional<Duration> runningAgain,
     Sleeps sleeps) {
 
   /** An agent that has stopped cleanly within this time may only be restarting. */
@@ -46,7 +48,17 @@ public record Explanation(
       String key,
       boolean secondary,
       String gist) {
-    this(cause, words, scope, advice, key, secondary, gist, Optional.empty(), Sleeps.NONE);
+    this(
+        cause,
+        words,
+        scope,
+        advice,
+        key,
+        secondary,
+        gist,
+        Optional.empty(),
+        Optional.empty(),
+        Sleeps.NONE);
   }
 
   public Explanation {
@@ -96,6 +108,7 @@ public record Explanation(
         secondary,
         gist,
         stoppedAt,
+        runningAgain,
         sleeps);
   }
 
@@ -111,15 +124,23 @@ public record Explanation(
   }
 
   public Explanation withGist(String other) {
-    return new Explanation(cause, words, scope, advice, key, secondary, other, stoppedAt, sleeps);
+    return new Explanation(
+        cause, words, scope, advice, key, secondary, other, stoppedAt, runningAgain, sleeps);
   }
 
   public Explanation withStop(Optional<Instant> at) {
-    return new Explanation(cause, words, scope, advice, key, secondary, gist, at, sleeps);
+    return new Explanation(
+        cause, words, scope, advice, key, secondary, gist, at, runningAgain, sleeps);
+  }
+
+  public Explanation withRunningAgain(Optional<Duration> time) {
+    return new Explanation(
+        cause, words, scope, advice, key, secondary, gist, stoppedAt, time, sleeps);
   }
 
   public Explanation with(Sleeps measured) {
-    return new Explanation(cause, words, scope, advice, key, secondary, gist, stoppedAt, measured);
+    return new Explanation(
+        cause, words, scope, advice, key, secondary, gist, stoppedAt, runningAgain, measured);
   }
 
   /** Returns the time from which to measure how long the agents have been waiting. */
@@ -133,7 +154,8 @@ public record Explanation(
   }
 
   public Explanation asSecondary() {
-    return new Explanation(cause, words, scope, advice, key, true, gist, stoppedAt, sleeps);
+    return new Explanation(
+        cause, words, scope, advice, key, true, gist, stoppedAt, runningAgain, sleeps);
   }
 
   /** Returns whether the cause affects a wait. */

@@ -192,10 +192,17 @@ public record JobStory(
    *
    * @param message words that follow the agent's name, such as {@code threw ...}
    * @param error the most telling line by itself; empty for a stop
+   * @param printed the error that a command has printed, if the message leaves it out
    */
-  public record Fault(Instant at, String message, ErrorDetail detail, Optional<String> error) {
+  public record Fault(
+      Instant at,
+      String message,
+      ErrorDetail detail,
+      Optional<String> error,
+      Optional<String> printed) {
+    /** Creates a fault whose message says all that is known. */
     public Fault(Instant at, String message, ErrorDetail detail) {
-      this(at, message, detail, Optional.of(message));
+      this(at, message, detail, Optional.of(message), Optional.empty());
     }
   }
 

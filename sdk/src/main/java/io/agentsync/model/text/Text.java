@@ -263,6 +263,11 @@ public record Text(List<Part> parts) implements CharSequence {
     return parts.stream().filter(Agents.class::isInstance).map(Agents.class::cast);
   }
 
+  /** Returns whether this text quotes a user's text, such as an error. */
+  public boolean hasQuote() {
+    return parts.stream().anyMatch(Quote.class::isInstance);
+  }
+
   @Override
   public boolean isEmpty() {
     return parts.isEmpty();

@@ -107,8 +107,10 @@ class AgentRecordCodecTest {
             false,
             ErrorDetail.NONE,
             true),
-        new Deregister("d", "r", AT, Optional.empty(), Optional.of(new AgentStop(List.of()))),
-        new Deregister("d", "r", AT, Optional.empty(), Optional.of(new AgentStop(List.of("a")))),
+        new Deregister(
+            "d", "r", AT, Optional.empty(), Optional.of(new AgentStop(List.of(), false))),
+        new Deregister(
+            "d", "r", AT, Optional.empty(), Optional.of(new AgentStop(List.of("a"), true))),
         new Heartbeat("b", "r", AT),
         new Deregister("d", "r", AT),
         new Deregister("d", "r", AT, Optional.of(new AgentFailure("E: \"x\"\ny", NONE, NONE))),

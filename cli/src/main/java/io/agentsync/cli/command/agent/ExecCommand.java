@@ -70,7 +70,9 @@ import picocli.CommandLine.Spec;
         and exits with 0, its result is stored.
 
         SIGINT, SIGTERM and SIGHUP are passed on to the command. In a job, once the command has then
-        ended, exec stops its descendants in the same way.
+        ended, exec stops its descendants in the same way. Outside a job or run, and without
+        --deliver-to, an exit within 30 seconds after SIGINT or SIGTERM is a clean stop, whatever
+        its code, unless another signal has killed the command.
 
         In a job, a worker whose gather has ended is not started either. If the gather has failed
         and this worker had failed, died or not finished in it, exec exits with 1; use `resume` to

@@ -143,6 +143,11 @@ public sealed interface EndedAgent extends Reason {
     }
 
     @Override
+    public Optional<Instant> runningSince() {
+      return restarted;
+    }
+
+    @Override
     public LastSign sign() {
       return last.sign();
     }
@@ -309,6 +314,11 @@ public sealed interface EndedAgent extends Reason {
     @Override
     public List<?> news() {
       return List.of(ExitLoop.class);
+    }
+
+    @Override
+    public Optional<Instant> runningSince() {
+      return restarted;
     }
 
     @Override

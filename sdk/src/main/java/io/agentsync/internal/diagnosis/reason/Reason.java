@@ -49,6 +49,11 @@ public sealed interface Reason
     return Optional.empty();
   }
 
+  /** Returns when an agent that keeps crashing or exiting was restarted, if it is running. */
+  default Optional<Instant> runningSince() {
+    return Optional.empty();
+  }
+
   default LastSign sign() {
     return work().sign();
   }

@@ -1,5 +1,6 @@
 package io.agentsync.internal.inspect.health;
 
+import io.agentsync.internal.diagnosis.EndingKind;
 import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.internal.judge.JobVerdict;
 import io.agentsync.internal.judge.Program;
@@ -17,6 +18,7 @@ import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.SameReason;
 import io.agentsync.model.text.ExitCodes;
 import io.agentsync.model.text.FreeText;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,6 +46,7 @@ final class AgentTroubles {
         text.failure(),
         text.errorLine(),
         text.errorLine(),
+        /* messageHasClue= */ false,
         SameReason.ofError(text.error().orElse(Liveness.DEAD.name()), agent.scope()),
         leftBehind);
   }
@@ -71,8 +74,6 @@ final class AgentTroubles {
       // Unlike an exception, an exit code does not say where it happened.
       message += agent.latest().actionBeforeError().map(" (last action: %s)"::formatted).orElse("");
     }
-    // The exceptions of this library have several lines.
-    String line = FreeText.inOneLine(message);
     Liveness liveness = agent.info().map(AgentInfo::liveness).orElse(Liveness.DEAD);
     return new AgentTrouble(
         agent.name(),
@@ -82,13 +83,15 @@ final class AgentTroubles {
             : HealthProblem.Type.AGENT_DOWN,
         concern,
         agent.latest().from(),
-        Optional.of(agent.lastSign()).filter(any -> ending.isFailure()),
+        ending.isFailure() ? Optional.of(agent.lastSign()) : Optional.empty(),
         ending instanceof Ending.Died,
         agent.deathsInARow(),
         error.isPresent() || ending.isFailure() ? Severity.ERROR : Severity.WARNING,
-        line,
-        error.flatMap(it -> it.detail().errorLine()).filter(it -> !line.contains(it)),
+        // The exceptions of this library have several lines.
+        FreeText.inOneLine(message),
+        error.flatMap(Ending.Failed::printed),
         error.flatMap(AgentTroubles::clue).map(FreeText::inOneLine),
+        error.filter(it -> it.printed().isEmpty() && !hasOnlyExitCode(it)).isPresent(),
         error.isEmpty()
             ? liveness.name()
             : SameReason.ofError(thrown.or(() -> action).orElse(""), agent.scope()),
@@ -96,14 +99,19 @@ final class AgentTroubles {
   }
 
   /** Describes a crash loop by its latest crash, so that it is recognized as the same problem. */
-  static AgentTrouble ofLoop(JobAgent agent, List<RegistrationPeriod> crashes) {
+  static AgentTrouble ofLoop(JobAgent agent, List<RegistrationPeriod> crashes, Instant now) {
+    RegistrationPeriod latest = crashes.get(0);
+    // The process that is running now says nothing about the one that has crashed.
+    Optional<AgentInfo> info = latest.current() ? agent.info() : Optional.empty();
     AgentTrouble last =
-        of(
-            new JobAgent(agent.name(), agent.scope(), crashes.subList(0, 1), agent.info()),
-            Concern.UNHEALTHY);
+        of(new JobAgent(agent.name(), agent.scope(), List.of(latest), info), Concern.UNHEALTHY);
+    String how = last.died() ? "died" : last.message();
     String message =
-        "keeps crashing: it has died or failed %d times in a row; the last time, it %s"
-            .formatted(crashes.size(), last.died() ? "died" : last.message());
+        "keeps crashing: it has died or failed %d times in a row%s; the last time, it %s"
+            .formatted(
+                crashes.size(),
+                CrashLoops.runningAgain(agent, now),
+                EndingKind.of(latest, info) == EndingKind.EXIT ? "called System.exit" : how);
     return new AgentTrouble(
         agent.name(),
         agent.scope(),
@@ -117,17 +125,22 @@ final class AgentTroubles {
         message,
         last.errorLine(),
         last.clue(),
+        last.messageHasClue(),
         last.reason(),
         Map.of());
   }
 
+  /** The exit code of a signal says what has happened, and any other code does not. */
+  private static boolean hasOnlyExitCode(Ending.Failed failed) {
+    Optional<Long> code = failed.action().flatMap(StoredReasons::exitCode);
+    return failed.detail().errorLine().isEmpty()
+        && code.isPresent()
+        && !ExitCodes.isSignal(code.get());
+  }
+
   private static Optional<String> clue(Ending.Failed failed) {
-    Long code = failed.action().flatMap(StoredReasons::exitCode).orElse(null);
-    if (failed.detail().errorLine().isPresent()) {
-      return failed.detail().errorLine();
-    }
-    if (code == null || ExitCodes.isSignal(code)) {
-      return failed.error();
+    if (!hasOnlyExitCode(failed)) {
+      return failed.detail().errorLine().or(failed::error);
     }
     return Optional.of(
         "no error is stored, so check the command's own output or log"

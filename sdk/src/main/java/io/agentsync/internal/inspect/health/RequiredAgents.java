@@ -38,8 +38,11 @@ public record RequiredAgents(StoreView store, TimeSource time, Scope scope) {
       long exits = agents.latest(id).map(this::recentExits).orElse(0L);
       if (exits >= CrashLoops.FEWEST_ENDINGS) {
         String words =
-            "keeps exiting: it has stopped %d times in the last %s"
-                .formatted(exits, Phrases.time(CrashLoops.RECENT));
+            "keeps exiting: it has stopped %d times in the last %s%s"
+                .formatted(
+                    exits,
+                    Phrases.time(CrashLoops.RECENT),
+                    CrashLoops.runningAgain(agents.latest(id).orElseThrow(), time.now().wall()));
         missing.add(
             new MissingRequiredAgent(
                 ScopedName.ofAgent(id, scope), Optional.empty(), false, words));
@@ -95,18 +98,12 @@ public record RequiredAgents(StoreView store, TimeSource time, Scope scope) {
       return failed
           .thrown()
           .map(AgentFailure::error)
-          .or(() -> failed.action().map(it -> withErrorLine(it, failed)))
+          .or(() -> failed.action().map(it -> it + failed.printed().map(": "::concat).orElse("")))
           .or(() -> Optional.of("ERROR"));
     }
     return ending instanceof Ending.PassedOn it
         ? Optional.of(it.thrown().error())
         : Optional.empty();
-  }
-
-  private static String withErrorLine(String action, Ending.Failed failed) {
-    return failed.isException()
-        ? action
-        : action + failed.detail().errorLine().map(": "::concat).orElse("");
   }
 
   private String ago(Instant then) {

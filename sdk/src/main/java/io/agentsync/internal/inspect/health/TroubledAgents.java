@@ -105,9 +105,10 @@ final class TroubledAgents {
   }
 
   private void noteLoop(JobAgent agent) {
-    List<RegistrationPeriod> crashes = CrashLoops.of(agent, time.now().wall());
+    Instant now = time.now().wall();
+    List<RegistrationPeriod> crashes = CrashLoops.of(agent, now);
     if (!crashes.isEmpty()) {
-      loops.add(AgentTroubles.ofLoop(agent, crashes));
+      loops.add(AgentTroubles.ofLoop(agent, crashes, now));
     }
   }
 

@@ -88,18 +88,27 @@ record StoryAgent(
               : "";
       return Optional.of(
           new Fault(
-              lastSign(period), words + step + restarted, ErrorDetail.NONE, Optional.of(words)));
+              lastSign(period),
+              words + step + restarted,
+              ErrorDetail.NONE,
+              Optional.of(words),
+              Optional.empty()));
     }
     // An error is worth showing even if the agent has continued, or has left properly.
     return (ending instanceof Ending.Failed failed ? Optional.of(failed) : period.reportedError())
         .map(
             it ->
                 new Fault(
-                    it.at(), words(it), it.detail(), Optional.of(it.error().orElse(words(it)))));
+                    it.at(),
+                    words(it),
+                    it.detail(),
+                    Optional.of(it.error().orElse(words(it))),
+                    it.printed()));
   }
 
   private static Fault stoppedAt(Instant time) {
-    return new Fault(time, "was stopped before its end", ErrorDetail.NONE, Optional.empty());
+    return new Fault(
+        time, "was stopped before its end", ErrorDetail.NONE, Optional.empty(), Optional.empty());
   }
 
   private static String words(Ending.Failed failed) {
@@ -131,7 +140,13 @@ record StoryAgent(
         new ArrayList<>(faults(own.stream().filter(it -> !it.equals(decisive)).toList(), tries));
     if (verdict.failedProgram().isPresent()) {
       ProgramText text = new ProgramText(program, verdict.leftBehind());
-      faults.add(new Fault(lastSign(decisive), text.failure(), text.detail()));
+      faults.add(
+          new Fault(
+              lastSign(decisive),
+              text.failure(),
+              text.detail(),
+              Optional.of(text.failure()),
+              text.errorLine()));
     }
     return faults;
   }
