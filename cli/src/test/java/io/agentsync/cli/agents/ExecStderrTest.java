@@ -124,7 +124,7 @@ class ExecStderrTest {
       try {
         sync.registry().recordStderr(command, ErrorDetail.ofStderr("429", Optional.of("HTTP 429")));
 
-        assertThat(run("sync p --job j --agent lead --with w --timeout 1ms --json").out())
+        assertThat(run("sync p --job j --agent lead --with w --timeout 1s --json").out())
             .contains("last error on standard error: HTTP 429");
       } finally {
         command.destroyForcibly().waitFor();

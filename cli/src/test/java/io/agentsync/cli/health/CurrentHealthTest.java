@@ -187,7 +187,12 @@ class CurrentHealthTest {
   @Test
   void theCommandsOfManyJobsLeaveRoomForTheirProblems() {
     for (char name = 'a'; name <= 't'; name++) {
-      service.sync.job("task" + (int) name).agent("agent-" + name).join().doing("work", Duration.ofSeconds(1));
+      service
+          .sync
+          .job("task" + (int) name)
+          .agent("agent-" + name)
+          .join()
+          .doing("work", Duration.ofSeconds(1));
     }
     service.after(Duration.ofSeconds(20));
 
