@@ -8,16 +8,20 @@ import io.agentsync.Agent;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.Main;
 import io.agentsync.cli.testing.LocalPostgres;
+import io.agentsync.cli.testing.RecordedStore;
 import io.agentsync.cli.testing.ReleasedBuild;
 import io.agentsync.cli.testing.SituationMaker;
 import io.agentsync.cli.testing.TestStore;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.cli.testing.Tool.Ran;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.Statement;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -150,6 +154,7 @@ class RealFaultsTest {
     }
   }
 
+  /** It loses no all-clear either. The contract cites this test by its name. */
   @ParameterizedTest
   @CsvSource({"1b16d44b", "6b80acd4"})
   @Timeout(900)
@@ -169,10 +174,48 @@ class RealFaultsTest {
       String jar = ReleasedBuild.jar(release, scratch).toString();
       assertThat(output(List.of(java, "-jar", jar, "--store", store, "stats", "--changes")))
           .contains("New: sync point open", "New: sync point failed", "New: agent alone", "fetch");
+      Path copy = directory.resolve("copy");
+      RecordedStore.copyTree(
+          directory.resolve("sync-diag"), Files.createDirectory(copy).resolve("sync-diag"));
 
       for (int i = 0; i < 2; i++) {
         assertThat(tool.run("stats", "--changes")).isEqualTo(new Ran(1, "", ""));
       }
+
+      points.completed("failed");
+      for (String fix :
+          List.of(
+              "deregister alone",
+              "deregister awaited",
+              "arrive open --agent awaited",
+              "step fetch --job j true")) {
+        assertThat(tool.run(fix.split(" ", -1)).code()).as(fix).isZero();
+      }
+      assertOneAllClearEach(tool);
+      // For the copy, the problems have ended before the first check after the upgrade.
+      assertOneAllClearEach(
+          Tool.in(Map.of("AGENT_SYNC_STORE", store, "XDG_STATE_HOME", copy.toString())));
+    }
+  }
+
+  private static void assertOneAllClearEach(Tool tool) {
+    List<String> mails = new ArrayList<>();
+    for (int hours : List.of(0, 2, 13)) {
+      Ran ran = tool.at(Instant.now().plus(Duration.ofHours(hours))).run("stats", "--changes");
+      assertThat(ran.code()).as(ran.toString()).isZero();
+      ran.out().lines().filter(it -> !it.startsWith("Store: ")).forEach(mails::add);
+    }
+    assertThat(mails).allMatch(it -> it.matches("(Resolved|No longer counts): .*"));
+    for (String subject :
+        List.of(
+            "sync point open|agent awaited",
+            "sync point failed",
+            "agent alone",
+            "sync point fetch")) {
+      assertThat(mails)
+          .as(subject)
+          .filteredOn(it -> it.matches("[^:]+: (" + subject + ")\\b.*"))
+          .hasSize(1);
     }
   }
 }
