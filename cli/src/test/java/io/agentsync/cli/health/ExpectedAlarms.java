@@ -15,15 +15,41 @@ record ExpectedAlarms(Plot plot) {
   private static final long WARN_AFTER = 30 * MINUTE;
 
   /** Within this time of a threshold, either verdict is right. */
-  private static final long MARGIN = 25;
+  static final long MARGIN = 25;
+
+  enum Kind {
+    DEATH,
+    FAILURE,
+    HANG,
+    MISSING_AGENT,
+    CRASH_LOOP,
+    FAILED_WAIT,
+    ABORTED_WAIT,
+    OVERDUE_WAIT,
+    QUIET_TEAM
+  }
 
   /**
    * Something that has to raise an alarm.
    *
-   * @param agent who is to blame, or an empty string for a wait or the whole team
+   * @param culprits its agent, or the agents that are to blame for a wait
    * @param error what the agent has thrown, or an empty string
    */
-  record Fault(String what, String agent, String error, long since) {}
+  record Fault(Kind kind, List<String> culprits, String error, long since) {
+    boolean isAFailedWait() {
+      return kind == Kind.FAILED_WAIT || kind == Kind.ABORTED_WAIT;
+    }
+
+    boolean isOfAnAgent() {
+      return !isAFailedWait() && kind != Kind.OVERDUE_WAIT && kind != Kind.QUIET_TEAM;
+    }
+
+    boolean isShownBy(MailLine line) {
+      return culprits.stream().anyMatch(line::blames)
+          || (kind == Kind.QUIET_TEAM && line.isAboutAQuietTeam())
+          || (kind == Kind.ABORTED_WAIT && line.isAboutAnAbort());
+    }
+  }
 
   /** Returns what has to raise an alarm now. */
   List<Fault> faults(boolean withOptions) {
@@ -40,31 +66,45 @@ record ExpectedAlarms(Plot plot) {
               || (it.state.isCrash()
                   && !it.dismissed
                   && !KnownExceptions.waitAnswersFor(plot.setting, it.missedAWait))) {
-            faults.add(new Fault(it.state.name(), name, it.error, it.since));
+            faults.add(new Fault(kindOf(it.state), List.of(name), it.error, it.since));
           } else if (it.state == State.STOPPED
               && !it.dismissed
               && missed
               && plot.hasLasted(it.since, MINUTE + MARGIN)) {
-            faults.add(new Fault("missing", name, "", it.since));
+            faults.add(new Fault(Kind.MISSING_AGENT, List.of(name), "", it.since));
           } else if (it.state.isRunning() && recent(it.crashes, 10 * MINUTE - 2 * MARGIN) >= 5) {
-            faults.add(new Fault("crash loop", name, "", it.crashes.get(0)));
+            faults.add(new Fault(Kind.CRASH_LOOP, List.of(name), "", it.crashes.get(0)));
           }
         });
-    if (plot.failedAt >= 0 && plot.lastProgress <= plot.failedAt - 1) {
-      faults.add(new Fault("failed wait", "", "", plot.failedAt));
+    // A member that restarts takes up its phase again, but a plain barrier needs an arrival.
+    boolean retried =
+        plot.setting.shape() == Shape.TEAM
+            ? plot.lastProgress >= plot.failedAt
+            : plot.waitingSince >= 0;
+    if (plot.failedAt >= 0 && !retried) {
+      Kind kind = plot.aborted ? Kind.ABORTED_WAIT : Kind.FAILED_WAIT;
+      faults.add(new Fault(kind, plot.failedWithout, "", plot.failedAt));
     }
     if (plot.hasLasted(plot.waitingSince, TIMEOUT + MARGIN)
         && plot.in(State.STOPPED).isEmpty()
         && !plot.phaseHadTrouble) {
-      faults.add(new Fault("timeout", "", "", plot.waitingSince));
+      faults.add(new Fault(Kind.OVERDUE_WAIT, plot.notWaiting(), "", plot.waitingSince));
     }
     if (withOptions
         && plot.setting.warns()
         && plot.isWorkingTeam()
         && plot.hasLasted(quietSince(), WARN_AFTER + MARGIN)) {
-      faults.add(new Fault("quiet team", "", "", plot.lastProgress));
+      faults.add(new Fault(Kind.QUIET_TEAM, List.of(), "", plot.lastProgress));
     }
     return faults;
+  }
+
+  private static Kind kindOf(State state) {
+    return switch (state) {
+      case HUNG -> Kind.HANG;
+      case DIED -> Kind.DEATH;
+      default -> Kind.FAILURE;
+    };
   }
 
   /** Returns whether there is anything that could justify an alarm. */

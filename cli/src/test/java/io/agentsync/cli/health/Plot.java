@@ -23,6 +23,9 @@ final class Plot {
   static final String DEEP_CLEANUP = CLEANUP + " --history-older-than=0s";
   static final String STALE_CLEANUP = CLEANUP + " --state=completed,error --stale-agents=0s";
 
+  /** Removes a failed wait, and leaves its agents as they are. */
+  static final String ERROR_CLEANUP = CLEANUP + " --state=error";
+
   /** All times are in seconds. */
   static final long MINUTE = 60;
 
@@ -126,6 +129,12 @@ final class Plot {
   long firstArrival = -1;
 
   long failedAt = -1;
+  int failedWaits;
+
+  /** The agents that are to blame for the last failed wait. */
+  List<String> failedWithout = List.of();
+
+  boolean aborted;
   boolean phaseHadTrouble;
   boolean canceled;
   private boolean passedOn;
@@ -171,6 +180,10 @@ final class Plot {
           (isAtBarrier() && running().size() < actors.size())
               ? List.of(CLEANUP)
               : List.of(CLEANUP, STALE_CLEANUP));
+      // In a job, this cleanup removes the agents too.
+      if (failedAt >= 0 && waitingSince < 0 && !setting.inJob()) {
+        steps.add(ERROR_CLEANUP);
+      }
     }
     if (canceled) {
       running().forEach(it -> steps.add(it + " stops"));
@@ -191,7 +204,7 @@ final class Plot {
     }
     if (!leftovers && !in(State.WAITING).isEmpty()) {
       steps.add("sync-diag abort " + phase() + setting.jobOption());
-      List<String> missing = where(it -> it.state != State.WAITING);
+      List<String> missing = notWaiting();
       if (missing.size() == 1 && !running().contains(missing.get(0))) {
         steps.add(
             "sync-diag excuse %s %s%s".formatted(phase(), missing.get(0), setting.jobOption()));
@@ -261,10 +274,15 @@ final class Plot {
   /** Returns the steps after the repair, in which the agents work until every delay has passed. */
   List<String> aftermath() {
     if (canceled) {
-      return List.of("look", "unwatched 70m", "look");
+      return List.of("look", longestDelay(), "look");
     }
     String work = setting.shape() == Shape.SERVICE ? everyone() + " announces 2h" : "work";
-    return List.of(work, "unwatched 11m", "look", "unwatched 70m", work, "look");
+    return List.of(work, "unwatched 11m", "look", longestDelay(), work, "look");
+  }
+
+  /** The all-clear waits for an hour after a relapse, and for 12 hours after a repeated failure. */
+  private String longestDelay() {
+    return failedWaits > 1 ? "unwatched 13h" : "unwatched 70m";
   }
 
   void take(String step) {
@@ -282,7 +300,7 @@ final class Plot {
     if (setting.shape() == Shape.BARRIER) {
       now += step.matches("look|later.*|unwatched.*") ? 0 : Site.GRACE.toSeconds() + 2;
       if (hasLasted(waitingSince, TIMEOUT)) {
-        failWait();
+        failWait(notWaiting());
       }
     }
     if (in(State.WAITING).isEmpty()) {
@@ -352,7 +370,13 @@ final class Plot {
   private void operate(String step, String[] words) {
     repairedInGrace |= words[1].matches("excuse|cancel") && !where(this::isInGrace).isEmpty();
     switch (words[1]) {
-      case "abort" -> failWait();
+      case "abort" -> {
+        // An abort adds nothing to a wait that was already an error.
+        boolean overdue = setting.shape() == Shape.TEAM && hasLasted(firstArrival, TIMEOUT);
+        failWait(
+            overdue ? notWaiting() : where(it -> it.state == State.HUNG || !it.state.isRunning()));
+        aborted = true;
+      }
       case "excuse" -> {
         actor(words[3]).dismissed |= setting.inJob();
         complete();
@@ -367,6 +391,8 @@ final class Plot {
       default -> {
         if (step.equals(STALE_CLEANUP)) {
           where(it -> !it.state.isRunning()).forEach(it -> dismiss(actor(it)));
+          failedAt = -1;
+        } else if (step.equals(ERROR_CLEANUP)) {
           failedAt = -1;
         }
       }
@@ -398,7 +424,7 @@ final class Plot {
       actor.crashes.clear();
     }
     if (isAtBarrier()) {
-      failWait();
+      failWait(where(it -> !it.state.isRunning()));
     }
   }
 
@@ -406,10 +432,13 @@ final class Plot {
     return setting.shape() == Shape.BARRIER && !in(State.WAITING).isEmpty();
   }
 
-  private void failWait() {
+  private void failWait(List<String> culprits) {
     actors.values().forEach(it -> it.missedAWait |= it.state != State.WAITING);
     in(State.WAITING).forEach(it -> set(actor(it), State.PASSED_ON));
     failedAt = now;
+    failedWaits++;
+    failedWithout = culprits;
+    aborted = false;
     phaseHadTrouble = true;
     passedOn = true;
   }
@@ -433,6 +462,10 @@ final class Plot {
 
   ExpectedAlarms alarms() {
     return new ExpectedAlarms(this);
+  }
+
+  long now() {
+    return now;
   }
 
   boolean hasLasted(long since, long seconds) {
@@ -512,6 +545,10 @@ final class Plot {
 
   List<String> running() {
     return where(it -> it.state.isRunning());
+  }
+
+  List<String> notWaiting() {
+    return where(it -> it.state != State.WAITING);
   }
 
   List<String> in(State state) {

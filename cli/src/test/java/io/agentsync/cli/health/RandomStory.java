@@ -18,17 +18,22 @@ record RandomStory(Plot.Setting setting, List<String> steps) {
 
   static RandomStory of(long seed) {
     SplittableRandom random = new SplittableRandom(seed);
-    boolean inJob = random.nextInt(5) < 2;
+    Episode episode = Episode.of(seed);
     Plot.Setting setting =
-        new Plot.Setting(
-            pick(
-                List.of(Plot.Shape.TEAM, Plot.Shape.TEAM, Plot.Shape.BARRIER, Plot.Shape.SERVICE),
-                random),
-            pick(List.of(SiteAgent.Kind.values()), random),
-            inJob,
-            !inJob && random.nextBoolean(),
-            random.nextInt(3) == 0);
-    return new RandomStory(setting, new Writer(setting, random).write());
+        Stream.generate(() -> setting(random)).filter(episode::fits).findFirst().orElseThrow();
+    return new RandomStory(setting, new Writer(setting, random).write(episode));
+  }
+
+  private static Plot.Setting setting(SplittableRandom random) {
+    boolean inJob = random.nextInt(5) < 2;
+    return new Plot.Setting(
+        pick(
+            List.of(Plot.Shape.TEAM, Plot.Shape.TEAM, Plot.Shape.BARRIER, Plot.Shape.SERVICE),
+            random),
+        pick(List.of(SiteAgent.Kind.values()), random),
+        inJob,
+        !inJob && random.nextBoolean(),
+        random.nextInt(3) == 0);
   }
 
   /**
@@ -50,15 +55,21 @@ record RandomStory(Plot.Setting setting, List<String> steps) {
       this.unlucky = pick(setting.agents(), random);
     }
 
-    List<String> write() {
+    List<String> write(Episode episode) {
       int length = random.nextInt(SHORTEST, LONGEST + 1);
       double checks = pick(List.of(0.0, 0.2, 0.9), random);
       double repairs = pick(List.of(0.1, 0.3, 0.9), random);
       double repeats = pick(List.of(0.0, 0.3, 0.8), random);
       // Some stories leave their last faults alone, to show what becomes of a fault that lasts.
       int repairsUntil = checks > 0.5 ? length - SHORTEST : length;
+      int episodeAt = episode == Episode.NONE ? length : random.nextInt(SHORTEST);
       String previous = "";
       while (steps.size() < length) {
+        if (steps.size() >= episodeAt) {
+          play(episode);
+          episodeAt = length;
+          continue;
+        }
         String step;
         if (!plot.repair().isEmpty()
             && steps.size() < repairsUntil
@@ -80,7 +91,23 @@ record RandomStory(Plot.Setting setting, List<String> steps) {
           take("look");
         }
       }
-      return steps.subList(0, length);
+      return steps;
+    }
+
+    private void play(Episode episode) {
+      while (!plot.repair().isEmpty()) {
+        take(plot.repair().get(0));
+      }
+      String crash = pick(List.of("dies", "throws no-quota"), random);
+      episode.steps(plot.setting, unlucky, crash).forEach(this::takeIfPossible);
+      // Some alarms take two checks, a minute apart.
+      List.of("look", "later 2m").forEach(this::takeIfPossible);
+    }
+
+    private void takeIfPossible(String step) {
+      if (plot.possibleSteps().contains(step)) {
+        take(step);
+      }
     }
 
     private void take(String step) {
@@ -111,23 +138,30 @@ record RandomStory(Plot.Setting setting, List<String> steps) {
         : (words[0].contains(",") ? "all " : "") + words[1];
   }
 
-  private static <T> T pick(List<T> choices, SplittableRandom random) {
+  static <T> T pick(List<T> choices, SplittableRandom random) {
     return choices.get(random.nextInt(choices.size()));
   }
 
   /** Removes steps for as long as the story stays possible, and still fails. */
   RandomStory shrink(Predicate<RandomStory> fails) {
+    return new RandomStory(
+        setting,
+        shrink(
+            steps,
+            it -> Plot.after(setting, it).isPresent() && fails.test(new RandomStory(setting, it))));
+  }
+
+  static List<String> shrink(List<String> steps, Predicate<List<String>> fails) {
     for (int size : List.of(8, 4, 2, 1)) {
       for (int from = steps.size() - size; from >= 0; from -= Math.max(1, size / 2)) {
         List<String> fewer = new ArrayList<>(steps);
         fewer.subList(from, from + size).clear();
-        RandomStory shorter = new RandomStory(setting, fewer);
-        if (Plot.after(setting, fewer).isPresent() && fails.test(shorter)) {
-          return shorter.shrink(fails);
+        if (fails.test(fewer)) {
+          return shrink(fewer, fails);
         }
       }
     }
-    return this;
+    return steps;
   }
 
   /** Returns the story as the lines of a situation in the table. */

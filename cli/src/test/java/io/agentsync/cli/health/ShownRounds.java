@@ -15,7 +15,27 @@ record ShownRounds(Plot plot) {
   private static final Pattern ROUND_OR_PAYLOAD =
       Pattern.compile("(?m)^(?:Round|\\w+ in round) (\\d+)|\\w+-(?:collect|publish)-(\\d+)");
 
+  /** Checks a screen that lists the team. */
   List<String> inTeamLines(String screen) {
+    if (isListed() && !TEAM_LINE.matcher(screen).find()) {
+      return List.of("no line shows the team's round");
+    }
+    return wrongTeamLines(screen);
+  }
+
+  /** A diagnosis shows the team only beside a wait. */
+  List<String> inDiagnosis(String screen) {
+    boolean waits = plot.setting.shape() == Plot.Shape.TEAM && plot.waitingSince >= 0;
+    return waits ? inTeamLines(screen) : wrongTeamLines(screen);
+  }
+
+  /** The store learns of a team from its first arrival. */
+  private boolean isListed() {
+    return plot.waitingSince >= 0
+        || (!plot.payloads().isEmpty() && !plot.canceled && !plot.running().isEmpty());
+  }
+
+  private List<String> wrongTeamLines(String screen) {
     return TEAM_LINE
         .matcher(screen)
         .results()

@@ -1,17 +1,25 @@
 package io.agentsync.cli.health;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.agentsync.cli.health.ExpectedAlarms.Fault;
+import io.agentsync.cli.health.ExpectedAlarms.Kind;
 import io.agentsync.cli.health.StoryRun.Property;
 import io.agentsync.cli.health.StoryRun.Violation;
 import io.agentsync.cli.testing.TestSize;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.BiFunction;
+import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -34,13 +42,21 @@ import org.junit.jupiter.api.io.TempDir;
  *   <li>Every round and payload on a screen is the one that the story knows.
  * </ol>
  *
+ * <p>{@link Mailbox} has the rules for mails. Stories of a second kind are about a scheduled job
+ * that fails now and then, and {@link JobMailbox} has their rules.
+ *
  * <p>The first failing story is shrunk, and printed as a situation for {@code
  * health-situations.txt}. To repeat one story, pass its seed, and {@code -Dagentsync.stories=1}.
  */
 @Tag("needs-time")
 @DisabledOnOs(OS.WINDOWS)
 class StoriesTest {
-  private static final int STORIES = Integer.getInteger("agentsync.stories", TestSize.of(40, 500));
+  private static final int STORIES_IN_CI = 30;
+  private static final int STORIES =
+      Integer.getInteger("agentsync.stories", TestSize.of(STORIES_IN_CI, 500));
+
+  /** The stories of a job have fewer ways to differ. */
+  private static final int JOB_STORIES = (STORIES + 2) / 3;
 
   /** The agents of a story spend much of their time in the pauses between attempts. */
   private static final int AT_A_TIME = 4;
@@ -49,17 +65,52 @@ class StoriesTest {
 
   @Test
   void thePropertiesHoldInEveryStory() throws Exception {
+    playAll(STORIES, seed -> violation(RandomStory.of(seed)), this::shrunk);
+  }
+
+  @Test
+  void theMailsFollowAJobThatFailsNowAndThen() throws Exception {
+    playAll(JOB_STORIES, seed -> violation(JobStory.of(seed)), this::shrunkJobStory);
+  }
+
+  /** A change to the steps changes every story, and could leave CI without some kind of fault. */
+  @Test
+  void theStoriesOfCiHaveEveryKindOfFault() {
+    Set<Kind> checked = EnumSet.noneOf(Kind.class);
+    boolean cleansUpEarly = false;
+    for (long seed = 1; seed <= STORIES_IN_CI; seed++) {
+      RandomStory story = RandomStory.of(seed);
+      Plot plot = new Plot(story.setting());
+      for (String step : story.steps()) {
+        plot.take(step);
+        List<Fault> faults = plot.alarms().faults(true);
+        if (step.matches("look|later.*")) {
+          faults.forEach(it -> checked.add(it.kind()));
+        }
+        cleansUpEarly |=
+            step.equals(Plot.ERROR_CLEANUP) && !faults.isEmpty() && !plot.setting.requiresAlive();
+      }
+    }
+
+    assertThat(checked).containsExactly(Kind.values());
+    assertThat(cleansUpEarly).as("a wait is cleaned up while its culprit is down").isTrue();
+  }
+
+  private static void playAll(
+      int count,
+      LongFunction<Optional<Violation>> play,
+      BiFunction<Long, Violation, AssertionError> shrink)
+      throws Exception {
     ExecutorService threads = Executors.newFixedThreadPool(AT_A_TIME);
     try {
       Map<Long, Future<Optional<Violation>>> results = new TreeMap<>();
-      LongStream.range(TestSize.SEED, TestSize.SEED + STORIES)
-          .forEach(
-              seed -> results.put(seed, threads.submit(() -> violation(RandomStory.of(seed)))));
+      LongStream.range(TestSize.SEED, TestSize.SEED + count)
+          .forEach(seed -> results.put(seed, threads.submit(() -> play.apply(seed))));
       for (var result : results.entrySet()) {
         Violation found = result.getValue().get().orElse(null);
         if (found != null) {
           results.values().forEach(it -> it.cancel(false));
-          throw shrunk(result.getKey(), found);
+          throw shrink.apply(result.getKey(), found);
         }
       }
     } finally {
@@ -68,14 +119,36 @@ class StoriesTest {
   }
 
   private AssertionError shrunk(long seed, Violation found) {
-    RandomStory story =
-        RandomStory.of(seed)
-            .shrink(
-                it -> violation(it).filter(other -> other.property == found.property).isPresent());
+    RandomStory story = RandomStory.of(seed).shrink(it -> isAlike(violation(it), found));
+    return failure(seed, story.toString(), violation(story).orElse(found), found);
+  }
+
+  private AssertionError shrunkJobStory(long seed, Violation found) {
+    JobStory story =
+        new JobStory(
+            RandomStory.shrink(
+                JobStory.of(seed).steps(), it -> isAlike(violation(new JobStory(it)), found)));
+    return failure(seed, story.toString(), violation(story).orElse(found), found);
+  }
+
+  private static boolean isAlike(Optional<Violation> other, Violation found) {
+    return other.isPresent() && other.get().property == found.property;
+  }
+
+  private static AssertionError failure(
+      long seed, String story, Violation shrunk, Violation found) {
     return new AssertionError(
-        "\n= the story of seed %d\n%s; look\n\n%s"
-            .formatted(seed, story, violation(story).orElse(found).getMessage()),
+        "\n= the story of seed %d\n%s; look\n\n%s".formatted(seed, story, shrunk.getMessage()),
         found);
+  }
+
+  private Optional<Violation> violation(JobStory story) {
+    try {
+      story.play(Files.createTempDirectory(directory, ""));
+      return Optional.empty();
+    } catch (Exception | AssertionError e) {
+      return Optional.of(asViolation(e));
+    }
   }
 
   Optional<Violation> violation(RandomStory story) {
@@ -99,13 +172,18 @@ class StoriesTest {
         }
       }
       return Optional.empty();
-    } catch (Violation violation) {
-      return Optional.of(violation);
     } catch (Exception | AssertionError e) {
-      Violation violation = new Violation(Property.OUTCOMES, e.toString());
-      violation.initCause(e);
-      return Optional.of(violation);
+      return Optional.of(asViolation(e));
     }
+  }
+
+  private static Violation asViolation(Throwable failure) {
+    if (failure instanceof Violation violation) {
+      return violation;
+    }
+    Violation violation = new Violation(Property.OUTCOMES, failure.toString());
+    violation.initCause(failure);
+    return violation;
   }
 
   private StoryRun play(Plot.Setting setting, List<String> steps, boolean allOutputs)

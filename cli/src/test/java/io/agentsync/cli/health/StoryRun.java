@@ -66,8 +66,8 @@ final class StoryRun {
   private final Path inbox;
   private final PolledMonitor monitor;
   private final boolean allOutputs;
-  private final Mailbox mails = new Mailbox();
-  private final Mailbox notifications = new Mailbox();
+  private final Mailbox mails;
+  private final Mailbox notifications;
   private final Set<String> followed = new HashSet<>();
   private boolean hadTrouble;
 
@@ -80,6 +80,8 @@ final class StoryRun {
     ManualTime time = new ManualTime();
     time.setWall(Instant.now().truncatedTo(ChronoUnit.MILLIS));
     this.plot = new Plot(setting);
+    this.mails = new Mailbox(plot);
+    this.notifications = new Mailbox(plot);
     this.site = new Site(directory, time);
     this.allOutputs = allOutputs;
     this.inbox = Files.createFile(directory.resolve("inbox"));
@@ -195,7 +197,7 @@ final class StoryRun {
           Property.MAILBOX,
           "no fault explains " + run("stats -o nagios" + plot.setting.checkOptions()).out());
     }
-    List<String> wrong = mails.receive(mail, plot, faults, hadTrouble);
+    List<String> wrong = mails.receive(mail, faults, hadTrouble);
     if (!wrong.isEmpty()) {
       require(false, Property.MAILBOX, wrong + "\n" + run("diagnose --all").out());
     }
@@ -217,7 +219,7 @@ final class StoryRun {
     List<String> sent = Files.readAllLines(inbox);
     Files.writeString(inbox, "");
     sent.forEach(it -> log.append("\n    monitor: ").append(legible(it)).append("\n  "));
-    List<String> wrong = notifications.receive(sent, plot, plot.alarms().faults(false), hadTrouble);
+    List<String> wrong = notifications.receive(sent, plot.alarms().faults(false), hadTrouble);
     require(wrong.isEmpty(), Property.AGREEMENT, "by the monitor, " + wrong);
     require(
         alarm == (cronsCode == 1) || (!alarm && !plot.setting.checkOptions().isEmpty()),
@@ -238,7 +240,7 @@ final class StoryRun {
         Property.AGREEMENT,
         "diagnose says: " + diagnosis);
     follow(diagnosis);
-    requireRounds(new ShownRounds(plot).inTeamLines(diagnosis), diagnosis);
+    requireRounds(new ShownRounds(plot).inDiagnosis(diagnosis), diagnosis);
     if (hadTrouble) {
       Tool.Ran nagios = run("stats -o nagios");
       require(alarm == (nagios.code() != 0), Property.AGREEMENT, "Nagios gets " + nagios);

@@ -1,0 +1,84 @@
+package io.agentsync.cli.health;
+
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * One line of a mail from cron, or one notification of the monitor.
+ *
+ * @param word how the line begins, such as "New", or an empty string for a notification
+ * @param at when it was sent, in seconds since the story began
+ */
+record MailLine(String word, String text, long at) {
+  private static final Pattern FORMAT =
+      Pattern.compile("(New|Worse|Again|Resolved|No longer counts)(?: \\([^)]*\\))?: (.*)");
+  private static final Pattern JOB = Pattern.compile("\\bjob ([\\w-]+)[):]");
+
+  static List<MailLine> of(List<String> lines, long at) {
+    return lines.stream()
+        .filter(it -> !it.matches("(Store|What to do): .*"))
+        .map(it -> of(it, at))
+        .toList();
+  }
+
+  private static MailLine of(String line, long at) {
+    Matcher parts = FORMAT.matcher(line);
+    return parts.matches()
+        ? new MailLine(parts.group(1), parts.group(2), at)
+        : new MailLine("", line, at);
+  }
+
+  boolean isAllClear() {
+    return word.equals("Resolved") || word.equals("No longer counts");
+  }
+
+  boolean isAlarm() {
+    return !isAllClear();
+  }
+
+  /** Returns whether the line counts repeats that were held back, and may be long over. */
+  boolean isAgain() {
+    return word.equals("Again");
+  }
+
+  /** Returns whether the line reports a failure that was over before any check saw it. */
+  boolean isAboutThePast() {
+    return text.contains("which no longer counts");
+  }
+
+  /** The other lines are about a wait or a team. */
+  boolean isAboutAnAgent() {
+    return text.startsWith("agent ");
+  }
+
+  boolean isAboutAnAbort() {
+    return !isAboutAnAgent() && text.contains(" was aborted");
+  }
+
+  boolean isAboutAQuietTeam() {
+    return text.contains("has been quiet");
+  }
+
+  /**
+   * Returns whether the line blames an agent. A quiet team lists all its members, and the error of
+   * an agent may quote a wait that blames others.
+   */
+  boolean blames(String agent) {
+    if (isAboutAnAgent()) {
+      return text.matches("agent %1$s\\b.*|.*\\(so did [^)]*%1$s.*".formatted(agent));
+    }
+    return !isAboutAQuietTeam() && text.contains(agent);
+  }
+
+  /** Returns the job that the line is about, or an empty string. */
+  String job() {
+    Matcher job = JOB.matcher(text);
+    return job.find() ? job.group(1) : "";
+  }
+
+  @Override
+  public String toString() {
+    return word.isEmpty() ? text : word + ": " + text;
+  }
+}
