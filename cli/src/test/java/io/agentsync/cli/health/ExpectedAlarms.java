@@ -73,14 +73,11 @@ record ExpectedAlarms(Plot plot) {
               && plot.hasLasted(it.since, MINUTE + MARGIN)) {
             faults.add(new Fault(Kind.MISSING_AGENT, List.of(name), "", it.since));
           } else if (it.state.isRunning() && recent(it.crashes, 10 * MINUTE - 2 * MARGIN) >= 5) {
-            faults.add(new Fault(Kind.CRASH_LOOP, List.of(name), "", it.crashes.get(0)));
+            faults.add(new Fault(Kind.CRASH_LOOP, List.of(name), it.lastError, it.crashes.get(0)));
           }
         });
     // A member that restarts takes up its phase again, but a plain barrier needs an arrival.
-    boolean retried =
-        plot.setting.shape() == Shape.TEAM
-            ? plot.lastProgress >= plot.failedAt
-            : plot.waitingSince >= 0;
+    boolean retried = plot.setting.shape() == Shape.TEAM && plot.lastProgress >= plot.failedAt;
     if (plot.failedAt >= 0 && !retried) {
       Kind kind = plot.aborted ? Kind.ABORTED_WAIT : Kind.FAILED_WAIT;
       faults.add(new Fault(kind, plot.failedWithout, "", plot.failedAt));
@@ -113,7 +110,6 @@ record ExpectedAlarms(Plot plot) {
     boolean quiet =
         plot.setting.warns()
             && plot.setting.shape() == Shape.TEAM
-            && !plot.running().isEmpty()
             && plot.hasLasted(quietSince(), limit);
     return !plot.canceled
         && (plot.phaseHadTrouble
@@ -156,10 +152,16 @@ record ExpectedAlarms(Plot plot) {
     };
   }
 
+  boolean hasCrashedRecently(Actor it) {
+    return recent(it.crashes, 10 * MINUTE + MARGIN) > 0;
+  }
+
+  /** Only running members count, so a member that starts and stops again ends no silence. */
   private long quietSince() {
     return plot.actors.values().stream()
-        .mapToLong(it -> it.announcedUntil)
-        .reduce(plot.lastProgress, Math::max);
+        .filter(it -> it.state.isRunning())
+        .mapToLong(it -> Math.max(it.since, it.announcedUntil))
+        .reduce(-1, Math::max);
   }
 
   private long recent(List<Long> times, long window) {

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * The lines that cron has mailed about a {@link JobStory}, whose jobs all fail for one reason.
  *
  * <ol>
- *   <li>The reason is new once in 12 hours, and only after a failure.
+ *   <li>The reason is new once in 12 hours, and only after a failure. If that failure was already
+ *       over, the first one that counts is new too.
  *   <li>The first repeat after an all-clear is new too, once in 12 hours. Its own all-clear waits
  *       until no job has failed for 12 hours.
  *   <li>The last word about a job that has failed is never an all-clear for longer than one check
@@ -38,7 +39,9 @@ final class JobMailbox {
   /** The jobs whose latest failure has not been mailed as new. */
   private final Set<String> unreported = new HashSet<>();
 
-  private long lastFailure = -1;
+  /** A failed wait leaves a trace, but a program's exception is known only if a check finds it. */
+  private long lastKnownFailure = -1;
+
   private long lastSuccess = -1;
 
   /** The latest "New" that was not a repeat. */
@@ -56,7 +59,9 @@ final class JobMailbox {
     } else if (step.startsWith("job ")) {
       failed.put(words[1], now);
       unreported.add(words[1]);
-      lastFailure = now;
+      if (words[2].equals("fails")) {
+        lastKnownFailure = now;
+      }
     } else if (step.equals(Plot.ERROR_CLEANUP)) {
       failed.clear();
     } else if (step.startsWith(Plot.ERROR_CLEANUP)) {
@@ -68,6 +73,7 @@ final class JobMailbox {
   /** Takes the lines and the exit code of one check, and returns what is wrong now. */
   List<String> receive(List<MailLine> mail, int code, long now) {
     List<String> wrong = new ArrayList<>();
+    lastKnownFailure = failed.values().stream().reduce(lastKnownFailure, Math::max);
     // An alarm outweighs an all-clear in the same mail.
     for (MailLine line : mail.stream().filter(MailLine::isAllClear).toList()) {
       if (isEarly(line)) {
@@ -107,7 +113,8 @@ final class JobMailbox {
     if (!unreported.remove(line.job())) {
       return false;
     }
-    if (!isRecent(report, line.at())) {
+    boolean isFirstThatCounts = report != null && report.isAboutThePast() && !line.isAboutThePast();
+    if (!isRecent(report, line.at()) || isFirstThatCounts) {
       report = line;
       return true;
     }
@@ -122,7 +129,7 @@ final class JobMailbox {
         && repeat.at() > report.at()
         && !repeat.isAboutThePast()
         && allClear.job().equals(repeat.job())
-        && allClear.at() - lastFailure < QUIET;
+        && allClear.at() - lastKnownFailure < QUIET;
   }
 
   /** Once a job has been held back, the all-clear of another job says nothing about it. */

@@ -99,6 +99,9 @@ final class Plot {
     String error = "";
     long announcedUntil = -1;
 
+    /** What it threw in its latest crash, even if it has started again. A death has no error. */
+    String lastError = "";
+
     /** How many steps it has announced or completed since it started. */
     int steps;
 
@@ -129,6 +132,8 @@ final class Plot {
   long firstArrival = -1;
 
   long failedAt = -1;
+
+  /** A job's failed wait counts again after a cleanup, because it comes back with the job. */
   int failedWaits;
 
   /** The agents that are to blame for the last failed wait. */
@@ -199,7 +204,10 @@ final class Plot {
       steps.add("work");
     }
     if (in(State.WORKING).size() == actors.size()) {
-      steps.add(DEEP_CLEANUP);
+      // In a job, this cleanup deletes the registrations that make up a crash loop (JOB-15).
+      if (!setting.inJob() || where(alarms()::hasCrashedRecently).isEmpty()) {
+        steps.add(DEEP_CLEANUP);
+      }
       Stream.of(" stops", " dies", " returns").forEach(it -> steps.add(everyone() + it));
     }
     if (!leftovers && !in(State.WAITING).isEmpty()) {
@@ -341,6 +349,10 @@ final class Plot {
       case "arrives" -> {
         set(actor, State.WAITING);
         lastProgress = now;
+        if (setting.shape() == Shape.BARRIER) {
+          // The retry replaces a failed wait, even if the agent leaves it again.
+          failedAt = -1;
+        }
         if (in(State.WAITING).size() == actors.size()) {
           complete();
         }
@@ -357,6 +369,7 @@ final class Plot {
       default -> {
         end(actor, State.FAILED);
         actor.error = words[2];
+        actor.lastError = actor.error;
         actor.errors.add(actor.error);
         sharedAnError |= where(it -> it.errors.contains(actor.error)).size() > 1;
       }
@@ -391,6 +404,9 @@ final class Plot {
       default -> {
         if (step.equals(STALE_CLEANUP)) {
           where(it -> !it.state.isRunning()).forEach(it -> dismiss(actor(it)));
+          if (setting.inJob() && failedAt >= 0 && running().isEmpty()) {
+            failedWaits++;
+          }
           failedAt = -1;
         } else if (step.equals(ERROR_CLEANUP)) {
           failedAt = -1;
@@ -420,6 +436,7 @@ final class Plot {
     stoppedAny |= how == State.STOPPED;
     if (how.isCrash()) {
       actor.crashes.add(now);
+      actor.lastError = "";
     } else if (how == State.RETURNED) {
       actor.crashes.clear();
     }

@@ -55,9 +55,6 @@ class StoriesTest {
   private static final int STORIES =
       Integer.getInteger("agentsync.stories", TestSize.of(STORIES_IN_CI, 500));
 
-  /** The stories of a job have fewer ways to differ. */
-  private static final int JOB_STORIES = (STORIES + 2) / 3;
-
   /** The agents of a story spend much of their time in the pauses between attempts. */
   private static final int AT_A_TIME = 4;
 
@@ -70,7 +67,7 @@ class StoriesTest {
 
   @Test
   void theMailsFollowAJobThatFailsNowAndThen() throws Exception {
-    playAll(JOB_STORIES, seed -> violation(JobStory.of(seed)), this::shrunkJobStory);
+    playAll(jobStories(STORIES), seed -> violation(JobStory.of(seed)), this::shrunkJobStory);
   }
 
   /** A change to the steps changes every story, and could leave CI without some kind of fault. */
@@ -94,6 +91,20 @@ class StoriesTest {
 
     assertThat(checked).containsExactly(Kind.values());
     assertThat(cleansUpEarly).as("a wait is cleaned up while its culprit is down").isTrue();
+  }
+
+  @Test
+  void theJobsOfCiFailAndSucceedWithFixedAndDatedIds() {
+    assertThat(
+            LongStream.rangeClosed(1, jobStories(STORIES_IN_CI))
+                .mapToObj(seed -> String.join("; ", JobStory.of(seed).steps())))
+        .anyMatch(it -> it.matches(".*hourly (fails|throws).* succeeds.* (fails|throws).*"))
+        .anyMatch(it -> it.matches(".*hourly-\\d (fails|throws).* succeeds.* (fails|throws).*"));
+  }
+
+  /** The stories of a job have fewer ways to differ, so fewer of them are played. */
+  private static int jobStories(int stories) {
+    return (stories + 2) / 3;
   }
 
   private static void playAll(
