@@ -42,6 +42,9 @@ final class JobMailbox {
   /** A failed wait leaves a trace, but a program's exception is known only if a check finds it. */
   private long lastKnownFailure = -1;
 
+  /** When a job last failed after none had for 12 hours. */
+  private long endOfCalm = -1;
+
   private long lastSuccess = -1;
 
   /** The latest "New" that was not a repeat. */
@@ -59,6 +62,9 @@ final class JobMailbox {
     } else if (step.startsWith("job ")) {
       failed.put(words[1], now);
       unreported.add(words[1]);
+      if (now - lastKnownFailure >= QUIET) {
+        endOfCalm = now;
+      }
       if (words[2].equals("fails")) {
         lastKnownFailure = now;
       }
@@ -127,6 +133,7 @@ final class JobMailbox {
     return repeat != null
         && report != null
         && repeat.at() > report.at()
+        && repeat.at() >= endOfCalm
         && !repeat.isAboutThePast()
         && allClear.job().equals(repeat.job())
         && allClear.at() - lastKnownFailure < QUIET;

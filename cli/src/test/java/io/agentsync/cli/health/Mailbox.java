@@ -87,9 +87,20 @@ final class Mailbox {
             .toList();
     return !shown.isEmpty()
         && known.containsAll(shown)
+        && shown.stream().noneMatch(it -> mayBeWorse(line, it))
         && plot.setting.agents().stream()
             .filter(line::blames)
             .allMatch(agent -> shown.stream().anyMatch(it -> it.culprits().contains(agent)));
+  }
+
+  /** A death after an arrival is only a warning, until the wait has ended. */
+  private boolean mayBeWorse(MailLine line, Fault fault) {
+    return line.word().isEmpty()
+        && alarms(0, fault).stream()
+            .filter(it -> it.at() < line.at())
+            .reduce((first, next) -> next)
+            .filter(it -> it.text().contains("died after arriving"))
+            .isPresent();
   }
 
   private Optional<String> complaint(Fault fault, boolean wasKnown) {
