@@ -135,7 +135,10 @@ final class Mailbox {
     if (fault.isAFailedWait()) {
       return plot.failedWaits > 1;
     }
-    boolean lasts = previous.containsKey(fault) && plot.hasLasted(fault.since(), 2 * Plot.MINUTE);
+    // The first crashes of a loop are not yet a fault.
+    long since =
+        fault.kind() == Kind.CRASH_LOOP ? previous.getOrDefault(fault, -1L) : fault.since();
+    boolean lasts = previous.containsKey(fault) && plot.hasLasted(since, 2 * Plot.MINUTE);
     return earlierKinds.contains(kind(fault)) && !lasts;
   }
 
