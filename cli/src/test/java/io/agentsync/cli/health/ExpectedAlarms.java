@@ -132,7 +132,7 @@ record ExpectedAlarms(Plot plot) {
       return true;
     }
     if (recent(it.endings, 10 * MINUTE + MARGIN) >= 5
-        && (plot.setting.requiresAlive() || !it.crashes.isEmpty())) {
+        && (plot.setting.requiresAlive() || !it.crashes.isEmpty() || it.hadCrashedInJob)) {
       return true;
     }
     if (plot.firstArrival >= 0

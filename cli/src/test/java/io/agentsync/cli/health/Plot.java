@@ -114,6 +114,9 @@ final class Plot {
     /** Whether a wait has failed without it since it last started or completed one. */
     boolean missedAWait;
 
+    /** Whether it was dismissed after a crash, which its job may still remember. */
+    boolean hadCrashedInJob;
+
     final Set<String> errors = new HashSet<>();
     final List<Long> crashes = new ArrayList<>();
     final List<Long> endings = new ArrayList<>();
@@ -415,7 +418,8 @@ final class Plot {
     }
   }
 
-  private static void dismiss(Actor actor) {
+  private void dismiss(Actor actor) {
+    actor.hadCrashedInJob |= setting.inJob() && !actor.crashes.isEmpty();
     actor.dismissed = true;
     actor.crashes.clear();
   }

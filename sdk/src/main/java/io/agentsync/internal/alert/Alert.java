@@ -62,10 +62,11 @@ public record Alert(
    * <pre>
    * State              Observation                          Next state        Notice
    * none               present                              FIRING            new
-   * CLEARED            present                              FIRING, relapsed  new
    * FIRING             present with a new symptom           FIRING            new
    * FIRING             present and more severe              FIRING            worse
    * FIRING             present                              FIRING
+   * any other          present, not seen for "relapse"      FIRING            new
+   * CLEARED            present                              FIRING, relapsed  new
    * PAUSED, RETURNED   present in any other form            FIRING, relapsed  new
    * PAUSED, RETURNED   present or down for "lasting"        FIRING, relapsed  new
    * PAUSED, RETURNED   present                              RETURNED
@@ -101,6 +102,9 @@ public record Alert(
       return new Alert(phase, worst, symptoms.plus(found.symptoms()), since, now, relapsed)
           .step(other ? Notice.NEW : worse ? Notice.WORSE : null);
     }
+    if (hasPassed(delays.relapse(), seen, now)) {
+      return begin(found, false, now);
+    }
     Instant back =
         Collections.min(
             List.of(phase == Phase.RETURNED ? since : now, found.downSince().orElse(now)));
@@ -135,6 +139,15 @@ public record Alert(
   /** Returns whether the problem has not ended. */
   boolean open() {
     return phase != Phase.CLEARED;
+  }
+
+  /** Returns the state after an alarm has named this key, whichever key has caused that alarm. */
+  Alert reported() {
+    return phase == Phase.RETURNED ? in(Phase.FIRING) : this;
+  }
+
+  Alert with(Symptoms others) {
+    return new Alert(phase, severity, others, since, seen, relapsed);
   }
 
   private Alert in(Phase next) {

@@ -5,9 +5,11 @@ import io.agentsync.internal.alert.Changes.AllClear;
 import io.agentsync.internal.alert.Memory.Entry;
 import io.agentsync.internal.alert.Memory.Report;
 import io.agentsync.model.Problem;
+import io.agentsync.model.report.Incident.Condition;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,7 +23,7 @@ import java.util.stream.Collectors;
 final class Alerts {
   private final Map<ProblemKey, Entry> entries = new LinkedHashMap<>();
   private final Map<ProblemKey, Entry> before;
-  private final Set<ProblemKey> present = new HashSet<>();
+  private final Map<ProblemKey, Symptoms> present = new HashMap<>();
   private final Pace pace;
   private final Instant now;
 
@@ -57,8 +59,8 @@ final class Alerts {
     step.state()
         .ifPresentOrElse(
             it -> entries.put(key, new Entry(key, it, report)), () -> entries.remove(key));
-    if (observation instanceof Observation.Present) {
-      present.add(key);
+    if (observation instanceof Observation.Present found) {
+      present.merge(key, found.symptoms(), Symptoms::plus);
     }
     return step.notice();
   }
@@ -71,7 +73,7 @@ final class Alerts {
   }
 
   void cover(ProblemKey key, Report report) {
-    entries.computeIfPresent(key, (any, it) -> new Entry(key, it.alert(), report));
+    entries.computeIfPresent(key, (any, it) -> new Entry(key, it.alert().reported(), report));
   }
 
   /**
@@ -79,10 +81,10 @@ final class Alerts {
    * last key has ended, with the words of its latest alarm.
    */
   List<AllClear> finish(Check check, Set<Problem> unreadable) {
-    List<Entry> absent = all().stream().filter(it -> !present.contains(it.key())).toList();
+    List<Entry> absent = all().stream().filter(it -> !present.containsKey(it.key())).toList();
     Fates fates = new Fates(check, absent, unreadable);
-    Set<ProblemKey> covered = subjects(it -> present.contains(it.key()));
-    List<Report> ended = new ArrayList<>();
+    Set<ProblemKey> covered = subjects(it -> present.containsKey(it.key()));
+    List<Report> ended = endCrashesOfHungAgents();
     Set<ProblemKey> removed = new HashSet<>();
     for (Entry each : absent) {
       ProblemKey subject = each.report().subject();
@@ -94,18 +96,39 @@ final class Alerts {
         }
       }
     }
-    // A subject gets no all-clear while one of its keys is open, and never two at once.
+    // A subject gets no all-clear while its reason or one of its keys is open, and never two at
+    // once.
     Set<ProblemKey> skipped = subjects(it -> it.alert().open() && it.report().text().isPresent());
     List<AllClear> allClears = new ArrayList<>();
     ended.sort(Comparator.comparing(Report::at).reversed());
     for (Report each : ended) {
-      if (skipped.add(each.subject())) {
+      if (each.shared().flatMap(this::reportOf).isEmpty() && skipped.add(each.subject())) {
         String text = each.text().orElseThrow();
         allClears.add(new AllClear(each.subject(), text, !removed.contains(each.subject())));
       }
     }
     allClears.sort(Comparator.comparing(AllClear::text));
     return allClears;
+  }
+
+  /**
+   * An agent that has been restarted and hangs keeps its key, but its crash is over, and the next
+   * one is new. Returns the alarms that were about those crashes alone.
+   */
+  private List<Report> endCrashesOfHungAgents() {
+    List<Report> ended = new ArrayList<>();
+    for (Entry each : all()) {
+      Symptoms found = present.getOrDefault(each.key(), Symptoms.NONE);
+      if (found.conditions().equals(Set.of(Condition.STUCK))
+          && each.alert().symptoms().conditions().contains(Condition.CRASHED)) {
+        entries.put(each.key(), new Entry(each.key(), each.alert().with(found), each.report()));
+        Report last = before.getOrDefault(each.key(), each).report();
+        if (last.subject().equals(each.key()) && last.text().isPresent()) {
+          ended.add(last);
+        }
+      }
+    }
+    return ended;
   }
 
   private Set<ProblemKey> subjects(Predicate<Entry> wanted) {

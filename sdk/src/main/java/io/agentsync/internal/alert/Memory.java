@@ -43,8 +43,15 @@ public record Memory(
    *
    * @param subject what its message is about
    * @param text the words for its all-clear; empty if there has been no alarm, so none is owed
+   * @param shared the reason or error that it has in common with other alarms
    */
-  public record Report(ProblemKey subject, Instant at, Optional<String> text) {}
+  public record Report(
+      ProblemKey subject, Instant at, Optional<String> text, Optional<ProblemKey> shared) {
+
+    public Report(ProblemKey subject, Instant at, Optional<String> text) {
+      this(subject, at, text, Optional.empty());
+    }
+  }
 
   /**
    * A failure that has been counted, or a problem that may turn into one.

@@ -149,6 +149,7 @@ public final class Tracker {
               ? wasWarning(incident)
               : !notices.isEmpty() && !notices.containsValue(Notice.NEW);
       alarms.add(new Alarm(incident, Standing.COUNTS, worse, 0, keys.keySet()));
+      keys.keySet().stream().filter(this::hasReturned).forEach(changed::add);
       changed.forEach(it -> alerts.cover(it, reportOf(incident, words)));
     } else if (!notices.isEmpty()) {
       Stream.of(keys.keySet().stream(), blamed(incident), Stream.ofNullable(shared))
@@ -158,6 +159,10 @@ public final class Tracker {
           .findFirst()
           .ifPresent(earlier -> join(changed, earlier));
     }
+  }
+
+  private boolean hasReturned(ProblemKey key) {
+    return alerts.get(key).filter(it -> it.phase() == Phase.RETURNED).isPresent();
   }
 
   private void join(Set<ProblemKey> keys, Report report) {
@@ -238,7 +243,7 @@ public final class Tracker {
   private void addPast(Incident failure, Standing standing, Words words) {
     ProblemKey reason = ProblemKey.of(Kind.REASON, failure.reason());
     boolean relapse =
-        alerts.get(reason).filter(it -> it.phase() != Phase.FIRING).isPresent()
+        alerts.preview(reason, presence(failure)).state().filter(Alert::relapsed).isPresent()
             && alerts.observe(reason, presence(failure)).isPresent();
     if (relapse) {
       alerts.cover(reason, reportOf(failure, words));
@@ -258,7 +263,8 @@ public final class Tracker {
   }
 
   private Report reportOf(Incident incident, Words words) {
-    return new Report(ProblemKey.subjectOf(incident), now, Optional.of(words.text()));
+    return new Report(
+        ProblemKey.subjectOf(incident), now, Optional.of(words.text()), sharedKeyOf(incident));
   }
 
   private static Present presence(Incident incident) {

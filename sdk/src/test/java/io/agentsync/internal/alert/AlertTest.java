@@ -44,6 +44,7 @@ class AlertTest {
           another agent is missing   | 0 a, 10 a+b, 20 b                    | NEW NEW -
           it fails every night       | 0 dead, 10 FIXED, 99 FIXED, 999 dead, 1009 FIXED | NEW RESOLVED - NEW RESOLVED
           a relapse ends an hour later | 0 dead, 10 FIXED, 20 dead, 79 FIXED, 80 FIXED  | NEW RESOLVED NEW - RESOLVED
+          it is back after an hour   | 0 dead, 10 FIXED, 60 dead, 61 FIXED              | NEW RESOLVED NEW RESOLVED
           it keeps flapping          | 0 dead, 1 FIXED, 2 dead, 3 FIXED, 4 dead, 5 FIXED, 6 dead | NEW RESOLVED NEW - - - -
           it returns, and lasts      | 0 dead, 1 FIXED, 2 dead, 3 FIXED, 4 dead, 5 dead | NEW RESOLVED NEW - - NEW
           it returns, long down      | 0 dead, 1 FIXED, 2 dead, 3 FIXED, 9 down         | NEW RESOLVED NEW - NEW
