@@ -142,7 +142,13 @@ final class JobMailbox {
   /** Once a job has been held back, the all-clear of another job says nothing about it. */
   private boolean isCleared(String job, long seen) {
     boolean cleared = false;
+    boolean open = false;
     for (MailLine line : lines) {
+      open = line.isAgain() || line.isAboutThePast() ? open : line.isAlarm();
+      if (open && line.isAboutThePast()) {
+        // It does not take back the alarm about another job.
+        continue;
+      }
       if (!isOver(line) || line.job().equals(job) || line.at() <= seen) {
         cleared = isOver(line);
       }

@@ -182,8 +182,9 @@ final class Mailbox {
 
   private void remember(List<Fault> faults) {
     faults.forEach(it -> earlierKinds.add(kind(it)));
-    for (String agent : plot.in(Plot.State.PASSED_ON)) {
-      // An agent that stays in ERROR is reported like one that has crashed.
+    for (String agent :
+        plot.where(it -> it.state == Plot.State.PASSED_ON || it.state == Plot.State.STOPPED)) {
+      // An agent that stays in ERROR, as a job's stopped command does, is reported like a crash.
       if (isOpen(agent)) {
         earlierKinds.add(List.of(List.of(agent), Kind.DEATH));
       }

@@ -576,7 +576,7 @@ final class Plot {
     return where(it -> it.state == state);
   }
 
-  private List<String> where(Predicate<Actor> test) {
+  List<String> where(Predicate<Actor> test) {
     return actors.keySet().stream().filter(it -> test.test(actor(it))).toList();
   }
 

@@ -65,7 +65,7 @@ public record Alert(
    * FIRING             present with a new symptom           FIRING            new
    * FIRING             present and more severe              FIRING            worse
    * FIRING             present                              FIRING
-   * any other          present, not seen for "relapse"      FIRING            new
+   * CLEARED, PAUSED    present, not seen for "relapse"      FIRING            new
    * CLEARED            present                              FIRING, relapsed  new
    * PAUSED, RETURNED   present in any other form            FIRING, relapsed  new
    * PAUSED, RETURNED   present or down for "lasting"        FIRING, relapsed  new
@@ -95,14 +95,16 @@ public record Alert(
   }
 
   private Step present(Present found, Instant now, Delays delays) {
-    boolean other = found.symptoms().goBeyond(symptoms);
+    boolean other =
+        found.symptoms().goBeyond(symptoms)
+            || (found.downSince().isPresent() && symptoms.onlyHang());
     boolean worse = found.severity().compareTo(severity) > 0;
     if (phase == Phase.FIRING) {
       Severity worst = worse ? found.severity() : severity;
       return new Alert(phase, worst, symptoms.plus(found.symptoms()), since, now, relapsed)
           .step(other ? Notice.NEW : worse ? Notice.WORSE : null);
     }
-    if (hasPassed(delays.relapse(), seen, now)) {
+    if (phase != Phase.RETURNED && hasPassed(delays.relapse(), seen, now)) {
       return begin(found, false, now);
     }
     Instant back =

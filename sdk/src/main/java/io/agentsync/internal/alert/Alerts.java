@@ -119,8 +119,7 @@ final class Alerts {
     List<Report> ended = new ArrayList<>();
     for (Entry each : all()) {
       Symptoms found = present.getOrDefault(each.key(), Symptoms.NONE);
-      if (found.conditions().equals(Set.of(Condition.STUCK))
-          && each.alert().symptoms().conditions().contains(Condition.CRASHED)) {
+      if (found.onlyHang() && each.alert().symptoms().conditions().contains(Condition.CRASHED)) {
         entries.put(each.key(), new Entry(each.key(), each.alert().with(found), each.report()));
         Report last = before.getOrDefault(each.key(), each).report();
         if (last.subject().equals(each.key()) && last.text().isPresent()) {

@@ -37,14 +37,23 @@ final class Failures {
 
   /** Counts a failure. An error that is still going on announces one instead. */
   Novelty note(Incident incident) {
+    return note(incident, incident.endedAt().isPresent());
+  }
+
+  /** A team's failed attempt, which alone keeps its culprits, is not the end of its wait. */
+  Novelty noteVanished(Incident failure) {
+    return note(failure, failure.culprits().isEmpty());
+  }
+
+  private Novelty note(Incident incident, boolean isFinal) {
     Novelty novelty =
         incident.marks().stream()
             .map(it -> novelty(it, incident.blamed()))
             .max(Comparator.naturalOrder())
             .orElse(Novelty.COUNTED);
-    if (incident.endedAt().isPresent()) {
+    if (isFinal) {
       incident.marks().forEach(this::count);
-    } else if (incident.problem().severity() == Severity.ERROR) {
+    } else if (incident.endedAt().isPresent() || incident.problem().severity() == Severity.ERROR) {
       incident.marks().forEach(it -> add(it, false, incident.blamed()));
     }
     return novelty;

@@ -54,6 +54,10 @@ public record Symptoms(
         || isOtherError(quotedErrors, known.quotedErrors);
   }
 
+  boolean onlyHang() {
+    return conditions.equals(Set.of(Condition.STUCK));
+  }
+
   boolean haveOtherConditionThan(Symptoms known) {
     return !known.conditions.isEmpty() && !known.conditions.containsAll(conditions);
   }
@@ -62,12 +66,15 @@ public record Symptoms(
     return !known.isEmpty() && errors.stream().anyMatch(it -> !it.isEmpty() && !known.contains(it));
   }
 
+  /** After a new error of its own, an agent's wait will quote that error in other words. */
   public Symptoms plus(Symptoms other) {
     return new Symptoms(
         union(agents, other.agents),
         union(conditions, other.conditions),
         union(ownErrors, other.ownErrors),
-        union(quotedErrors, other.quotedErrors));
+        isOtherError(other.ownErrors, ownErrors)
+            ? other.quotedErrors
+            : union(quotedErrors, other.quotedErrors));
   }
 
   static <T extends Comparable<T>> Set<T> union(Set<T> some, Set<T> others) {

@@ -84,7 +84,7 @@ public final class Tracker {
     Set<Problem> unreadable = new LinkedHashSet<>(check.unreadable());
     Instant since = before.checked().orElse(pace.catchesUp() ? now.minus(FIRST_PERIOD) : now);
     latestFirst(check.vanished().apply(since.minus(pace.overlap()), unreadable))
-        .filter(it -> failures.note(it) == Novelty.NEW && isWorthReporting(it))
+        .filter(it -> failures.noteVanished(it) == Novelty.NEW && isWorthReporting(it))
         .forEach(it -> addPast(it, Standing.VANISHED, words.apply(it)));
     check.troubled().forEach(failures::note);
 
@@ -179,8 +179,9 @@ public final class Tracker {
     Map<ProblemKey, Present> keys = new LinkedHashMap<>();
     HealthProblem problem = incident.problem();
     for (Culprit each : incident.culprits()) {
-      if (each.ownError() || !isKnownAtItsWait(incident, each)) {
-        keys.put(ProblemKey.of(Kind.AGENT, each.name()), presence(incident, each));
+      ProblemKey agent = ProblemKey.of(Kind.AGENT, each.name());
+      if (each.ownError() || openBefore(agent).isPresent() || !isKnownAtItsWait(incident, each)) {
+        keys.put(agent, presence(incident, each));
       }
     }
     if (incident.isEvent() || keys.isEmpty()) {

@@ -38,6 +38,7 @@ class AlertTest {
           it becomes an error        | 0 late, 10 overdue, 20 late, 30 overdue | NEW WORSE - -
           a late agent hangs         | 0 late, 10 hung                      | NEW -
           a hung agent crashes       | 0 hung, 10 dead                      | NEW NEW
+          a hung agent is stopped    | 0 hung, 10 stopped, 20 stopped       | NEW NEW -
           a crashed agent hangs      | 0 dead, 10 hung                      | NEW NEW
           each error is new once     | 0 401, 10 503, 20 401                | NEW NEW -
           it dies after its error    | 0 401, 10 dead                       | NEW -
@@ -103,6 +104,8 @@ class AlertTest {
       case "down" ->
           new Present(
               Severity.ERROR, agent(Condition.CRASHED, ""), Optional.of(now.minusSeconds(60)));
+      case "stopped" ->
+          new Present(Severity.WARNING, agent(Condition.MISSING, ""), Optional.of(now));
       case "401", "503" -> new Present(Severity.ERROR, agent(Condition.CRASHED, word));
       case "a", "b", "a+b" ->
           new Present(Severity.ERROR, Symptoms.blaming(Set.of(word.split("\\+", -1))));
