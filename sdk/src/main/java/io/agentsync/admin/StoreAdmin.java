@@ -102,6 +102,9 @@ public final class StoreAdmin {
   /** Keeps {@link #remove} from blocking indefinitely on a busy store. */
   private static final Duration REMOVAL_TIMEOUT = Duration.ofSeconds(5);
 
+  /** One thread reads the store, and cannot keep more than this many others busy. */
+  private static final int MOST_THREADS = 4;
+
   private final ScopeContext context;
   private final JournalStore store;
 
@@ -220,6 +223,11 @@ public final class StoreAdmin {
     SurveyFiles files = new SurveyFiles(store.location(), load, save);
     inspector.saveSurveys(files);
     cache.saveTo(files);
+  }
+
+  /** Lets the first report on many jobs use up to four threads, as far as there are processors. */
+  public void reportInParallel() {
+    cache.settleOn(Math.min(MOST_THREADS, Runtime.getRuntime().availableProcessors()));
   }
 
   /** Sets who is told how far a long report or cleanup has come. */

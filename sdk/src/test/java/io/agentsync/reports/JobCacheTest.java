@@ -20,6 +20,7 @@ import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
@@ -128,6 +129,20 @@ class JobCacheTest {
     allReports(newProcess());
 
     assertThat(read).containsExactlyInAnyOrder("good", "failed");
+  }
+
+  @Test
+  void severalThreadsChangeNoReport_evenBesideADamagedJob() throws Exception {
+    for (int i = 0; i < 6; i++) {
+      jobs.complete("good-" + i);
+      age("good-" + i);
+    }
+    Files.writeString(gatherOf("good-3"), "\n{\"kind\":7}\n", StandardOpenOption.APPEND);
+    age("good-3");
+    StoreAdmin parallel = newProcess();
+    parallel.reportInParallel();
+
+    assertThat(allReports(parallel)).isEqualTo(allReports(newProcess()));
   }
 
   @Test

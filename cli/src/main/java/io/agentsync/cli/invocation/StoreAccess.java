@@ -196,6 +196,7 @@ public final class StoreAccess {
     scope.run().ifPresent(scope.isJob() ? builder::job : builder::run);
     AgentSynchronizer synchronizer = builder.build();
     synchronizer.admin().readResultsOnDemand();
+    synchronizer.admin().reportInParallel();
     // In a pipe, the next program may be using the terminal, as less does.
     if (console.errIsTerminal() && console.outIsTerminal() && !options.quiet) {
       call.answers().columns().ifPresent(console.progress()::fitInto);

@@ -157,18 +157,24 @@ public final class GatherRecordCodec {
     return positions.size() == values.size() ? List.copyOf(positions) : List.of();
   }
 
+  /** Asks for the fields in the order of {@link #writeResult}, or the line is parsed twice. */
   private static Deliver delivery(FieldReader in) throws DamagedRecordException {
+    String op = in.id("op");
+    String agent = in.agent("agent");
+    Optional<StoredPayload> payload = in.payload();
+    long bytes = in.countOrZero("bytes");
+    boolean optional = in.optionalFlag("optional");
     FieldReader value = in.findObject("value");
     ResultReference reference = value == null ? null : reference(value);
     return new Deliver(
-        in.id("op"),
-        in.agent("agent"),
-        reference == null ? in.payload() : Optional.of(reference),
-        reference == null ? in.countOrZero("bytes") : reference.size(),
+        op,
+        agent,
+        reference == null ? payload : Optional.of(reference),
+        reference == null ? bytes : reference.size(),
         failure(in.findObject("failure")),
         in.moment(),
         ErrorDetailCodec.read(in),
-        in.optionalFlag("optional"));
+        optional);
   }
 
   private static ResultReference reference(FieldReader in) throws DamagedRecordException {

@@ -62,10 +62,16 @@ final class PlainLineReader extends FieldReader {
 
   @Override
   Optional<StoredPayload> payload() throws DamagedRecordException {
-    if (line.length > Json.SHORT && comesNext(Json.PAYLOAD)) {
+    if (!comesNext(Json.PAYLOAD)) {
+      return Optional.empty();
+    }
+    if (line.length > Json.SHORT) {
       throw notPlain();
     }
-    return super.payload();
+    // A plain value would be written again exactly as it stands here.
+    int from = at;
+    nextValue(null, true);
+    return Optional.of(new PayloadBytes(Arrays.copyOfRange(line, from, at)));
   }
 
   @Override

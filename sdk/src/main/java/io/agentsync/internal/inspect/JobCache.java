@@ -35,7 +35,7 @@ public final class JobCache {
 
   private static final String READING = "Reading jobs";
 
-  /** Runs all reports on one job. */
+  /** Runs all reports on one job. It may be called for several jobs at the same time. */
   public interface Settler {
     /** Returns what they say, unless the job is not settled. */
     Optional<SettledJob> settle(JobCopy copy, Optional<Cancellation> cancellation);
@@ -46,6 +46,7 @@ public final class JobCache {
   private final String topic;
   private Optional<SurveyFiles> files = Optional.empty();
   private Progress progress = Progress.NONE;
+  private int threads = 1;
   private @Nullable CachedJobs cached;
 
   /** Creates a cache for reports whose advice is worded for a reader. */
@@ -63,6 +64,11 @@ public final class JobCache {
 
   public synchronized void onProgress(Progress listener) {
     progress = listener;
+  }
+
+  /** Settles jobs on this many threads. With one, which is the default, no thread is started. */
+  public synchronized void settleOn(int count) {
+    threads = count;
   }
 
   static boolean isWorthUsing(int jobs) {
@@ -87,13 +93,15 @@ public final class JobCache {
     if (complete || cached.isNearlyFull()) {
       cached.retain(keep);
     }
-    Search search = new Search(cached, cancellations, wanted.size());
+    OrderedTasks settling = new OrderedTasks(threads, JobCopy.MOST_BYTES);
+    Search search = new Search(cached, cancellations, wanted.size(), settling);
     progress.update(READING, 0, wanted.size());
-    try {
+    try (settling) {
       if (!wanted.isEmpty()) {
         store.runVersions(wanted, JobJournals.KINDS, search::check);
       }
       search.readChanged();
+      settling.finish();
     } finally {
       progress.update(READING, wanted.size(), wanted.size());
     }
@@ -107,14 +115,20 @@ public final class JobCache {
     private final CachedJobs known;
     private final Map<String, Cancellation> cancellations;
     private final int total;
+    private final OrderedTasks settling;
     private final Map<String, RunVersion> changed = new LinkedHashMap<>();
     private int done;
     private boolean full;
 
-    Search(CachedJobs known, Map<String, Cancellation> cancellations, int total) {
+    Search(
+        CachedJobs known,
+        Map<String, Cancellation> cancellations,
+        int total,
+        OrderedTasks settling) {
       this.known = known;
       this.cancellations = cancellations;
       this.total = total;
+      this.settling = settling;
     }
 
     private long version(RunVersion job) {
@@ -139,13 +153,19 @@ public final class JobCache {
     }
 
     void readChanged() {
-      new JobCopier(store).copy(List.copyOf(changed.values()), this::settle);
+      new JobCopier(store, settling::makeRoom).copy(List.copyOf(changed.values()), this::settle);
       changed.clear();
     }
 
     private void settle(RunVersion job, Optional<JobCopy> copy) {
-      Optional<SettledJob> settled =
-          copy.flatMap(it -> settler.settle(it, Optional.ofNullable(cancellations.get(job.run()))));
+      Optional<Cancellation> cancellation = Optional.ofNullable(cancellations.get(job.run()));
+      settling.add(
+          copy.map(JobCopy::bytes).orElse(0L),
+          () -> copy.flatMap(it -> settler.settle(it, cancellation)),
+          settled -> remember(job, settled));
+    }
+
+    private void remember(RunVersion job, Optional<SettledJob> settled) {
       if (known.put(job.run(), new Entry(version(job), settled))) {
         found.put(job.run(), settled);
       } else {

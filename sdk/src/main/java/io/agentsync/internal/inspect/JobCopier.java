@@ -21,15 +21,17 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Reads all journals of many jobs with few requests, and holds one job in memory at a time. */
+/** Reads all journals of many jobs with few requests, and passes them on one job at a time. */
 final class JobCopier {
 
   /** On a server, one bad journal may fail every batch that it is in. */
   private static final int MOST_FAILURES = 32;
 
   private final JournalStore store;
+  private final LongConsumer makeRoom;
 
   /** The journals of each job that have yet to be passed on. */
   private final Map<String, List<JournalName>> unread = new LinkedHashMap<>();
@@ -38,8 +40,9 @@ final class JobCopier {
   private boolean incomplete;
   private int added;
 
-  JobCopier(JournalStore store) {
+  JobCopier(JournalStore store, LongConsumer makeRoom) {
     this.store = store;
+    this.makeRoom = makeRoom;
   }
 
   /**
@@ -96,7 +99,7 @@ final class JobCopier {
     String job = contents.name().space().run().orElseThrow();
     JobCopy whole = copy;
     if (whole == null) {
-      whole = new JobCopy(store, job);
+      whole = new JobCopy(store, job, makeRoom);
       copy = whole;
       incomplete = false;
       added = 0;

@@ -5,6 +5,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -87,6 +88,11 @@ public final class Threads {
         new LinkedBlockingQueue<>(),
         new Daemons(name),
         (work, closed) -> work.run());
+  }
+
+  /** Returns a pool whose threads start on demand, and end with its shutdown. */
+  public static ExecutorService pool(String name, int threads) {
+    return Executors.newFixedThreadPool(threads, new Daemons(name));
   }
 
   /** Waits even if the thread is interrupted, and preserves the interrupt status. */

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 
 /**
  * The journals of one job in memory, as a store of their own. Any number of reports can read them
@@ -20,12 +21,13 @@ import java.util.function.Consumer;
  */
 public final class JobCopy extends ReadOnlyStore {
 
-  /** Leaves room for the reports in a small heap. */
-  private static final long MOST_BYTES = Runtime.getRuntime().maxMemory() / 16;
+  /** The limit for all copies at one time, which leaves room for the reports in a small heap. */
+  public static final long MOST_BYTES = Runtime.getRuntime().maxMemory() / 16;
 
   private final String job;
   private final Map<JournalName, JournalCopy> journals = new TreeMap<>();
   private final StoreView view = new CopyView(this);
+  private final LongConsumer makeRoom;
   private long bytes;
 
   /** Thrown when the copy cannot stand in for the store. */
@@ -37,9 +39,15 @@ public final class JobCopy extends ReadOnlyStore {
     }
   }
 
-  public JobCopy(JournalStore store, String job) {
+  /**
+   * Creates an empty copy.
+   *
+   * @param makeRoom is given the copy's size whenever that grows
+   */
+  public JobCopy(JournalStore store, String job, LongConsumer makeRoom) {
     super(store);
     this.job = job;
+    this.makeRoom = makeRoom;
   }
 
   public String job() {
@@ -63,6 +71,11 @@ public final class JobCopy extends ReadOnlyStore {
     if (bytes > MOST_BYTES) {
       throw new BeyondTheJob();
     }
+    makeRoom.accept(bytes);
+  }
+
+  public long bytes() {
+    return bytes;
   }
 
   /** Returns the view for reports, in which the gathers appear among the sync points. */

@@ -46,7 +46,8 @@ class RecordOrderTest {
   }
 
   static Stream<byte[]> syncLines() {
-    return SyncRecordCodecTest.records().map(SyncRecordCodec::encode);
+    return Stream.concat(SyncRecordCodecTest.records(), GatherRecordCodecTest.records())
+        .map(SyncRecordCodec::encode);
   }
 
   static Stream<byte[]> agentLines() {
