@@ -35,6 +35,11 @@ record DirectoryLayout(Path root) {
     return checked(root, "settings").resolve(SETTINGS);
   }
 
+  /** Does not check for a link, because nothing is read or written through this path. */
+  boolean hasSettings() {
+    return root.resolve("settings").resolve(SETTINGS).toFile().exists();
+  }
+
   /** Returns the directory of a run, or of the store for what is in no run. */
   private Path base(Space space) {
     return space.run().map(this::run).orElse(root);

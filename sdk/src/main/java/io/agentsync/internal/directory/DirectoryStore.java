@@ -312,8 +312,9 @@ final class DirectoryStore
   public Journal create(JournalName name) {
     Path path = layout.journal(name);
     while (true) {
-      own.requireWritable(name.space(), path);
-      createFile(path);
+      if (!createFile(path)) {
+        own.requireWritable(name.space(), path);
+      }
       Optional<DirectoryJournal> created = DirectoryJournal.open(name, path, files);
       if (created.isPresent()) {
         return created.get().marking(changes);
@@ -321,15 +322,21 @@ final class DirectoryStore
     }
   }
 
-  /** Creates the store too, if it does not exist or has been deleted meanwhile. */
-  private void createFile(Path path) {
+  /**
+   * Returns whether this call has created the file. Creates the store too, if it does not exist or
+   * has been deleted meanwhile.
+   */
+  private boolean createFile(Path path) {
     try {
-      if (StateFiles.createFile(path) && !StateFiles.isThere(layout.settings())) {
+      boolean created = StateFiles.createFile(path);
+      if (created && !layout.hasSettings()) {
         createStore();
       }
+      return created;
     } catch (NoSuchFileException e) {
       createStore();
       StateFiles.createDirectories(Objects.requireNonNull(path.getParent()));
+      return false;
     } catch (IOException e) {
       throw FileErrors.of(path, "cannot be created", e);
     }

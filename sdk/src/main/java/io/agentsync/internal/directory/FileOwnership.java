@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.UserPrincipal;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -35,9 +36,36 @@ final class FileOwnership {
   private static final int FOR_OTHERS = 0007;
   private static final int GROUP_WRITE = 0020;
   private static final int READ_WRITE = 0666;
+  private static final int TYPE = 0170000;
+  private static final int DIRECTORY = 0040000;
 
   /** The permissions and the set-group-ID bit. A sticky bit would keep the owner from deleting. */
   private static final int INHERITED = 02777;
+
+  /** The owner, group and mode of a file, which take a single system call to read. */
+  private record Access(int user, int group, int mode) {
+
+    static Access of(Path file, LinkOption... options) throws IOException {
+      Map<String, Object> found = Files.readAttributes(file, "unix:uid,gid,mode", options);
+      return new Access(number(found, "uid"), number(found, "gid"), number(found, "mode"));
+    }
+
+    private static int number(Map<String, Object> attributes, String name) {
+      return (Integer) Objects.requireNonNull(attributes.get(name));
+    }
+
+    boolean isRoots() {
+      return user == 0;
+    }
+
+    boolean isDirectory() {
+      return (mode & TYPE) == DIRECTORY;
+    }
+
+    boolean isOpenToGroup() {
+      return (mode & GROUP_WRITE) != 0 && group != 0;
+    }
+  }
 
   private FileOwnership() {}
 
@@ -47,8 +75,7 @@ final class FileOwnership {
   }
 
   private static boolean isRoots(Path file) throws IOException {
-    return FileSemantics.ofPlatform().posixOwners()
-        && Files.getAttribute(file, "unix:uid").equals(0);
+    return FileSemantics.ofPlatform().posixOwners() && Access.of(file).isRoots();
   }
 
   /** Returns the user of this process. In a container, it may have a number, but no name. */
@@ -63,11 +90,22 @@ final class FileOwnership {
     return Files.getOwner(ownersFile(store));
   }
 
-  private static Path ownersFile(Path store) throws IOException {
+  private static Path ownersFile(Path store) {
     Path settings = store.resolve("settings");
-    return Files.isDirectory(settings, LinkOption.NOFOLLOW_LINKS) && !isRoots(settings)
-        ? settings
-        : store;
+    return isDirectoryOfUser(settings) ? settings : store;
+  }
+
+  /** Returns whether a path names a real directory that does not belong to root. */
+  private static boolean isDirectoryOfUser(Path path) {
+    if (!FileSemantics.ofPlatform().posixOwners()) {
+      return Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS);
+    }
+    try {
+      Access found = Access.of(path, LinkOption.NOFOLLOW_LINKS);
+      return found.isDirectory() && !found.isRoots();
+    } catch (IOException e) {
+      return false;
+    }
   }
 
   /**
@@ -88,11 +126,12 @@ final class FileOwnership {
     try {
       if (BY_ROOT) {
         Path model = store == null ? directory : ownersFile(store);
+        Access parent = Access.of(directory);
         if (!isRoots(model)) {
           giveAway(created, model);
-        } else if (!isRoots(directory)) {
+        } else if (!parent.isRoots()) {
           giveAway(created, directory);
-        } else if (store != null && isOpenToGroup(directory)) {
+        } else if (store != null && parent.isOpenToGroup()) {
           share(created, directory, INHERITED & ~FOR_OTHERS);
         }
       } else if (store != null && hasSettingsOfAnotherUser(store, created)) {
@@ -113,11 +152,6 @@ final class FileOwnership {
     return !Files.getOwner(store.resolve("settings")).equals(Files.getOwner(own));
   }
 
-  private static boolean isOpenToGroup(Path directory) throws IOException {
-    return (mode(directory) & GROUP_WRITE) != 0
-        && !Files.getAttribute(directory, "unix:gid").equals(0);
-  }
-
   private static void giveAway(Path created, Path model) throws IOException {
     PosixFileAttributes wanted = Files.readAttributes(model, PosixFileAttributes.class);
     view(created).setOwner(wanted.owner());
@@ -131,7 +165,7 @@ final class FileOwnership {
       // A socket cannot be changed without following links. Its process also polls.
       return;
     }
-    int mode = (mode(directory) & mask) | FOR_OWNER;
+    int mode = (Access.of(directory).mode() & mask) | FOR_OWNER;
     // With write access for everyone, this user need not be a member of the group.
     if ((mode & FOR_OTHERS) != FOR_OTHERS) {
       view(created).setGroup(Files.readAttributes(directory, PosixFileAttributes.class).group());
@@ -141,10 +175,6 @@ final class FileOwnership {
         "unix:mode",
         found.isDirectory() ? mode : mode & READ_WRITE,
         LinkOption.NOFOLLOW_LINKS);
-  }
-
-  private static int mode(Path file) throws IOException {
-    return (Integer) Files.getAttribute(file, "unix:mode");
   }
 
   private static PosixFileAttributeView view(Path file) {
