@@ -33,16 +33,22 @@ final class Driver {
    * @param warmUp how long each works before its first turn
    * @param span how long a turn is
    * @param javaFlags flags of the JVMs that warm up
+   * @param finishedJobs the size of the store for {@link ReportWorkload}
    */
-  private record Effort(int turns, Duration warmUp, Duration span, List<String> javaFlags) {
+  private record Effort(
+      int turns, Duration warmUp, Duration span, List<String> javaFlags, int finishedJobs) {
 
     static final Effort FULL =
-        new Effort(20, Duration.ofSeconds(30), Duration.ofMillis(600), List.of());
+        new Effort(20, Duration.ofSeconds(30), Duration.ofMillis(600), List.of(), 20_000);
 
     /** Leaves out the JVM's second compiler, which would still be at work after the warm-up. */
     static final Effort QUICK =
         new Effort(
-            3, Duration.ofSeconds(4), Duration.ofMillis(700), List.of("-XX:TieredStopAtLevel=1"));
+            3,
+            Duration.ofSeconds(4),
+            Duration.ofMillis(700),
+            List.of("-XX:TieredStopAtLevel=1"),
+            5_000);
   }
 
   private static final List<PeerKind> ALL =
@@ -133,6 +139,9 @@ final class Driver {
       case "postgresql" -> postgres();
       case "dbos" -> DbosWorkload.measure(setup.disk(), Math.max(DBOS_TURNS, effort.turns()));
       case "list" -> list(10_000);
+      case "report" ->
+          new ReportWorkload(setup.disk(), effort.finishedJobs())
+              .measure(Effort.QUICK.turns(), earlier);
       default -> throw new IllegalArgumentException("Unknown workload: " + workload + ".");
     }
   }
