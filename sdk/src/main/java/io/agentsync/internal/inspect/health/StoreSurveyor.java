@@ -147,17 +147,16 @@ public final class StoreSurveyor {
 
   /** Surveys and diagnoses one job. */
   public Everything everything(JobIndex job) {
-    List<WaitStatus> waits = new ArrayList<>();
     List<WaitDiagnosis> diagnoses = new ArrayList<>();
     Pass pass = new Pass(job, true, true);
     pass.run(
         read -> {
-          waits.addAll(describeEach(read, pass.problems));
+          read.subjects().forEach(it -> pass.problems.addAll(it.problems()));
           diagnoses.addAll(diagnoseEach(read, any -> true));
         },
         settled -> {});
     return new Everything(
-        waits,
+        diagnoses.stream().map(WaitDiagnosis::point).toList(),
         diagnoses,
         pass.causes,
         pass.troubledAgents(),
