@@ -137,7 +137,7 @@ class PagesTest {
     String pom = Files.readString(Page.ROOT.resolve("pom.xml"));
     String text =
         Files.readString(Page.ROOT.resolve("docs/java.md"))
-            + Files.readString(Page.ROOT.resolve("docs/reference.md"));
+            + Files.readString(Page.ROOT.resolve("docs/reference/library.md"));
     String version = "<version>" + between(pom, "<version>", "</version>") + "</version>";
     assertThat(Page.ROOT.resolve("README.md"))
         .content()

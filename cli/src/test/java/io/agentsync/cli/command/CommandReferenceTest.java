@@ -38,7 +38,7 @@ class CommandReferenceTest {
 
       This page has the same content as the built-in help. `ID` stands for a sync point, and `ID#N` for its Nth
       [generation](concepts.md#generations). The [reference](reference.md) covers
-      [store locations](reference.md#store-locations), [durations](reference.md#durations),
+      [store locations](reference/stores.md#store-locations), [durations](reference.md#durations),
       [output formats](reference.md#output-formats), [environment variables](reference.md#environment-variables) and
       [exit codes](reference.md#exit-codes).
       """;

@@ -9,10 +9,10 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The tables of {@code docs/internals/contract.md}. */
+/** The tables of the pages in {@code docs/internals/contract}. */
 final class Contract {
 
-  static final Path PAGE = Path.of("..", "docs", "internals", "contract.md");
+  private static final Path PAGES = Path.of("..", "docs", "internals", "contract");
 
   private static final Pattern CODE = Pattern.compile("`([^`]+)`");
 
@@ -84,10 +84,14 @@ final class Contract {
   }
 
   private static List<String> lines() {
-    try {
-      return Files.readAllLines(PAGE);
+    List<String> lines = new ArrayList<>();
+    try (Stream<Path> pages = Files.list(PAGES)) {
+      for (Path page : pages.sorted().toList()) {
+        lines.addAll(Files.readAllLines(page));
+      }
+      return lines;
     } catch (IOException e) {
-      throw new AssertionError(PAGE + " cannot be read", e);
+      throw new AssertionError(PAGES + " cannot be read", e);
     }
   }
 }
