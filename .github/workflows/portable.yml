@@ -1,5 +1,5 @@
 # Runs the portable tests on the real systems. scripts/check-windows runs the same tests under Wine.
-# Also runs everything that .ci/run does on Linux and, on macOS, the two commands of the README.
+# Also runs .ci/run on Linux, the quick tests on Java 17 and 25 and, on macOS, the README's two commands.
 name: Tests
 
 on: [push, pull_request]
@@ -64,6 +64,30 @@ jobs:
         if: failure()
         with:
           name: ci-log
+          path: check.log
+          if-no-files-found: ignore
+
+  quick:
+    strategy:
+      fail-fast: false
+      matrix:
+        java: [17, 25]
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: ${{ matrix.java }}
+          cache: maven
+      - run: scripts/check
+      - uses: actions/upload-artifact@v7
+        if: failure()
+        with:
+          name: quick-log-${{ matrix.java }}
           path: check.log
           if-no-files-found: ignore
 

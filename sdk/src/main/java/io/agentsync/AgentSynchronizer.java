@@ -273,18 +273,17 @@ public final class AgentSynchronizer implements AutoCloseable {
   }
 
   /**
-   * Like {@link SynchronizedAgent#syncWithAgents(String, Set) syncWithAgents}, for an unregistered
-   * agent, with the team that an existing sync point was declared or last opened with. If there is
-   * no such sync point, the future fails with {@link UnknownSyncPointException}.
+   * Arrives at an existing sync point without blocking, and waits for the team that it was declared
+   * or last opened with. The agent need not be registered. If there is no such sync point, the
+   * future fails with {@link UnknownSyncPointException}.
    */
   public CompletableFuture<SyncResult> joinSyncPoint(String syncId, String agent) {
     return joinSyncPoint(syncId, agent, SyncOptions.none());
   }
 
   /**
-   * Like {@link SynchronizedAgent#syncWithAgents(String, Set) syncWithAgents}, for an unregistered
-   * agent, with options and the team of {@link #joinSyncPoint(String, String)}. A quorum in the
-   * options is ignored.
+   * Arrives at an existing sync point without blocking, as {@link #joinSyncPoint(String, String)}
+   * does, but with options. A quorum in the options is ignored.
    */
   public CompletableFuture<SyncResult> joinSyncPoint(
       String syncId, String agent, SyncOptions options) {
@@ -292,8 +291,8 @@ public final class AgentSynchronizer implements AutoCloseable {
   }
 
   /**
-   * Like {@link SynchronizedAgent#syncWithAgents(String, Set) syncWithAgents}, for an unregistered
-   * agent.
+   * Arrives at a sync point without blocking, creates it if necessary, and waits for the given
+   * agents with the default options. The agent need not be registered.
    */
   public CompletableFuture<SyncResult> joinOrCreateSyncPoint(
       String syncId, String agent, Set<String> agents) {
@@ -301,8 +300,8 @@ public final class AgentSynchronizer implements AutoCloseable {
   }
 
   /**
-   * Like {@link SynchronizedAgent#syncWithAgents(String, Set) syncWithAgents}, for an unregistered
-   * agent, with a timeout.
+   * Arrives at a sync point without blocking, creates it if necessary, and waits for the given
+   * agents until the timeout. The agent need not be registered.
    */
   public CompletableFuture<SyncResult> joinOrCreateSyncPoint(
       String syncId, String agent, Set<String> agents, Duration timeout) {
@@ -311,10 +310,10 @@ public final class AgentSynchronizer implements AutoCloseable {
   }
 
   /**
-   * Like {@link SynchronizedAgent#syncWithAgents(String, Set) syncWithAgents}, for an unregistered
-   * agent: arrives at a sync point without blocking, and creates the sync point if necessary. The
-   * future completes when the generation ends, with the same outcome for all agents. It completes
-   * normally even if the generation fails, so check {@link SyncResult#success}.
+   * Arrives at a sync point without blocking, and creates the sync point if necessary. The agent
+   * need not be registered. The future completes when the generation ends, with the same outcome
+   * for all agents. It completes normally even if the generation fails, so check {@link
+   * SyncResult#success}.
    *
    * <p>Each call applies to the first generation whose outcome this agent has not yet received.
    * Generations that completed before the agent's process started are skipped, except in a run,
@@ -359,11 +358,11 @@ public final class AgentSynchronizer implements AutoCloseable {
   }
 
   /**
-   * Like {@link SynchronizedAgent#syncWithAgents(String, Set) syncWithAgents}, for an unregistered
-   * agent that blocks until the generation ends. This is the blocking form of {@link
-   * #joinOrCreateSyncPoint(String, String, Set, SyncOptions)}, and it implies {@link
-   * SyncOptions.Builder#blocking}. Unlike {@link Agent#meet}, it returns the result even if the
-   * generation fails, so check {@link SyncResult#success} or call {@link SyncResult#orThrow}.
+   * Arrives at a sync point, and blocks until the generation ends. The agent need not be
+   * registered. This is the blocking form of {@link #joinOrCreateSyncPoint(String, String, Set,
+   * SyncOptions)}, and it implies {@link SyncOptions.Builder#blocking}. Unlike {@link Agent#meet},
+   * it returns the result even if the generation fails, so check {@link SyncResult#success} or call
+   * {@link SyncResult#orThrow}.
    *
    * <p>If the thread is interrupted after the generation has ended, the result is returned with the
    * interrupt flag set.
@@ -376,9 +375,9 @@ public final class AgentSynchronizer implements AutoCloseable {
   }
 
   /**
-   * Like {@link SynchronizedAgent#syncWithAgents(String, Set) syncWithAgents}, for an unregistered
-   * agent that blocks, with the team that the sync point was declared or last opened with. This is
-   * the blocking form of {@link #joinSyncPoint}.
+   * Arrives at an existing sync point, and blocks until the generation ends. It waits for the team
+   * that the sync point was declared or last opened with. This is the blocking form of {@link
+   * #joinSyncPoint}.
    *
    * @throws UnknownSyncPointException if there is no such sync point
    */
@@ -388,8 +387,8 @@ public final class AgentSynchronizer implements AutoCloseable {
   }
 
   /**
-   * Like {@link SynchronizedAgent#syncWithAgents(String, Set) syncWithAgents}, for an unregistered
-   * agent that blocks, with the default options.
+   * Arrives at a sync point with the default options, and blocks until the generation ends. The
+   * agent need not be registered.
    */
   public SyncResult meet(String syncId, String agent, Set<String> agents)
       throws InterruptedException {
@@ -397,11 +396,10 @@ public final class AgentSynchronizer implements AutoCloseable {
   }
 
   /**
-   * Unlike {@link SynchronizedAgent#syncWithAgents(String, Set) syncWithAgents}, records an arrival
-   * and returns without waiting. This suits agents that can only make short calls. The arrival
-   * outlives this process: it stays until the generation ends or you {@linkplain #withdraw
-   * withdraw} it. If it is the first arrival, the default timeout is 30 minutes. Use {@link
-   * #awaitSyncPoint(String, long, Duration)} to get the outcome.
+   * Records an arrival and returns without waiting. This suits agents that can only make short
+   * calls. The arrival outlives this process: it stays until the generation ends or you {@linkplain
+   * #withdraw withdraw} it. If it is the first arrival, the default timeout is 30 minutes. Use
+   * {@link #awaitSyncPoint(String, long, Duration)} to get the outcome.
    *
    * <p>Calls with the same {@link SyncOptions.Builder#after after} option always refer to the same
    * generation, even once it has ended, so they are safe to retry.

@@ -43,7 +43,7 @@ class ArchitectureTest {
           "io.agentsync.cli.render",
           "io.agentsync.cli.stats",
           "io.agentsync.cli.html",
-          "io.agentsync.cli.mcp.answer");
+          "io.agentsync.cli.coding.mcp.answer");
 
   @ArchTest
   static void eachPackageUsesOnlyTheOnesBeforeIt(JavaClasses all) {
@@ -53,15 +53,15 @@ class ArchitectureTest {
                 "render",
                 "stats",
                 "html",
-                "mcp.answer",
                 "monitor",
                 "live",
-                "setup",
-                "mcp",
                 "invocation",
                 "help",
                 "runner",
                 "changes",
+                "coding.mcp.answer",
+                "coding.setup",
+                "coding.mcp",
                 "command.agent",
                 "command")
             .map("io.agentsync.cli."::concat)
@@ -76,6 +76,17 @@ class ArchitectureTest {
           .check(all);
     }
   }
+
+  @ArchTest
+  static final ArchRule ONLY_THREE_SUBCOMMANDS_KNOW_CODING_CLIENTS =
+      noClasses()
+          .that()
+          .resideOutsideOfPackage("io.agentsync.cli.coding..")
+          .and()
+          .haveNameNotMatching(".*\\.command\\.(Mcp|Setup|Doctor)Command(\\$.*)?")
+          .should()
+          .dependOnClassesThat()
+          .resideInAPackage("io.agentsync.cli.coding..");
 
   @ArchTest
   static final ArchRule RENDER_SEES_VALUES_ONLY =
@@ -137,7 +148,7 @@ class ArchitectureTest {
           .that(RENDERING)
           .or()
           .resideInAnyPackage(
-              "io.agentsync.cli.monitor", "io.agentsync.cli.live", "io.agentsync.cli.mcp")
+              "io.agentsync.cli.monitor", "io.agentsync.cli.live", "io.agentsync.cli.coding.mcp")
           .should()
           .dependOnClassesThat()
           .resideInAPackage("picocli..");
@@ -168,7 +179,7 @@ class ArchitectureTest {
           .and()
           .doNotBelongToAnyOf(JsonText.class)
           .and()
-          .resideOutsideOfPackage("io.agentsync.cli.setup")
+          .resideOutsideOfPackage("io.agentsync.cli.coding.setup")
           .should()
           .dependOnClassesThat()
           .resideInAPackage("tools.jackson..");

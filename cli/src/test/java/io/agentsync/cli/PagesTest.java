@@ -109,8 +109,9 @@ class PagesTest {
   @MethodSource("forUsers")
   void optionsExist(Page page) throws IOException {
     Set<String> known = new HashSet<>(optionsOfTheBenchmark());
-    // Options of Codex, Node and systemctl.
-    known.addAll(List.of("--no-daemon", "--permission", "--require", "--import", "--now"));
+    // Options of git, Codex, Node and systemctl.
+    known.addAll(
+        List.of("--is-ancestor", "--no-daemon", "--permission", "--require", "--import", "--now"));
     // Options of scripts/situations and scripts/check.
     known.addAll(List.of("--record", "--ci"));
     // Options of GNU parallel.

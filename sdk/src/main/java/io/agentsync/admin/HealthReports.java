@@ -1,6 +1,6 @@
 package io.agentsync.admin;
 
-import io.agentsync.internal.alert.Check;
+import io.agentsync.internal.alert.CheckResult;
 import io.agentsync.internal.inspect.JobIndex;
 import io.agentsync.internal.inspect.health.FinishedAgents;
 import io.agentsync.internal.inspect.health.LaterSuccesses;
@@ -196,13 +196,13 @@ public final class HealthReports {
    *
    * @param unreadable what the check could not read
    */
-  public Check forAlerts(
+  public CheckResult forAlerts(
       HealthCheck check,
       Survey found,
       Health verdict,
       List<AgentEntry> registered,
       Collection<Problem> unreadable) {
-    return new Check(
+    return new CheckResult(
         check.now(),
         verdict,
         found,

@@ -9,7 +9,7 @@ import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.OutputException;
 import io.agentsync.internal.alert.Changes;
-import io.agentsync.internal.alert.Check;
+import io.agentsync.internal.alert.CheckResult;
 import io.agentsync.internal.alert.Memory;
 import io.agentsync.internal.alert.Pace;
 import io.agentsync.internal.alert.ProblemKey;
@@ -112,7 +112,7 @@ public final class ChangesCheck {
 
     Survey found = diagnosis.toSurvey();
     Health verdict = pass.health().verdict(health, found);
-    Check check =
+    CheckResult check =
         pass.health().forAlerts(health, found, verdict, diagnosis.roster().agents(), unreadable);
     MailLines lines = new MailLines(check);
     Tracker tracker = new Tracker(saved.apply(verdict), Pace.CRON, health.now());

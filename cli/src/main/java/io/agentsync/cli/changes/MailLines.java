@@ -7,7 +7,7 @@ import io.agentsync.cli.text.ScopeOption;
 import io.agentsync.cli.text.TimeText;
 import io.agentsync.internal.alert.Changes.Alarm;
 import io.agentsync.internal.alert.Changes.AllClear;
-import io.agentsync.internal.alert.Check;
+import io.agentsync.internal.alert.CheckResult;
 import io.agentsync.internal.alert.Memory.Words;
 import io.agentsync.internal.alert.ProblemKey;
 import io.agentsync.model.report.AgentEntry;
@@ -32,13 +32,13 @@ final class MailLines {
   private static final int MOST_ERRORS = 3;
   private static final int LONGEST_ERROR = 200;
 
-  private final Check check;
+  private final CheckResult check;
   private final ShownNames names;
 
   /** What has become of the waits and agents that can be read. */
   private final Map<ProblemKey, String> outcomes = new HashMap<>();
 
-  MailLines(Check check) {
+  MailLines(CheckResult check) {
     this.check = check;
     this.names = ShownNames.of(check.found().points());
     for (AgentEntry agent : check.registered()) {

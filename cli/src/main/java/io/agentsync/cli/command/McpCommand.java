@@ -1,12 +1,12 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.cli.coding.mcp.McpServer;
 import io.agentsync.cli.help.ToolVersion;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.Subcommand;
 import io.agentsync.cli.live.SignalHandlers;
-import io.agentsync.cli.mcp.McpServer;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

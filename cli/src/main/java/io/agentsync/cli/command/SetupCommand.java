@@ -1,6 +1,12 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.StoreLocation;
+import io.agentsync.cli.coding.setup.Client;
+import io.agentsync.cli.coding.setup.ClientFiles;
+import io.agentsync.cli.coding.setup.ClientSetup;
+import io.agentsync.cli.coding.setup.FileChange;
+import io.agentsync.cli.coding.setup.SetupException;
+import io.agentsync.cli.coding.setup.SetupPlan;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
@@ -8,12 +14,6 @@ import io.agentsync.cli.invocation.Subcommand;
 import io.agentsync.cli.invocation.TypedArguments;
 import io.agentsync.cli.invocation.UserPrompt;
 import io.agentsync.cli.live.UserEnvironment;
-import io.agentsync.cli.setup.Client;
-import io.agentsync.cli.setup.ClientFiles;
-import io.agentsync.cli.setup.ClientSetup;
-import io.agentsync.cli.setup.FileChange;
-import io.agentsync.cli.setup.SetupException;
-import io.agentsync.cli.setup.SetupPlan;
 import io.agentsync.journal.Location;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,5 @@
 package io.agentsync.cli.invocation;
 
-import io.agentsync.cli.setup.ReplacementFile;
 import io.agentsync.cli.text.Pieces;
 import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;

@@ -3,7 +3,7 @@ package io.agentsync.cli.live;
 import io.agentsync.cli.live.NewProblems.Notice;
 import io.agentsync.cli.monitor.PollResult;
 import io.agentsync.cli.text.ScopeOption;
-import io.agentsync.internal.alert.Check;
+import io.agentsync.internal.alert.CheckResult;
 import io.agentsync.internal.machine.UserShell;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Durations;
@@ -63,7 +63,7 @@ public final class CauseNotifier {
   /**
    * Takes the verdict of a poll, and runs the command for each problem that is new or due again.
    */
-  void check(Check check) {
+  void check(CheckResult check) {
     send(problems.check(check), check.now());
   }
 

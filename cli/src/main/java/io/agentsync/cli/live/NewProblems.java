@@ -5,7 +5,7 @@ import io.agentsync.cli.stats.HealthRow;
 import io.agentsync.internal.alert.Changes;
 import io.agentsync.internal.alert.Changes.Alarm;
 import io.agentsync.internal.alert.Changes.Standing;
-import io.agentsync.internal.alert.Check;
+import io.agentsync.internal.alert.CheckResult;
 import io.agentsync.internal.alert.Memory;
 import io.agentsync.internal.alert.Pace;
 import io.agentsync.internal.alert.ProblemKey;
@@ -57,7 +57,7 @@ final class NewProblems {
   private Memory memory = Memory.EMPTY;
 
   /** Takes the verdict of one poll, and returns what no earlier call has returned. */
-  List<Notice> check(Check check) {
+  List<Notice> check(CheckResult check) {
     ShownNames names = ShownNames.of(check.found().points());
     Tracker tracker = new Tracker(memory, Pace.MONITOR, check.now());
     // The monitor sends neither all-clears nor counted repeats, which need these words.

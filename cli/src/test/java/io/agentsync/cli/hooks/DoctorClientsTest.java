@@ -2,8 +2,8 @@ package io.agentsync.cli.hooks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.agentsync.cli.setup.Client;
-import io.agentsync.cli.setup.ClientFiles;
+import io.agentsync.cli.coding.setup.Client;
+import io.agentsync.cli.coding.setup.ClientFiles;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.cli.testing.Tool.Ran;
 import java.io.IOException;
@@ -208,7 +208,7 @@ class DoctorClientsTest {
 
   private static void installSkill(String resource, Path skill) throws IOException {
     try (InputStream text =
-        DoctorClientsTest.class.getResourceAsStream("/io/agentsync/cli/setup/" + resource)) {
+        DoctorClientsTest.class.getResourceAsStream("/io/agentsync/cli/coding/setup/" + resource)) {
       Files.write(skill, text.readAllBytes());
     }
   }

@@ -2,7 +2,7 @@ package io.agentsync.cli.hooks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.agentsync.cli.setup.Client;
+import io.agentsync.cli.coding.setup.Client;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.cli.testing.Tool.Ran;
 import java.io.IOException;

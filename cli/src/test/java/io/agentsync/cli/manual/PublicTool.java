@@ -44,7 +44,8 @@ final class PublicTool {
     }
     // A field that may be null from now on is another one for the programs that read it.
     tool.types.forEach((field, known) -> tool.facts.add(field + " is " + String.join("|", known)));
-    for (JsonNode each : read(Path.of("src/main/resources/io/agentsync/cli/mcp/tools.json"))) {
+    for (JsonNode each :
+        read(Path.of("src/main/resources/io/agentsync/cli/coding/mcp/tools.json"))) {
       String name = "mcp " + each.get("name").asString();
       tool.facts.add(name);
       each.at("/inputSchema/required")

@@ -80,7 +80,7 @@ final class Alerts {
    * Observes the keys that the check has not found. Returns one all-clear for each subject whose
    * last key has ended, with the words of its latest alarm.
    */
-  List<AllClear> finish(Check check, Set<Problem> unreadable) {
+  List<AllClear> finish(CheckResult check, Set<Problem> unreadable) {
     List<Entry> absent = all().stream().filter(it -> !present.containsKey(it.key())).toList();
     Fates fates = new Fates(check, absent, unreadable);
     Set<ProblemKey> covered = subjects(it -> present.containsKey(it.key()));

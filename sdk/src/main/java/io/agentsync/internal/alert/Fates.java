@@ -58,7 +58,7 @@ final class Fates {
    *
    * @param unreadable the parts of the store that the check could not read
    */
-  Fates(Check check, List<Entry> absent, Set<Problem> unreadable) {
+  Fates(CheckResult check, List<Entry> absent, Set<Problem> unreadable) {
     this.now = check.now();
     this.unreadable = unreadable;
     check.verdict().forgotten().forEach(it -> recovered.add(it.run()));

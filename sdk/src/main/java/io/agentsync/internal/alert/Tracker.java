@@ -5,7 +5,7 @@ import io.agentsync.internal.alert.Alert.Phase;
 import io.agentsync.internal.alert.Changes.Alarm;
 import io.agentsync.internal.alert.Changes.AllClear;
 import io.agentsync.internal.alert.Changes.Standing;
-import io.agentsync.internal.alert.Failures.Novelty;
+import io.agentsync.internal.alert.FailureCounter.Novelty;
 import io.agentsync.internal.alert.Memory.Report;
 import io.agentsync.internal.alert.Memory.Words;
 import io.agentsync.internal.alert.Observation.Present;
@@ -45,7 +45,7 @@ public final class Tracker {
   private final Pace pace;
   private final Instant now;
   private final Alerts alerts;
-  private final Failures failures;
+  private final FailureCounter failures;
   private final Limiter limiter;
   private final List<Alarm> alarms = new ArrayList<>();
   private Memory after;
@@ -56,7 +56,7 @@ public final class Tracker {
     this.pace = pace;
     this.now = now;
     this.alerts = new Alerts(before.alerts(), pace, now);
-    this.failures = new Failures(before.failures(), now);
+    this.failures = new FailureCounter(before.failures(), now);
     this.limiter = new Limiter(before.reasons(), pace.repeatInterval(), now);
   }
 
@@ -73,7 +73,7 @@ public final class Tracker {
   }
 
   /** Takes a check that has read the store, or part of it. */
-  public Changes compare(Check check, Function<Incident, Words> words) {
+  public Changes compare(CheckResult check, Function<Incident, Words> words) {
     // An error makes a warning about the same agent redundant, so the errors come first.
     latestFirst(check.verdict().incidents())
         .sorted(Comparator.comparing((Incident it) -> it.problem().severity()).reversed())

@@ -4,17 +4,17 @@
  * messages, and save the {@link io.agentsync.internal.alert.Memory}.
  *
  * <ol>
- *   <li>Each problem of a {@link io.agentsync.internal.alert.Check} becomes one or more {@link
- *       io.agentsync.internal.alert.ProblemKey}s. For a key that the check no longer finds, {@code
- *       Fates} says whether it is fixed, removed or unknown.
+ *   <li>Each problem of a {@link io.agentsync.internal.alert.CheckResult} becomes one or more
+ *       {@link io.agentsync.internal.alert.ProblemKey}s. For a key that the check no longer finds,
+ *       {@code Fates} says whether it is fixed, removed or unknown.
  *   <li>{@link io.agentsync.internal.alert.Alert#next} moves each key through its states.
  *   <li>{@link io.agentsync.internal.alert.Tracker} groups the notices: one alarm for each problem,
  *       and one all-clear when the last key of that alarm has ended.
  * </ol>
  *
- * <p>A failure is also an event. {@code Failures} counts each one once, and {@code Limiter} holds
- * back those whose reason has been reported recently. {@link io.agentsync.internal.alert.NewCauses}
- * runs the same state machine for listeners.
+ * <p>A failure is also an event. {@code FailureCounter} counts each one once, and {@code Limiter}
+ * holds back those whose reason has been reported recently. {@link
+ * io.agentsync.internal.alert.NewCauses} runs the same state machine for listeners.
  */
 @NullMarked
 package io.agentsync.internal.alert;

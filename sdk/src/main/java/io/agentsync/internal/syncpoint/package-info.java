@@ -15,7 +15,7 @@
  *
  * <p>This package is pure: it uses no clock, thread, file or randomness. That lets tests explore
  * every interleaving of several processes. Rule numbers such as J-7 refer to {@code
- * docs/internals/rules.md}.
+ * docs/internals/rules.md} and the pages that it lists.
  *
  * <p>A {@code Gather} is one attempt. It leaves the limits on results to {@code ResultRoom}, what
  * comes after its end to {@code LateWork}, and redone workers and accepted failures to {@code

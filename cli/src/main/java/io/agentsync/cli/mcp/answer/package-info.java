@@ -1,5 +1,0 @@
-/** Words the responses of the MCP tools for a model, which has tools instead of commands. */
-@NullMarked
-package io.agentsync.cli.mcp.answer;
-
-import org.jspecify.annotations.NullMarked;
