@@ -17,7 +17,8 @@ class PageSourcesTest {
   private static final Pattern BLOCK = Pattern.compile("(?s)```java tested\n(.*?)```");
 
   @ParameterizedTest
-  @ValueSource(strings = {"spring-boot.md", "langchain4j.md", "postgresql.md", "reference/spring-boot.md"})
+  @ValueSource(
+      strings = {"spring-boot.md", "langchain4j.md", "postgresql.md", "reference/spring-boot.md"})
   void examplesAreTested(String page) throws IOException {
     List<String> examples =
         BLOCK
