@@ -144,7 +144,7 @@ final class JobMailbox {
     boolean cleared = false;
     boolean open = false;
     for (MailLine line : lines) {
-      open = line.isAgain() || line.isAboutThePast() ? open : line.isAlarm();
+      open = (line.isAgain() || line.isAboutThePast()) ? open : line.isAlarm();
       if (open && line.isAboutThePast()) {
         // It does not take back the alarm about another job.
         continue;
