@@ -102,7 +102,7 @@ public final class StoreAdmin {
   /** Keeps {@link #remove} from blocking indefinitely on a busy store. */
   private static final Duration REMOVAL_TIMEOUT = Duration.ofSeconds(5);
 
-  /** One thread reads the store, and cannot keep more than this many others busy. */
+  /** One thread reads the store for all of these, so more of them would gain little. */
   private static final int MOST_THREADS = 4;
 
   private final ScopeContext context;

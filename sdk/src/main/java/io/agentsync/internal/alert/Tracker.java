@@ -172,8 +172,8 @@ public final class Tracker {
   }
 
   /**
-   * Returns the keys of a problem: those of its culprits or, without any, its own. An event has
-   * both, because it still counts when its culprits have recovered.
+   * Returns a key for each culprit of a problem. The problem gets a key of its own if it has no
+   * culprit, or if it is an event, which still counts after its culprits have recovered.
    */
   private Map<ProblemKey, Present> keysOf(Incident incident) {
     Map<ProblemKey, Present> keys = new LinkedHashMap<>();

@@ -58,7 +58,7 @@ final class OrderedTasks implements AutoCloseable {
     }
   }
 
-  /** Waits until the caller can hold this many bytes besides those of the tasks. */
+  /** Waits until enough tasks have finished for this many more bytes to fit the limit. */
   void makeRoom(long wanted) {
     while (!unfinished.isEmpty() && bytes + wanted > mostBytes) {
       finishOldest();

@@ -9,8 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * A health problem, with what it takes to recognize it in the next check, and its like in other
- * runs.
+ * A health problem, with the facts that identify it in the next check and in other runs.
  *
  * @param run where it happened, even for an agent that all runs share
  * @param marks identify the generations or the registration that it concerns
@@ -60,8 +59,8 @@ public record Incident(
   }
 
   /**
-   * Returns whether this is a failure that happens once: that of a wait, of a job's program, or of
-   * an agent in a run. Any other problem lasts until it is fixed.
+   * Returns whether this is a failure that happens once: a failed wait, a job's failed program, or
+   * a failed agent in a run. Any other problem lasts until it is fixed.
    */
   public boolean isEvent() {
     return endedAt.isPresent()
