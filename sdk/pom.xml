@@ -86,4 +86,21 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- The quick check only packages this module here, while a second build is running its tests. -->
+      <id>already-compiled</id>
+      <activation>
+        <property>
+          <name>sdkCompiled</name>
+        </property>
+      </activation>
+      <properties>
+        <maven.main.skip>true</maven.main.skip>
+        <maven.resources.skip>true</maven.resources.skip>
+        <maven.test.skip>true</maven.test.skip>
+      </properties>
+    </profile>
+  </profiles>
 </project>

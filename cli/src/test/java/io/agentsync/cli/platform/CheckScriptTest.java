@@ -43,7 +43,8 @@ class CheckScriptTest {
 
   @Test
   void stepsAreNamed_andOnlyThisRunIsCounted() throws Exception {
-    replay("bin/mvn", PASSING, 0);
+    replayMaven(PASSING, 0);
+    replay("bin/compile-sdk", PASSING.substring(0, PASSING.indexOf("SLF4J")), 0);
     check(0);
 
     assertThat(check(0, "-Dtest=a b").replaceAll("(took|time:) (\\d+m)?\\d+s", "$1 5s"))
@@ -63,7 +64,7 @@ class CheckScriptTest {
             7 passed, 0 failed, 2 skipped
             """);
     assertThat(root.resolve("check.log")).content().contains(PASSING);
-    assertThat(root.resolve("bin/mvn.arguments")).content().endsWith("\n-Dtest=a b\n");
+    assertThat(root.resolve("bin/build.arguments")).content().endsWith("\n-Dtest=a b\n");
   }
 
   @Test
@@ -80,13 +81,29 @@ class CheckScriptTest {
         """;
     String total = "[INFO] Results:\n[ERROR] Tests run: 3, Failures: 1, Errors: 1, Skipped: 0\n";
     for (int code : List.of(0, 1)) {
-      replay("bin/mvn", PASSING + failure + "SLF4J(W): noise\n" + total, code);
+      replayMaven(PASSING + failure + "SLF4J(W): noise\n" + total, code);
 
       assertThat(check(code))
           .contains(failure, "check.log", "\nFAILED")
           .doesNotContain("SLF4J")
           .endsWith(": 8 passed, 2 failed, 2 skipped\n");
     }
+  }
+
+  @Test
+  void aFailedTestOfTheSdkFailsTheQuickCheck() throws Exception {
+    replayMaven(PASSING, 0);
+    replay("bin/test-sdk", "[ERROR] Tests run: 3, Failures: 1, Errors: 0, Skipped: 0\n", 1);
+
+    assertThat(check(1)).contains("FAILED at quick").endsWith(": 9 passed, 1 failed, 2 skipped\n");
+  }
+
+  @Test
+  void noTestRunsIfTheSdkDoesNotCompile() throws Exception {
+    replayMaven(PASSING, 0);
+    replay("bin/compile-sdk", "[ERROR] One.java: cannot find symbol\n", 1);
+
+    assertThat(check(1)).contains("cannot find symbol").endsWith("no test results\n");
   }
 
   @Test
@@ -97,7 +114,7 @@ class CheckScriptTest {
         java.io.IOException: one
         \tat io.agentsync.TwoTest.fails(TwoTest.java:20)
         """;
-    replay("bin/mvn", PASSING + failure, 1);
+    replayMaven(PASSING + failure, 1);
 
     assertThat(check(1))
         .containsSubsequence(
@@ -112,7 +129,7 @@ class CheckScriptTest {
           Did you mean to remove this line?
         [ERROR] /a/One.java: warnings found and -Werror specified
         """;
-    replay("bin/mvn", PASSING + failure, 1);
+    replayMaven(PASSING + failure, 1);
 
     assertThat(check(1, "--all"))
         .contains(failure)
@@ -161,25 +178,25 @@ class CheckScriptTest {
   void theSlowestClassComesFirstWithTheTimeOfAllItsRuns() throws Exception {
     String line = "[INFO] Tests run: 1, Failures: 0, Errors: 0, Skipped: 0, Time elapsed: ";
     String twice = line + "50.4 s -- in io.agentsync.TwiceTest\n";
-    replay("bin/mvn", twice + line + "59.0 s -- in io.agentsync.OnceTest\n" + twice, 0);
+    replayMaven(twice + line + "59.0 s -- in io.agentsync.OnceTest\n" + twice, 0);
 
     assertThat(check(0)).contains("classes:\n   1m41s  TwiceTest\n     59s  OnceTest\n");
   }
 
   @Test
   void theQuickCheckRunsNoLinter_andDeletesNoClasses() throws Exception {
-    replay("bin/mvn", PASSING, 0);
+    replayMaven(PASSING, 0);
     program("sdk/target/classes/A.class", "");
 
     check(0);
 
-    assertThat(root.resolve("bin/mvn.arguments")).content().contains("-DskipChecks");
+    assertThat(root.resolve("bin/build.arguments")).content().contains("-DskipChecks");
     assertThat(root.resolve("sdk/target/classes/A.class")).exists();
   }
 
   @Test
   void theLintersReuseNoClasses() throws Exception {
-    replay("bin/mvn", "", 0);
+    replayMaven("", 0);
     program("sdk/target/classes/A.class", "");
     program("engines/testkit/target/classes/A.class", "");
 
@@ -209,13 +226,13 @@ class CheckScriptTest {
 
   @Test
   void theFullSizeGetsANewSeedEachTime() throws Exception {
-    replay("bin/mvn", "", 0);
+    replayMaven("", 0);
     check(0, "slow");
-    String first = Files.readString(root.resolve("bin/mvn.arguments"));
+    String first = Files.readString(root.resolve("bin/build.arguments"));
 
     check(0, "slow");
 
-    assertThat(root.resolve("bin/mvn.arguments"))
+    assertThat(root.resolve("bin/build.arguments"))
         .content()
         .contains("-Dagentsync.torture=full")
         .isNotEqualTo(first);
@@ -224,10 +241,10 @@ class CheckScriptTest {
   @ParameterizedTest
   @CsvSource({"tests", "full"})
   void aGivenSeedIsUsedAndPrinted(String group) throws Exception {
-    replay("bin/mvn", "", 0);
+    replayMaven("", 0);
 
     assertThat(check(0, group, "-Dagentsync.seed=7")).contains("with -Dagentsync.seed=7");
-    assertThat(root.resolve("bin/mvn.arguments"))
+    assertThat(root.resolve("bin/build.arguments"))
         .content()
         .containsOnlyOnce("agentsync.seed")
         .contains("seed=7\n");
@@ -273,6 +290,23 @@ class CheckScriptTest {
       replay("scripts/" + step, "", 0);
     }
     replay("bin/java", "", 0);
+  }
+
+  /** The quick check also builds the SDK alone, first to compile it and then to test it. */
+  private void replayMaven(String output, int code) throws IOException {
+    program(
+        "bin/mvn",
+        """
+        #!/bin/sh
+        case $* in
+          *'-pl sdk -am compile'*) exec compile-sdk ;;
+          *'-pl sdk test'*) exec test-sdk ;;
+          *) exec build "$@" ;;
+        esac
+        """);
+    replay("bin/compile-sdk", "", 0);
+    replay("bin/test-sdk", "", 0);
+    replay("bin/build", output, code);
   }
 
   private void replay(String name, String output, int code) throws IOException {
