@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.Phases;
+import io.agentsync.cli.jobs.QuickStore;
 import io.agentsync.cli.testing.Installed;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.cli.testing.Tool.Ran;
@@ -13,6 +14,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -30,7 +33,16 @@ class PhasesCommandTest {
 
   @TempDir Path directory;
 
+  @BeforeEach
+  void createStore() throws IOException {
+    QuickStore.create(directory.resolve("store"));
+  }
+
   private Tool tool() {
+    return toolIn(directory);
+  }
+
+  private static Tool toolIn(Path directory) {
     return Tool.in(
         Map.of(
             "AGENT_SYNC_STORE", directory.resolve("store").toString(),
@@ -200,6 +212,7 @@ class PhasesCommandTest {
   }
 
   @Test
+  @Tag("needs-time")
   void aMemberInNodeSurvivesTheDeletionOfTheCache() {
     Installed.assumeInstalled("node");
     Path cache = directory.resolve("cache");
@@ -223,6 +236,7 @@ class PhasesCommandTest {
   }
 
   @Test
+  @Tag("needs-time")
   void aConditionThatCannotBeStartedHasNoExitCode() {
     Ran ran = until("true " + "x".repeat(3_000_000), LOG);
 
@@ -295,12 +309,12 @@ class PhasesCommandTest {
           x --with=b true                      | no agent was specified
           x --agent=a --with=b --until= true   | --until is empty
           """)
-  void aUsageErrorLeavesNothingBehind(String arguments, String message) {
-    Ran ran = tool().run(("phases " + arguments).split(" ", -1));
+  void aUsageErrorLeavesNothingBehind(String arguments, String message, @TempDir Path empty) {
+    Ran ran = toolIn(empty).run(("phases " + arguments).split(" ", -1));
 
     assertThat(ran.err()).contains(message);
     assertThat(ran.code()).isEqualTo(2);
-    assertThat(directory).isEmptyDirectory();
+    assertThat(empty).isEmptyDirectory();
   }
 
   @ParameterizedTest

@@ -6,6 +6,7 @@ import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.testing.TestStore;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.cli.testing.Tool.Ran;
+import io.agentsync.model.Durability;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -82,7 +83,8 @@ class CleanupTest {
 
   @Test
   void manySkippedGathersAreSummarized() {
-    try (AgentSynchronizer sync = AgentSynchronizer.open(directory)) {
+    try (AgentSynchronizer sync =
+        AgentSynchronizer.builder().store(directory).durability(Durability.PROCESS).build()) {
       for (int i = 0; i < 60; i++) {
         sync.gathers().deliver("job-" + i, "w1", 1);
       }

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -75,6 +76,7 @@ class EndedAgentsHealthTest {
   }
 
   @ParameterizedTest
+  @Tag("needs-time")
   @ValueSource(strings = {"--job", "--run"})
   void g15_aKilledLeadIsAFailureAfterItsWorkersHaveFinished(String option) throws Exception {
     Process lead =

@@ -12,6 +12,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -36,6 +38,11 @@ class EditedResultsTest {
   }
 
   @TempDir Path directory;
+
+  @BeforeEach
+  void createStore() throws IOException {
+    QuickStore.create(file("store"));
+  }
 
   private Tool tool() {
     return Tool.in(Map.of("AGENT_SYNC_STORE", file("store").toString(), "AGENT_SYNC_JOB", "j"))
@@ -67,6 +74,7 @@ class EditedResultsTest {
   }
 
   @ParameterizedTest
+  @Tag("needs-time")
   @EnumSource
   void aCorrectionSurvivesTenRuns_aCleanup_andAnotherChange(Destination to) throws IOException {
     correct(to);
@@ -129,6 +137,7 @@ class EditedResultsTest {
   }
 
   @ParameterizedTest
+  @Tag("needs-time")
   @EnumSource
   void aCorrectionSurvivesARunWithoutItsInput(Destination to) throws IOException {
     correct(to);
@@ -141,6 +150,7 @@ class EditedResultsTest {
 
   /** The files may have been checked out of a repository that lacks the index. */
   @ParameterizedTest
+  @Tag("needs-time")
   @EnumSource
   void aCorrectionOfAFileThatAlreadyHeldItsResultStays(Destination to) throws IOException {
     Files.writeString(Files.createDirectory(file("de")).resolve("a.txt"), "bad");

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.cli.testing.Tool;
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -19,6 +21,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 class EmptyResultsTest {
 
   @TempDir Path store;
+
+  @BeforeEach
+  void createStore() throws IOException {
+    QuickStore.create(store);
+  }
 
   private String warning(String subcommand, String input, String script) {
     String[] call = (subcommand + " s -q --job j -- sh -c").split(" ", -1);

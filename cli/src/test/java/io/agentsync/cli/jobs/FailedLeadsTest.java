@@ -10,6 +10,7 @@ import io.agentsync.cli.testing.SituationClock;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.cli.testing.Tool.Ran;
 import io.agentsync.model.text.Scope;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -32,7 +33,8 @@ class FailedLeadsTest {
   private Tool tool;
 
   @BeforeEach
-  void open(@TempDir(factory = ShortPath.class) Path directory) {
+  void open(@TempDir(factory = ShortPath.class) Path directory) throws IOException {
+    QuickStore.create(directory.resolve("store"));
     String store = directory.resolve("store").toString();
     sync = AgentSynchronizer.builder().environment(Map.of()).store(store).time(clock).build();
     tool =

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -41,6 +42,11 @@ class FanoutCommandTest {
 
   @TempDir Path directory;
   @TempDir Path temporary;
+
+  @BeforeEach
+  void createStore() throws IOException {
+    QuickStore.create(directory.resolve("store"));
+  }
 
   private Tool tool() {
     return Tool.in(
@@ -361,8 +367,8 @@ class FanoutCommandTest {
 
   @Test
   void aCommandThatIsNotFoundStopsTheBatch() {
-    Ran ran = reading(numbers(30), "fanout", "f", "-P1", "no-such-program");
-    assertThat(ran.err()).contains("1 × exited with code 127", "29 × was not started");
+    Ran ran = reading(numbers(6), "fanout", "f", "-P1", "no-such-program");
+    assertThat(ran.err()).contains("1 × exited with code 127", "5 × was not started");
     assertThat(ran.code()).isEqualTo(1);
   }
 
@@ -373,8 +379,8 @@ class FanoutCommandTest {
 
   @Test
   void aCommandThatIsNotFoundAfterAnAssignmentStopsTheBatch() {
-    assertThat(reading(numbers(30), "fanout", "f", "-P1", "A=1", "no-such-program").err())
-        .contains("29 × was not started");
+    assertThat(reading(numbers(6), "fanout", "f", "-P1", "A=1", "no-such-program").err())
+        .contains("5 × was not started");
   }
 
   @ParameterizedTest

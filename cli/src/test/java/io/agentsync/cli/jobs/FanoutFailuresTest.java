@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -30,6 +32,11 @@ class FanoutFailuresTest {
   private static final String FAILS_FOR_2_AND_4 = "case $1 in 2|4) exit 3;; esac; echo $1";
 
   @TempDir Path directory;
+
+  @BeforeEach
+  void createStore() throws IOException {
+    QuickStore.create(directory.resolve("store"));
+  }
 
   private Tool tool() {
     String store = directory.resolve("store").toString();
@@ -101,6 +108,7 @@ class FanoutFailuresTest {
   }
 
   @Test
+  @Tag("needs-time")
   void job06_afterFailingFast_theNextRunBeginsWithTheUntriedInputs() throws IOException {
     for (int run = 0; run < 3; run++) {
       batch(6, FAILS_FOR_2_AND_4, "-P1", "--fail-fast");
@@ -166,6 +174,7 @@ class FanoutFailuresTest {
   }
 
   @Test
+  @Tag("needs-time")
   void inputsThatFailAgainAreAnsweredWithAMinimumThatWorks() {
     assertThat(batch(5, FAILS_FOR_2_AND_4).err()).doesNotContain("--at-least");
     assertThat(batch(5, FAILS_FOR_2_AND_4).err()).contains("--at-least 3.");

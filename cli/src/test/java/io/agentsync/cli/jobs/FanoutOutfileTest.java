@@ -14,6 +14,7 @@ import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -32,6 +33,11 @@ class FanoutOutfileTest {
 
   @TempDir Path directory;
   @TempDir Path store;
+
+  @BeforeEach
+  void createStore() throws IOException {
+    QuickStore.create(store);
+  }
 
   private Ran run(String template, String inputs, String script, String... options) {
     String[] start = Tool.plus(new String[] {"fanout", "f", "-0", "--outfile", template}, options);

@@ -11,6 +11,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,9 +26,27 @@ class JobCommandsTest {
 
   private static final String GATHER = "gather g --agent lead --from a,b";
 
+  @TempDir static Path canceledJob;
   @TempDir Path store;
 
+  @BeforeAll
+  static void cancelAJob() throws IOException {
+    QuickStore.create(canceledJob);
+    run(canceledJob, "deliver g --agent a");
+    run(canceledJob, "arrive p --agent a --with b");
+    run(canceledJob, "cancel --reason obsolete");
+  }
+
+  @BeforeEach
+  void createStore() throws IOException {
+    QuickStore.create(store);
+  }
+
   private Ran run(String call) {
+    return run(store, call);
+  }
+
+  private static Ran run(Path store, String call) {
     return Tool.in(Map.of("AGENT_SYNC_STORE", store.toString(), "AGENT_SYNC_JOB", "j"))
         .run(call.split(" ", -1));
   }
@@ -82,11 +102,11 @@ class JobCommandsTest {
         "fanout f --job j --file a -- cat | use --files",
         "setup claude --job j --dry-run | setup does not accept --job",
       })
-  void aMistakeIsAUsageError_andChangesNothing(String call, String says) {
-    Ran ran = Tool.on(store).run(call.split(" ", -1));
+  void aMistakeIsAUsageError_andChangesNothing(String call, String says, @TempDir Path empty) {
+    Ran ran = Tool.on(empty).run(call.split(" ", -1));
     assertThat(ran.err()).contains(says);
     assertThat(ran.code()).isEqualTo(2);
-    assertThat(store).isEmptyDirectory();
+    assertThat(empty).isEmptyDirectory();
   }
 
   @Test
@@ -102,11 +122,11 @@ class JobCommandsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"cancel", "reopen", "abort g", "cleanup"})
-  void anUnknownJobExitsWith3_andChangesNothing(String call) {
-    Ran ran = run(call);
+  void anUnknownJobExitsWith3_andChangesNothing(String call, @TempDir Path empty) {
+    Ran ran = run(empty, call);
     assertThat(ran.err()).contains("no job \"j\"");
     assertThat(ran.code()).isEqualTo(3);
-    assertThat(store).isEmptyDirectory();
+    assertThat(empty).isEmptyDirectory();
   }
 
   @Test
@@ -254,10 +274,8 @@ class JobCommandsTest {
         "wait p#2 --timeout 30s",
         "deliver g --agent b"
       })
-  void job05_aCallInACanceledJobSaysSo_withoutBlame(String call) {
-    run("deliver g --agent a");
-    run("arrive p --agent a --with b");
-    run("cancel --reason obsolete");
+  void job05_aCallInACanceledJobSaysSo_withoutBlame(String call) throws IOException {
+    QuickStore.copy(canceledJob, store);
     Ran ran = run(call);
     assertThat(ran.err()).contains("j was canceled by", "obsolete").hasLineCount(1);
     assertThat(ran.code()).isEqualTo(1);

@@ -7,6 +7,7 @@ import io.agentsync.AgentSynchronizer;
 import io.agentsync.SyncJob;
 import io.agentsync.cli.testing.AnswerSchema;
 import io.agentsync.cli.testing.ShortPath;
+import io.agentsync.cli.testing.TestSize;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.model.Durability;
 import io.agentsync.model.ManualTime;
@@ -197,17 +198,20 @@ class JobStoryTest {
   @Test
   void twoHundredWorkersFitOnOneScreen_withTheRareErrorAndTheSlowest() throws Exception {
     AgentSynchronizer job = in("job", "x");
-    for (int i = 0; i < 200; i++) {
-      if (i % 10 == 9) {
-        failWorker(job, "w" + i, i == 199 ? "too long" : "HTTP 429, request " + UUID.randomUUID());
+    int workers = TestSize.of(40, 200);
+    int slowest = workers * 3 / 4;
+    for (int i = 0; i < workers; i++) {
+      if ((i + 1) % (workers / 20) == 0) {
+        String error = i == workers - 1 ? "too long" : "HTTP 429, request " + UUID.randomUUID();
+        failWorker(job, "w" + i, error);
       } else {
-        work(job, "w" + i, "reading", i == 150 ? 50 : 0, "text ".repeat(50));
+        work(job, "w" + i, "reading", i == slowest ? 50 : 0, "text ".repeat(50));
       }
     }
-    gather(job, 200);
+    gather(job, workers);
     Tool.Ran ran = run("explain --job x");
     assertThat(ran.lines()).hasSizeLessThan(23).allMatch(it -> it.length() <= 80);
-    assertThat(ran.out()).contains("HTTP 429", "18 more times", "too long", "Most time: w150");
+    assertThat(ran.out()).contains("HTTP 429", "18 more times", "too long", "Most time: w" + slowest);
   }
 
   @ParameterizedTest

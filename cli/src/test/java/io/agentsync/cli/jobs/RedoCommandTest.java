@@ -12,19 +12,35 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code redo} in the job j, whose commands write their names into a file. */
 @EnabledOnOs({OS.LINUX, OS.MAC})
 class RedoCommandTest {
 
+  @TempDir static Path batchOfPaths;
   @TempDir Path directory;
+
+  @BeforeAll
+  static void runTheBatchOfPaths() throws IOException {
+    QuickStore.create(batchOfPaths);
+    byte[] inputs = "./guide/a.md\nb.md\n./c.md\n././c.md\n".getBytes(StandardCharsets.UTF_8);
+    Tool.on(batchOfPaths)
+        .reading(new ByteArrayInputStream(inputs), "fanout", "f", "--job=j", "echo");
+  }
+
+  @BeforeEach
+  void createStore() throws IOException {
+    QuickStore.create(directory.resolve("store"));
+  }
 
   private Ran run(String call, String... more) {
     String store = directory.resolve("store").toString();
@@ -46,6 +62,12 @@ class RedoCommandTest {
     return run("exec %s --deliver-to g --stdout -- sh -c".formatted(worker), record(word));
   }
 
+  private void teamWithoutCommands() {
+    run("deliver g --agent a");
+    run("deliver g --agent b");
+    assertThat(run("gather g --agent lead --from a,b").code()).isZero();
+  }
+
   private void team() {
     exec("a", "a");
     exec("b", "b");
@@ -65,11 +87,8 @@ class RedoCommandTest {
           a.md              | 3 | Did you mean ./guide/a.md?
           giude/a.md        | 3 | Did you mean ./guide/a.md?
           """)
-  void anInputIsFoundByAnEqualPath(String typed, int code, String said) {
-    String store = directory.resolve("store").toString();
-    byte[] inputs = "./guide/a.md\nb.md\n./c.md\n././c.md\n".getBytes(StandardCharsets.UTF_8);
-    Tool.in(Map.of("AGENT_SYNC_STORE", store, "AGENT_SYNC_JOB", "j"))
-        .reading(new ByteArrayInputStream(inputs), "fanout", "f", "echo");
+  void anInputIsFoundByAnEqualPath(String typed, int code, String said) throws IOException {
+    QuickStore.copy(batchOfPaths, directory.resolve("store"));
 
     Ran ran = run("redo f", typed);
 
@@ -113,6 +132,7 @@ class RedoCommandTest {
   }
 
   @Test
+  @Tag("needs-time")
   void job14_aBatchRepeatsTheFileThatHasTheNameNow() throws IOException {
     batch("intro", "body");
     batch("body", "intro");
@@ -132,14 +152,16 @@ class RedoCommandTest {
     assertThat(run("explain --agent", directory.resolve("1.txt").toString()).code()).isZero();
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"table", "plain", "json"})
-  void job14_waitPrintsTheResultsInTheOrderOfTheInputs(String format) throws IOException {
+  @Test
+  void job14_waitPrintsTheResultsInTheOrderOfTheInputs() throws IOException {
     batch("intro", "body", "end");
     batch("end", "intro", "body");
 
-    assertThat(run("wait g -o", format).out())
-        .containsSubsequence("\"end\"", "\"intro\"", "\"body\"");
+    for (String format : List.of("table", "plain", "json")) {
+      assertThat(run("wait g -o", format).out())
+          .as(format)
+          .containsSubsequence("\"end\"", "\"intro\"", "\"body\"");
+    }
   }
 
   @Test
@@ -155,14 +177,14 @@ class RedoCommandTest {
 
   @Test
   void anUnknownWorkerOrStageExitsWith3() {
-    team();
+    teamWithoutCommands();
 
     assertThat(List.of(run("redo g c").code(), run("redo h").code())).containsOnly(3);
   }
 
   @Test
   void job05_aCanceledJobExitsWith1() {
-    team();
+    teamWithoutCommands();
     run("cancel");
 
     assertThat(run("redo g").code()).isEqualTo(1);
@@ -170,7 +192,7 @@ class RedoCommandTest {
 
   @Test
   void explainSaysWhoAskedForIt() {
-    team();
+    teamWithoutCommands();
     run("redo g b");
 
     assertThat(run("explain g").out()).contains(System.getProperty("user.name"), "redo");

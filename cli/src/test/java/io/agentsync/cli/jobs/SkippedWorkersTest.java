@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.cli.testing.Tool.Ran;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -17,6 +19,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 @DisabledOnOs(OS.WINDOWS)
 class SkippedWorkersTest {
   @TempDir Path store;
+
+  @BeforeEach
+  void createStore() throws IOException {
+    QuickStore.create(store);
+  }
 
   private Ran run(String call) {
     return Tool.in(Map.of("AGENT_SYNC_STORE", store.toString(), "AGENT_SYNC_JOB", "j"))

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -25,6 +26,11 @@ class StepCommandTest {
 
   @TempDir Path directory;
   @TempDir Path temporary;
+
+  @BeforeEach
+  void createStore() throws IOException {
+    QuickStore.create(directory.resolve("store"));
+  }
 
   private Tool tool() {
     return Tool.in(

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -40,6 +41,7 @@ class ErrorLineTest {
   }
 
   @Test
+  @Tag("needs-time")
   void anErrorIsFoundFarAboveTheEnd() {
     String stderr =
         "noise\n".repeat(100_000)
@@ -60,6 +62,7 @@ class ErrorLineTest {
   }
 
   @Test
+  @Tag("needs-time")
   void theEndOfAnEndlessLineIsKept() {
     assertThat(tail("x".repeat(3 * StderrTail.SIZE) + " gave up")).endsWith("x gave up");
   }
