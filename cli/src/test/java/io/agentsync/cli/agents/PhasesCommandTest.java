@@ -159,11 +159,20 @@ class PhasesCommandTest {
           echo Error: no key >&2; exit 7                  | 7 | Error: no key
           read line; [ $? = 0 ] && exit; echo EOFError >&2; exit 3 | 3 | EOFError
           printf %0300000d 0                              | 2 | standard output is too large
-          yes                                             | 2 | standard output is too large
           head -c 100000 /dev/zero; echo x                | 2 | payload of agent a is too large
           printf '\\377'                                  | 2 | not valid UTF-8
           """)
   void diagnoseNamesThePhase_theRound_andTheCause(String script, int code, String cause) {
+    assertFailureInY2(script, code, cause);
+  }
+
+  @Test
+  @Tag("needs-time")
+  void diagnoseNamesAnEndlessOutputAsTheCause() {
+    assertFailureInY2("yes", 2, "standard output is too large");
+  }
+
+  private void assertFailureInY2(String script, int code, String cause) {
     String inY2 = "[ $AGENT_SYNC_PHASE$AGENT_SYNC_ROUND = y2 ] || exit 0; ";
 
     Ran ran = member(3, inY2 + script, "--stdout");
@@ -257,6 +266,7 @@ class PhasesCommandTest {
   }
 
   @Test
+  @Tag("needs-time")
   void theAdviceForALostResultWorks() throws IOException {
     member(1, "echo draft", "--stdout");
     for (int i = 0; i < 2; i++) {

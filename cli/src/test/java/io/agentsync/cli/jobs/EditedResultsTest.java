@@ -103,6 +103,7 @@ class EditedResultsTest {
   }
 
   @ParameterizedTest
+  @Tag("needs-time")
   @EnumSource
   void deletingTheFileBringsTheResultBack(Destination to) throws IOException {
     correct(to);
@@ -126,6 +127,7 @@ class EditedResultsTest {
   }
 
   @ParameterizedTest
+  @Tag("needs-time")
   @EnumSource
   void aRedoWithTheSameAnswerLeavesTheCorrection(Destination to) throws IOException {
     correct(to);

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -42,6 +43,7 @@ class EmptyResultsTest {
   }
 
   @Test
+  @Tag("needs-time")
   void aLaterRunDoesNotWarnOfAnOldResult() {
     String script = "[ $1 = b ] || echo x";
     warning("fanout", "a\nb\n", script);
@@ -49,6 +51,7 @@ class EmptyResultsTest {
   }
 
   @Test
+  @Tag("needs-time")
   void aNewResultIsComparedWithTheStoredOnes() {
     String script = "[ $1 = b ] || echo x";
     warning("fanout", "a\n", script);

@@ -234,6 +234,7 @@ class FanoutCommandTest {
   }
 
   @Test
+  @Tag("needs-time")
   void job10_theOtherGathersOfTheJobAreLeftAlone() {
     tool().run("step", "s", "false");
     lines("b", FAILS_FOR_B);
@@ -266,6 +267,7 @@ class FanoutCommandTest {
   }
 
   @ParameterizedTest
+  @Tag("needs-time")
   @ValueSource(strings = {"a", "b"})
   void aFileThatChangesIsNotStoredUnderItsOldContents(String changed) throws IOException {
     // The first file changes while its command is running, and the second while it is queued.
@@ -306,6 +308,7 @@ class FanoutCommandTest {
   }
 
   @Test
+  @Tag("needs-time")
   void aChangedCommandIsNamedAsTheReasonForRepeatingEverything() throws IOException {
     write("a", "text");
     files("cat", "--files", "a");
@@ -315,6 +318,7 @@ class FanoutCommandTest {
   }
 
   @Test
+  @Tag("needs-time")
   void changedFilesAreNotBlamedOnTheCommand() throws IOException {
     write("a", "text");
     files("cat", "--files", "a");
@@ -452,6 +456,7 @@ class FanoutCommandTest {
   }
 
   @Test
+  @Tag("needs-time")
   void jsonLinesGiveTheInputOfEachResult_storedOnesIncluded() {
     lines("a", ECHO);
     assertThat(lines("a\nb\n", ECHO, "-o", "jsonl").lines())
@@ -506,6 +511,7 @@ class FanoutCommandTest {
   }
 
   @Test
+  @Tag("needs-time")
   void theFileOfARemovedInputIsDeleted_butNotAUsersFile() throws IOException {
     write("out/mine.txt", "mine");
     lines("a\nb\n", ECHO, "--results-dir", "out");
@@ -522,6 +528,7 @@ class FanoutCommandTest {
   }
 
   @Test
+  @Tag("needs-time")
   void theResultOfAFilesOldContentsIsDeletedIfTheNewOnesFail() throws IOException {
     write("a", "good");
     files("grep good", "--results-dir", "out", "--files", "a");

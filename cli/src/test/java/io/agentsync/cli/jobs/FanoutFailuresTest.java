@@ -124,6 +124,7 @@ class FanoutFailuresTest {
   }
 
   @Test
+  @Tag("needs-time")
   void job06_aStoredResultKeepsTheBatchGoing() throws IOException {
     String script = "[ $1 = 1 ] && echo text || " + BINARY;
     batch(1, script);
@@ -182,6 +183,7 @@ class FanoutFailuresTest {
   }
 
   @Test
+  @Tag("needs-time")
   void aSkippedInputHasNotFailedBefore() {
     batch(4, FAILS_FOR_2_AND_4, "-P1", "--fail-fast");
     assertThat(batch(4, FAILS_FOR_2_AND_4, "-P1").err()).doesNotContain("--at-least");

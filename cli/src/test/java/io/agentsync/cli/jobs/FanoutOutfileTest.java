@@ -15,6 +15,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -70,6 +71,7 @@ class FanoutOutfileTest {
   }
 
   @Test
+  @Tag("needs-time")
   void namesStayText_alsoWhenTheirResultsAreReplaced() {
     List<String> names = List.of("a b", "'\"$1", "x\ny\tz", "-n", "a..b", "{}", "n".repeat(255));
     run("de/{}", String.join(",", names), "echo old");
@@ -115,6 +117,7 @@ class FanoutOutfileTest {
   }
 
   @Test
+  @Tag("needs-time")
   void aFailedBatchWritesItsResults_andDeletesNothing() {
     run("de/{}", "a,b,c", "echo old");
     assertThat(run("de/{}", "a,b", "[ $1 = a ] && echo new").code()).isEqualTo(1);

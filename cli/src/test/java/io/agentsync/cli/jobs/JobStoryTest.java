@@ -211,7 +211,8 @@ class JobStoryTest {
     gather(job, workers);
     Tool.Ran ran = run("explain --job x");
     assertThat(ran.lines()).hasSizeLessThan(23).allMatch(it -> it.length() <= 80);
-    assertThat(ran.out()).contains("HTTP 429", "18 more times", "too long", "Most time: w" + slowest);
+    assertThat(ran.out())
+        .contains("HTTP 429", "18 more times", "too long", "Most time: w" + slowest);
   }
 
   @ParameterizedTest

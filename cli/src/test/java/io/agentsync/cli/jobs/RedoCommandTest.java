@@ -145,6 +145,7 @@ class RedoCommandTest {
   }
 
   @Test
+  @Tag("needs-time")
   void job14_explainPrefersTheFileThatHasTheNameNow() throws IOException {
     batch("intro", "body");
     batch("body");

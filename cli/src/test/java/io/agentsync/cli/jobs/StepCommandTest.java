@@ -3,6 +3,7 @@ package io.agentsync.cli.jobs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.cli.testing.NeedsProc;
+import io.agentsync.cli.testing.TestSize;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.cli.testing.Tool.Ran;
 import java.io.ByteArrayInputStream;
@@ -97,7 +98,7 @@ class StepCommandTest {
 
   @Test
   void job10_standardInputIsPartOfTheInput() throws IOException {
-    byte[] binary = new byte[3_000_000];
+    byte[] binary = new byte[TestSize.of(200_000, 3_000_000)];
     binary[binary.length - 1] = (byte) 0xfe;
     stepReading(binary, "tail -c 1 | od -An -tx1", "--stdin");
     stepReading(binary, "tail -c 1 | od -An -tx1", "--stdin");

@@ -22,7 +22,7 @@ class StderrReporterTest {
   @Test
   void anHourOfChatterTakesFewWrites() {
     for (int i = 0; i < 180; i++) {
-      print(" step " + i, 10);
+      print(".", 10);
     }
     assertThat(stored).hasSizeBetween(1, 20).allMatch(it -> it.errorLine().isEmpty());
   }
