@@ -9,18 +9,43 @@ import io.agentsync.cli.testing.Tool.Ran;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
 
 /** Both spellings of each subcommand have the same output, byte for byte. */
-@Tag("needs-time")
 class SpellingTest {
 
   @TempDir Path directory;
 
+  @ParameterizedTest
+  @CsvSource({
+    "list, 0, stuck",
+    "stats, 0, GENERATIONS",
+    "monitor --count 1, 0, stuck",
+    "diagnose late, 1, TIMED_OUT",
+    "registry, 0, tester",
+    "cleanup --older-than 0s --dry-run, 0, done",
+  })
+  void eachOfTheSixFlagsRunsItsSubcommand(String call, int code, String shown) {
+    try (TestStore points = new TestStore(directory)) {
+      points.completed("done").timedOut("late").waiting("stuck");
+      points.synchronizer().registry().registerUnattended("tester", "", List.of());
+      Tool tool = Tool.on(directory).at(Instant.now());
+
+      Ran asFlag = tool.run(("--" + call).split(" "));
+
+      assertThat(asFlag.code()).as(asFlag.err()).isEqualTo(code);
+      assertThat(asFlag.out()).contains(shown);
+      assertThat(asFlag).isEqualTo(tool.run(call.split(" ")));
+    }
+  }
+
+  @Tag("needs-time")
   @ParameterizedTest
   @CsvSource({
     "list, --list",
@@ -122,9 +147,10 @@ class SpellingTest {
             .getDeclaredMethod("bothSpellingsHaveTheSameOutputAndCode", String.class, String.class)
             .getAnnotation(CsvSource.class)
             .value();
+    Map<String, CommandLine> spellings = Modes.tool().getSubcommands();
     for (String subcommand : Modes.all().keySet()) {
       if (!subcommand.equals("status")) {
-        assertThat(Modes.tool().getSubcommands()).containsKeys(subcommand, "--" + subcommand);
+        assertThat(spellings).containsKeys(subcommand, "--" + subcommand);
         assertThat(tried)
             .as(subcommand)
             .anyMatch(
@@ -132,6 +158,6 @@ class SpellingTest {
       }
     }
     // An option has the same name.
-    assertThat(Modes.tool().getSubcommands()).doesNotContainKey("--status");
+    assertThat(spellings).doesNotContainKey("--status");
   }
 }
