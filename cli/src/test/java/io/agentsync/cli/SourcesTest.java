@@ -64,7 +64,11 @@ class SourcesTest {
         Set.of("Driver", "FanoutWorkload", "ResultsWorkload", "ShellWord", "TortureNetwork");
     List<Path> knowing = new ArrayList<>();
     for (Path file : sources(TestSources.modules())) {
-      if (!exempt.contains(className(file)) && knowledge.matcher(Files.readString(file)).find()) {
+      String text = Files.readString(file);
+      // The pattern is slow, so a plain search rules out most files first.
+      if (!exempt.contains(className(file))
+          && Stream.of("/proc", "/sys", "os.name").anyMatch(text::contains)
+          && knowledge.matcher(text).find()) {
         knowing.add(file);
       }
     }
@@ -73,16 +77,16 @@ class SourcesTest {
   }
 
   private static List<Path> sources(String... modules) throws IOException {
-    try (Stream<Path> files = Files.walk(Page.ROOT)) {
-      Set<Path> roots =
-          Stream.of(modules)
-              .map(module -> Page.ROOT.resolve(module).resolve("src/main/java"))
-              .collect(Collectors.toSet());
-      return files
-          .filter(file -> file.toString().endsWith(".java"))
-          .filter(file -> roots.stream().anyMatch(file::startsWith))
-          .toList();
+    List<Path> sources = new ArrayList<>();
+    for (String module : modules) {
+      Path root = Page.ROOT.resolve(module).resolve("src/main/java");
+      if (Files.isDirectory(root)) {
+        try (Stream<Path> files = Files.walk(root)) {
+          files.filter(file -> file.toString().endsWith(".java")).forEach(sources::add);
+        }
+      }
     }
+    return sources;
   }
 
   private static String className(Path file) {

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.Gathering;
 import io.agentsync.Gathers;
-import io.agentsync.cli.testing.McpProcess;
 import io.agentsync.cli.testing.Page;
+import io.agentsync.cli.testing.Tool;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.text.Scope;
 import java.io.IOException;
@@ -97,13 +97,13 @@ class HookGathersTest {
   void aLeadIsToldThatAWorkerNeedsAPerson_andKeepsWaiting() throws IOException {
     hook("PermissionRequest", ",\"tool_name\":\"Bash\",\"tool_input\":{\"command\":\"npm test\"}");
 
-    try (McpProcess lead = new McpProcess(store)) {
-      assertThat(
-              lead.ask(
-                  "gather",
-                  Map.of("sync_point", "found", "agent", "lead", "from", "c", "wait_seconds", 0)))
-          .contains("permission to run npm test", "Still waiting for c at found");
-    }
+    String gather =
+        "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"tools/call\",\"params\":{\"name\":\"gather\","
+            + "\"arguments\":{\"sync_point\":\"found\",\"agent\":\"lead\",\"from\":\"c\","
+            + "\"wait_seconds\":0}}}";
+
+    assertThat(Tool.on(store).serve(gather).json().at("/result/content/0/text").asString())
+        .contains("permission to run npm test", "Still waiting for c at found");
   }
 
   @Test

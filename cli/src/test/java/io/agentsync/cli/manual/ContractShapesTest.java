@@ -2,14 +2,12 @@ package io.agentsync.cli.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.SynchronizedAgentRegistry;
 import io.agentsync.cli.manual.Contract.Row;
 import io.agentsync.model.AgentSyncException;
 import java.io.DataInputStream;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Constructor;
@@ -19,6 +17,8 @@ import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -61,17 +61,28 @@ class ContractShapesTest {
   }
 
   @Test
-  void everyExceptionHasOneRoot() {
+  void everyExceptionHasOneRoot() throws Exception {
     assertThat(RuntimeException.class).isAssignableFrom(AgentSyncException.class);
-    assertThat(
-            new ClassFileImporter()
-                    .withImportOption(new DoNotIncludeTests())
-                    .importPackages("io.agentsync.model")
-                    .stream()
-                    .filter(type -> type.isAssignableTo(Throwable.class))
-                    .toList())
+    assertThat(classesOfTheModel())
+        .filteredOn(Throwable.class::isAssignableFrom)
         .hasSizeGreaterThan(5)
-        .allMatch((JavaClass type) -> type.isAssignableTo(AgentSyncException.class));
+        .allMatch(AgentSyncException.class::isAssignableFrom);
+  }
+
+  private static List<Class<?>> classesOfTheModel() throws IOException, ClassNotFoundException {
+    Path root = Path.of("..", "sdk", "src", "main", "java");
+    List<Class<?>> classes = new ArrayList<>();
+    try (Stream<Path> files = Files.walk(root.resolve("io/agentsync/model"))) {
+      for (Path file : files.toList()) {
+        String name = root.relativize(file).toString().replace(File.separatorChar, '.');
+        if (name.endsWith(".java") && !name.endsWith("package-info.java")) {
+          String type = name.substring(0, name.lastIndexOf('.'));
+          ClassLoader loader = AgentSyncException.class.getClassLoader();
+          classes.addAll(List.of(Class.forName(type, false, loader).getNestMembers()));
+        }
+      }
+    }
+    return classes;
   }
 
   @Test

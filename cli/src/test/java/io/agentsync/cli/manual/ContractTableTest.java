@@ -10,8 +10,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -26,13 +28,13 @@ class ContractTableTest {
   private static final String SPECIAL = "needs-special-program";
 
   private static List<Found> found;
-  private static List<String> tests;
+  private static Map<String, List<Found>> byName;
   private static List<String> notInCi;
 
   @BeforeAll
   static void read() throws IOException {
     found = TestSources.withTags();
-    tests = found.stream().map(Found::name).toList();
+    byName = found.stream().collect(Collectors.groupingBy(Found::name));
     Matcher line =
         Pattern.compile("(?m)^not_in_ci=(.+)")
             .matcher(Files.readString(Page.ROOT.resolve("scripts/check")));
@@ -52,19 +54,19 @@ class ContractTableTest {
     assertThat(row.code(CHECKS)).as("checks of %s", row).isNotEmpty();
     assertThat(row.cell(CHECKS)).isEqualTo("`" + String.join("`, `", row.code(CHECKS)) + "`");
     for (String check : row.code(CHECKS)) {
-      assertThat(Collections.frequency(tests, check))
+      assertThat(byName.getOrDefault(check, List.of()))
           .as("tests that run and are called %s (0: renamed, gone or disabled)", check)
-          .isEqualTo(1);
+          .hasSize(1);
     }
   }
 
   @ParameterizedTest
   @MethodSource("rows")
   void everyRowIsCheckedInCi_unlessItNeedsASpecialProgram(Row row) {
-    List<String> names = row.code(CHECKS);
     List<Found> ordinary =
-        found.stream()
-            .filter(it -> names.contains(it.name()) && !it.tags().contains(SPECIAL))
+        row.code(CHECKS).stream()
+            .flatMap(name -> byName.getOrDefault(name, List.of()).stream())
+            .filter(it -> !it.tags().contains(SPECIAL))
             .toList();
 
     if (!ordinary.isEmpty()) {
@@ -85,7 +87,7 @@ class ContractTableTest {
   @Test
   void theTablesAreRead() {
     assertThat(Contract.rows()).hasSizeGreaterThan(150);
-    assertThat(tests)
+    assertThat(byName.keySet())
         .contains("ContractTableTest.theTablesAreRead", "ContractTableTest.everyRowIsChecked")
         .doesNotContain("ContractTableTest.rows", "ContractTableTest.read");
   }

@@ -31,11 +31,10 @@ final class PublicTool {
 
   static Set<String> today() throws IOException {
     PublicTool tool = new PublicTool();
-    tool.addOptions("sync-diag", Modes.tool());
+    CommandLine root = Modes.tool();
+    tool.addOptions("sync-diag", root);
     // Includes aliases, and the hidden subcommands that installed hooks and completions call.
-    Modes.tool()
-        .getSubcommands()
-        .forEach((name, mode) -> tool.addOptions("sync-diag " + name, mode));
+    root.getSubcommands().forEach((name, mode) -> tool.addOptions("sync-diag " + name, mode));
     try (Stream<Path> schemas = Files.list(AnswerSchema.DIRECTORY)) {
       for (Path file : schemas.filter(path -> !path.endsWith("common.schema.json")).toList()) {
         String answer = file.getFileName().toString().replace(".schema.json", "");
@@ -87,7 +86,7 @@ final class PublicTool {
     if (schema.has("$ref")) {
       String[] target = schema.get("$ref").asString().split("#", 2);
       Path other = target[0].isEmpty() ? file : file.resolveSibling(target[0]);
-      addFields(place, other, read(other).at(target[1]));
+      addFields(place, other, AnswerSchema.parsed(other).at(target[1]));
     }
     schema.path("anyOf").forEach(choice -> addFields(place, file, choice));
     schema.path("oneOf").forEach(choice -> addFields(place, file, choice));

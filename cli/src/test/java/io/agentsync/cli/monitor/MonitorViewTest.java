@@ -14,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.agentsync.cli.monitor.ViewControls.Page;
 import io.agentsync.cli.render.ListReport;
 import io.agentsync.cli.render.SyncPointOrder;
+import io.agentsync.cli.testing.TestSize;
 import io.agentsync.cli.text.TextStyle;
 import io.agentsync.cli.text.TextWidth;
 import io.agentsync.cli.text.TextWrapper;
@@ -41,6 +42,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -51,6 +53,7 @@ class MonitorViewTest {
   private static final TextStyle UNICODE = new TextStyle(false, true, OptionalInt.empty());
   private static final TextStyle ASCII = new TextStyle(false, false, OptionalInt.empty());
   private static final TextStyle COLOUR = new TextStyle(true, true, OptionalInt.empty());
+  private static final Pattern COLOUR_CODE = Pattern.compile("\u001b\\[\\d+m");
 
   private static final SyncStatus REVIEW =
       open("review", 7, "coder,planner,reviewer", "coder,planner", 20, 120);
@@ -97,7 +100,7 @@ class MonitorViewTest {
   }
 
   private static String bare(String line) {
-    return line.replaceAll("\u001b\\[\\d+m", "");
+    return COLOUR_CODE.matcher(line).replaceAll("");
   }
 
   private static List<String> screen(MonitorState state, int columns, int rows) {
@@ -380,16 +383,21 @@ class MonitorViewTest {
         .take(new PollResult.Snapshot(NOW, survey, List.of(), Optional.empty()));
   }
 
-  /** Tries every size: no exception, no line too wide, no row too many. */
+  /**
+   * No exception, no line too wide, no row too many. The small size tries every width with two of
+   * the heights, which take turns.
+   */
   @Test
   void noLineIsWiderThanTheScreen() {
     MonitorState state = busy().take(troubled(new Problem("/x", "東京\u001b[31m".repeat(40)), BUSY));
+    int[] heights = {1, 9, 2, 12, 4, 15, 5, 24, 7, 80};
+    int turn = 0;
     for (Page page : Page.values()) {
       ViewControls controls =
           ViewControls.initial().selecting(Optional.of(id("review"))).onto(page);
       for (int columns = 1; columns <= 300; columns += columns < 120 ? 1 : 20) {
-        for (int rows : new int[] {1, 2, 4, 5, 7, 9, 12, 15, 24, 80}) {
-          screen(state, controls, columns, rows, COLOUR);
+        for (int i = 0; i < TestSize.of(2, heights.length); i++) {
+          screen(state, controls, columns, heights[turn++ % heights.length], COLOUR);
         }
       }
     }

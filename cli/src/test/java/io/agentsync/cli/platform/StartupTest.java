@@ -4,8 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.cli.Main;
+import io.agentsync.cli.testing.Tool;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,23 +23,14 @@ class StartupTest {
       sync.agent("a").with("a").run(me -> me.meet("draft"));
     }
 
-    Process list =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-verbose:class",
-                "-cp",
-                System.getProperty("java.class.path"),
-                Main.class.getName(),
-                "--store",
-                store.toString(),
-                "list")
-            .redirectErrorStream(true)
-            .start();
+    List<String> command = Tool.command(store, "list");
+    command.add(1, "-verbose:class");
+    Process list = new ProcessBuilder(command).redirectErrorStream(true).start();
 
     assertThat(new String(list.getInputStream().readAllBytes(), UTF_8).lines())
         .anyMatch(line -> line.contains("COMPLETED"))
-        .filteredOn(line -> line.matches(".* (org\\.slf4j|java\\.sql|org\\.jline)\\..*"))
+        .anyMatch(line -> line.contains(" picocli.CommandLine "))
+        .filteredOn(Pattern.compile(" (org\\.slf4j|java\\.sql|org\\.jline)\\.").asPredicate())
         .isEmpty();
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.agentsync.cli.testing.TestStore;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.cli.testing.Tool.Ran;
+import io.agentsync.model.AgentStatus;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -255,8 +256,8 @@ class StatsTest {
   @Test
   void aMailOfCronHasAtMost20Lines() {
     for (int i = 0; i < 30; i++) {
-      tool.run("register", "agent-" + i, "-q");
-      tool.run("status", "agent-" + i, "error", "-q");
+      points.synchronizer().registry().registerUnattended("agent-" + i, "", List.of());
+      points.synchronizer().registry().updateAgentStatus("agent-" + i, AgentStatus.ERROR);
     }
     assertThat(tool.run("stats", "--check", "-q").err().lines())
         .hasSizeLessThanOrEqualTo(20)

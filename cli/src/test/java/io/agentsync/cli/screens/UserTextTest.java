@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import picocli.CommandLine;
 import tools.jackson.databind.json.JsonMapper;
 
 /** What users write stays text in all forms: it changes neither lines, fields nor markup. */
@@ -60,6 +61,7 @@ class UserTextTest {
   /** All forms of the modes that show text of users. */
   static Stream<Arguments> answers() {
     List<Arguments> answers = new ArrayList<>(List.of(Arguments.of("explain", Format.HTML)));
+    Map<String, CommandLine> subcommands = Modes.all();
     for (String call :
         List.of(
             "list",
@@ -71,7 +73,7 @@ class UserTextTest {
             "explain p",
             "wait p",
             "cleanup --state error --dry-run")) {
-      for (Format format : Format.offeredBy(Modes.all().get(call.split(" ", -1)[0]))) {
+      for (Format format : Format.offeredBy(subcommands.get(call.split(" ", -1)[0]))) {
         answers.add(Arguments.of(call, format));
       }
     }
@@ -82,7 +84,8 @@ class UserTextTest {
   @MethodSource("answers")
   void textStaysText(String call, Format format) {
     Ran odd = answer(ODD, call, format);
-    assertThat(odd.code()).isEqualTo(answer(HARMLESS, call, format).code());
+    Ran harmless = answer(HARMLESS, call, format);
+    assertThat(odd.code()).isEqualTo(harmless.code());
     assertThat(odd.out())
         .isNotEmpty()
         .matches(out -> out.chars().noneMatch(c -> c < ' ' && c != '\n' && c != '\t'), "controls")
@@ -90,8 +93,7 @@ class UserTextTest {
     switch (format) {
       case JSON, JSONL -> odd.out().lines().forEach(JsonMapper.shared()::readTree);
       default ->
-          assertThat(structure(odd.out(), format))
-              .isEqualTo(structure(answer(HARMLESS, call, format).out(), format));
+          assertThat(structure(odd.out(), format)).isEqualTo(structure(harmless.out(), format));
     }
   }
 

@@ -11,7 +11,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -46,17 +48,24 @@ public record AnswerSchema(String name) {
           SpecificationVersion.DRAFT_2020_12,
           registry -> registry.schemas(iri -> text(Path.of(java.net.URI.create(iri)))));
 
+  private static final Map<Path, JsonNode> PARSED = new ConcurrentHashMap<>();
+
   /** Asserts that an answer has exactly the published fields. */
   public void assertDescribes(JsonNode answer) {
     assertThat(REGISTRY.getSchema(SchemaLocation.of(file().toUri().toString())).validate(answer))
         .as("%s: %s", name, answer)
         .isEmpty();
-    Place root = new Place(file(), JsonMapper.shared().readTree(text(file())));
+    Place root = new Place(file(), parsed(file()));
     root.assertComplete(answer, name);
   }
 
   private Path file() {
     return DIRECTORY.resolve(name + ".schema.json");
+  }
+
+  /** Returns the content of a schema file. All callers share it, so do not change it. */
+  public static JsonNode parsed(Path file) {
+    return PARSED.computeIfAbsent(file, it -> JsonMapper.shared().readTree(text(it)));
   }
 
   private static String text(Path file) {
@@ -112,8 +121,7 @@ public record AnswerSchema(String name) {
     private Place follow(String reference) {
       int hash = reference.indexOf('#');
       Path target = hash == 0 ? file : file.resolveSibling(reference.substring(0, hash));
-      return new Place(
-          target, JsonMapper.shared().readTree(text(target)).at(reference.substring(hash + 1)));
+      return new Place(target, parsed(target).at(reference.substring(hash + 1)));
     }
 
     /** Returns the alternative that is not null, or that has all fields of the value. */

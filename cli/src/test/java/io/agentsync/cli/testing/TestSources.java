@@ -28,6 +28,7 @@ public final class TestSources {
   private static final Set<String> RUNS =
       Set.of("Test", "ParameterizedTest", "RepeatedTest", "TestFactory", "TestTemplate");
 
+  private static final Pattern TEST_CLASS = Pattern.compile(".*(Test|IT|Contract)");
   private static final Pattern TAG = Pattern.compile("@Tag\\(\"(.+?)\"\\)");
 
   private TestSources() {}
@@ -80,11 +81,16 @@ public final class TestSources {
     for (String module : modules()) {
       for (Path tests : roots(Page.ROOT.resolve(module)).filter(Files::exists).toList()) {
         try (Stream<Path> files = Files.walk(tests)) {
-          files.filter(file -> file.toString().endsWith(".java")).forEach(sources::add);
+          files.filter(TestSources::isNamedLikeATest).forEach(sources::add);
         }
       }
     }
     return sources;
+  }
+
+  private static boolean isNamedLikeATest(Path file) {
+    String name = file.getFileName().toString();
+    return name.endsWith(".java") && TEST_CLASS.matcher(name.replace(".java", "")).matches();
   }
 
   private static Stream<Path> roots(Path module) {
@@ -111,7 +117,7 @@ public final class TestSources {
       String name = type.getSimpleName().toString();
       boolean runs =
           outer == null
-              && name.matches(".*(Test|IT|Contract)")
+              && TEST_CLASS.matcher(name).matches()
               && !type.getModifiers().getFlags().contains(Modifier.ABSTRACT)
               && !annotated(type.getModifiers(), Set.of("Disabled"));
       if (runs) {

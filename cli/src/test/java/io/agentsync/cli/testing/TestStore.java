@@ -41,12 +41,15 @@ public final class TestStore implements AutoCloseable {
 
   public void awaitArrival(String id, String agent) {
     long maxWait = System.nanoTime() + Duration.ofSeconds(30).toNanos();
+    long pauseMillis = 1;
     while (synchronizer.admin().survey().syncPoints().stream()
         .noneMatch(point -> point.syncId().equals(id) && point.arrived().contains(agent))) {
       if (System.nanoTime() > maxWait) {
         throw new AssertionError(agent + " has not arrived at " + id + " in 30 s");
       }
-      LockSupport.parkNanos(Duration.ofMillis(5).toNanos());
+      // Frequent surveys would take the processor from an agent whose JVM is still starting.
+      LockSupport.parkNanos(Duration.ofMillis(pauseMillis).toNanos());
+      pauseMillis = Math.min(2 * pauseMillis, 50);
     }
   }
 

@@ -2,10 +2,12 @@ package io.agentsync.cli.usage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.cli.testing.TestSize;
 import io.agentsync.cli.testing.TestStore;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.cli.testing.Tool.Ran;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,8 +62,20 @@ class BadIdsTest {
 
   @TempDir Path directory;
 
-  static Stream<Arguments> calls() {
-    return CALLS.stream().flatMap(call -> BAD.stream().map(id -> Arguments.of(call, id)));
+  /**
+   * All calls share one rule, so the small size gives each call only two of the ids, in turn. Every
+   * call also gets the empty id, which it might take for a missing one.
+   */
+  static List<Arguments> calls() {
+    List<Arguments> calls = new ArrayList<>();
+    for (int call = 0; call < CALLS.size(); call++) {
+      for (int id = 0; id < BAD.size(); id++) {
+        if (BAD.get(id).isEmpty() || (call + id) % TestSize.of(8, 1) == 0) {
+          calls.add(Arguments.of(CALLS.get(call), BAD.get(id)));
+        }
+      }
+    }
+    return calls;
   }
 
   @ParameterizedTest
@@ -119,15 +133,26 @@ class BadIdsTest {
     }
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"-5s", "PT", "1x", "s", "99999999999999999999d", "1s1h", "", "P1Y"})
-  void badDurationsAreRefused(String time) {
-    for (String call : List.of("wait p --timeout", "cleanup --older-than")) {
-      Ran ran = Tool.on(directory).run(Tool.plus(call.split(" ", -1), time));
-      assertThat(ran.code()).isEqualTo(2);
-      assertThat(ran.out()).isEmpty();
-      assertThat(ran.err().lines()).hasSize(1);
-      assertThat(ran.err()).contains("such as 500ms, 90s").doesNotContain("java");
+  /** The options share their converter, so at the small size they take turns. */
+  static List<Arguments> badDurations() {
+    List<String> calls = List.of("wait p --timeout", "cleanup --older-than");
+    List<Arguments> cases = new ArrayList<>();
+    for (String time :
+        List.of("-5s", "PT", "1x", "s", "99999999999999999999d", "1s1h", "", "P1Y")) {
+      for (int i = 0; i < TestSize.of(1, calls.size()); i++) {
+        cases.add(Arguments.of(calls.get(cases.size() % calls.size()), time));
+      }
     }
+    return cases;
+  }
+
+  @ParameterizedTest
+  @MethodSource("badDurations")
+  void badDurationsAreRefused(String call, String time) {
+    Ran ran = Tool.on(directory).run(Tool.plus(call.split(" ", -1), time));
+    assertThat(ran.code()).isEqualTo(2);
+    assertThat(ran.out()).isEmpty();
+    assertThat(ran.err().lines()).hasSize(1);
+    assertThat(ran.err()).contains("such as 500ms, 90s").doesNotContain("java");
   }
 }

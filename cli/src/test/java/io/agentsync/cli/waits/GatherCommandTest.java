@@ -317,7 +317,7 @@ class GatherCommandTest {
           .gather("job", "lead", Object.class)
           .from("a")
           .within(Duration.ofHours(1))
-          .poll(Duration.ofSeconds(1));
+          .poll(Duration.ofMillis(1));
     }
 
     Ran ran = run("deliver job --agent typo");

@@ -10,6 +10,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,6 +64,7 @@ class PayloadSourceTest {
     assertThat(ran.json().get("payloads").get("a").toString()).isEqualTo(JSON);
   }
 
+  @Tag("needs-time")
   @Test
   void aPipeHoldsMoreThanAnArgument() throws Exception {
     Path answer = directory.resolve("answer.json");

@@ -82,7 +82,7 @@ class ProcessesTest {
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(MAX_WAIT_SECONDS);
     while (!condition.getAsBoolean()) {
       assertThat(System.nanoTime()).as("time limit").isLessThan(end);
-      LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
+      LockSupport.parkNanos(Duration.ofMillis(100).toNanos());
     }
   }
 
@@ -110,9 +110,8 @@ class ProcessesTest {
     awaitArrivals("p", 2);
     a.process().destroyForcibly();
     assertThat(a.ended().code()).isEqualTo(137);
-    Running c = startAgent("p", "c");
-    for (Running survivor : List.of(b, c)) {
-      Ran ran = survivor.ended();
+    Ran c = Tool.on(store()).run("sync p --agent c --with a,b,c --timeout 60s --json".split(" "));
+    for (Ran ran : List.of(b.ended(), c)) {
       assertThat(ran.code()).isZero();
       assertThat(ran.json().get("outcome").asString()).isEqualTo("COMPLETED");
       assertThat(ran.json().get("arrived").toString()).isEqualTo("[\"a\",\"b\",\"c\"]");
@@ -153,6 +152,7 @@ class ProcessesTest {
     assertThat(answer.get("success").asBoolean()).isFalse();
   }
 
+  @Tag("needs-time")
   @Test
   void sigintWithdrawsTheArrival() throws Exception {
     Running a = start(withSignals(), "sync", "p", "--agent", "a", "--with", "a,b,c", "--json");
@@ -178,6 +178,7 @@ class ProcessesTest {
     }
   }
 
+  @Tag("needs-time")
   @ParameterizedTest
   @CsvSource({"TERM, 143", "INT, 130", "HUP, 129", "KILL, 137"})
   void sp17_endingAWaitAddsNoRecord(String signal, int code) throws Exception {
@@ -196,6 +197,7 @@ class ProcessesTest {
     assertThat(Files.readString(journal)).isEqualTo(before);
   }
 
+  @Tag("needs-time")
   @Test
   void aSuccessfulCallPrintsNothingToStderr() throws Exception {
     try (TestStore points = new TestStore(store())) {

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -122,6 +123,7 @@ class TextResultsTest {
     assertThat(gathered().at("/failures/w/message").asString()).contains(why);
   }
 
+  @Tag("needs-time")
   @Test
   void theKeptOutputIsBounded() {
     Ran ran = exec("--stdout", "yes | head -c 20000000");

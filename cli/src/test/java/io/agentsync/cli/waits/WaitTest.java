@@ -10,6 +10,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -80,6 +81,8 @@ class WaitTest {
     assertThat(points.synchronizer().getSyncStatus("p").arrived()).containsExactly("a");
   }
 
+  // The tool checks for the first arrival only once a second.
+  @Tag("needs-time")
   @Test
   void withATimeout_waitAlsoWaitsForTheFirstArrival() throws Exception {
     FutureTask<Ran> waiting = new FutureTask<>(() -> tool.run("wait", "p", "--timeout", "1m"));

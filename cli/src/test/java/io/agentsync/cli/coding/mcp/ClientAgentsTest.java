@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -64,6 +65,8 @@ class ClientAgentsTest {
     assertThat(meet("api", "two", "2")).contains("still waiting at merge#1", "`codex resume one`");
   }
 
+  // The server tries the name only once a second.
+  @Tag("needs-time")
   @Test
   void r01_aCallWaitsUntilItsNameIsFree() {
     meet("api", "one", "1");
