@@ -61,7 +61,7 @@ public interface InterruptContract extends StoreOpener {
   /** A thread that is interrupted repeatedly loses no records, syncs or sessions. */
   @Test
   default void interrupt_duringWorkLosesNothing() throws Exception {
-    int count = 300;
+    int count = TortureLength.count(60, 300);
     AtomicBoolean over = new AtomicBoolean();
     try (JournalStore store = open()) {
       Thread worker = new Thread(() -> work(store, count, over), "testkit-interrupted");

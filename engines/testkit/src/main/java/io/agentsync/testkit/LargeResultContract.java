@@ -46,10 +46,10 @@ public interface LargeResultContract extends StoreOfTest {
     assumeLargeResults(true);
     List<String> texts =
         List.of(
-            book(0),
-            "\0".repeat(100_000),
-            "x" + "\uD83D\uDE00".repeat(200_000),
-            "\uDE00".repeat(300_000) + "\uD83D");
+            book(0).repeat(2),
+            "\0".repeat(TortureLength.count(50_000, 100_000)),
+            "x" + "\uD83D\uDE00".repeat(TortureLength.count(70_000, 200_000)),
+            "\uDE00".repeat(TortureLength.count(100_000, 300_000)) + "\uD83D");
     resume("nightly", texts.size(), texts::get);
 
     assertThat(resume("nightly", texts.size(), input -> "other").equals(texts)).isTrue();
@@ -321,8 +321,8 @@ public interface LargeResultContract extends StoreOfTest {
     return new Space("jobresults", Optional.of(job));
   }
 
-  /** Takes two appends. */
+  /** Is too large for a record. Two copies take more than one append. */
   private static String book(int number) {
-    return "book %d: \"é\n".formatted(number).repeat(50_000);
+    return "book %d: \"é\n".formatted(number).repeat(TortureLength.count(22_000, 50_000));
   }
 }

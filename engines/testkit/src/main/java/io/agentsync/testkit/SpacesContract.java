@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -90,7 +91,7 @@ public interface SpacesContract extends StoreOpener {
         member ->
             () -> {
               try (JournalStore store = open()) {
-                for (int i = 0; i < 50; i++) {
+                for (int i = 0; i < TortureLength.count(20, 50); i++) {
                   if (member == 0) {
                     store.deleteLeftovers(Duration.ZERO);
                   } else {
@@ -130,6 +131,7 @@ public interface SpacesContract extends StoreOpener {
 
   /** A thousand runs are all listed. The time limit is generous, because machines may be busy. */
   @Test
+  @Tag("needs-time")
   default void spaces_ofAThousandRunsAreFoundInTime() {
     int many = 1000;
     try (JournalStore store = open()) {

@@ -93,7 +93,7 @@ public interface TombstoneContract extends StoreOpener {
    */
   @Test
   default void tombstone_isThereBeforeTheRemoval() throws Exception {
-    int rounds = 100;
+    int rounds = TortureLength.count(30, 100);
     AtomicInteger underway = new AtomicInteger();
     Parallel.run(
         2, member -> () -> member == 0 ? removeAll(rounds, underway) : readAll(rounds, underway));

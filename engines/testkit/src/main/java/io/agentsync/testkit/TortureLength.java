@@ -7,6 +7,11 @@ final class TortureLength {
 
   private TortureLength() {}
 
+  /** Returns how often a test repeats something: the small count unless the size is full. */
+  static int count(int small, int full) {
+    return "full".equals(System.getProperty("agentsync.torture")) ? full : small;
+  }
+
   /** Returns how long a stress test should run, given the length of its short form. */
   static Duration or(Duration shortForm) {
     String said = System.getProperty("agentsync.torture", "short");
