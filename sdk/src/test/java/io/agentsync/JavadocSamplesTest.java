@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -42,6 +43,7 @@ class JavadocSamplesTest {
       """;
 
   @Test
+  @Tag("needs-time")
   void everySampleCompiles(@TempDir Path directory) throws IOException {
     List<String> samples = samplesIn(SOURCES);
     samples.addAll(samplesIn(SOURCES.resolve("model")));

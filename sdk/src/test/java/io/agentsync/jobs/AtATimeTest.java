@@ -145,7 +145,7 @@ class AtATimeTest extends SyncJobTestBase {
     var lead = fanOut(this::hang).atATime(1).within(Duration.ofHours(1)).awaitAsync();
     started.acquire();
 
-    time.advance(Duration.ofHours(1));
+    advanceAndPoll(Duration.ofHours(1));
 
     assertThat(lead.get().result().outcome()).isEqualTo(SyncOutcome.TIMED_OUT);
   }

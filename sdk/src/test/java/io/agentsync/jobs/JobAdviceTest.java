@@ -83,7 +83,7 @@ class JobAdviceTest extends SyncJobTestBase {
     job.synchronizer().registry().registerAgent("a", "", List.of());
     gathers.start("g", "a");
     var outcome = lead().within(Duration.ofSeconds(10)).awaitAsync();
-    time.advance(Duration.ofSeconds(10));
+    advanceAndPoll(Duration.ofSeconds(10));
 
     assertThat(outcome.get().warnings())
         .singleElement()
@@ -185,7 +185,7 @@ class JobAdviceTest extends SyncJobTestBase {
   void aFailedBarrierNeedsTheWholeTeamAgain() throws Exception {
     try (Agent a = job.agent("a").with("b").join()) {
       var met = a.at("p").within(Duration.ofSeconds(10)).meetAsync();
-      time.advance(Duration.ofSeconds(10));
+      advanceAndPoll(Duration.ofSeconds(10));
 
       assertThatThrownBy(met.get()::orThrow)
           .hasMessageContaining("run all agents again with the same job ID");

@@ -36,6 +36,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -82,6 +83,7 @@ class JobCancelingTest {
   }
 
   @Test
+  @Tag("needs-time")
   void aWaitEndsItselfIfTheCancelerWasKilledAfterItsRecord() throws Exception {
     var barrier = jobs.in("j").joinOrCreateSyncPoint("p", "a", TEAM);
     JobJournals.cancel(

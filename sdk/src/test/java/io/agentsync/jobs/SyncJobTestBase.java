@@ -2,11 +2,14 @@ package io.agentsync.jobs;
 
 import io.agentsync.Agent;
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.Contexts;
 import io.agentsync.FanOut;
 import io.agentsync.SyncJob;
+import io.agentsync.internal.session.worker.SyncPointWorker;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.ManualTime;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -35,6 +38,12 @@ public abstract class SyncJobTestBase {
     job.close();
     sync.close();
     oneThread.shutdownNow();
+  }
+
+  /** Advances the clock and polls every wait, which would otherwise take up to a second. */
+  protected void advanceAndPoll(Duration duration) {
+    time.advance(duration);
+    Contexts.of(sync).handle().session().workers.all().values().forEach(SyncPointWorker::poll);
   }
 
   protected FanOut<String, String> fanOut(FanOut.Worker<String, String> worker) {

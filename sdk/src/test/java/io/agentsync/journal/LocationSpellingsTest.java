@@ -24,7 +24,7 @@ class LocationSpellingsTest {
 
   private static final Map<String, String> ENVIRONMENT = Map.of("HOME", "/home/me", "TEAM", "red");
   private static final String CHARACTERS = "ab1 .,:;+%#?&=@~$'\"\\()[]{}üß漢-_";
-  private static final int NAMES = 300;
+  private static final int NAMES = TestSize.of(60, 300);
 
   @TempDir private Path temporary;
   private Path above;

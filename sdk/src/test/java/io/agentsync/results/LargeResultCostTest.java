@@ -13,6 +13,7 @@ import io.agentsync.journal.Journal;
 import io.agentsync.model.Durability;
 import io.agentsync.model.text.Scope;
 import io.agentsync.testing.JobProcesses;
+import io.agentsync.testing.TestSize;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -66,7 +67,8 @@ class LargeResultCostTest {
       process.gathers().deliver("g", "kept", "small");
       ResultReference missing = new ResultReference("missing", 1, 0, 0, true, "");
       List<byte[]> records = new ArrayList<>();
-      for (int i = 0; i < 4_000; i++) {
+      // A record of 256 KiB has room for 2,001 of these names.
+      for (int i = 0; i < TestSize.of(2_100, 4_000); i++) {
         String worker = "w%0127d".formatted(i);
         records.add(
             SyncRecordCodec.encode(

@@ -122,7 +122,7 @@ class PhasesTest {
       throws InterruptedException {
     while (sync.listActiveSyncPoints().stream()
         .noneMatch(it -> it.syncId().equals(phase) && wanted.test(it))) {
-      Thread.sleep(5);
+      Thread.sleep(25);
     }
   }
 
@@ -175,7 +175,7 @@ class PhasesTest {
 
   @Test
   void advanceKeepsWaitingThroughTimeouts() throws Exception {
-    AgentSynchronizer sync = open(AgentSynchronizer.builder().timeout(Duration.ofMillis(200)));
+    AgentSynchronizer sync = open(AgentSynchronizer.builder().timeout(Duration.ofMillis(50)));
     Future<SyncResult> wait = threads.submit(join(sync, "ann")::advance);
     await(sync, "a", it -> it.generation() >= 3);
 
@@ -186,6 +186,7 @@ class PhasesTest {
 
   /** With pauses that grow to 5 seconds, ann would be away when bob comes, and he when she does. */
   @Test
+  @Tag("needs-time")
   void sp23_thePauseAfterATimeoutDoesNotGrow() throws Exception {
     AgentSynchronizer sync = open(AgentSynchronizer.builder().timeout(Duration.ofMillis(1)));
     Future<SyncResult> wait = threads.submit(join(sync, "ann")::advance);

@@ -20,6 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -97,6 +98,7 @@ class DocumentedLimitsTest {
   }
 
   @Test
+  @Tag("needs-time")
   void theLargestRecommendedTeamGetsItsSummaryRecord() throws Exception {
     Set<String> team =
         IntStream.range(0, documented("(#) agents with names of the maximum length"))

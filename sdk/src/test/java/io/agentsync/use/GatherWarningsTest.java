@@ -11,6 +11,7 @@ import io.agentsync.model.WorkerFailure;
 import java.time.Duration;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a lead is told about results that may not be the ones that it expects (G-12). */
@@ -135,6 +136,7 @@ class GatherWarningsTest {
   }
 
   @Test
+  @Tag("needs-time")
   void g10_theAdviceForAFullGatherIsToDeliverAPath() throws Exception {
     for (int i = 0; i < 68; i++) {
       run.gathers().deliver("g", "w" + i, "x".repeat(250_000));

@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,6 +43,7 @@ class OneWayToWaitTest {
 
   @ParameterizedTest
   @MethodSource("calls")
+  @Tag("needs-time")
   void w1_theBlockedThreadListensItself(Call call) throws Exception {
     try (AgentSynchronizer sync = AgentSynchronizer.open(directory)) {
       sync.createSyncPoint("p", BOTH);

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.agentsync.testing.TestSize;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -127,7 +128,7 @@ class JournalFileTest {
     Callable<Boolean> reader =
         () -> {
           boolean current = true;
-          for (int i = 0; i < 5_000 && current; i++) {
+          for (int i = 0; i < TestSize.of(1_000, 5_000) && current; i++) {
             try (JournalFile file = new LockingJournalFile(path)) {
               current = file.isCurrent();
             }

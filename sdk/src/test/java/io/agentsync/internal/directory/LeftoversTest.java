@@ -12,6 +12,7 @@ import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.CleanupReport;
 import io.agentsync.model.Durability;
 import io.agentsync.model.Moment;
+import io.agentsync.testing.TestSize;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,15 +40,16 @@ class LeftoversTest {
     DirectoryLayout layout = new DirectoryLayout(directory);
     try (JournalStore store = new DirectoryEngine().open(directory.toString(), Durability.PROCESS);
         AgentSynchronizer synchronizer = AgentSynchronizer.open(directory)) {
-      for (int i = 0; i < 100; i++) {
+      int tenth = TestSize.of(10, 100);
+      for (int i = 0; i < tenth; i++) {
         opened(store).close();
         opened(store).end(NOW);
       }
-      for (int i = 0; i < 800; i++) {
+      for (int i = 0; i < 8 * tenth; i++) {
         leaveKilled(layout, "killed-" + i);
       }
       Session living = store.openSession(NOW);
-      assertThat(StateFiles.list(layout.sessions())).hasSizeGreaterThan(1500);
+      assertThat(StateFiles.list(layout.sessions())).hasSizeGreaterThan(15 * tenth);
       CleanupReport report = synchronizer.admin().cleanup(CleanupOptions.COMPLETED);
 
       assertThat(report.problems()).isEmpty();

@@ -3,6 +3,7 @@ package io.agentsync.internal.directory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.journal.Space;
+import io.agentsync.testing.TestSize;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RunFinderTest {
 
   private static final String KIND = "syncpoints";
-  private static final int JOBS = 2 * RunFinder.RECHECKED;
+  private static final int JOBS = RunFinder.RECHECKED + TestSize.of(10, RunFinder.RECHECKED);
 
   @TempDir Path root;
 

@@ -32,6 +32,7 @@ import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -174,6 +175,7 @@ class InputDigestTest {
 
   @ParameterizedTest
   @MethodSource("largeInputs")
+  @Tag("needs-time")
   void largePlainDataIsReadToItsEnd(IntFunction<Object> input) throws Exception {
     assertThat(digest(input.apply(1)))
         .isEqualTo(digest(input.apply(1)))

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class StoredNamesTest {
@@ -57,6 +58,7 @@ class StoredNamesTest {
   }
 
   @Test
+  @Tag("needs-time")
   void growingToTheLimitAndShrinkingRepeatsNothing() {
     run(inputs(5_000, LONG));
     Set<String> first = planned;
@@ -104,6 +106,7 @@ class StoredNamesTest {
   }
 
   @Test
+  @Tag("needs-time")
   void theSuccessorOfACopiedResultIsFoundAfterShrinking() {
     run(inputs(5_000, LONG));
     run(inputs(9_000, LONG));

@@ -17,6 +17,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class WorkerNamesTest {
@@ -134,6 +135,7 @@ class WorkerNamesTest {
   }
 
   @Test
+  @Tag("needs-time")
   void theNamesOfTheLargestFanOutFitInTheLeadsRecord() throws Exception {
     List<String> names =
         names(

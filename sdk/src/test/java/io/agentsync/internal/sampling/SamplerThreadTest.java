@@ -9,6 +9,7 @@ import java.net.URLClassLoader;
 import java.util.HashSet;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -36,6 +37,7 @@ class SamplerThreadTest {
   }
 
   @Test
+  @Tag("needs-time")
   void theThreadEndsWithTheLastAgent_andStartsAgainWithTheNext() throws Exception {
     one.add(AgentJournals.of("a"));
     Thread first = thread();

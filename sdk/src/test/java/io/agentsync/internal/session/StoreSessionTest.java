@@ -25,6 +25,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.Timeout.ThreadMode;
@@ -35,6 +36,7 @@ class StoreSessionTest {
 
   @Test
   @Timeout(60)
+  @Tag("needs-time")
   void theBackgroundThreadClosesAJournalThatIsNoLongerUsed() throws InterruptedException {
     ManualClock time = new ManualClock("here");
     JournalStore memory = new ScriptedStore().plain();

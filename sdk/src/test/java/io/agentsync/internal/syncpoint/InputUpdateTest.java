@@ -10,6 +10,7 @@ import io.agentsync.internal.syncpoint.GatherRecord.Reopen;
 import io.agentsync.internal.syncpoint.Operation.Step;
 import io.agentsync.model.ManualTime;
 import io.agentsync.model.Moment;
+import io.agentsync.testing.TestSize;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -103,9 +104,14 @@ class InputUpdateTest {
 
   @Test
   void job14_theOrderIsKnownBeforeALeadEndsTheAttempt() throws Exception {
-    deliver(MOST);
+    // Long IDs fill the lead's record with fewer workers, and leave no room for their order.
+    List<String> workers =
+        TestSize.FULL
+            ? MOST
+            : IntStream.range(0, 1_500).mapToObj(it -> "%0128d".formatted(9_999 - it)).toList();
+    deliver(workers);
 
-    assertThat(run(lead(MOST, Map.of())))
+    assertThat(run(lead(workers, Map.of())))
         .extracting(it -> it.getClass().getSimpleName())
         .containsExactly("Inputs", "Lead", "Collect");
   }

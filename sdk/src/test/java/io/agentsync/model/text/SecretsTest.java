@@ -2,6 +2,7 @@ package io.agentsync.model.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.testing.TestSize;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -249,6 +250,6 @@ class SecretsTest {
         "-----BEGIN PRIVATE KEY-----"
       })
   void aVeryLongSecretDoesNotOverflowTheStack(String start) {
-    assertThat(PATTERNS.maskIn(start + KEY.repeat(5_000))).endsWith("***");
+    assertThat(PATTERNS.maskIn(start + KEY.repeat(TestSize.of(1_000, 5_000)))).endsWith("***");
   }
 }

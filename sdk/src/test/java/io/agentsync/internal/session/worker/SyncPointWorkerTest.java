@@ -7,6 +7,7 @@ import io.agentsync.internal.session.RecordingSink;
 import io.agentsync.internal.session.ScriptedStore;
 import io.agentsync.internal.session.TestProcess;
 import io.agentsync.internal.syncpoint.IsOpenOperation;
+import io.agentsync.testing.TestSize;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Phaser;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Timeout;
 
 class SyncPointWorkerTest {
 
-  private static final int ROUNDS = 20_000;
+  private static final int ROUNDS = TestSize.of(5_000, 20_000);
 
   @Test
   @Timeout(120)
