@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.Phases;
-import io.agentsync.cli.jobs.QuickStore;
 import io.agentsync.cli.testing.Installed;
+import io.agentsync.cli.testing.QuickStore;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.cli.testing.Tool.Ran;
 import java.io.IOException;

@@ -3,6 +3,7 @@ package io.agentsync.cli.jobs;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.cli.testing.QuickStore;
 import io.agentsync.cli.testing.Tool;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.testing.AnswerSchema;
+import io.agentsync.cli.testing.QuickStore;
 import io.agentsync.cli.testing.ShortPath;
 import io.agentsync.cli.testing.SituationClock;
 import io.agentsync.cli.testing.Tool;

@@ -196,7 +196,7 @@ class JobStoryTest {
   }
 
   @Test
-  void twoHundredWorkersFitOnOneScreen_withTheRareErrorAndTheSlowest() throws Exception {
+  void manyWorkersFitOnOneScreen_withTheRareErrorAndTheSlowest() throws Exception {
     AgentSynchronizer job = in("job", "x");
     int workers = TestSize.of(40, 200);
     int slowest = workers * 3 / 4;

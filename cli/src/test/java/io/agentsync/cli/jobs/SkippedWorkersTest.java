@@ -2,6 +2,7 @@ package io.agentsync.cli.jobs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.cli.testing.QuickStore;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.cli.testing.Tool.Ran;
 import java.io.IOException;

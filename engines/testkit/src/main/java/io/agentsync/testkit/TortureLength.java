@@ -7,9 +7,11 @@ final class TortureLength {
 
   private TortureLength() {}
 
-  /** Returns how often a test repeats something: the small count unless the size is full. */
+  /**
+   * Returns how often a test repeats something: the full count, unless a short run was asked for.
+   */
   static int count(int small, int full) {
-    return "full".equals(System.getProperty("agentsync.torture")) ? full : small;
+    return "short".equals(System.getProperty("agentsync.torture")) ? small : full;
   }
 
   /** Returns how long a stress test should run, given the length of its short form. */

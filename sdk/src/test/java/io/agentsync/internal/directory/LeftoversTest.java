@@ -36,7 +36,7 @@ class LeftoversTest {
   @TempDir Path directory;
 
   @Test
-  void w03_ofAThousandProcessesNothingIsLeft() throws IOException {
+  void w03_ofManyProcessesNothingIsLeft() throws IOException {
     DirectoryLayout layout = new DirectoryLayout(directory);
     try (JournalStore store = new DirectoryEngine().open(directory.toString(), Durability.PROCESS);
         AgentSynchronizer synchronizer = AgentSynchronizer.open(directory)) {

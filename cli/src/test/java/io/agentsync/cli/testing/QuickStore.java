@@ -1,4 +1,4 @@
-package io.agentsync.cli.jobs;
+package io.agentsync.cli.testing;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,7 +17,7 @@ public final class QuickStore {
   }
 
   /** Copies a store that is not in use, so that several tests can change the same fixture. */
-  static void copy(Path from, Path to) throws IOException {
+  public static void copy(Path from, Path to) throws IOException {
     try (Stream<Path> files = Files.walk(from)) {
       for (Path file : files.toList()) {
         Path copy = to.resolve(from.relativize(file));
