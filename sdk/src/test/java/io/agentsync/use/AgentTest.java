@@ -279,7 +279,7 @@ class AgentTest {
     Agent writer = sync.agent("writer").with("critic").join();
     CompletableFuture<Throwable> failure = new CompletableFuture<>();
     new Thread(() -> failure.complete(catchThrowable(() -> writer.meet("p")))).start();
-    while (sync.registry().getAgent("writer").orElseThrow().waitingAt().isEmpty()) {
+    while (sync.listActiveSyncPoints().stream().allMatch(it -> it.arrived().isEmpty())) {
       Thread.sleep(10);
     }
     writer.close();
