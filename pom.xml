@@ -335,6 +335,7 @@
                   <arg>${fatal.warnings}</arg>
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
+                  <arg>-XDstringConcat=inline</arg>
                   <arg>${errorprone.test}</arg>
                 </compilerArgs>
               </configuration>

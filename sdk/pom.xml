@@ -89,18 +89,19 @@
 
   <profiles>
     <profile>
-      <!-- The quick check only packages this module here, while a second build is running its tests. -->
-      <id>already-compiled</id>
+      <!-- The quick check builds this module for the tool while another build is testing it in "target". -->
+      <id>without-tests</id>
       <activation>
         <property>
-          <name>sdkCompiled</name>
+          <name>skipSdkTests</name>
         </property>
       </activation>
       <properties>
-        <maven.main.skip>true</maven.main.skip>
-        <maven.resources.skip>true</maven.resources.skip>
         <maven.test.skip>true</maven.test.skip>
       </properties>
+      <build>
+        <directory>${project.basedir}/target/without-tests</directory>
+      </build>
     </profile>
   </profiles>
 </project>

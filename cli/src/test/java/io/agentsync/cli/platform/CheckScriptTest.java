@@ -44,7 +44,7 @@ class CheckScriptTest {
   @Test
   void stepsAreNamed_andOnlyThisRunIsCounted() throws Exception {
     replayMaven(PASSING, 0);
-    replay("bin/compile-sdk", PASSING.substring(0, PASSING.indexOf("SLF4J")), 0);
+    replay("bin/test-sdk", PASSING.substring(0, PASSING.indexOf("SLF4J")), 0);
     check(0);
 
     assertThat(check(0, "-Dtest=a b").replaceAll("(took|time:) (\\d+m)?\\d+s", "$1 5s"))
@@ -96,14 +96,6 @@ class CheckScriptTest {
     replay("bin/test-sdk", "[ERROR] Tests run: 3, Failures: 1, Errors: 0, Skipped: 0\n", 1);
 
     assertThat(check(1)).contains("FAILED at quick").endsWith(": 9 passed, 1 failed, 2 skipped\n");
-  }
-
-  @Test
-  void noTestRunsIfTheSdkDoesNotCompile() throws Exception {
-    replayMaven(PASSING, 0);
-    replay("bin/compile-sdk", "[ERROR] One.java: cannot find symbol\n", 1);
-
-    assertThat(check(1)).contains("cannot find symbol").endsWith("no test results\n");
   }
 
   @Test
@@ -292,19 +284,17 @@ class CheckScriptTest {
     replay("bin/java", "", 0);
   }
 
-  /** The quick check also builds the SDK alone, first to compile it and then to test it. */
+  /** The quick check runs Maven twice, and one of the two builds only tests the SDK. */
   private void replayMaven(String output, int code) throws IOException {
     program(
         "bin/mvn",
         """
         #!/bin/sh
         case $* in
-          *'-pl sdk -am compile'*) exec compile-sdk ;;
           *'-pl sdk test'*) exec test-sdk ;;
           *) exec build "$@" ;;
         esac
         """);
-    replay("bin/compile-sdk", "", 0);
     replay("bin/test-sdk", "", 0);
     replay("bin/build", output, code);
   }

@@ -39,7 +39,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the behavior of gathers that users rely on, which must be the same on every engine. */
@@ -279,7 +278,6 @@ public interface GatherContract extends StoreOfTest {
 
   /** A worker that has started is lost even if it was gone before the lead came. */
   @Test
-  @Tag("needs-time")
   default void g06_aStartedWorkerThatLeftBeforeTheLeadCameIsLost() throws Exception {
     try (AgentSynchronizer worker = synchronizer();
         Agent b = worker.agent("b").join()) {
@@ -428,7 +426,6 @@ public interface GatherContract extends StoreOfTest {
 
   /** A gather holds 16 MiB of results, and the first result beyond that becomes a failure. */
   @Test
-  @Tag("needs-time")
   default void g10_aResultBeyondSixteenMebibytesIsAFailure() throws Exception {
     // With its quotes, this is 128 KiB of JSON.
     String result = "x".repeat(128 * 1024 - 2);
@@ -449,7 +446,6 @@ public interface GatherContract extends StoreOfTest {
 
   /** The evidence about a missing worker is stored, so a later session can read it. */
   @Test
-  @Tag("needs-time")
   default void g11_theEvidenceAboutAMissingWorkerIsStored() throws Exception {
     try (AgentSynchronizer first = synchronizer();
         Agent a = first.agent("a").join()) {

@@ -40,7 +40,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the behavior of jobs that users rely on, which must be the same on every engine. */
@@ -397,7 +396,6 @@ public interface JobContract extends StoreOfTest {
 
   /** The names are too long for one record. */
   @Test
-  @Tag("needs-time")
   default void job14_aReplayRecordsTheNamesAndTheOrderOfItsInputs() throws Exception {
     List<Integer> inputs = new ArrayList<>(IntStream.range(0, 100).boxed().toList());
     String start = "😀".repeat(190);
