@@ -39,6 +39,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -200,6 +201,7 @@ class ActivityTest {
   }
 
   @Test
+  @Tag("needs-time")
   void progressSurvivesTheRotationOfTheAgentsJournal() {
     registry.registerUnattended("b", "", List.of());
     String action = "x".repeat(4_000);

@@ -7,6 +7,7 @@ import io.agentsync.AgentSynchronizer;
 import io.agentsync.SyncJob;
 import io.agentsync.internal.session.PrintedWarnings;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Needs a process of its own, because the tests have no logger. */
@@ -36,6 +37,7 @@ class LateFailureLogTest {
   }
 
   @Test
+  @Tag("needs-time")
   void aWorkerThatFailsAfterTheEndIsNotToldToUseANewJob() throws Exception {
     Process program =
         new ProcessBuilder(

@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** {@code phases} as the member a, which is a team by itself unless a test says otherwise. */
 @DisabledOnOs(OS.WINDOWS)
 @Timeout(120)
+@Tag("needs-time")
 class PhasesCommandTest {
 
   private static final String LOG = "echo $AGENT_SYNC_PHASE$AGENT_SYNC_ROUND >>log";
@@ -167,7 +168,6 @@ class PhasesCommandTest {
   }
 
   @Test
-  @Tag("needs-time")
   void diagnoseNamesAnEndlessOutputAsTheCause() {
     assertFailureInY2("yes", 2, "standard output is too large");
   }
@@ -221,7 +221,6 @@ class PhasesCommandTest {
   }
 
   @Test
-  @Tag("needs-time")
   void aMemberInNodeSurvivesTheDeletionOfTheCache() {
     Installed.assumeInstalled("node");
     Path cache = directory.resolve("cache");
@@ -245,7 +244,6 @@ class PhasesCommandTest {
   }
 
   @Test
-  @Tag("needs-time")
   void aConditionThatCannotBeStartedHasNoExitCode() {
     Ran ran = until("true " + "x".repeat(3_000_000), LOG);
 
@@ -266,7 +264,6 @@ class PhasesCommandTest {
   }
 
   @Test
-  @Tag("needs-time")
   void theAdviceForALostResultWorks() throws IOException {
     member(1, "echo draft", "--stdout");
     for (int i = 0; i < 2; i++) {

@@ -36,6 +36,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** The batch f of the job j, whose command is a shell script that logs its calls. */
 @DisabledOnOs(OS.WINDOWS)
 @Timeout(120)
+@Tag("needs-time")
 class FanoutCommandTest {
 
   private static final String ECHO = "echo \"$1\"";
@@ -235,7 +236,6 @@ class FanoutCommandTest {
   }
 
   @Test
-  @Tag("needs-time")
   void job10_theOtherGathersOfTheJobAreLeftAlone() {
     tool().run("step", "s", "false");
     lines("b", FAILS_FOR_B);
@@ -268,7 +268,6 @@ class FanoutCommandTest {
   }
 
   @ParameterizedTest
-  @Tag("needs-time")
   @ValueSource(strings = {"a", "b"})
   void aFileThatChangesIsNotStoredUnderItsOldContents(String changed) throws IOException {
     // The first file changes while its command is running, and the second while it is queued.
@@ -309,7 +308,6 @@ class FanoutCommandTest {
   }
 
   @Test
-  @Tag("needs-time")
   void aChangedCommandIsNamedAsTheReasonForRepeatingEverything() throws IOException {
     write("a", "text");
     files("cat", "--files", "a");
@@ -319,7 +317,6 @@ class FanoutCommandTest {
   }
 
   @Test
-  @Tag("needs-time")
   void changedFilesAreNotBlamedOnTheCommand() throws IOException {
     write("a", "text");
     files("cat", "--files", "a");
@@ -413,7 +410,6 @@ class FanoutCommandTest {
   }
 
   @Test
-  @Tag("needs-time")
   @NeedsProc
   void aTimeoutSaysWhereTheCommandHung() {
     assertThat(lines("a", "exec sleep 600", "--timeout", "2s").err())
@@ -457,7 +453,6 @@ class FanoutCommandTest {
   }
 
   @Test
-  @Tag("needs-time")
   void jsonLinesGiveTheInputOfEachResult_storedOnesIncluded() {
     lines("a", ECHO);
     assertThat(lines("a\nb\n", ECHO, "-o", "jsonl").lines())
@@ -512,7 +507,6 @@ class FanoutCommandTest {
   }
 
   @Test
-  @Tag("needs-time")
   void theFileOfARemovedInputIsDeleted_butNotAUsersFile() throws IOException {
     write("out/mine.txt", "mine");
     lines("a\nb\n", ECHO, "--results-dir", "out");
@@ -529,7 +523,6 @@ class FanoutCommandTest {
   }
 
   @Test
-  @Tag("needs-time")
   void theResultOfAFilesOldContentsIsDeletedIfTheNewOnesFail() throws IOException {
     write("a", "good");
     files("grep good", "--results-dir", "out", "--files", "a");

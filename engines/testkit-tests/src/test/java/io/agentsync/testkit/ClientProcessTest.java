@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.agentsync.model.Durability;
 import java.io.File;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The test kit can start and kill processes on every platform. */
+@Tag("needs-time")
 class ClientProcessTest {
 
   @Test
