@@ -335,7 +335,6 @@
                   <arg>${fatal.warnings}</arg>
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
-                  <arg>-XDstringConcat=inline</arg>
                   <arg>${errorprone.test}</arg>
                 </compilerArgs>
               </configuration>
