@@ -133,6 +133,9 @@ class StoryTest {
   @Test
   void aCheckOfASoundStoreFindsNoProblemAndChangesNothing() throws IOException {
     complete("p");
+    // A session that has waited may still be creating its socket in the background.
+    close();
+    open();
     List<Path> before = files();
 
     List<Check> checks = sync.admin().checkUp();
