@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -153,18 +154,30 @@ class OperatorsTest {
     runScript();
     try (JournalStore idle = open(location + "&session-timeout=4s");
         Notifier notifier = idle.notifier(idle.openSession(new ManualTime().now()))) {
-      soon(
-          () -> {
-            server.sql(
-                "SELECT nextval('%s.notifications') FROM generate_series(1, 100)".formatted(name));
-            assertThat(isNotified(idle, notifier)).isFalse();
-          });
+      CompletableFuture<Void> noise = CompletableFuture.runAsync(this::makeNoiseUntilAnAppend);
+      soon(() -> assertThat(isNotified(idle, notifier)).isFalse());
 
       idle.create(POINT).append(List.of(new byte[1]));
 
       assertThat(notifier.await(Duration.ofSeconds(10))).containsExactly(POINT);
-      assertThat(isNotified(idle, notifier)).isTrue();
+      noise.join();
+      soon(() -> assertThat(isNotified(idle, notifier)).isTrue());
     }
+  }
+
+  /** Runs on the server, because after a pause in the noise, the process would listen by itself. */
+  private void makeNoiseUntilAnAppend() {
+    server.sql(
+        """
+        DO $$ BEGIN
+          FOR i IN 1..3000 LOOP
+            EXIT WHEN EXISTS (SELECT FROM %1$s.records);
+            PERFORM nextval('%1$s.notifications') FROM generate_series(1, 100);
+            PERFORM pg_sleep(0.02);
+            COMMIT;
+          END LOOP;
+        END $$"""
+            .formatted(name));
   }
 
   private static boolean isNotified(JournalStore store, Notifier notifier) {
