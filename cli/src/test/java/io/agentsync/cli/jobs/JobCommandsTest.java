@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.testing.QuickStore;
+import io.agentsync.cli.testing.RecordedStore;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.cli.testing.Tool.Ran;
 import java.io.IOException;
@@ -276,7 +277,7 @@ class JobCommandsTest {
         "deliver g --agent b"
       })
   void job05_aCallInACanceledJobSaysSo_withoutBlame(String call) throws IOException {
-    QuickStore.copy(canceledJob, store);
+    RecordedStore.copyTree(canceledJob, store);
     Ran ran = run(call);
     assertThat(ran.err()).contains("j was canceled by", "obsolete").hasLineCount(1);
     assertThat(ran.code()).isEqualTo(1);

@@ -3,6 +3,7 @@ package io.agentsync.cli.jobs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.cli.testing.QuickStore;
+import io.agentsync.cli.testing.RecordedStore;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.cli.testing.Tool.Ran;
 import java.io.ByteArrayInputStream;
@@ -89,7 +90,7 @@ class RedoCommandTest {
           giude/a.md        | 3 | Did you mean ./guide/a.md?
           """)
   void anInputIsFoundByAnEqualPath(String typed, int code, String said) throws IOException {
-    QuickStore.copy(batchOfPaths, directory.resolve("store"));
+    RecordedStore.copyTree(batchOfPaths, directory.resolve("store"));
 
     Ran ran = run("redo f", typed);
 

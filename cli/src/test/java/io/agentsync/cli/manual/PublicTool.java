@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * What scripts and coding agents use of the tool, one fact a line: modes with their options, the
@@ -38,13 +37,13 @@ final class PublicTool {
     try (Stream<Path> schemas = Files.list(AnswerSchema.DIRECTORY)) {
       for (Path file : schemas.filter(path -> !path.endsWith("common.schema.json")).toList()) {
         String answer = file.getFileName().toString().replace(".schema.json", "");
-        tool.addFields("json " + answer, file, read(file));
+        tool.addFields("json " + answer, file, AnswerSchema.parsed(file));
       }
     }
     // A field that may be null from now on is another one for the programs that read it.
     tool.types.forEach((field, known) -> tool.facts.add(field + " is " + String.join("|", known)));
     for (JsonNode each :
-        read(Path.of("src/main/resources/io/agentsync/cli/coding/mcp/tools.json"))) {
+        AnswerSchema.parsed(Path.of("src/main/resources/io/agentsync/cli/coding/mcp/tools.json"))) {
       String name = "mcp " + each.get("name").asString();
       tool.facts.add(name);
       each.at("/inputSchema/required")
@@ -107,9 +106,5 @@ final class PublicTool {
     for (Map.Entry<String, JsonNode> field : schema.path("properties").properties()) {
       addFields(place + "." + field.getKey(), file, field.getValue());
     }
-  }
-
-  private static JsonNode read(Path file) {
-    return JsonMapper.shared().readTree(file);
   }
 }
