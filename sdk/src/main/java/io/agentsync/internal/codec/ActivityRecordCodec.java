@@ -7,6 +7,7 @@ import io.agentsync.internal.registry.ActivityRecord.Queued;
 import io.agentsync.internal.registry.ActivityRecord.Rejected;
 import io.agentsync.internal.registry.ActivityRecord.Sampled;
 import io.agentsync.internal.registry.ActivitySample;
+import io.agentsync.internal.registry.ActivitySample.ExecutingThread;
 import io.agentsync.model.ProcessEvidence;
 import io.agentsync.model.ProcessEvidence.Blocked;
 import io.agentsync.model.ThreadEvidence;
@@ -134,6 +135,10 @@ public final class ActivityRecordCodec {
     out.putIfTrue("progressing", it.progressing()).put("steps", it.earlierSteps());
     out.put("longestStepMillis", Math.max(0, it.longestEarlierStep().toMillis()));
     out.putIfTrue("selfReported", it.selfReported()).putIfTrue("stopped", it.stopped());
+    out.putIfTrue("unmeasured", it.unmeasured());
+    if (it.executingThread() != ExecutingThread.UNKNOWN) {
+      out.put("executingThread", it.executingThread().name());
+    }
     it.thread().ifPresent(thread -> thread(out.begin("thread"), thread).end());
     it.processes().ifPresent(processes -> processes(out.begin("processes"), processes).end());
     return out;
@@ -148,7 +153,10 @@ public final class ActivityRecordCodec {
         thread(in.findObject("thread")),
         processes(in.findObject("processes")),
         in.flag("selfReported"),
-        in.flag("stopped"));
+        in.flag("stopped"),
+        in.flag("unmeasured"),
+        in.lenientConstant("executingThread", ExecutingThread.values())
+            .orElse(ExecutingThread.UNKNOWN));
   }
 
   private static FieldWriter thread(FieldWriter out, ThreadEvidence it) {

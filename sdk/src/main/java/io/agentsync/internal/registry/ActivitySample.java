@@ -19,6 +19,9 @@ import java.util.Optional;
  * @param longestEarlierStep the longest of those steps
  * @param selfReported whether the last progress was a call to {@code Agent.progress}
  * @param stopped whether a Java agent was interrupted or shut down in this state
+ * @param unmeasured whether the JVM cannot measure the work of the thread, as for a virtual thread
+ * @param executingThread where the thread that executes the agent is, while the agent has a wait
+ *     that it has not declared to be blocking
  */
 public record ActivitySample(
     Moment progressed,
@@ -28,7 +31,41 @@ public record ActivitySample(
     Optional<ThreadEvidence> thread,
     Optional<ProcessEvidence> processes,
     boolean selfReported,
-    boolean stopped) {
+    boolean stopped,
+    boolean unmeasured,
+    ExecutingThread executingThread) {
+
+  /** Where the thread of an agent's block or execution is while the agent's future is pending. */
+  public enum ExecutingThread {
+    UNKNOWN,
+    /** It is blocked on that future. */
+    IN_WAIT,
+    /** It is doing other work, and so may still arrive at another sync point. */
+    ELSEWHERE
+  }
+
+  /** Creates a sample that says nothing about what can be measured, or about a pending future. */
+  public ActivitySample(
+      Moment progressed,
+      boolean progressing,
+      int earlierSteps,
+      Duration longestEarlierStep,
+      Optional<ThreadEvidence> thread,
+      Optional<ProcessEvidence> processes,
+      boolean selfReported,
+      boolean stopped) {
+    this(
+        progressed,
+        progressing,
+        earlierSteps,
+        longestEarlierStep,
+        thread,
+        processes,
+        selfReported,
+        stopped,
+        false,
+        ExecutingThread.UNKNOWN);
+  }
 
   /** Creates a sample that holds only observations, and only the wall-clock time. */
   public ActivitySample(
@@ -62,6 +99,8 @@ public record ActivitySample(
         thread,
         processes,
         selfReported,
-        true);
+        true,
+        unmeasured,
+        executingThread);
   }
 }
