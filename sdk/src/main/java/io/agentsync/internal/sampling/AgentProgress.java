@@ -3,8 +3,11 @@ package io.agentsync.internal.sampling;
 import io.agentsync.model.Moment;
 import io.agentsync.model.TimeSource;
 import java.time.Duration;
-import java.util.HashSet;
-import java.util.Set;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * Tracks the calls of one Java agent in memory. The agent's threads update it, so every method is
@@ -33,8 +36,18 @@ final class AgentProgress {
       int steps,
       Duration longestStep) {}
 
+  /**
+   * The pending waits of an agent whose executing thread is known.
+   *
+   * @param number how many waits the agent had begun with the latest of them
+   */
+  record OpenWaits(long number, Thread thread, List<FutureWait> futures) {}
+
+  private record Begun(long number, long nanos) {}
+
   private final TimeSource time;
-  private final Set<Object> waits = new HashSet<>();
+  private final Map<Object, Begun> waits = new HashMap<>();
+  private long waitsBegun;
   private long changes;
   private Thread thread = Thread.currentThread();
   private boolean pinned;
@@ -85,17 +98,41 @@ final class AgentProgress {
 
   synchronized void beginWait(Object call) {
     called();
-    waits.add(call);
+    waits.put(call, new Begun(++waitsBegun, at.nanos()));
     waiting = true;
   }
 
   /** Begins the next step. Any thread may end a wait, so the agent keeps its thread. */
   synchronized void endWait(Object call) {
-    if (waits.remove(call) && waiting) {
+    if (waits.remove(call) != null && waiting) {
       waiting = !waits.isEmpty();
       changes++;
       at = time.now();
     }
+  }
+
+  /**
+   * Returns the pending waits if readers cannot tell whether the executing thread is blocked in
+   * them, and all have lasted for a round. A report does not end them.
+   */
+  synchronized Optional<OpenWaits> openWaits(Moment now) {
+    if (!pinned || waits.isEmpty()) {
+      return Optional.empty();
+    }
+    List<FutureWait> futures = new ArrayList<>();
+    boolean undeclared = false;
+    long latest = 0;
+    for (Map.Entry<Object, Begun> wait : waits.entrySet()) {
+      if (now.nanos() - wait.getValue().nanos() < ThreadSampler.ROUND_NANOS) {
+        return Optional.empty();
+      }
+      latest = Math.max(latest, wait.getValue().number());
+      if (wait.getKey() instanceof FutureWait future) {
+        futures.add(future);
+        undeclared |= !future.isDeclaredBlocking();
+      }
+    }
+    return undeclared ? Optional.of(new OpenWaits(latest, thread, futures)) : Optional.empty();
   }
 
   synchronized Snapshot snapshot() {

@@ -1,6 +1,8 @@
 package io.agentsync.internal.sampling;
 
 import io.agentsync.internal.registry.ActivitySample;
+import io.agentsync.internal.registry.ActivitySample.ExecutingThread;
+import io.agentsync.internal.sampling.AgentProgress.OpenWaits;
 import io.agentsync.internal.sampling.AgentProgress.Snapshot;
 import io.agentsync.model.Moment;
 import io.agentsync.model.ThreadEvidence;
@@ -68,6 +70,17 @@ final class AgentWatch {
   /** The evidence that readers see. A report supersedes it, even in a sample of progress. */
   private Optional<ThreadEvidence> shown = Optional.empty();
 
+  /** Null unless the agent has {@link AgentProgress#openWaits}. */
+  private @Nullable ExecutingThreadWatch executing;
+
+  /** What was last stored about the executing thread, and how often the agent had changed then. */
+  private ExecutingThread storedPlace = ExecutingThread.UNKNOWN;
+
+  private long storedPlaceChanges;
+
+  /** A sample that only says where the executing thread is, for an agent without another sample. */
+  private @Nullable ActivitySample placeOnly;
+
   AgentWatch(
       TimeSource time,
       Consumer<ActivitySample> log,
@@ -114,6 +127,30 @@ final class AgentWatch {
     if (isQuiet() && cpu.isBusy(calls.thread(), probe, now.nanos())) {
       lastBusy = now;
       progressedAt(now);
+    }
+    checkExecutingThread();
+  }
+
+  private void checkExecutingThread() {
+    OpenWaits waits = sampling ? progress.openWaits(now).orElse(null) : null;
+    if (waits == null) {
+      executing = null;
+      return;
+    }
+    if (executing == null || executing.waitNumber != waits.number()) {
+      executing = new ExecutingThreadWatch(waits.number());
+    }
+    executing.check(waits);
+  }
+
+  /** Returns whether only a dump can tell what the executing thread is doing during a wait. */
+  boolean isParkedElsewhere() {
+    return executing != null && executing.needsDump();
+  }
+
+  void readParked(ThreadDump dump) {
+    if (executing != null && executing.needsDump()) {
+      executing.read(dump);
     }
   }
 
@@ -191,10 +228,39 @@ final class AgentWatch {
     } else {
       whileStalled(dump, jvm);
     }
-    if (stored != null && !stopped) {
+    storePlace();
+    ActivitySample due = stored != null ? stored : placeOnly;
+    if (due != null && !stopped) {
       // The log skips a sample that it has written, so this also retries a failed write.
-      log.accept(stored);
+      log.accept(due);
     }
+  }
+
+  /** Stores where the executing thread is, and leaves the rest of the sample as readers know it. */
+  private void storePlace() {
+    if (executing != null
+        && progress.openWaits(now).map(OpenWaits::number).orElse(0L) != executing.waitNumber) {
+      // The wait has ended since the check, and readers would apply the sample to the next one.
+      executing = null;
+    }
+    ExecutingThread place = place();
+    // Readers ignore a sample from before the agent's last report or arrival.
+    boolean isNews =
+        place != storedPlace
+            || (place != ExecutingThread.UNKNOWN && calls.changes() != storedPlaceChanges);
+    storedPlace = place;
+    storedPlaceChanges = calls.changes();
+    if (stored != null && (isNews || stored.executingThread() != place)) {
+      store(stored.progressing(), shown);
+    } else if (executing == null) {
+      placeOnly = null;
+    } else if (isNews) {
+      placeOnly = sample(false, Optional.empty(), false);
+    }
+  }
+
+  private ExecutingThread place() {
+    return executing == null ? ExecutingThread.UNKNOWN : executing.place();
   }
 
   private void whileProgressing(int gcPercent) {
@@ -267,20 +333,27 @@ final class AgentWatch {
 
   private void store(boolean progressing, Optional<ThreadEvidence> thread) {
     shown = thread;
-    stored =
-        new ActivitySample(
-            lastProgress,
-            progressing,
-            calls.steps(),
-            calls.longestStep(),
-            thread,
-            Optional.empty(),
-            isSelfReported(progressing),
-            false);
+    stored = sample(progressing, thread, isSelfReported(progressing));
+    placeOnly = null;
     stall =
         progressing || thread.isEmpty() || calls.waiting()
             ? null
             : new Stall(stored, calls.changes());
+  }
+
+  private ActivitySample sample(
+      boolean progressing, Optional<ThreadEvidence> thread, boolean selfReported) {
+    return new ActivitySample(
+        lastProgress,
+        progressing,
+        calls.steps(),
+        calls.longestStep(),
+        thread,
+        Optional.empty(),
+        selfReported,
+        false,
+        false,
+        place());
   }
 
   private boolean isSelfReported(boolean progressing) {

@@ -90,6 +90,8 @@ enum KnownCode {
 
   SLEEP("java.lang.Thread.sleep"),
 
+  CHILD_PROCESS("java.lang.Process"),
+
   /** The native methods of the JDK that block, although their thread is {@code RUNNABLE}. */
   BLOCKING_NATIVE("java.io. java.net. sun.nio. java.lang.Process jdk.internal.misc.Unsafe.park"),
 

@@ -115,6 +115,16 @@ final class StackReader {
         : State.WAITING;
   }
 
+  /** Returns whether a thread is known to be in something that no sync point can hold up. */
+  static boolean isOtherWork(ThreadDump dump) {
+    List<StackTraceElement> call = inLibrary(dump);
+    return switch (state(dump, call, true)) {
+      case AT_SYNC_POINT -> false;
+      case WAITING -> KnownCode.SLEEP.isIn(call) || KnownCode.CHILD_PROCESS.isIn(call);
+      default -> true;
+    };
+  }
+
   private static boolean isRunning(ThreadDump dump) {
     if (dump.state() != Thread.State.RUNNABLE || dump.stack().isEmpty()) {
       return false;

@@ -143,12 +143,31 @@ class ThreadSampler implements Runnable {
       nextDump = now + DUMP_NANOS;
       dumps = probe.dump(wanted);
     }
+    dumpParkedThreads(checked, dumps);
     for (AgentWatch watch : checked) {
       try {
         watch.update(watch.threadToDump().map(dumps::get), jvm);
       } catch (RuntimeException e) {
         // One store's failure must not cost the agents of other stores their samples.
         survive(e);
+      }
+    }
+  }
+
+  /** Does not wait for the next regular dump, because a wait needs only a few of these dumps. */
+  private void dumpParkedThreads(List<AgentWatch> checked, Map<Thread, ThreadDump> regular) {
+    Set<Thread> parked = new HashSet<>();
+    for (AgentWatch watch : checked) {
+      if (watch.isParkedElsewhere()) {
+        parked.add(watch.thread());
+      }
+    }
+    Map<Thread, ThreadDump> dumps =
+        regular.keySet().containsAll(parked) ? regular : probe.dump(parked);
+    for (AgentWatch watch : checked) {
+      ThreadDump dump = dumps.get(watch.thread());
+      if (dump != null) {
+        watch.readParked(dump);
       }
     }
   }

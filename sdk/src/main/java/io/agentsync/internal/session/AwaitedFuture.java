@@ -1,6 +1,14 @@
 package io.agentsync.internal.session;
 
+import io.agentsync.internal.sampling.FutureWait.Use;
 import io.agentsync.internal.thread.Threads;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -10,7 +18,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +29,15 @@ import org.jspecify.annotations.Nullable;
 class AwaitedFuture<T> extends CompletableFuture<T> implements Threads.Wait {
 
   private final @Nullable AwaitedFuture<?> source;
-  private final AtomicInteger threads = new AtomicInteger();
+
+  /** The threads that are blocked here. The first one needs no heap. */
+  private final List<Thread> threads = Collections.synchronizedList(new ArrayList<>(1));
+
+  /** The threads whose last call here had a timeout, and whether one of their calls timed out. */
+  private final Map<Thread, Use> timed = new ConcurrentHashMap<>();
+
+  /** Whether another future can complete this one while its source is pending. */
+  private volatile boolean hasAlternative;
 
   /** Null until the first is derived: most callers only block. */
   private volatile @Nullable Set<AwaitedFuture<?>> derived;
@@ -52,6 +67,7 @@ class AwaitedFuture<T> extends CompletableFuture<T> implements Threads.Wait {
    */
   @Override
   public final T get() throws InterruptedException, ExecutionException {
+    timed.remove(Thread.currentThread());
     blockOrCancel(Long.MAX_VALUE);
     return super.get();
   }
@@ -60,7 +76,9 @@ class AwaitedFuture<T> extends CompletableFuture<T> implements Threads.Wait {
   @Override
   public final T get(long timeout, TimeUnit unit)
       throws InterruptedException, ExecutionException, TimeoutException {
+    timed.putIfAbsent(Thread.currentThread(), Use.TIMED);
     if (!blockOrCancel(unit.toNanos(timeout))) {
+      timed.put(Thread.currentThread(), Use.POLLING);
       throw new TimeoutException();
     }
     return super.get();
@@ -69,11 +87,12 @@ class AwaitedFuture<T> extends CompletableFuture<T> implements Threads.Wait {
   /** Waits for the result, even if the thread is interrupted. */
   @Override
   public final T join() {
-    threads.incrementAndGet();
+    timed.remove(Thread.currentThread());
+    threads.add(Thread.currentThread());
     try {
       blockUninterruptibly();
     } finally {
-      threads.decrementAndGet();
+      threads.remove(Thread.currentThread());
     }
     return super.join();
   }
@@ -119,6 +138,92 @@ class AwaitedFuture<T> extends CompletableFuture<T> implements Threads.Wait {
     return composed(next, noted -> super.thenComposeAsync(noted, executor));
   }
 
+  @Override
+  public final <U> CompletableFuture<U> applyToEither(
+      CompletionStage<? extends T> other, Function<? super T, U> action) {
+    return either(super.applyToEither(other, action));
+  }
+
+  @Override
+  public final <U> CompletableFuture<U> applyToEitherAsync(
+      CompletionStage<? extends T> other, Function<? super T, U> action) {
+    return either(super.applyToEitherAsync(other, action));
+  }
+
+  @Override
+  public final <U> CompletableFuture<U> applyToEitherAsync(
+      CompletionStage<? extends T> other, Function<? super T, U> action, Executor executor) {
+    return either(super.applyToEitherAsync(other, action, executor));
+  }
+
+  @Override
+  public final CompletableFuture<Void> acceptEither(
+      CompletionStage<? extends T> other, Consumer<? super T> action) {
+    return either(super.acceptEither(other, action));
+  }
+
+  @Override
+  public final CompletableFuture<Void> acceptEitherAsync(
+      CompletionStage<? extends T> other, Consumer<? super T> action) {
+    return either(super.acceptEitherAsync(other, action));
+  }
+
+  @Override
+  public final CompletableFuture<Void> acceptEitherAsync(
+      CompletionStage<? extends T> other, Consumer<? super T> action, Executor executor) {
+    return either(super.acceptEitherAsync(other, action, executor));
+  }
+
+  @Override
+  public final CompletableFuture<Void> runAfterEither(CompletionStage<?> other, Runnable action) {
+    return either(super.runAfterEither(other, action));
+  }
+
+  @Override
+  public final CompletableFuture<Void> runAfterEitherAsync(
+      CompletionStage<?> other, Runnable action) {
+    return either(super.runAfterEitherAsync(other, action));
+  }
+
+  @Override
+  public final CompletableFuture<Void> runAfterEitherAsync(
+      CompletionStage<?> other, Runnable action, Executor executor) {
+    return either(super.runAfterEitherAsync(other, action, executor));
+  }
+
+  private static <U> CompletableFuture<U> either(CompletableFuture<U> next) {
+    if (next instanceof AwaitedFuture<?> awaited) {
+      awaited.hasAlternative = true;
+    }
+    return next;
+  }
+
+  /** Returns how a thread is using this future, or a derived future that needs its result. */
+  final Use useWithDerived(Thread thread) {
+    Use use = Use.NONE;
+    Set<AwaitedFuture<?>> seen = new HashSet<>();
+    // A chain of derived futures can be too long for a recursion.
+    Deque<AwaitedFuture<?>> open = new ArrayDeque<>(List.of(this));
+    while (!open.isEmpty()) {
+      AwaitedFuture<?> future = open.remove();
+      if (!future.hasAlternative && seen.add(future)) {
+        use = use.or(future.ownUse(thread));
+        Set<AwaitedFuture<?>> next = future.derived;
+        if (next != null) {
+          open.addAll(next);
+        }
+      }
+    }
+    return use;
+  }
+
+  private Use ownUse(Thread thread) {
+    if (threads.contains(thread)) {
+      return timed.getOrDefault(thread, Use.BLOCKED);
+    }
+    return timed.get(thread) == Use.POLLING ? Use.POLLING : Use.NONE;
+  }
+
   /** Lets the composed future wait for the second one, too, as soon as that exists. */
   private <U> CompletableFuture<U> composed(
       Function<? super T, ? extends CompletionStage<U>> next,
@@ -151,7 +256,7 @@ class AwaitedFuture<T> extends CompletableFuture<T> implements Threads.Wait {
   private void stoppedWaiting(AwaitedFuture<?> next) {
     Set<AwaitedFuture<?>> futures = derivedFutures();
     futures.remove(next);
-    if (futures.isEmpty() && threads.get() == 0) {
+    if (futures.isEmpty() && threads.isEmpty()) {
       cancelUnlessDone();
     }
   }
@@ -170,14 +275,14 @@ class AwaitedFuture<T> extends CompletableFuture<T> implements Threads.Wait {
 
   /** Blocks as {@link #block} does. An interrupt that is faster than the result cancels. */
   private boolean blockOrCancel(long nanos) throws InterruptedException {
-    threads.incrementAndGet();
+    threads.add(Thread.currentThread());
     InterruptedException interrupt;
     try {
       return block(nanos);
     } catch (InterruptedException e) {
       interrupt = e;
     } finally {
-      threads.decrementAndGet();
+      threads.remove(Thread.currentThread());
     }
     interrupted();
     if (!isDone() || isCancelled()) {
@@ -199,7 +304,7 @@ class AwaitedFuture<T> extends CompletableFuture<T> implements Threads.Wait {
 
   private boolean threadWaits() {
     Set<AwaitedFuture<?>> futures = derived;
-    return threads.get() > 0
+    return !threads.isEmpty()
         || (futures != null && futures.stream().anyMatch(AwaitedFuture::threadWaits));
   }
 

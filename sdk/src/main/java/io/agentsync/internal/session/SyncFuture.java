@@ -1,6 +1,7 @@
 package io.agentsync.internal.session;
 
 import io.agentsync.internal.follow.AgentJournals;
+import io.agentsync.internal.sampling.FutureWait;
 import io.agentsync.internal.session.OngoingWork.Withdrawable;
 import io.agentsync.internal.session.worker.Notifications;
 import io.agentsync.internal.session.worker.PendingOperation;
@@ -42,7 +43,10 @@ import org.jspecify.annotations.Nullable;
  * callback cannot delay other agents.
  */
 public final class SyncFuture extends AwaitedFuture<SyncResult>
-    implements PendingOperation.Sink<SyncResult>, Notifications.BlockedCall, Withdrawable {
+    implements PendingOperation.Sink<SyncResult>,
+        Notifications.BlockedCall,
+        Withdrawable,
+        FutureWait {
 
   /** If an arrival takes longer, the caller gets the future first, and so is able to cancel it. */
   private static final Duration TO_ARRIVE = Duration.ofSeconds(2);
@@ -308,6 +312,16 @@ public final class SyncFuture extends AwaitedFuture<SyncResult>
   @Override
   public @Nullable Thread caller() {
     return caller;
+  }
+
+  @Override
+  public boolean isDeclaredBlocking() {
+    return caller != null || request.blocking();
+  }
+
+  @Override
+  public Use useBy(Thread thread) {
+    return useWithDerived(thread);
   }
 
   @Override

@@ -1,9 +1,14 @@
 package io.agentsync.internal.sampling;
 
+import static io.agentsync.internal.registry.ActivitySample.ExecutingThread.ELSEWHERE;
+import static io.agentsync.internal.registry.ActivitySample.ExecutingThread.IN_WAIT;
+import static io.agentsync.internal.registry.ActivitySample.ExecutingThread.UNKNOWN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.registry.ActivitySample;
+import io.agentsync.internal.registry.ActivitySample.ExecutingThread;
+import io.agentsync.internal.sampling.FutureWait.Use;
 import io.agentsync.journal.JournalName;
 import io.agentsync.model.ManualTime;
 import io.agentsync.model.ThreadEvidence;
@@ -17,7 +22,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntConsumer;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -46,6 +53,23 @@ class ThreadSamplerTest {
   private boolean storeFails;
   private int failedWrites;
   private int elapsedSeconds;
+  private final FakeFuture future = new FakeFuture();
+  private final Thread parked = new Thread(this::pinAndPark);
+
+  private static final class FakeFuture implements FutureWait {
+    boolean declared;
+    Use use = Use.BLOCKED;
+
+    @Override
+    public boolean isDeclaredBlocking() {
+      return declared;
+    }
+
+    @Override
+    public Use useBy(Thread thread) {
+      return use;
+    }
+  }
 
   private static final class FakeProbe implements ThreadProbe {
     List<String> stack = List.of(SOCKET, "Reviewer.ask");
@@ -78,8 +102,16 @@ class ThreadSamplerTest {
     @Override
     public Map<Thread, ThreadDump> dump(Set<Thread> threads) {
       dumps++;
-      return Map.of(Thread.currentThread(), StackReaderTest.dump("pool-1-thread-3", stack));
+      Map<Thread, ThreadDump> dumped = new HashMap<>();
+      threads.forEach(it -> dumped.put(it, StackReaderTest.dump("pool-1-thread-3", stack)));
+      return dumped;
     }
+  }
+
+  @AfterEach
+  void endParkedThread() throws InterruptedException {
+    parked.interrupt();
+    parked.join();
   }
 
   @Test
@@ -554,6 +586,206 @@ class ThreadSamplerTest {
     agents.stopped(A);
 
     assertThat(last("a").stopped()).isFalse();
+  }
+
+  @Test
+  void aThreadThatIsBlockedOnItsFutureIsWrittenAfterOneRound_withoutADump() {
+    beginFutureWait();
+
+    run(1);
+
+    assertThat(places()).containsExactly(IN_WAIT);
+    assertThat(probe.dumps).isZero();
+  }
+
+  @Test
+  void anUnchangedPlaceIsWrittenOnce() {
+    beginFutureWait();
+
+    run(60);
+
+    assertThat(places()).containsExactly(IN_WAIT);
+  }
+
+  @Test
+  void aWaitThatIsShorterThanARoundWritesNothing() {
+    beginFutureWait();
+    time.advance(Duration.ofMillis(900));
+
+    sampler.round();
+
+    assertThat(written).isEmpty();
+  }
+
+  @Test
+  void aWaitThatIsDeclaredBlockingWritesNothing() {
+    future.declared = true;
+    beginFutureWait();
+
+    run(60);
+
+    assertThat(written).isEmpty();
+  }
+
+  @Test
+  void anAgentWithoutABlockHasNoExecutingThread() {
+    agents.add(A);
+    agents.beginWait(future, A);
+
+    run(60);
+
+    assertThat(written).isEmpty();
+  }
+
+  @Test
+  void withSamplingOffTheExecutingThreadStaysUnknown() {
+    agents.add(A, false);
+    agents.pin(A);
+    agents.beginWait(future, A);
+
+    run(10, second -> agents.progressed(A));
+
+    assertThat(places()).containsOnly(UNKNOWN);
+  }
+
+  @Test
+  void eachChangeOfPlaceIsWritten() {
+    beginFutureWait();
+
+    run(30, second -> future.use = second / 10 == 1 ? Use.BLOCKED : Use.NONE);
+
+    assertThat(places()).containsExactly(ELSEWHERE, IN_WAIT, ELSEWHERE);
+  }
+
+  @Test
+  void thePlaceIsWrittenAgainAfterAReport() {
+    beginFutureWait();
+    run(1);
+
+    agents.reported(A);
+    run(1);
+
+    assertThat(places()).containsExactly(IN_WAIT, IN_WAIT);
+  }
+
+  @Test
+  void eachWaitHasASampleOfItsOwn() {
+    beginFutureWait();
+    run(5);
+    agents.endWait(future, A);
+    agents.beginWait(future, A);
+
+    run(1);
+
+    assertThat(places()).containsExactly(IN_WAIT, IN_WAIT);
+  }
+
+  @Test
+  void aPlaceThatCouldNotBeWrittenIsDroppedWhenItsWaitEnds() {
+    beginFutureWait();
+    storeFails = true;
+    run(1);
+    storeFails = false;
+
+    agents.endWait(future, A);
+    run(10);
+
+    assertThat(places()).containsOnly(UNKNOWN);
+  }
+
+  @Test
+  void aPollingLoopIsElsewhere() {
+    future.use = Use.POLLING;
+    beginFutureWait();
+
+    run(60);
+
+    assertThat(places()).containsExactly(ELSEWHERE);
+  }
+
+  @Test
+  void aThreadThatKeepsLeavingItsWaitStopsBeingWritten() {
+    beginFutureWait();
+
+    run(601, second -> future.use = second % 2 == 0 ? Use.BLOCKED : Use.NONE);
+
+    assertThat(places()).hasSizeLessThan(10).endsWith(ELSEWHERE);
+  }
+
+  @Test
+  void thePlaceDoesNotReplaceTheEvidenceOfAPool() {
+    probe.stack = List.of(MEET, "Reviewer.run", POOL);
+    beginFutureWait();
+
+    run(60);
+
+    assertThat(last("a").executingThread()).isEqualTo(IN_WAIT);
+    assertThat(thread("a").pool()).contains("pool-1");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        SLEEP,
+        "java.util.concurrent.CompletableFuture.get jdk.internal.net.http.HttpClientImpl.send",
+        "java.util.concurrent.locks.ReentrantLock.lock",
+        "java.lang.ProcessImpl.waitFor"
+      })
+  void aThreadThatIsParkedInOtherWorkIsElsewhere(String frames) throws InterruptedException {
+    beginFutureWaitParkedIn(frames);
+
+    run(1);
+
+    assertThat(places()).containsExactly(ELSEWHERE);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {MEET, FUTURE, "java.util.concurrent.LinkedBlockingQueue.take"})
+  void aThreadThatMayDependOnTheWaitStaysUnknown(String frames) throws InterruptedException {
+    beginFutureWaitParkedIn(frames);
+
+    run(60);
+
+    assertThat(written).isEmpty();
+  }
+
+  @Test
+  void aThreadThatStaysParkedIsNotDumpedAgain() throws InterruptedException {
+    beginFutureWaitParkedIn(SLEEP);
+    run(5);
+    int before = probe.dumps;
+
+    run(60);
+
+    assertThat(probe.dumps).isEqualTo(before);
+  }
+
+  private void beginFutureWait() {
+    agents.add(A);
+    agents.pin(A);
+    agents.beginWait(future, A);
+  }
+
+  private void beginFutureWaitParkedIn(String frames) throws InterruptedException {
+    probe.stack = List.of((frames + " Reviewer.run").split(" "));
+    future.use = Use.NONE;
+    agents.add(A);
+    parked.start();
+    while (LockSupport.getBlocker(parked) != this || parked.getState() != Thread.State.WAITING) {
+      Thread.sleep(1);
+    }
+    agents.beginWait(future, A);
+  }
+
+  private void pinAndPark() {
+    agents.pin(A);
+    while (!Thread.interrupted()) {
+      LockSupport.park(this);
+    }
+  }
+
+  private List<ExecutingThread> places() {
+    return written.get("a").stream().map(ActivitySample::executingThread).toList();
   }
 
   private void run(int seconds) {
