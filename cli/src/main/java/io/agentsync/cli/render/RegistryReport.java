@@ -234,7 +234,7 @@ public record RegistryReport(
         .forEach(line -> lines.addAll(style.wrap(style.plain(line))));
     int others = alike.values().stream().skip(MOST_EXPLAINED).mapToInt(List::size).sum();
     if (others > 0) {
-      String more = Phrases.count(others, "more stalled agent");
+      String more = Phrases.count(others, "more quiet agent");
       lines.addAll(style.wrap("and %s (use --json to see all)".formatted(more)));
     }
     if (!lines.isEmpty()) {

@@ -119,6 +119,7 @@ public final class AgentLane {
   private static Optional<Stall> stall(Span span, ActivitySample last) {
     Optional<ThreadEvidence> thread = last.thread();
     if (last.progressing()
+        || (last.unmeasured() && !last.selfReported())
         || thread.filter(it -> it.state() == ThreadEvidence.State.AT_SYNC_POINT).isPresent()) {
       return Optional.empty();
     }

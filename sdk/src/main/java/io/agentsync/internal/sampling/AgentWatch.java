@@ -352,8 +352,13 @@ final class AgentWatch {
         Optional.empty(),
         selfReported,
         false,
-        false,
+        !progressing && isUnmeasured(),
         place());
+  }
+
+  /** Returns whether the agent counts as stalled although its thread may be working unseen. */
+  private boolean isUnmeasured() {
+    return isQuiet() && !isProgressing() && !cpu.isKnown() && calls.thread().isAlive();
   }
 
   private boolean isSelfReported(boolean progressing) {

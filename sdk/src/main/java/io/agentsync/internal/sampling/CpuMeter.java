@@ -61,6 +61,11 @@ final class CpuMeter {
     return rounds >= 2 && Integer.bitCount(wakeUps) >= rounds * STEADY_SHARE;
   }
 
+  /** Returns whether the JVM has reported the CPU time at the last reading. */
+  boolean isKnown() {
+    return cpuNanos != ThreadProbe.UNKNOWN;
+  }
+
   boolean wokeRecently() {
     return (wakeUps & RECENT_ROUNDS) != 0;
   }
@@ -70,6 +75,6 @@ final class CpuMeter {
    * and it was runnable twice in a row, which a polling loop rarely is.
    */
   boolean mayBeComputing() {
-    return cpuNanos == ThreadProbe.UNKNOWN && runnableRounds >= 2;
+    return !isKnown() && runnableRounds >= 2;
   }
 }

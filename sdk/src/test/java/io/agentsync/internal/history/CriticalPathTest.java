@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.internal.registry.ActivityRecord.Sampled;
 import io.agentsync.internal.registry.ActivitySample;
+import io.agentsync.internal.registry.ActivitySample.ExecutingThread;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.ThreadEvidence;
@@ -105,6 +106,27 @@ class CriticalPathTest {
     assertThat(new AgentLane("a").spans(spans, samples))
         .extracting(Span::place)
         .containsExactly(Optional.of("ask"));
+  }
+
+  @Test
+  void aThreadWhoseWorkCannotBeMeasuredHasNotStalled() {
+    works("a", 10, 60);
+    ActivitySample seen = sample(15, "read").sample();
+    ActivitySample unmeasured =
+        new ActivitySample(
+            seen.progressed(),
+            false,
+            0,
+            Duration.ZERO,
+            seen.thread(),
+            Optional.empty(),
+            false,
+            false,
+            true,
+            ExecutingThread.UNKNOWN);
+    assertThat(new AgentLane("a").spans(spans, List.of(new Sampled(at(0), at(15), unmeasured))))
+        .extracting(Span::stall)
+        .containsExactly(Optional.empty());
   }
 
   private static Sampled sample(int second, String caller) {

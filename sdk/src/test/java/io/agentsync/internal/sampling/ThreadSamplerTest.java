@@ -760,6 +760,28 @@ class ThreadSamplerTest {
     assertThat(probe.dumps).isEqualTo(before);
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aStallIsUnmeasuredIfTheCpuTimeIsUnknown(boolean unknown) {
+    probe.cpuNanos = unknown ? ThreadProbe.UNKNOWN : 0;
+    agents.add(A);
+
+    run(10);
+
+    assertThat(last("a").unmeasured()).isEqualTo(unknown);
+  }
+
+  @Test
+  void aWaitIsNotUnmeasured() {
+    probe.cpuNanos = ThreadProbe.UNKNOWN;
+    probe.stack = List.of(MEET, "Reviewer.run", POOL);
+    beginFutureWait();
+
+    run(10);
+
+    assertThat(written.get("a")).noneMatch(ActivitySample::unmeasured);
+  }
+
   private void beginFutureWait() {
     agents.add(A);
     agents.pin(A);
