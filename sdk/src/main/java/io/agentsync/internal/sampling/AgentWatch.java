@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * Decides what to write about one Java agent, which is either progressing, waiting at a sync point,
  * or stalled. A sample is written only if readers would otherwise get the wrong idea.
  *
- * <p>In each round, the {@link ThreadSampler} calls {@link #check} and then {@link #update}.
+ * <p>In each round, the {@link ThreadSampler} calls {@link #check}, {@link #measure} and then
+ * {@link #update}.
  */
 final class AgentWatch {
 
@@ -107,8 +108,8 @@ final class AgentWatch {
         .map(Stall::sample);
   }
 
-  /** Finds out whether the agent has made progress, without pausing its thread. */
-  void check(ThreadProbe probe) {
+  /** Finds out whether the agent has made a call since the last round. */
+  void check() {
     Snapshot latest = progress.snapshot();
     now = time.now();
     if (latest.changes() != calls.changes()) {
@@ -124,7 +125,11 @@ final class AgentWatch {
       progressedAt(latest.at());
     }
     progressCalls.take(now).ifPresent(this::calledProgressAt);
-    if (isQuiet() && cpu.isBusy(calls.thread(), probe, now.nanos())) {
+  }
+
+  /** Finds out what the agent's thread is doing, without pausing it. */
+  void measure(ThreadProbe probe, int gcPercent) {
+    if (isQuiet() && cpu.isBusy(calls.thread(), probe, now.nanos(), gcPercent)) {
       lastBusy = now;
       progressedAt(now);
     }
@@ -293,11 +298,13 @@ final class AgentWatch {
   private void whileStalled(Optional<ThreadDump> dump, JvmLoad jvm) {
     Optional<ThreadEvidence> evidence =
         !sampling || calls.thread().isAlive()
-            ? dump.map(it -> indirect.read(it, cpu, jvm))
+            ? dump.flatMap(it -> indirect.read(it, cpu, jvm))
             : Optional.of(StackReader.withoutStack(calls.thread(), State.ENDED, 0));
     if (evidence.isEmpty()) {
-      // Do not let readers assume progress until the next dump.
-      if (!seenWorking && isOutdated()) {
+      // Do not let readers assume progress until the next dump, unless that would hide a lack of
+      // memory.
+      boolean showsThrashing = jvm.gcPercent() >= GcMeter.THRASHING && shown.isPresent();
+      if (!seenWorking && !showsThrashing && isOutdated()) {
         store(false, evidence);
       }
     } else if (evidence.get().state().isProgress()) {

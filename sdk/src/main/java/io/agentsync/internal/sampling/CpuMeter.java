@@ -34,14 +34,18 @@ final class CpuMeter {
     rounds = 0;
   }
 
-  /** Takes a reading, and returns whether the thread has been busy since the last one. */
-  boolean isBusy(Thread thread, ThreadProbe probe, long now) {
+  /**
+   * Takes a reading, and returns whether the thread has been busy since the last one. Only the time
+   * that garbage collection has left to the thread counts.
+   */
+  boolean isBusy(Thread thread, ThreadProbe probe, long now, int gcPercent) {
     long reading = probe.cpuNanos(thread);
     boolean comparable =
         reading != ThreadProbe.UNKNOWN && cpuNanos != ThreadProbe.UNKNOWN && now != readAt;
     double share = comparable ? (double) (reading - cpuNanos) / (now - readAt) : 0;
     // Averaging two rounds keeps the short burst of an occasional retry from counting.
-    boolean busy = share >= BUSY_SHARE && (share + lastShare) / 2 >= BUSY_SHARE;
+    double least = BUSY_SHARE * Math.max(1, 100 - gcPercent) / 100;
+    boolean busy = share >= least && (share + lastShare) / 2 >= least;
     Thread.State state = thread.getState();
     if (comparable) {
       // A blocked thread uses no CPU time at all. One that is sleeping was woken by its timer.
@@ -64,6 +68,14 @@ final class CpuMeter {
   /** Returns whether the JVM has reported the CPU time at the last reading. */
   boolean isKnown() {
     return cpuNanos != ThreadProbe.UNKNOWN;
+  }
+
+  /**
+   * Returns whether the thread stays runnable without using any CPU time, as it does while another
+   * thread initializes a class for it.
+   */
+  boolean isHeldByJvm() {
+    return rounds > 0 && lastShare == 0 && runnableRounds >= 2;
   }
 
   boolean wokeRecently() {

@@ -3,22 +3,45 @@ package io.agentsync.internal.sampling;
 import io.agentsync.model.ThreadEvidence;
 import io.agentsync.model.ThreadEvidence.State;
 import java.util.List;
+import java.util.Optional;
 
 /**
- * Recognizes the progress of a thread that uses little CPU time itself: it keeps receiving data, or
- * it is waiting for threads that compute.
+ * Recognizes the progress of a thread that uses little CPU time itself: it keeps receiving data, it
+ * is waiting for threads that compute, or it is running but starved.
  */
 final class IndirectWork {
 
   /** Whether the previous dump showed the thread in a read, with data arriving. */
   private boolean received;
 
+  /** Whether the previous dump showed the thread running Java code. */
+  private boolean ran;
+
   void reset() {
     received = false;
+    ran = false;
   }
 
-  /** Interprets the next dump of an agent's thread. */
-  ThreadEvidence read(ThreadDump dump, CpuMeter cpu, JvmLoad jvm) {
+  /**
+   * Interprets the next dump of an agent's thread. Returns nothing if the thread may only have been
+   * caught between two pauses of a polling loop, which is neither progress nor being blocked.
+   */
+  Optional<ThreadEvidence> read(ThreadDump dump, CpuMeter cpu, JvmLoad jvm) {
+    ThreadEvidence seen = readIndirect(dump, cpu, jvm);
+    boolean ranBefore = ran;
+    ran = StackReader.isRunning(dump) && !cpu.isHeldByJvm();
+    if (!ran
+        || seen.state() == State.COMPUTING
+        || seen.state() == State.RECEIVING
+        || seen.state() == State.AT_SYNC_POINT) {
+      return Optional.of(seen);
+    }
+    return ranBefore || jvm.gcPercent() > 0
+        ? Optional.of(StackReader.revised(seen, State.COMPUTING, List.of()))
+        : Optional.empty();
+  }
+
+  private ThreadEvidence readIndirect(ThreadDump dump, CpuMeter cpu, JvmLoad jvm) {
     ThreadEvidence seen = StackReader.read(dump, cpu.mayBeComputing(), jvm.gcPercent());
     List<StackTraceElement> call = StackReader.inLibrary(dump);
     boolean receivedBefore = received;

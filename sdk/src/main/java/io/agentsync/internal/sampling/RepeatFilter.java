@@ -26,6 +26,7 @@ final class RepeatFilter {
   private List<?> current = List.of();
   private List<?> previous = List.of();
   private boolean currentBlocked;
+  private boolean thrashed;
   private long stay;
   private long requiredStay = FIRST_STAY;
 
@@ -50,7 +51,10 @@ final class RepeatFilter {
       return settled;
     }
     boolean isFinal = evidence.state() == State.DEADLOCKED || evidence.state() == State.ENDED;
-    boolean isNew = (isFinal || written.size() < MOST_PLACES) && written.add(place);
+    boolean beginsThrashing = !thrashed && evidence.gcPercent() >= GcMeter.THRASHING;
+    thrashed |= beginsThrashing;
+    boolean isNew =
+        (isFinal || beginsThrashing || written.size() < MOST_PLACES) && written.add(place);
     if (!isNew) {
       if (stay < requiredStay) {
         return false;

@@ -125,12 +125,16 @@ final class StackReader {
     };
   }
 
-  private static boolean isRunning(ThreadDump dump) {
-    if (dump.state() != Thread.State.RUNNABLE || dump.stack().isEmpty()) {
+  static boolean isRunning(ThreadDump dump) {
+    if (dump.state() == Thread.State.BLOCKED || dump.stack().isEmpty()) {
       return false;
     }
-    // The JVM does not know what native code does, so only the JDK's own can count as computing.
     StackTraceElement top = dump.stack().get(0);
+    if (dump.state() != Thread.State.RUNNABLE) {
+      // A virtual thread's state is read after its stack, and no thread parks in its own code.
+      return !top.isNativeMethod() && !KnownCode.LIBRARY.includes(top);
+    }
+    // The JVM does not know what native code does, so only the JDK's own can count as computing.
     return !top.isNativeMethod()
         || (top.getClassName().startsWith("java.") && !KnownCode.BLOCKING_NATIVE.includes(top));
   }

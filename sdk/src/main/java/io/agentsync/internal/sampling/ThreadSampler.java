@@ -47,6 +47,7 @@ class ThreadSampler implements Runnable {
   private final GcMeter gc = new GcMeter();
   private final BusyThreads busy = new BusyThreads();
   private long nextDump;
+  private int lastGcPercent;
 
   @SuppressWarnings({
     "UnusedVariable",
@@ -128,14 +129,22 @@ class ThreadSampler implements Runnable {
     boolean anyQuiet = false;
     boolean anyPausing = false;
     for (AgentWatch watch : checked) {
-      watch.check(probe);
-      watch.threadToDump().ifPresent(wanted::add);
+      watch.check();
       anyQuiet |= watch.isQuiet();
+    }
+    int gcPercent = anyQuiet ? gc.percent(probe.gcMillis(), time.now().nanos()) : gc.reset();
+    for (AgentWatch watch : checked) {
+      watch.measure(probe, gcPercent);
+      watch.threadToDump().ifPresent(wanted::add);
       anyPausing |= watch.isPausing();
       ofAgents.add(watch.thread());
     }
     long now = time.now().nanos();
-    int gcPercent = anyQuiet ? gc.percent(probe.gcMillis(), now) : gc.reset();
+    if (gcPercent >= GcMeter.THRASHING && lastGcPercent < GcMeter.THRASHING) {
+      // The figure reaches the sample of a stalled thread only with a dump.
+      nextDump = now;
+    }
+    lastGcPercent = gcPercent;
     List<String> busyThreads = anyPausing ? busy.names(probe, ofAgents, now) : busy.reset();
     JvmLoad jvm = new JvmLoad(gcPercent, busyThreads, checked.size() == 1);
     Map<Thread, ThreadDump> dumps = Map.of();

@@ -100,8 +100,12 @@ class StackReaderTest {
   }
 
   static ThreadDump dump(String thread, List<String> methods) {
+    return dump(thread, Thread.State.WAITING, methods);
+  }
+
+  static ThreadDump dump(String thread, Thread.State state, List<String> methods) {
     List<StackTraceElement> stack = methods.stream().map(StackReaderTest::frame).toList();
-    return new ThreadDump(thread, Thread.State.WAITING, stack, List.of(), false, Optional.empty());
+    return new ThreadDump(thread, state, stack, List.of(), false, Optional.empty());
   }
 
   private static StackTraceElement frame(String method) {

@@ -73,6 +73,7 @@ class ThreadSamplerTest {
 
   private static final class FakeProbe implements ThreadProbe {
     List<String> stack = List.of(SOCKET, "Reviewer.ask");
+    Thread.State state = Thread.State.WAITING;
     int cpuPercent;
     int gcPercent;
     long cpuNanos;
@@ -103,7 +104,7 @@ class ThreadSamplerTest {
     public Map<Thread, ThreadDump> dump(Set<Thread> threads) {
       dumps++;
       Map<Thread, ThreadDump> dumped = new HashMap<>();
-      threads.forEach(it -> dumped.put(it, StackReaderTest.dump("pool-1-thread-3", stack)));
+      threads.forEach(it -> dumped.put(it, StackReaderTest.dump("pool-1-thread-3", state, stack)));
       return dumped;
     }
   }
@@ -780,6 +781,107 @@ class ThreadSamplerTest {
     run(10);
 
     assertThat(written.get("a")).noneMatch(ActivitySample::unmeasured);
+  }
+
+  @Test
+  void aThreadThatUsesWhatGarbageCollectionLeavesIsComputing_withoutADump() {
+    probe.gcPercent = 97;
+    probe.cpuPercent = 2;
+    agents.add(A);
+
+    run(2);
+
+    assertThat(thread("a").state()).isEqualTo(State.COMPUTING);
+    assertThat(thread("a").gcPercent()).isEqualTo(97);
+  }
+
+  @Test
+  void aRiseInGarbageCollectionDoesNotWaitForTheNextDump() {
+    agents.add(A);
+    run(3);
+
+    probe.gcPercent = 95;
+    run(2);
+
+    assertThat(thread("a").gcPercent()).isEqualTo(95);
+  }
+
+  @Test
+  void aSmallRiseInGarbageCollectionCountsIfItReachesHalfOfTheTime() {
+    agents.add(A);
+
+    run(30, second -> probe.gcPercent = second < 11 ? 45 : 60);
+
+    assertThat(thread("a").gcPercent()).isEqualTo(60);
+  }
+
+  @Test
+  void garbageCollectionIsWrittenForAThreadThatHasBeenInManyPlaces() {
+    agents.add(A);
+    IntConsumer wander = second -> probe.stack = List.of(SLEEP, "Reviewer.step" + second);
+    run(61, wander);
+
+    probe.gcPercent = 95;
+    run(10, wander);
+
+    assertThat(thread("a").gcPercent()).isEqualTo(95);
+  }
+
+  @Test
+  void garbageCollectionStaysInTheSampleWhenTheThreadStopsComputing() {
+    probe.gcPercent = 95;
+    agents.add(A);
+
+    run(60, second -> probe.cpuPercent = second % 7 == 0 ? 4 : 0);
+
+    assertThat(written.get("a")).allMatch(it -> it.thread().orElseThrow().gcPercent() == 95);
+  }
+
+  @Test
+  void aStarvedThreadThatIsRunningIsNeverBlocked() {
+    probe.stack = List.of("Reviewer.think");
+    probe.state = Thread.State.RUNNABLE;
+    probe.cpuPercent = 1;
+    agents.add(A);
+
+    run(60);
+
+    assertThat(states()).containsExactly(State.COMPUTING);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"RUNNABLE", "TIMED_WAITING"})
+  void aDumpBetweenTwoSleepsIsIgnored(Thread.State stateAfterTheDump) {
+    probe.cpuPercent = 1;
+    agents.add(A);
+
+    run(
+        60,
+        second -> {
+          boolean caught = second / 5 == 3;
+          probe.stack = caught ? List.of("Reviewer.check") : List.of(SLEEP, "Reviewer.poll");
+          probe.state = caught ? stateAfterTheDump : Thread.State.TIMED_WAITING;
+        });
+
+    assertThat(states()).containsExactly(State.WAITING);
+  }
+
+  @Test
+  void aRunnableThreadWithoutAnyCpuTimeIsBlocked() {
+    probe.stack = List.of("Reviewer.loadClass");
+    probe.state = Thread.State.RUNNABLE;
+    agents.add(A);
+
+    run(60);
+
+    assertThat(states()).containsExactly(State.WAITING);
+  }
+
+  private List<State> states() {
+    return written.get("a").stream()
+        .flatMap(it -> it.thread().stream())
+        .map(ThreadEvidence::state)
+        .toList();
   }
 
   private void beginFutureWait() {
