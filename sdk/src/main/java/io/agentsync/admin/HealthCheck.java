@@ -310,15 +310,15 @@ public record HealthCheck(
    * Returns the advice for a problem of a gather in which several workers have hit a rate limit.
    */
   public static Optional<String> afterRateLimit(HealthProblem problem, List<WaitStatus> waits) {
-    boolean limited =
-        waits.stream()
-            .filter(it -> problem.cause().isPresent() && it.scope().equals(problem.scope()))
-            .flatMap(it -> it.gather().stream())
-            .filter(it -> problem.ids().contains(it.point().syncId()))
-            .anyMatch(it -> !Collections.disjoint(JournalCauses.rateLimited(it), problem.agents()));
-    return limited
-        ? Optional.of(EndedAgentText.FEWER_AT_A_TIME + ", and run the job again")
-        : Optional.empty();
+    return waits.stream()
+        .filter(it -> problem.cause().isPresent() && it.scope().equals(problem.scope()))
+        .flatMap(it -> it.gather().stream())
+        .filter(it -> problem.ids().contains(it.point().syncId()))
+        .filter(it -> !Collections.disjoint(JournalCauses.rateLimited(it), problem.agents()))
+        .findFirst()
+        .map(
+            it ->
+                EndedAgentText.fewerAtATime(JournalCauses.styleOf(it)) + ", and run the job again");
   }
 
   /** Returns whether an agent has failed or stopped responding. */

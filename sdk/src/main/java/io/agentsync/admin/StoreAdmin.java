@@ -183,6 +183,11 @@ public final class StoreAdmin {
     handle.actAsExec();
   }
 
+  /** Marks this synchronizer's arrivals as a script's, so that the advice for them fits. */
+  public void actAsTool() {
+    handle.actAsTool();
+  }
+
   /** Records the exit code of an agent's command that has obeyed a request to stop. */
   public void recordStop(String agent, int exitCode, ErrorDetail detail) {
     handle

@@ -40,7 +40,7 @@ class LatecomerTest extends BlameTestBase {
   void whileTheLatecomerWaits_theMissingAgentIsAskedToRetry() {
     bComesThreeSecondsLate("a", "b");
 
-    assertThat(advice(cause())).isEqualTo("Have a retry.");
+    assertThat(advice(cause())).isEqualTo("Unless a is about to arrive again, have it retry.");
   }
 
   @Test
@@ -72,10 +72,12 @@ class LatecomerTest extends BlameTestBase {
   }
 
   @Test
-  void afterAMissedQuorum_theAdviceIsARunAndNotMoreTime() {
+  void afterAMissedQuorum_theAdviceIsToStartTogetherAndNotMoreTime() {
     cMissesTheQuorum();
 
-    assertThat(advice(causeOfTimeout())).contains("run name").doesNotContain("timeout");
+    assertThat(advice(causeOfTimeout()))
+        .startsWith("Start c together")
+        .doesNotContain("timeout", "run name");
   }
 
   @Test

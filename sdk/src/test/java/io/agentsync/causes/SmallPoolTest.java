@@ -105,7 +105,7 @@ class SmallPoolTest extends BlameTestBase {
     causeOfTimeout();
 
     assertThat(advice(gamma.join().cause().orElseThrow()))
-        .startsWith("Give every agent its own thread");
+        .contains("give every agent its own thread");
   }
 
   private CompletableFuture<SyncResult> waitAtP(String agent, String other, long generation) {

@@ -31,7 +31,7 @@ class BatchAdviceTest extends SyncJobTestBase {
   @Test
   void severalRateLimitsAreAnsweredWithALimitOnTheWorkers() {
     assertThatThrownBy(fanOut(BatchAdviceTest::refused)::await)
-        .hasMessageContainingAll("at a time", "atATime", "-P", "run the job again")
+        .hasMessageContainingAll("at a time (atATime)", "run the job again")
         .hasMessageNotContaining("Fix the error");
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.admin.HealthCheck;
 import io.agentsync.model.CauseKind;
+import io.agentsync.model.Remedy;
 import io.agentsync.model.RepairReport;
 import io.agentsync.model.SyncRepair;
 import io.agentsync.model.SyncResult;
@@ -259,8 +260,11 @@ class TeamWaitTest {
     waitInRound2();
     bob.kill();
 
-    assertThat(team.operator.causes().get(0).remedies().get(0).advice())
-        .contains("Restart bob", "restart the team with a list that lacks it");
+    List<Remedy> remedies = team.operator.causes().get(0).remedies();
+
+    assertThat(remedies.get(0).advice()).startsWith("Restart bob");
+    assertThat(remedies.get(remedies.size() - 1).advice())
+        .contains("restart the team with a list that lacks it");
   }
 
   @Test

@@ -141,6 +141,26 @@ class AgentBlockTest {
   }
 
   @Test
+  void anExceptionThatWrapsAFailedWaitKeepsItsOwnMessage() throws Exception {
+    CompletableFuture<SyncResult> last = arrival("c", "q", "a").meetAsync();
+    failAs("b");
+
+    assertThatThrownBy(() -> sync.agent("a").with("b").run(AgentBlockTest::fallBack))
+        .isInstanceOf(IOException.class);
+
+    assertThat(last.get().cause().orElseThrow().evidence())
+        .contains("a has failed", "the cache is corrupt");
+  }
+
+  private static void fallBack(Agent me) throws IOException, InterruptedException {
+    try {
+      me.meet("p");
+    } catch (SyncFailedException e) {
+      throw new IOException("the cache is corrupt", e);
+    }
+  }
+
+  @Test
   void r06_aLaterWaitAlsoNamesTheAgentThatFailedFirst() throws Exception {
     failAs("b");
     passOnAs("a");

@@ -113,7 +113,9 @@ class GatherCausesTest {
     startLead(lead().from("w1", "w2", "w3"));
 
     assertThat(sync.diagnoseSyncIssues("g").healthy()).isTrue();
-    assertThat(sync.causes()).extracting(Cause::message).contains("w1 has not started on g");
+    assertThat(sync.causes())
+        .extracting(Cause::message)
+        .contains("w1 has not been seen at g, and may not have been started this time");
   }
 
   @Test
@@ -234,7 +236,8 @@ class GatherCausesTest {
 
     Cause cause = sync.causes().get(0);
 
-    assertThat(cause.message()).isEqualTo("g and G look like two spellings of one gather");
+    assertThat(cause.message())
+        .isEqualTo("w1 used G but not g, which may be two spellings of one gather");
     assertThat(cause.fix()).isEmpty();
   }
 
@@ -268,7 +271,19 @@ class GatherCausesTest {
     Cause cause = sync.causes().get(0);
 
     assertThat(cause.kind()).isEqualTo(CauseKind.DEADLOCK);
+    assertThat(cause.message()).startsWith("deadlock: ");
     assertThat(cause.agents()).containsExactly("lead", "w1");
+  }
+
+  @Test
+  void aLeadThatHasOnlyTakenAFutureIsNotKnownToBeBlocked() throws Exception {
+    var gathered = lead().from("w1").within(LONG).awaitAsync();
+    inThread(() -> sync.meet("p", "w1", Set.of("w1", "lead"), options()));
+    until(() -> waitingAgents().containsAll(Set.of("lead", "w1")));
+
+    assertThat(sync.causes().get(0).message())
+        .isEqualTo("lead and w1 are waiting for each other (possible deadlock)");
+    gathered.cancel(false);
   }
 
   @Test

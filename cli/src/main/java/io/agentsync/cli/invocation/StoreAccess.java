@@ -197,6 +197,7 @@ public final class StoreAccess {
     AgentSynchronizer synchronizer = builder.build();
     synchronizer.admin().readResultsOnDemand();
     synchronizer.admin().reportInParallel();
+    synchronizer.admin().actAsTool();
     // In a pipe, the next program may be using the terminal, as less does.
     if (console.errIsTerminal() && console.outIsTerminal() && !options.quiet) {
       call.answers().columns().ifPresent(console.progress()::fitInto);

@@ -90,7 +90,7 @@ class ContainersTest {
     awaitLiveness("SUSPECT");
 
     assertThat(host().run("diagnose").out())
-        .contains("worker may have died, because its exec has ended");
+        .contains("worker has lost its exec, and may have died");
   }
 
   @Test

@@ -131,7 +131,7 @@ class AdviceTest {
       Cause deadlock = sync.causes().get(0);
       assertThat(deadlock.summary().get(1))
           .containsSubsequence(
-              "Let a continue without b at step (a has passed it 2 times, b once):",
+              "If this is a deadlock, let a continue without b at step (a has passed it 2 times, b once):",
               "excuse 'step#3' b",
               "Or let b continue without a at end (a and b have not passed it):",
               "excuse 'end#1' a");

@@ -50,9 +50,9 @@ class FinishedAgentTest {
     restartTheWriter();
     assertThat(run("diagnose p"))
         .contains(
-            "editor has not been started this time",
-            "editor finished normally 6s ago, before this wait began",
-            "Start editor.");
+            "editor ended before this wait began, and may not have been started this time",
+            "editor was deregistered 6s ago",
+            "Unless editor is running, start it.");
   }
 
   @Test
@@ -66,7 +66,7 @@ class FinishedAgentTest {
     restartTheWriter();
     time.advance(Duration.ofMinutes(2));
     run("wait p");
-    assertThat(run("diagnose p")).contains("editor was not started this time");
+    assertThat(run("diagnose p")).contains("and may not have been started this time");
   }
 
   @Test
@@ -78,9 +78,9 @@ class FinishedAgentTest {
   }
 
   @Test
-  void soHasOneThatDropsOutOfARunningTeam() {
+  void anAgentThatDropsOutOfARunningTeam_hasFinishedAfterItsLastGeneration() {
     run("deregister editor");
     waitAgain();
-    assertThat(run("diagnose p")).contains("editor left without arriving");
+    assertThat(run("diagnose p")).contains("editor finished after generation 1");
   }
 }

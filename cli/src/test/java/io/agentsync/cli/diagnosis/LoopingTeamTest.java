@@ -162,7 +162,7 @@ class LoopingTeamTest {
 
     assertThat(cause(CauseKind.DEADLOCK).summary().get(0))
         .startsWith(
-            "deadlock: bob was restarted and began again at collect: the rest of the team is waiting for it at process");
+            "deadlock: bob is waiting at collect again, possibly after a restart: the rest of the team has passed that sync point, and is waiting for it at process");
   }
 
   @ParameterizedTest
@@ -173,8 +173,8 @@ class LoopingTeamTest {
 
     Remedy first = cause(CauseKind.DEADLOCK).remedies().get(0);
     if (first.command().isEmpty()) {
-      assertThat(cause(CauseKind.DEADLOCK).remedies()).hasSize(1);
-      assertThat(first.advice()).contains("Restart the whole team", "docs/teams.md");
+      assertThat(cause(CauseKind.DEADLOCK).remedies()).allMatch(it -> it.command().isEmpty());
+      assertThat(first.advice()).startsWith("If bob was restarted, restart the whole team");
       stopAll();
       start("ann", FOREVER);
       start("bob", FOREVER);
@@ -207,17 +207,18 @@ class LoopingTeamTest {
     }
 
     assertThat(cause(CauseKind.DEADLOCK).remedies())
-        .singleElement()
-        .satisfies(it -> assertThat(it.command()).isEmpty());
+        .isNotEmpty()
+        .allMatch(it -> it.command().isEmpty());
   }
 
   @Test
   void aPlainTeamIsToldToRestartAsAWhole() throws Exception {
     stopBobAfter(7);
 
-    assertThat(cause(CauseKind.LEFT).remedies().get(0).advice())
-        .startsWith("Restart the whole team")
-        .contains("docs/teams.md");
+    List<Remedy> remedies = cause(CauseKind.LEFT).remedies();
+
+    assertThat(remedies.get(0).advice()).contains("the whole team").doesNotContain("Phases");
+    assertThat(remedies.get(remedies.size() - 1).advice()).contains("Phases", "docs/teams.md");
   }
 
   @Test
@@ -227,8 +228,8 @@ class LoopingTeamTest {
     start("bob", rounds, List.of("process", "publish", "collect"), FOREVER);
 
     assertThat(cause(CauseKind.DEADLOCK).remedies())
-        .singleElement()
-        .satisfies(it -> assertThat(it.command()).isEmpty());
+        .isNotEmpty()
+        .allMatch(it -> it.command().isEmpty());
   }
 
   @ParameterizedTest
@@ -247,12 +248,45 @@ class LoopingTeamTest {
   }
 
   @Test
+  void theCommandForARepeatedStartupBarrierLetsTheMemberRejoin() throws Exception {
+    withPhases = true;
+    start("ann", List.of("bootstrap"), PHASES, FOREVER);
+    Member bob = start("bob", List.of("bootstrap"), PHASES, 7);
+    bob.hanging.await();
+    bob.stop();
+    start("bob", List.of("bootstrap"), PHASES, FOREVER);
+    Cause cause = cause(CauseKind.DEADLOCK);
+
+    run(cause.remedies().get(0));
+
+    assertThat(cause.message()).contains("bob is waiting at bootstrap again");
+    awaitTenMoreRounds();
+  }
+
+  @Test
+  void aProgramWithoutALoopKeepsItsCommandAfterThreeEarlierRuns() throws Exception {
+    List<String> once = List.of("load", "save");
+    for (int i = 0; i < 3; i++) {
+      Member ann = start("ann", once, PHASES, 0);
+      start("bob", once, PHASES, 0).hanging.await();
+      ann.hanging.await();
+      stopAll();
+    }
+    start("ann", List.of("load", "load", "save"), PHASES, FOREVER);
+    start("bob", once, PHASES, FOREVER);
+
+    run(cause(CauseKind.DEADLOCK).remedies().get(0));
+
+    awaitTenMoreRounds();
+  }
+
+  @Test
   void inAJobTheAdviceSaysThatARestartRepeatsTheRounds() throws Exception {
     scope = sync -> sync.job("team").synchronizer();
     stopBobAfter(10);
 
     assertThat(cause(CauseKind.LEFT).remedies().get(0).advice())
-        .contains("bob will repeat all completed rounds");
+        .contains("bob may repeat all completed rounds");
   }
 
   @Test
@@ -262,7 +296,7 @@ class LoopingTeamTest {
     start("bob", 2).hanging.await();
 
     Cause cause = cause(CauseKind.BUSY);
-    assertThat(cause.message()).isEqualTo("bob was restarted and is catching up");
+    assertThat(cause.message()).isEqualTo("bob was restarted, and may be catching up");
     assertThat(cause.evidence()).contains("has to repeat 3 rounds");
   }
 

@@ -136,7 +136,8 @@ final class SituationRepair {
     }
     assertThat(ran.code()).as("%s: %s", step.line(), ran).isZero();
     boolean without = step.command().contains("excuse") || step.command().contains("force");
-    if (without && !situation.kind().equals("DEADLOCK")) {
+    // An agent in a cycle is left out of one wait, and still comes to the others.
+    if (without && !Set.of("DEADLOCK", "MISSPELT_SYNC_POINT").contains(situation.kind())) {
       absent.addAll(texts(cause.get("agents")));
     }
   }
@@ -203,7 +204,7 @@ final class SituationRepair {
     for (SyncStatus point : maker.points()) {
       boolean calledBack =
           situation.kind().equals("MISSPELT_SYNC_POINT")
-              && List.of(cause.get("message").asString().split(" ")).contains(point.syncId());
+              && List.of(cause.get("message").asString().split("[ ,]")).contains(point.syncId());
       if (!calledBack && !(point.state() == SyncState.ERROR && before.contains(point))) {
         assertThat(point.outcome().filter(SyncOutcome::success)).as("%s", point).isPresent();
       }

@@ -331,9 +331,7 @@ class JobCommandsTest {
     run("arrive p --agent b --with a");
     run(call);
 
-    assertThat(run(call).err())
-        .containsIgnoringCase("put the round into the ID")
-        .doesNotContain("reused");
+    assertThat(run(call).err()).containsIgnoringCase("in a loop").doesNotContain("reused");
   }
 
   @Test

@@ -124,8 +124,10 @@ class JobReportsTest {
   @Test
   void bothSidesLearnThatOneUsesARunAndTheOtherAJob() throws Exception {
     given("arrive p --agent a --with b --job x", "arrive p --agent b --with a --run x");
-    assertThat(run("diagnose p --job x").out()).contains("b is in run x instead of in job x");
-    assertThat(run("diagnose p --run x").out()).contains("a is in job x instead of in run x");
+    assertThat(run("diagnose p --job x").out())
+        .contains("b has been seen in run x instead of in job x");
+    assertThat(run("diagnose p --run x").out())
+        .contains("a has been seen in job x instead of in run x");
   }
 
   @Test

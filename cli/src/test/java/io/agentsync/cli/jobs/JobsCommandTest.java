@@ -129,12 +129,12 @@ class JobsCommandTest {
     stuck(kind, ID, "editor");
     Tool.Ran ran = run("jobs");
     assertThat(ran.out())
-        .contains("51 need attention", "50 × writer died")
-        .containsPattern("✗ +7d1c0b52 +draft .* editor died");
+        .contains("51 need attention", "50 × writer exited")
+        .containsPattern("✗ +7d1c0b52 +draft .* editor exited");
     assertThat(ran.lines()).hasSizeLessThan(23).allMatch(line -> line.length() <= 80);
     for (String other : List.of("list", "diagnose")) {
       assertThat(run(other).lines().stream().limit(23))
-          .anyMatch(line -> line.contains("editor died"));
+          .anyMatch(line -> line.contains("editor exited"));
     }
   }
 
@@ -238,7 +238,7 @@ class JobsCommandTest {
   void aPrefixIsEnoughForAReportButNotForARepair(String kind) {
     stuck(kind, ID, "writer");
     run("diagnose --fix --yes --" + kind + " 7d1c");
-    assertThat(run("diagnose --" + kind + " 7d1c").out()).contains("✗", "writer died");
+    assertThat(run("diagnose --" + kind + " 7d1c").out()).contains("✗", "writer exited");
   }
 
   @Test

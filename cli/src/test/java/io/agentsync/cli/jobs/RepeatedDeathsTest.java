@@ -53,7 +53,8 @@ class RepeatedDeathsTest {
   @Test
   void theDiagnosisCountsTheDeaths_andNamesTheWorker() {
     assertThat(screen("diagnose", "--job", "same"))
-        .contains("died here 2 times in a row, and atlas was running every time", "one at a time")
+        .contains(
+            "died here 2 times in a row, and atlas was running every time", "one at a time (-P 1)")
         .doesNotContain("Run the program again");
   }
 

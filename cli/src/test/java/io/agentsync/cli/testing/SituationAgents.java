@@ -8,6 +8,7 @@ import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.Main;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.GatherFailedException;
+import io.agentsync.model.Liveness;
 import io.agentsync.model.Moment;
 import io.agentsync.model.WorkerFailure;
 import java.io.IOException;
@@ -24,6 +25,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 
 /** The processes and the Java blocks of one situation. */
 final class SituationAgents {
@@ -36,6 +39,7 @@ final class SituationAgents {
   private final AgentSynchronizer synchronizer;
   private final Map<String, Process> processes = new HashMap<>();
   private final Map<String, SituationStep> starts = new HashMap<>();
+  private final Map<String, ExecutorService> threads = new HashMap<>();
   private final List<Process> namesakes = new ArrayList<>();
   private final Map<Process, Path> clocks = new HashMap<>();
 
@@ -98,11 +102,16 @@ final class SituationAgents {
   }
 
   /** Lets an unregistered agent arrive: in its program if it has one, and otherwise in this JVM. */
-  void meet(String syncId, String agent, String team) throws IOException {
-    String call = String.join(" ", syncId, agent, team);
+  void meet(SituationStep step) throws Exception {
+    String agent = step.word(2);
+    String call = String.join(" ", step.word(1), agent, step.word(3));
     Process program = processes.get(agent);
-    if (program == null) {
-      UnregisteredProgram.meet(synchronizer, call);
+    if (program == null || !clocks.containsKey(program)) {
+      threads
+          .computeIfAbsent(
+              step.option("--on").orElse(agent), any -> Executors.newSingleThreadExecutor())
+          .submit(() -> UnregisteredProgram.meet(synchronizer, call))
+          .get();
       return;
     }
     setClock(program);
@@ -192,15 +201,19 @@ final class SituationAgents {
     client.inputReader().readLine();
   }
 
-  /** Returns whether the agent of a call is registered, and has made no progress at this time. */
+  /** Returns whether the agent of a call is alive, and has made no progress at this time. */
   boolean lacksProgress(SituationStep call) {
     return call.option("--agent")
-        .flatMap(inRun(call).registry()::activity)
+        .flatMap(inRun(call).registry()::getAgent)
+        .filter(it -> it.liveness() != Liveness.DEAD)
+        .flatMap(it -> inRun(call).registry().activity(it.agentId()))
         .filter(it -> it.lastProgress().isBefore(clock.now().wall()))
         .isPresent();
   }
 
   void killAll() {
+    threads.values().forEach(ExecutorService::shutdown);
+    threads.clear();
     processes.keySet().forEach(this::kill);
     namesakes.forEach(it -> it.destroyForcibly().onExit().join());
   }

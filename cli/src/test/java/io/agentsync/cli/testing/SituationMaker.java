@@ -325,7 +325,7 @@ public final class SituationMaker implements AutoCloseable {
 
   private void meet(SituationStep step) throws Exception {
     int before = arrivals(step).size();
-    agents.meet(step.word(1), step.word(2), step.word(3));
+    agents.meet(step);
     until("the agent arrives", () -> arrivals(step).size() > before);
   }
 

@@ -3,6 +3,7 @@ package io.agentsync.cli.testing;
 import io.agentsync.internal.follow.ActivityLog;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.registry.ActivitySample;
+import io.agentsync.internal.registry.ActivitySample.ExecutingThread;
 import io.agentsync.journal.Engines;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.AgentInfo;
@@ -25,12 +26,16 @@ final class SituationSamples {
     boolean java = step.word(0).equals("thread");
     ActivitySample sample =
         new ActivitySample(
-            clock.now().wall(),
+            clock.now(),
             step.word(2).equals("COMPUTING"),
             0,
             Duration.ZERO,
             java ? Optional.of(thread(step)) : Optional.empty(),
-            java ? Optional.empty() : Optional.of(process(step)));
+            java ? Optional.empty() : Optional.of(process(step)),
+            false,
+            false,
+            step.words().contains("--unmeasured"),
+            ExecutingThread.valueOf(step.option("--executing").orElse("UNKNOWN")));
     try (JournalStore store = Engines.open(directory.toString(), Durability.PROCESS)) {
       new ActivityLog(store, clock)
           .write(AgentJournals.of(agent.agentId()), agent.registeredAt(), sample);

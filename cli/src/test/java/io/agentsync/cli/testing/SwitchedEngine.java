@@ -67,6 +67,11 @@ public final class SwitchedEngine implements JournalEngine {
     Objects.requireNonNull(SESSIONS.get(location)).note(new TreeMap<>(Map.of(0, cell)));
   }
 
+  /** Returns the ID of a client's session. */
+  public static String sessionOf(String location) {
+    return Objects.requireNonNull(SESSIONS.get(location)).id();
+  }
+
   /** Has a client check its waits now, instead of within a second. Returns whether it has any. */
   public static boolean poll(String location) throws InterruptedException {
     PromptedNotifier notifier = NOTIFIERS.get(location);

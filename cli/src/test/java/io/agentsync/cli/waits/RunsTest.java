@@ -65,7 +65,9 @@ class RunsTest {
 
   @Test
   void aCommandUsesTheNamedRun() {
-    assertThat(tool.run("diagnose", "p").out()).contains("p  generation 1").doesNotContain("run");
+    assertThat(tool.run("diagnose", "p").out())
+        .contains("p  generation 1")
+        .doesNotContainPattern("\\brun\\b");
     assertThat(tool.run("diagnose", "p", "--run", "nightly").out())
         .contains("p  run nightly  generation 1")
         .contains("sync-diag force 'p#1' --run nightly\n");

@@ -11,6 +11,7 @@ import io.agentsync.model.text.FreeText;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.Throwables;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /** Classifies and describes the exceptions that an agent's own code throws. */
@@ -74,11 +75,12 @@ public final class Failures {
       String exit = StoredReasons.exitAction(command.failure().exitCode().get());
       return new AgentFailure(exit, run, Optional.empty(), command.detail(), true);
     }
-    Optional<SyncResult> wait =
-        find(SyncFailedException.class, thrown).map(SyncFailedException::result);
+    Optional<SyncFailedException> failed = find(SyncFailedException.class, thrown);
+    Optional<SyncResult> wait = failed.map(SyncFailedException::result);
     // The message of a failed wait includes advice, which would pile up along a chain of agents.
     String error =
-        wait.map(result -> thrown.getClass().getName() + ": " + summary(result))
+        failed
+            .map(it -> ownPart(thrown, it) + summary(it.result()))
             .orElseGet(() -> Throwables.withRoot(thrown));
     return new AgentFailure(
         FreeText.toStore(error, LONGEST_TEXT), run, wait.map(SyncResult::syncId), detail(thrown));
@@ -100,6 +102,13 @@ public final class Failures {
     return detail.isEmpty()
         ? ErrorDetail.stored("", "", false, SyncFailedException.class.getName(), List.of())
         : detail;
+  }
+
+  /** Returns the class of an exception, and its message unless that repeats the wait's. */
+  private static String ownPart(Throwable thrown, SyncFailedException wait) {
+    String message = Objects.toString(thrown.getMessage(), "");
+    boolean own = !message.isBlank() && !message.contains(Objects.toString(wait.getMessage(), ""));
+    return thrown.getClass().getName() + ": " + (own ? message + "; " : "");
   }
 
   private static String summary(SyncResult failed) {

@@ -72,7 +72,10 @@ public final class Barriers {
             () -> {
               JournalName point = pointFor(syncId, options);
               Optional<Spec> expected = specs.ofArrival(agent, agents, options);
-              return context.session().arrive(point, agent, expected, options).inRun(context.run());
+              return context
+                  .session()
+                  .arrive(context.handle(), point, agent, expected, options)
+                  .inRun(context.run());
             });
   }
 

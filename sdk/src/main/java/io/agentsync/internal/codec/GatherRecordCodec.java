@@ -81,6 +81,7 @@ public final class GatherRecordCodec {
               in.optionalFlag("inProgram"),
               in.find("fanOut") instanceof Boolean stated ? Optional.of(stated) : Optional.empty(),
               inputs(in),
+              Boolean.TRUE.equals(in.find("async")),
               in.moment());
       case "lose" ->
           new Lose(
@@ -256,6 +257,7 @@ public final class GatherRecordCodec {
       out.put("retryGraceMillis", rules.retryGrace().map(Duration::toMillis));
       out.put("eachWithinMillis", rules.eachWithin().map(Duration::toMillis));
       write(out, it.inputs());
+      out.putIfTrue("async", it.async());
     } else if (record instanceof Inputs it) {
       write(begin(out, "evidence", it, it.attempt()).put("agent", it.agent()), it.changes());
     } else if (record instanceof Lose it) {

@@ -1,5 +1,6 @@
 package io.agentsync.internal.codec;
 
+import io.agentsync.internal.syncpoint.Caller;
 import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.internal.syncpoint.CauseFacts.Fact;
 import io.agentsync.internal.syncpoint.CauseFacts.Wait;
@@ -134,6 +135,7 @@ public final class SyncRecordCodec {
               in.payload(),
               in.flag("blocking"),
               PhaseCodec.readMembership(in),
+              caller(in),
               in.moment());
       case "ended" ->
           new Ended(
@@ -266,6 +268,7 @@ public final class SyncRecordCodec {
       }
       out.put("payload", it.payload()).putIfTrue("blocking", it.blocking());
       PhaseCodec.write(out, it.membership());
+      write(out, it.caller());
       out.at(it.at());
     } else if (record instanceof Ended it) {
       begin(out, "ended", it.op(), it.generation(), it.nonce());
@@ -287,6 +290,23 @@ public final class SyncRecordCodec {
     } else {
       writeRare(out, record);
     }
+  }
+
+  private static void write(FieldWriter out, Caller caller) {
+    if (caller.isThread()) {
+      out.put("thread", caller.thread());
+      out.putIfTrue("background", caller.kind() == Caller.Kind.BACKGROUND_THREAD);
+    }
+    out.putIfTrue("script", caller.kind() == Caller.Kind.SCRIPT);
+  }
+
+  /** Earlier versions skip these fields, so a bad value must not make the arrival invalid. */
+  private static Caller caller(FieldReader in) throws DamagedRecordException {
+    if (in.find("thread") instanceof Long thread) {
+      boolean background = Boolean.TRUE.equals(in.find("background"));
+      return new Caller(background ? Caller.Kind.BACKGROUND_THREAD : Caller.Kind.THREAD, thread);
+    }
+    return Boolean.TRUE.equals(in.find("script")) ? Caller.SCRIPT : Caller.UNKNOWN;
   }
 
   private static void writeRare(FieldWriter out, SyncRecord record) {

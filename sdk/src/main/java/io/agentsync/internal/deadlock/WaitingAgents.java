@@ -13,7 +13,7 @@ import java.util.Set;
  *
  * @param syncId the ID of the sync point
  * @param nonce the operation ID that opened its open generation
- * @param waiting the agents that have arrived, sorted; never empty
+ * @param waiting the agents that have arrived, sorted
  * @param blocked the waiting agents that have declared that they do nothing else meanwhile, sorted
  * @param missing the agents that have not arrived, sorted; never empty
  * @param spare the number of missing agents that the sync point can do without
@@ -38,6 +38,15 @@ public record WaitingAgents(
   /** Returns the same wait as if it could do without none of the missing agents. */
   public WaitingAgents needingAll() {
     return new WaitingAgents(syncId, nonce, waiting, blocked, missing, 0, claims);
+  }
+
+  /** Returns the same wait with more agents that are blocked, and without some that are not. */
+  public WaitingAgents knowing(Set<String> inWait, Set<String> elsewhere) {
+    Set<String> still = new HashSet<>(waiting);
+    still.removeAll(elsewhere);
+    Set<String> known = new HashSet<>(still);
+    known.removeIf(it -> !blocked.contains(it) && !inWait.contains(it));
+    return new WaitingAgents(syncId, nonce, still, known, missing, spare, claims);
   }
 
   /** Returns the waiting agents of a generation; empty if none waits, or none is missing. */

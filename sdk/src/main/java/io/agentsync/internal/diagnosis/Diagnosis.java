@@ -56,19 +56,8 @@ public final class Diagnosis {
    * Returns the diagnosis of a sync point.
    *
    * @param found the causes of its waits and failures
+   * @param lostLead the failure of a {@link LostLead}, which counts even in an abandoned gather
    * @param hints the findings that rest on other runs or jobs
-   */
-  public static WaitDiagnosis of(
-      Facts facts,
-      WaitStatus point,
-      List<Explanation> found,
-      List<Remark> hints,
-      Audience audience) {
-    return of(facts, point, found, List.of(), hints, audience);
-  }
-
-  /**
-   * Does the same with the failure of a {@link LostLead}, which counts even in an abandoned gather.
    */
   public static WaitDiagnosis of(
       Facts facts,

@@ -8,7 +8,6 @@ import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.registry.RegistrationPeriod;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
-import io.agentsync.model.SyncFailedException;
 import io.agentsync.model.text.ExitCodes;
 import java.util.Optional;
 
@@ -80,10 +79,7 @@ public enum EndingKind {
     if (last.stopped() || mayBeUnrecordedStop(last)) {
       return STOP;
     }
-    // This is how an execution outside a job records that it has passed on a failed wait.
-    return last.detail().rootException().equals(Optional.of(SyncFailedException.class.getName()))
-        ? PASSED_ON
-        : CRASH;
+    return last.hasPassedOn() ? PASSED_ON : CRASH;
   }
 
   /**

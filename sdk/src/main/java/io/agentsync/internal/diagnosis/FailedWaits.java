@@ -5,13 +5,16 @@ import static io.agentsync.model.text.Phrases.some;
 import io.agentsync.internal.diagnosis.reason.EarlierWait.Latecomer;
 import io.agentsync.internal.diagnosis.reason.EarlierWait.Refusal;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.ReportedError;
+import io.agentsync.internal.diagnosis.reason.Guess;
 import io.agentsync.internal.diagnosis.reason.NameList;
 import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.Busy;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Canceled;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Outage;
 import io.agentsync.internal.diagnosis.rules.LatecomerRules;
+import io.agentsync.internal.diagnosis.rules.UnknownAgentRules;
 import io.agentsync.internal.diagnosis.text.CauseText;
+import io.agentsync.internal.diagnosis.text.OtherAgentsText;
 import io.agentsync.internal.diagnosis.text.Remedies;
 import io.agentsync.internal.diagnosis.text.TeamChange;
 import io.agentsync.internal.syncpoint.End;
@@ -44,6 +47,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Turns the facts that were stored with the ends of generations into causes (SP-21). */
 public final class FailedWaits {
@@ -72,6 +76,13 @@ public final class FailedWaits {
 
     public Failure {
       root = occasion == CauseText.Occasion.ENDED_BARRIER ? root : root.inGather(point.syncId());
+    }
+
+    private Failure withFailuresOf(List<Failure> same) {
+      RootCause all =
+          OtherAgentsText.withAllFailures(
+              root, same.stream().map(Failure::root).toList(), List.of());
+      return new Failure(point, scope, due, all, occasion, uncollected, nextAttempt, renewed);
     }
 
     boolean gather() {
@@ -149,9 +160,6 @@ public final class FailedWaits {
       if (root.reason() instanceof Outage) {
         return Set.of();
       }
-      if (root.isExplainedByLag()) {
-        return Set.of(root.behind().orElseThrow().agent());
-      }
       if (root.reason() instanceof Latecomer late) {
         return LatecomerRules.responsible(late, point);
       }
@@ -183,7 +191,7 @@ public final class FailedWaits {
 
   private static Explanation merged(List<Failure> same) {
     SyncStatus point = same.get(0).point();
-    Explanation own = same.get(0).explanation();
+    Explanation own = same.get(0).withFailuresOf(same).explanation();
     Cause first = own.cause();
     Set<String> syncIds = new TreeSet<>();
     Set<String> blocked = new TreeSet<>();
@@ -250,7 +258,20 @@ public final class FailedWaits {
       Instant now,
       Audience audience) {
     Refusal refusal = Refusal.of(NameList.of(call.expected()), NameList.of(result.required()));
-    RootCause root = RootCause.of(refusal, Set.of(call.agent()));
+    Set<String> missing =
+        state
+            .generation(result.generation())
+            .filter(Generation::open)
+            .map(Generation::missing)
+            .orElse(Set.of());
+    RootCause refused = RootCause.of(refusal, Set.of(call.agent()));
+    RootCause root =
+        missing.stream()
+            .filter(it -> !result.required().contains(call.agent()) && call.expected().contains(it))
+            .filter(it -> UnknownAgentRules.mayBeMeant(it, call.agent(), missing))
+            .findFirst()
+            .map(it -> refused.hinting(Guess.Kind.TYPO_IN_OWN_NAME.about(it)))
+            .orElse(refused);
     CauseText text = new CauseText(root, Severity.ERROR, scope, now, CauseText.Occasion.OPEN_WAIT);
     long number = result.generation();
     TeamChange change = new TeamChange(call.syncId(), number, scope, state.boundSpec().isPresent());
@@ -312,7 +333,7 @@ public final class FailedWaits {
             cause,
             words,
             text.scope(),
-            List.of(text.advice()),
+            Stream.concat(Stream.of(text.advice()), text.alternatives().stream()).toList(),
             text.cause().identity(text.severity()))
         .withGist(text.cause().reason().gist())
         .withStop(text.cause().reason().cleanStop());

@@ -268,7 +268,7 @@ public record GatherOutcomes(GatherSnapshot gather, Scope scope, Audience audien
   public static Optional<RootCause> worstOf(Collection<RootCause> evidence) {
     return evidence.stream()
         .min(
-            Comparator.comparing((RootCause it) -> !it.is(Trait.PROVEN))
+            Comparator.comparing((RootCause it) -> !it.is(Trait.SELF_CONTAINED))
                 .thenComparing(it -> it.is(Trait.SECONDARY))
                 .thenComparing(it -> it.kind() == CauseKind.DEADLINE_PASSED));
   }

@@ -127,7 +127,7 @@ record GatherRemarks(Facts facts, GatherSnapshot snapshot, GatherStatus gather, 
     int limited = JournalCauses.rateLimited(gather).size();
     if (limited > 0) {
       return Text.of(
-          EndedAgentText.FEWER_AT_A_TIME,
+          EndedAgentText.fewerAtATime(JournalCauses.styleOf(gather)),
           limited < failures.size() ? ", fix the other errors, and " : ", and ",
           gather.point().open() ? "run the job again when the others have finished" : again);
     }

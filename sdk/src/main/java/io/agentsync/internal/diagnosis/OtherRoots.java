@@ -7,6 +7,7 @@ import io.agentsync.internal.diagnosis.reason.EndedAgent.DiedWaiting;
 import io.agentsync.internal.diagnosis.reason.NameList;
 import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Damaged;
+import io.agentsync.internal.diagnosis.rules.AbsentAgents;
 import io.agentsync.internal.diagnosis.rules.JournalCauses;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherRecord;
@@ -29,11 +30,13 @@ record OtherRoots(Map<String, Facts> points) {
   private static final int MOST_FAILURES = 5;
 
   /** Finds the agents that died while they waited, unless others wait for them as well. */
-  List<Root> deaths(List<Root> known) {
+  List<Root> deaths(List<Root> known, AbsentAgents absent) {
     Map<String, Set<String>> places = new TreeMap<>();
     for (Facts point : points.values()) {
       for (String agent : point.diedWaiting()) {
-        places.computeIfAbsent(agent, its -> new TreeSet<>()).add(point.status().syncId());
+        if (absent.isStillDown(agent, point)) {
+          places.computeIfAbsent(agent, its -> new TreeSet<>()).add(point.status().syncId());
+        }
       }
     }
     known.stream()

@@ -7,19 +7,22 @@ import io.agentsync.internal.diagnosis.facts.Facts;
 import io.agentsync.internal.diagnosis.facts.Spellings;
 import io.agentsync.internal.diagnosis.reason.Activity.Outlook;
 import io.agentsync.internal.diagnosis.reason.AfterRestart;
+import io.agentsync.internal.diagnosis.reason.EarlierWait.Latecomer;
 import io.agentsync.internal.diagnosis.reason.Reason;
 import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.Busy;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.CatchingUp;
+import io.agentsync.internal.diagnosis.reason.Style;
 import io.agentsync.internal.diagnosis.reason.Timing;
 import io.agentsync.internal.diagnosis.reason.Traits.Trait;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.AwaitingThread;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.UnnamedWorkers;
+import io.agentsync.internal.diagnosis.reason.WaitProblem.Cycle.Proof;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Deadlock;
 import io.agentsync.internal.diagnosis.rules.Absence;
 import io.agentsync.internal.diagnosis.rules.AbsentAgents;
+import io.agentsync.internal.diagnosis.rules.Cycles;
 import io.agentsync.internal.diagnosis.rules.GatherRules;
-import io.agentsync.internal.diagnosis.rules.LagRules;
 import io.agentsync.internal.diagnosis.rules.LastSeenIndex;
 import io.agentsync.internal.diagnosis.rules.LoopRules;
 import io.agentsync.internal.diagnosis.rules.ProgressRules;
@@ -80,11 +83,11 @@ public final class RootCauses {
   private final Map<String, Facts> points = new TreeMap<>();
   private final AbsentAgents absent;
   private final LoopRules loops;
-  private final LagRules lags;
+  private final Cycles cycles;
   private final Map<Boolean, List<Root>> knownRoots = new TreeMap<>();
 
   /** A cause, and the waits that it holds up. */
-  record Root(WaitRoot where, RootCause cause, Severity severity) {}
+  public record Root(WaitRoot where, RootCause cause, Severity severity) {}
 
   /**
    * Takes what is known.
@@ -95,12 +98,17 @@ public final class RootCauses {
   public RootCauses(Collection<Facts> syncPoints, LastSeenIndex lastSeenIndex, Instant horizon) {
     syncPoints.forEach(facts -> points.put(facts.status().syncId(), facts));
     this.absent = new AbsentAgents(points, lastSeenIndex, horizon);
-    this.lags = new LagRules(lastSeenIndex, horizon);
+    this.cycles = new Cycles(lastSeenIndex, horizon);
     this.loops = new LoopRules(lastSeenIndex, horizon);
   }
 
   /** Returns all causes, in any order. */
   public List<Explanation> all() {
+    return rated().stream().map(this::cause).toList();
+  }
+
+  /** Returns the same causes before they are put into words. */
+  public List<Root> rated() {
     List<Root> roots = new ArrayList<>(roots(false));
     Set<String> explained = new HashSet<>();
     roots.stream()
@@ -112,9 +120,9 @@ public final class RootCauses {
                 ? it
                 : byDeadlines(it));
     OtherRoots others = new OtherRoots(points);
-    roots.addAll(others.deaths(roots).stream().map(this::withRestart).toList());
+    roots.addAll(others.deaths(roots, absent).stream().map(this::withRestart).toList());
     roots.addAll(others.damage());
-    return roots.stream().map(this::cause).toList();
+    return roots;
   }
 
   /** Returns the worst causes to report to waiting agents, who already know their deadline. */
@@ -130,7 +138,11 @@ public final class RootCauses {
   public Optional<RootCause> ofFailure(String syncId) {
     return OtherAgentsText.firstOf(
             rootsAt(syncId, true).map(root -> at(Timing.PASSED, root)).toList())
-        .map(cause -> lags.addTo(cause, point(syncId)));
+        .map(
+            cause ->
+                cause.reason() instanceof Latecomer
+                    ? cause
+                    : absent.scriptBehind(point(syncId)).map(cause::hinting).orElse(cause));
   }
 
   /** Lets the deadline name the cause, if nothing else is wrong. */
@@ -372,7 +384,7 @@ public final class RootCauses {
 
   private WaitAnalysis analysis(UnaryOperator<WaitingAgents> view) {
     List<WaitingAgents> waits =
-        points.values().stream().flatMap(it -> it.waiting().stream()).map(view).toList();
+        points.values().stream().flatMap(it -> absent.waiting(it).stream()).map(view).toList();
     Set<String> waiting = new HashSet<>();
     waits.forEach(each -> waiting.addAll(each.waiting()));
     Set<String> gone = new HashSet<>();
@@ -437,7 +449,16 @@ public final class RootCauses {
             .distinct()
             .limit(MOST_WAITS)
             .toList();
-    return new Root(all, first.cause().about(agents, waits), first.severity());
+    List<RootCause> causes = same.stream().map(Root::cause).toList();
+    Style style = causes.stream().map(RootCause::style).reduce(Style::and).orElseThrow();
+    List<Text> failed =
+        absent.failedArrivals(first.where().agents().iterator().next(), point(all.syncId()));
+    return new Root(
+        all,
+        OtherAgentsText.withAllFailures(first.cause(), causes, failed)
+            .about(agents, waits)
+            .with(style),
+        first.severity());
   }
 
   /** Notes what a restart would do, if the advice may be to restart the agents. */
@@ -469,23 +490,28 @@ public final class RootCauses {
   }
 
   private Root circle(WaitRoot blocker) {
+    List<Facts> blocked = blocker.syncIds().stream().map(this::point).toList();
+    Proof proof =
+        cycles.proof(
+            blocker,
+            blocked.get(0),
+            blocked.stream().flatMap(it -> absent.waiting(it).stream()).toList());
     Spellings spellings = new Spellings(blocker.syncIds());
     for (String one : blocker.syncIds()) {
       Set<String> team = status(one).required();
       Optional<String> two = spellings.other(one, other -> status(other).required().equals(team));
-      if (two.isPresent()) {
+      // A team that has passed both sync points has spelled both as it meant to.
+      if (two.isPresent()
+          && !Stream.of(one, two.get()).allMatch(id -> point(id).past().usage().completed() > 0)) {
         RootCause cause = UnknownAgentRules.misspelt(blocker.agents(), status(one), two.get());
         return new Root(blocker, cause.about(blocker.agents(), waits(blocker)), Severity.ERROR);
       }
     }
-    Reason reason =
-        loops
-            .outOfStep(blocker.agents(), blocker.syncIds().stream().map(this::point).toList())
-            .orElseGet(Deadlock::new);
+    Reason reason = loops.outOfStep(blocker.agents(), blocked, proof).orElse(new Deadlock(proof));
     return new Root(
         blocker,
         RootCause.of(reason, blocker.agents()).about(blocker.agents(), waits(blocker)),
-        blocker.kind() == WaitRoot.Kind.DEADLOCK ? Severity.ERROR : Severity.WARNING);
+        proof == Proof.MAY_CONTINUE ? Severity.WARNING : Severity.ERROR);
   }
 
   /** Returns the waits that a blocker leads to, the nearest first. */

@@ -19,7 +19,6 @@ import io.agentsync.internal.registry.ActivityRecord.Sampled;
 import io.agentsync.internal.registry.AgentLiveness;
 import io.agentsync.internal.registry.AgentRecord;
 import io.agentsync.internal.registry.AgentState;
-import io.agentsync.internal.registry.Assignment;
 import io.agentsync.internal.registry.JobAgent;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.registry.RegistrationPeriod;
@@ -182,11 +181,10 @@ public final class AgentFacts implements Facts.Registry {
   }
 
   @Override
-  public Optional<Assignment> assignment(String id) {
-    Optional<Registration> held = agent(id).flatMap(any -> all.registration(journal(id)));
-    return held.isPresent()
-        ? held.get().profile().assignment()
-        : history(id).assignment(Instant.MAX);
+  public Optional<Registration> registration(String id) {
+    return agent(id)
+        .flatMap(any -> all.registration(journal(id)))
+        .or(() -> history(id).last(Instant.MAX));
   }
 
   @Override
@@ -240,11 +238,6 @@ public final class AgentFacts implements Facts.Registry {
       activities.prefetch(List.of(id));
     }
     return activities;
-  }
-
-  @Override
-  public Optional<Instant> lastStart(String id) {
-    return history(id).beforeEnd(Instant.MAX).map(it -> it.since().wall());
   }
 
   @Override
@@ -373,8 +366,8 @@ public final class AgentFacts implements Facts.Registry {
       }
 
       @Override
-      public Optional<Assignment> assignment(String id) {
-        return history(id).assignment(then);
+      public Optional<Registration> registration(String id) {
+        return history(id).last(then);
       }
 
       @Override
@@ -416,11 +409,6 @@ public final class AgentFacts implements Facts.Registry {
       @Override
       public Optional<Sampled> sampleAtEnd(String id) {
         return sampleBeforeEnd(id, then);
-      }
-
-      @Override
-      public Optional<Instant> lastStart(String id) {
-        return history(id).beforeEnd(then).map(it -> it.since().wall());
       }
 
       @Override
@@ -488,14 +476,14 @@ public final class AgentFacts implements Facts.Registry {
             statuses
                 .watched(session)
                 .map(it -> new Facts.SessionProcess(stateOf(it), statuses.process(session)))
-                .orElse(new Facts.SessionProcess(LastProcess.GONE, Optional.empty())),
+                .orElse(new Facts.SessionProcess(LastProcess.ENDED, Optional.empty())),
         Facts.SessionProcess.UNKNOWN);
   }
 
   private static LastProcess stateOf(SessionInfo session) {
     return switch (session.life()) {
       case ALIVE -> LastProcess.RUNNING;
-      case DEAD -> session.ended().isPresent() ? LastProcess.GONE : LastProcess.KILLED;
+      case DEAD -> session.ended().isPresent() ? LastProcess.ENDED : LastProcess.KILLED;
       case UNKNOWN -> LastProcess.UNKNOWN;
     };
   }

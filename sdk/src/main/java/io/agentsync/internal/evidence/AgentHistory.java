@@ -8,7 +8,6 @@ import io.agentsync.internal.registry.AgentLiveness;
 import io.agentsync.internal.registry.AgentProcess;
 import io.agentsync.internal.registry.AgentState;
 import io.agentsync.internal.registry.AgentStop;
-import io.agentsync.internal.registry.Assignment;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.registry.Registration.Need;
 import io.agentsync.internal.registry.RegistrationPeriod;
@@ -94,11 +93,7 @@ final class AgentHistory {
 
   /** Returns when the agent was last registered; {@link Instant#MAX} if it never was. */
   Instant lastRegistration() {
-    return changes.descendingMap().values().stream()
-        .flatMap(change -> change.registration().stream())
-        .map(held -> held.since().wall())
-        .findFirst()
-        .orElse(Instant.MAX);
+    return last(Instant.MAX).map(held -> held.since().wall()).orElse(Instant.MAX);
   }
 
   /**
@@ -114,23 +109,23 @@ final class AgentHistory {
     Optional<Instant> departed =
         Optional.of(known.firstEntry().getValue().at().wall()).filter(time -> !registered);
     Optional<AgentFailure> thrown = known.firstEntry().getValue().failure();
+    boolean stopped = known.firstEntry().getValue().stop().filter(it -> !it.exited()).isPresent();
     Optional<Instant> failed = Optional.empty();
     for (AgentState.Change change : known.values()) {
       Registration agent = change.registration().orElse(null);
       if (agent != null && agent.status() != AgentStatus.ERROR) {
-        return new AgentEnd(departed, failed, agent.action(), thrown);
+        return new AgentEnd(departed, failed, agent.action(), thrown, stopped);
       }
       failed = agent == null ? failed : Optional.of(change.at().wall());
     }
-    return new AgentEnd(departed, failed, Optional.empty(), thrown);
+    return new AgentEnd(departed, failed, Optional.empty(), thrown, stopped);
   }
 
-  /** Returns the assignment of the last registration up to a time, even if it had ended. */
-  Optional<Assignment> assignment(Instant then) {
+  /** Returns the last registration up to a time, even if it had ended. */
+  Optional<Registration> last(Instant then) {
     return changes.headMap(then, true).descendingMap().values().stream()
         .flatMap(change -> change.registration().stream())
-        .findFirst()
-        .flatMap(held -> held.profile().assignment());
+        .findFirst();
   }
 
   /** Returns the last registration up to a time, as it was before it failed or ended. */

@@ -16,6 +16,7 @@ import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.rules.JournalCauses;
 import io.agentsync.internal.diagnosis.rules.LastSeenIndex;
 import io.agentsync.internal.diagnosis.rules.LastSeenIndex.LastSeen;
+import io.agentsync.internal.diagnosis.rules.Present;
 import io.agentsync.internal.judge.JobFacts;
 import io.agentsync.internal.judge.JobJudge;
 import io.agentsync.internal.judge.JobVerdict;
@@ -46,13 +47,13 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -156,21 +157,17 @@ public final class Diagnoser {
     if (canceled.isPresent()) {
       return causesIn(canceled.get());
     }
-    List<Facts> open = new ArrayList<>();
     List<Failure> failed = new ArrayList<>();
     Set<String> abandoned = new HashSet<>();
     for (Subject subject : subjects) {
-      if (subject.status().state() == SyncState.SYNCING || !subject.problems().isEmpty()) {
-        open.add(facts(subject, false));
-      }
       failure(subject.decisive()).ifPresent(failed::add);
       if (subject.decisive().gather().filter(Gather::abandoned).isPresent()) {
         abandoned.add(subject.name().id());
       }
     }
     List<Explanation> causes = new ArrayList<>(FailedWaits.explain(failed));
-    if (!open.isEmpty()) {
-      causes.addAll(new RootCauses(open, lastSeenIndex(), Instant.MAX).all());
+    if (subjects.stream().anyMatch(Diagnoser::isOpenOrDamaged)) {
+      causes.addAll(ofOpenWaits().all());
     }
     List<Explanation> all =
         new ArrayList<>(AbandonedGathers.withoutAlarms(causes, abandoned, inProgram()));
@@ -178,6 +175,18 @@ public final class Diagnoser {
       all.addAll(lostLead(subject));
     }
     return all.isEmpty() ? all : AbandonedGathers.withoutAlarms(all, harmless(), inProgram());
+  }
+
+  /** Finds the causes at the sync points that are open or damaged. */
+  public RootCauses ofOpenWaits() {
+    return new RootCauses(
+        subjects.stream().filter(Diagnoser::isOpenOrDamaged).map(it -> facts(it, false)).toList(),
+        lastSeenIndex(),
+        Instant.MAX);
+  }
+
+  private static boolean isOpenOrDamaged(Subject subject) {
+    return subject.status().state() == SyncState.SYNCING || !subject.problems().isEmpty();
   }
 
   private Set<String> inProgram() {
@@ -303,7 +312,7 @@ public final class Diagnoser {
             .map(Explanation::withoutCommands)
             .toList();
     return Diagnosis.of(
-        facts(earlier, false), describe(earlier, audience), own, List.of(), audience);
+        facts(earlier, false), describe(earlier, audience), own, List.of(), List.of(), audience);
   }
 
   private Optional<Failure> failure(Subject subject) {
@@ -374,13 +383,11 @@ public final class Diagnoser {
   }
 
   private List<LastSeen> waitsOf(String agent, Instant horizon) {
-    List<LastSeen> waits = new ArrayList<>();
-    Iterator<LastSeen> all = lastSeenIndex().upTo(agent, horizon).iterator();
-    while (all.hasNext() && waits.size() < LONGEST_CHAIN) {
-      waits.add(all.next());
-    }
-    waits.removeIf(seen -> !seen.openAt(horizon));
-    return waits;
+    return lastSeenIndex()
+        .upTo(agent, horizon)
+        .limit(LONGEST_CHAIN)
+        .filter(seen -> seen.openAt(horizon))
+        .toList();
   }
 
   /** Returns a generation as it was while agents waited there. */
@@ -437,7 +444,8 @@ public final class Diagnoser {
         moment,
         wait.asGather(),
         List.of(),
-        SyncSpaces.scopeOf(name.space()));
+        SyncSpaces.scopeOf(name.space()),
+        outdated(registry, then.orElse(Instant.MAX)));
   }
 
   /** Finds the monotonic time of a time during a wait, by counting back from the wait's end. */
@@ -492,7 +500,13 @@ public final class Diagnoser {
         now,
         gather,
         subject.torn(),
-        subject.scope());
+        subject.scope(),
+        outdated(agents, Instant.MAX));
+  }
+
+  private Predicate<String> outdated(Facts.Registry registry, Instant horizon) {
+    return agent ->
+        Present.isEndOutdated(agent, registry, () -> lastSeenIndex().lastArrival(agent, horizon));
   }
 
   private LastSeenIndex lastSeenIndex() {

@@ -2,9 +2,9 @@ package io.agentsync.internal.evidence;
 
 import io.agentsync.internal.diagnosis.FailedWaits.Failure;
 import io.agentsync.internal.diagnosis.reason.LastSign;
-import io.agentsync.internal.diagnosis.rules.FailedBlockRules;
 import io.agentsync.internal.diagnosis.rules.JournalCauses;
 import io.agentsync.internal.diagnosis.rules.LastSeenIndex.LastSeen;
+import io.agentsync.internal.diagnosis.rules.Present;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.view.CombinedStore;
 import io.agentsync.internal.view.StoreView;
@@ -50,7 +50,7 @@ public final class PassedOnFailures {
     return RelatedSyncPoints.ofWaits(view, time).in(run).stream()
         .flatMap(point -> waitAt(point).stream())
         .max(Comparator.comparing(LastSeen::at))
-        .filter(wait -> FailedBlockRules.follows(exit(), wait))
+        .filter(wait -> Present.follows(exit(), wait))
         .flatMap(this::failure);
   }
 

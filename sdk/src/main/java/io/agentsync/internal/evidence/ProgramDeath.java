@@ -187,10 +187,12 @@ record ProgramDeath(WaitStatus point, AgentFacts agents) {
     if (!deaths.mayRecur()) {
       return again;
     }
+    boolean commands = stage.workers().stream().anyMatch(it -> gather.commandOf(it).isPresent());
     String first =
         stage.workers().size() == 1
             ? "Restarting has not helped. Check the program's log and memory use, and fix the crash."
-            : "Restarting has not helped. An input may be ending the process, for example by using up its memory. To be sure which, run one at a time (atATime(1) in Java, or -P 1 with fanout), and then fix or remove that input.";
+            : "Restarting has not helped. An input may be ending the process, for example by using up its memory. To be sure which, run one at a time (%s), and then fix or remove that input."
+                .formatted(commands ? "-P 1" : "atATime(1)");
     return stage.inProgram()
         ? new Advice(first + " Keep the job ID, so that no stored result is lost.", again.action())
         : again.after(first);

@@ -8,6 +8,7 @@ import io.agentsync.internal.diagnosis.rules.LastSeenIndex.LastSeen;
 import io.agentsync.internal.follow.JournalReader.Reading;
 import io.agentsync.internal.judge.JobWait;
 import io.agentsync.internal.syncpoint.Barrier;
+import io.agentsync.internal.syncpoint.Caller;
 import io.agentsync.internal.syncpoint.DeadlineClock;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.FanOutStages;
@@ -119,7 +120,16 @@ public record Subject(
     for (Generation generation : generations) {
       BiConsumer<String, Moment> see =
           (agent, at) ->
-              seen.put(agent, new LastSeen(name.id(), scope, at, Optional.of(generation)));
+              seen.put(
+                  agent,
+                  new LastSeen(
+                      name.id(),
+                      scope,
+                      at,
+                      generation.callerOf(agent),
+                      Optional.of(generation),
+                      Optional.empty(),
+                      Map.of()));
       if (generation instanceof Gather gather) {
         gather
             .workersSeen()
@@ -131,6 +141,7 @@ public record Subject(
                             name.id(),
                             scope,
                             at,
+                            Caller.UNKNOWN,
                             Optional.empty(),
                             Optional.of(gather),
                             Map.of())));

@@ -447,7 +447,7 @@ public final class WaitExplainer {
                 List.of(),
                 causes.ofFailure(point.name().id()),
                 WorkerEvidence.ofWorkers(point, causes));
-        found.put(wait.point(), all.with(List.of(), WaitExplainer::isProven));
+        found.put(wait.point(), all.with(List.of(), WaitExplainer::isSelfContained));
       }
     }
     return found;
@@ -510,7 +510,7 @@ public final class WaitExplainer {
         JournalCauses.of(found.about().point().id(), tentative.generation()).isPresent()
             || (confirmed && current && request.end().isPresent());
     Answer answer =
-        found.with(news, cause -> certain || (confirmed && !inHindsight && isProven(cause)));
+        found.with(news, cause -> certain || (confirmed && !inHindsight && isSelfContained(cause)));
     if (confirmed && request.end().isEmpty()) {
       answers.put(answer.about(), answer);
     }
@@ -518,8 +518,8 @@ public final class WaitExplainer {
   }
 
   /** A cause that names another sync point rests on where its agent was seen last. */
-  private static boolean isProven(RootCause cause) {
-    return cause.is(Trait.PROVEN) && cause.reason().sign().point().isEmpty();
+  private static boolean isSelfContained(RootCause cause) {
+    return cause.is(Trait.SELF_CONTAINED) && cause.reason().sign().point().isEmpty();
   }
 
   private static boolean isPast(Optional<Instant> end, Moment now) {

@@ -85,7 +85,8 @@ public enum SyncPointJournals implements JournalKind<SyncRecord, SyncPoint> {
           it.blocking(),
           it.membership(),
           it.at(),
-          true);
+          true,
+          it.caller());
     }
     return record;
   }

@@ -5,6 +5,7 @@ import io.agentsync.internal.diagnosis.facts.TrackRecord;
 import io.agentsync.internal.diagnosis.rules.LastSeenIndex.LastSeen;
 import io.agentsync.internal.evidence.Subject;
 import io.agentsync.internal.inspect.KnownSyncPoints.Known;
+import io.agentsync.internal.syncpoint.Caller;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.Space;
@@ -27,10 +28,15 @@ record SavedSyncPoints(SurveyFiles files) {
    * What is kept of one sync point.
    *
    * @param seen when each agent arrived, in the order of their names
+   * @param callers what has made each arrival, in the same order
    * @param sessions the session from which each agent arrived
    */
   private record Point(
-      long version, SyncStatus status, List<Moment> seen, Map<String, Optional<String>> sessions) {}
+      long version,
+      SyncStatus status,
+      List<Moment> seen,
+      List<Caller> callers,
+      Map<String, Optional<String>> sessions) {}
 
   private record Points(List<Point> all) {}
 
@@ -51,12 +57,19 @@ record SavedSyncPoints(SurveyFiles files) {
     String id = point.status().syncId();
     Scope scope = SyncSpaces.scopeOf(space);
     Iterator<Moment> times = point.seen().iterator();
+    Iterator<Caller> callers = point.callers().iterator();
     Map<String, LastSeen> seen = new HashMap<>();
     for (String agent : point.status().arrived()) {
       seen.put(
           agent,
           new LastSeen(
-              id, scope, times.next(), Optional.empty(), Optional.empty(), point.sessions()));
+              id,
+              scope,
+              times.next(),
+              callers.next(),
+              Optional.empty(),
+              Optional.empty(),
+              point.sessions()));
     }
     return new Known(
         point.version(),
@@ -84,13 +97,16 @@ record SavedSyncPoints(SurveyFiles files) {
 
   private static Point kept(Known point) {
     Subject subject = point.subject();
+    List<LastSeen> seen =
+        subject.status().arrived().stream()
+            .map(it -> Objects.requireNonNull(subject.seen().get(it)))
+            .toList();
     return new Point(
         point.version(),
         subject.status(),
-        subject.status().arrived().stream()
-            .map(it -> Objects.requireNonNull(subject.seen().get(it)).moment())
-            .toList(),
-        subject.seen().values().stream().findFirst().map(LastSeen::sessions).orElse(Map.of()));
+        seen.stream().map(LastSeen::moment).toList(),
+        seen.stream().map(LastSeen::caller).toList(),
+        seen.stream().findFirst().map(LastSeen::sessions).orElse(Map.of()));
   }
 
   /** Returns whether a sync point has completed, and with nothing that the file does not keep. */

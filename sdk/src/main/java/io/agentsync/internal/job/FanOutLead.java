@@ -137,7 +137,7 @@ final class FanOutLead<T> implements GatherOwner {
 
   private CompletableFuture<Gathered<T>> begin() {
     if (outcome == null) {
-      outcome = gatherLead.awaitAsync();
+      outcome = gatherLead.begin(!blocking);
       if (team.filter(it -> !it.isComplete()).isPresent() && !job.isCanceled()) {
         outcome.completeExceptionally(gatherLead.stopped());
       }

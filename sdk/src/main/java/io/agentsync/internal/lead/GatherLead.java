@@ -235,12 +235,21 @@ public final class GatherLead<T> {
   }
 
   public CompletableFuture<Gathered<T>> awaitAsync() {
+    return begin(true);
+  }
+
+  /**
+   * Begins the wait.
+   *
+   * @param async false if the caller is going to block until the future completes
+   */
+  public CompletableFuture<Gathered<T>> begin(boolean async) {
     return context
         .waits()
         .async(
             name.id(),
             lead,
-            () -> context.arrivals().attempt(name.id(), lead, this::leadAsync),
+            () -> context.arrivals().attempt(name.id(), lead, () -> leadAsync(async)),
             Gathered::result);
   }
 
@@ -264,7 +273,7 @@ public final class GatherLead<T> {
       return Optional.of(ofNoWorkers());
     }
     Moment start = context.time().now();
-    LeadCall call = call(maxWait.isEmpty());
+    LeadCall call = call(maxWait.isEmpty(), false);
     Optional<Answer> answer = context.session().lead(context.handle(), name, call, maxWait);
     if (answer.isEmpty() && Thread.interrupted()) {
       throw new InterruptedException("Interrupted while waiting at \"" + name.id() + "\".");
@@ -272,12 +281,12 @@ public final class GatherLead<T> {
     return answer.map(it -> finish(it, start));
   }
 
-  private CompletableFuture<Gathered<T>> leadAsync() {
+  private CompletableFuture<Gathered<T>> leadAsync(boolean async) {
     if (needsNoWait()) {
       return CompletableFuture.completedFuture(ofNoWorkers());
     }
     Moment start = context.time().now();
-    LeadCall call = call(true);
+    LeadCall call = call(true, async);
     return context
         .session()
         .leadAsync(
@@ -300,7 +309,7 @@ public final class GatherLead<T> {
   }
 
   /** Checks the options before it begins a session, so that an invalid call creates no store. */
-  private LeadCall call(boolean stays) {
+  private LeadCall call(boolean stays, boolean async) {
     GatherPlan plan = plan();
     Request request =
         new Request(
@@ -316,7 +325,8 @@ public final class GatherLead<T> {
             ResumedJobs.runOf(context, name, !owner.inputs().workers().isEmpty()),
             0,
             owner.isFanOut(),
-            owner.inputs());
+            owner.inputs(),
+            async);
     return new LeadCall(
         owner.prepare(request),
         // The owner may just have changed this option.

@@ -10,6 +10,7 @@ import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Moment;
 import io.agentsync.model.Proposal;
+import io.agentsync.model.SyncFailedException;
 import java.util.Optional;
 
 /**
@@ -216,4 +217,9 @@ public record Registration(
 
   /** Something that an agent needs from a person, such as a permission, and since when. */
   public record Need(String what, Moment since) {}
+
+  /** Returns whether an execution outside a job has thrown only because its own wait had failed. */
+  public boolean hasPassedOn() {
+    return detail.rootException().equals(Optional.of(SyncFailedException.class.getName()));
+  }
 }

@@ -130,7 +130,7 @@ public final class AgentLease implements Withdrawable, AutoCloseable {
   /** Notes that the calling thread runs the agent's block, and so remains the one to sample. */
   public void pinThread() {
     thread = Thread.currentThread();
-    agents.activity().sampled().pin(agent);
+    agents.activity().beginExecution(agent);
   }
 
   /** Notes progress in memory. Once the agent has ended, its name may belong to another agent. */
@@ -254,6 +254,10 @@ public final class AgentLease implements Withdrawable, AutoCloseable {
   /** Allows the next execution. The agent has no automatic heartbeats anymore. */
   @Override
   public void close() {
+    Thread own = thread;
+    if (own != null) {
+      agents.activity().endExecution(agent, own);
+    }
     work.end(this);
     agents.leased().endLease(agent);
   }

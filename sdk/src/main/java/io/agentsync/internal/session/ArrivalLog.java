@@ -4,15 +4,18 @@ import io.agentsync.internal.codec.RejectionText;
 import io.agentsync.internal.follow.ActivityLog;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.AgentReader;
+import io.agentsync.internal.follow.SignsOfLifeReader;
 import io.agentsync.internal.registry.ActivityRecord;
 import io.agentsync.internal.registry.ActivityRecord.Arrived;
 import io.agentsync.internal.registry.ActivityRecord.Rejected;
+import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.thread.Threads;
 import io.agentsync.internal.view.RecentlyUsed;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.InvalidRequestException;
+import io.agentsync.model.Liveness;
 import io.agentsync.model.Names;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.TimeSource;
@@ -200,8 +203,13 @@ public final class ArrivalLog {
     }
     try {
       List<JournalName> journal = List.of(journalOf(agent));
-      return new AgentReader(StoreView.of(store.withShortTimeout()).prefetch(journal), time, scope)
+      StoreView view = StoreView.of(store.withShortTimeout()).prefetch(journal);
+      AgentReader reader = new AgentReader(view, time, scope);
+      return reader
           .registration(agent)
+          // A call after the agent's death is another execution's, and its absence shows that.
+          .filter(
+              held -> !followed.contains(journalOf(agent)) || !isDead(agent, held, reader, view))
           .map(held -> log().append(journalOf(agent), record.apply(held.since().wall())))
           .orElse(false);
     } catch (RuntimeException e) {
@@ -209,6 +217,14 @@ public final class ArrivalLog {
           .debug("The arrival of agent {} could not be recorded as its activity.", agent, e);
       return false;
     }
+  }
+
+  private static boolean isDead(
+      String agent, Registration held, AgentReader reader, StoreView view) {
+    return reader
+        .info(agent, held, new SignsOfLifeReader(view))
+        .filter(it -> it.liveness() == Liveness.DEAD)
+        .isPresent();
   }
 
   /** A race creates a second log, which does no harm. */

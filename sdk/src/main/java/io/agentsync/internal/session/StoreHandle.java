@@ -77,6 +77,7 @@ public final class StoreHandle implements OngoingWork.Owner {
   private volatile Scope scope = Scope.NONE;
   private volatile boolean readsResultsOnDemand;
   private volatile boolean isExec;
+  private volatile boolean isTool;
 
   /** Keeps the session from forgetting the run for as long as this handle is reachable. */
   @SuppressWarnings("UnusedVariable")
@@ -165,6 +166,15 @@ public final class StoreHandle implements OngoingWork.Owner {
   /** Makes the root and its views leave large results in the store until they are used. */
   public void readResultsOnDemand() {
     root.readsResultsOnDemand = true;
+  }
+
+  /** Makes the arrivals of the root and its views say that a script has made them. */
+  public void actAsTool() {
+    root.isTool = true;
+  }
+
+  boolean isTool() {
+    return root.isTool;
   }
 
   /** Promises that the root stays open until it has recorded the end of each command. */

@@ -7,6 +7,7 @@ import io.agentsync.internal.follow.ActivityLog;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.NamesInUse;
 import io.agentsync.internal.registry.Profile;
+import io.agentsync.internal.session.agents.ActivityTracker;
 import io.agentsync.internal.session.agents.RegisteredAgents;
 import io.agentsync.internal.session.context.ClockInquiries;
 import io.agentsync.internal.session.context.SessionClock;
@@ -25,6 +26,7 @@ import io.agentsync.internal.session.worker.SyncPointWorker;
 import io.agentsync.internal.session.worker.SyncPointWorkers;
 import io.agentsync.internal.syncpoint.AfterGeneration;
 import io.agentsync.internal.syncpoint.ArriveOperation;
+import io.agentsync.internal.syncpoint.Caller;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.JoinRequest;
 import io.agentsync.internal.syncpoint.LeadOperation.Answer;
@@ -97,7 +99,7 @@ public final class StoreSession {
   private final CallContext calls;
   private final CleanupAnswers answers;
   private final CauseListeners causeListeners = new CauseListeners();
-  private final ExecutorService callbacks = Threads.executor("agent-sync-callbacks");
+  private final ExecutorService callbacks = Threads.executor(ActivityTracker.CALLBACKS);
   private final @Nullable SessionClock clock;
   private final ReentrantLock closing = new ReentrantLock();
   private final GatherDeadlines gatherDeadlines;
@@ -340,7 +342,11 @@ public final class StoreSession {
 
   /** Lets an agent arrive without waiting. The arrival stays when this process ends (SP-17). */
   public SyncStatus arrive(
-      JournalName point, String agent, Optional<Spec> expected, SyncOptions options) {
+      StoreHandle owner,
+      JournalName point,
+      String agent,
+      Optional<Spec> expected,
+      SyncOptions options) {
     Lookback lookback =
         options.round().isPresent()
             ? new NamedRound(options.round().get(), 0)
@@ -356,7 +362,8 @@ public final class StoreSession {
                     lookback,
                     expected,
                     options,
-                    Optional.empty())));
+                    Optional.empty(),
+                    owner.isTool() ? Caller.SCRIPT : Caller.UNKNOWN)));
     agents.activity().sampled().arrived(AgentJournals.at(point, agent));
     return status;
   }
@@ -382,7 +389,10 @@ public final class StoreSession {
                 .orElseGet(() -> told.lookback(options)),
             expected,
             options,
-            phase);
+            phase,
+            owner.isTool()
+                ? Caller.SCRIPT
+                : agents.activity().caller(AgentJournals.at(worker.point(), agent)));
     return new SyncFuture(calls, worker, owner, request, told, options, caller);
   }
 
@@ -393,7 +403,8 @@ public final class StoreSession {
       Lookback lookback,
       Optional<Spec> expected,
       SyncOptions options,
-      Optional<PhaseCall> phase) {
+      Optional<PhaseCall> phase,
+      Caller caller) {
     return new JoinRequest(
         point.id(),
         point.space().in(context.store().location()),
@@ -408,7 +419,8 @@ public final class StoreSession {
             ? payload(agent, options.payload().get(), options.status())
             : phase.flatMap(PhaseCall::payload),
         options.blocking(),
-        phase.map(PhaseCall::membership).orElse(Membership.NONE));
+        phase.map(PhaseCall::membership).orElse(Membership.NONE),
+        caller);
   }
 
   private static Optional<StoredPayload> payload(String agent, Object given, ArrivalStatus status) {

@@ -35,7 +35,14 @@ public record CauseFacts(
 
   /** The facts to leave out if they would leave no room for an agent, the least useful first. */
   private static final List<Fact> DISPENSABLE =
-      List.of(Fact.OTHERS, Fact.MARKS, Fact.ACTION, Fact.STALL, Fact.FRAME, Fact.REJECTED);
+      List.of(
+          Fact.OTHERS,
+          Fact.MARKS,
+          Fact.ACTION,
+          Fact.STALL,
+          Fact.FRAME,
+          Fact.REJECTED,
+          Fact.FAILURES);
 
   /** Leaves room for the names of the fields in 2 KB. */
   private static final int MOST_BYTES = 1_700;
@@ -97,7 +104,17 @@ public record CauseFacts(
     FIRST,
     SERIAL,
     BEHIND,
-    MISSED
+    MISSED,
+    THREAD,
+    INTERRUPTED,
+    REFUSED,
+    STARTUP,
+    PROOF,
+    GUESS,
+    ABOUT,
+    FIGURE,
+    FAILURES,
+    STYLE
   }
 
   /** The agents that wait at a sync point, and those that they wait for. */

@@ -106,6 +106,7 @@ public sealed interface GatherRecord extends SyncRecord {
    * @param inProgram whether the lead runs under {@code resume} or {@code sync-diag fanout}
    * @param fanOut whether it leads a step or a fan-out; empty if that is left to the names
    * @param inputs what has changed about the inputs of its fan-out (JOB-14)
+   * @param async whether the lead has taken a future, and so may be doing other work
    */
   record Lead(
       String op,
@@ -117,6 +118,7 @@ public sealed interface GatherRecord extends SyncRecord {
       boolean inProgram,
       Optional<Boolean> fanOut,
       InputChanges inputs,
+      boolean async,
       Moment at)
       implements GatherRecord {
 
@@ -130,7 +132,17 @@ public sealed interface GatherRecord extends SyncRecord {
         boolean stays,
         Moment at) {
       this(
-          op, agent, session, plan, streams, stays, false, Optional.empty(), InputChanges.NONE, at);
+          op,
+          agent,
+          session,
+          plan,
+          streams,
+          stays,
+          false,
+          Optional.empty(),
+          InputChanges.NONE,
+          false,
+          at);
     }
 
     /** Creates the record of a lead that says nothing about how it waits. */
@@ -156,6 +168,8 @@ public sealed interface GatherRecord extends SyncRecord {
           ArrivalStatus.OK,
           Optional.empty(),
           true,
+          Membership.NONE,
+          async ? Caller.ASYNC_LEAD : Caller.UNKNOWN,
           at);
     }
   }

@@ -155,6 +155,11 @@ public abstract sealed class Generation permits Barrier, Gather {
     return claims.latestOf(agent).flatMap(Arrive::session);
   }
 
+  /** Returns what has made an agent's latest arrival. */
+  public Caller callerOf(String agent) {
+    return claims.latestOf(agent).map(Arrive::caller).orElse(Caller.UNKNOWN);
+  }
+
   /** Returns the arrival from which the timeout counts: the first since no agent was there. */
   public Optional<Arrive> first() {
     return deadlines.first();

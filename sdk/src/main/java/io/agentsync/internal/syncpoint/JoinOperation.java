@@ -132,6 +132,7 @@ public interface JoinOperation extends WaitingOperation<SyncResult> {
               request.payload(),
               request.blocking(),
               request.membership().beyond(point, spec),
+              request.caller(),
               now);
       return new Step.Append<>(
           arrival, new ConfirmArrival(request.decidedFor(number), arrival, missed));

@@ -33,7 +33,8 @@ public record JoinRequest(
     ArrivalStatus status,
     Optional<StoredPayload> payload,
     boolean blocking,
-    Membership membership) {
+    Membership membership,
+    Caller caller) {
 
   /** Creates the request of a plain call. */
   public JoinRequest(
@@ -60,7 +61,8 @@ public record JoinRequest(
         status,
         payload,
         blocking,
-        Membership.NONE);
+        Membership.NONE,
+        Caller.UNKNOWN);
   }
 
   /** Returns whether a generation with that spec suits the caller. */
@@ -113,6 +115,7 @@ public record JoinRequest(
             status,
             payload,
             blocking,
-            membership);
+            membership,
+            caller);
   }
 }

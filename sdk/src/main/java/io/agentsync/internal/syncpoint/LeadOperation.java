@@ -45,6 +45,7 @@ public record LeadOperation(
    * @param attempt the attempt whose outcome the lead gets if it has ended; 0 for the newest
    * @param fanOut whether the lead is a step's or a fan-out's
    * @param inputs the inputs, if the lead is a fan-out's
+   * @param async whether the caller gets a future
    */
   public record Request(
       String id,
@@ -59,7 +60,8 @@ public record LeadOperation(
       Optional<RunMark> program,
       long attempt,
       boolean fanOut,
-      InputUpdate inputs) {
+      InputUpdate inputs,
+      boolean async) {
 
     /** Creates a call for the newest attempt. */
     public Request(
@@ -85,14 +87,15 @@ public record LeadOperation(
           Optional.empty(),
           0,
           false,
-          InputUpdate.NONE);
+          InputUpdate.NONE,
+          false);
     }
 
     /** Returns this call for an attempt that the lead has read. */
     public Request forAttempt(long number) {
       return new Request(
           id, run, location, lead, session, plan, resumes, streams, stays, program, number, fanOut,
-          inputs);
+          inputs, async);
     }
   }
 
@@ -280,6 +283,7 @@ public record LeadOperation(
             request.program().isPresent(),
             FanOutStages.toState(request.id(), request.lead(), request.fanOut()),
             part.fitsIntoLead() ? part.changes() : InputChanges.NONE,
+            request.async(),
             now);
     return new Step.Append<>(
         lead, new LeadOperation(request, Optional.of(lead), Stage.JOINING, 0, false, inputs, sent));

@@ -132,7 +132,8 @@ public sealed interface SyncRecord
       boolean blocking,
       Membership membership,
       Moment at,
-      boolean hasPayload)
+      boolean hasPayload,
+      Caller caller)
       implements SyncRecord {
     /** Creates an arrival as it is stored. */
     public Arrive(
@@ -147,6 +148,7 @@ public sealed interface SyncRecord
         Optional<StoredPayload> payload,
         boolean blocking,
         Membership membership,
+        Caller caller,
         Moment at) {
       this(
           op,
@@ -161,7 +163,8 @@ public sealed interface SyncRecord
           blocking,
           membership,
           at,
-          payload.isPresent());
+          payload.isPresent(),
+          caller);
     }
 
     /** Creates the arrival of a plain call. */
@@ -189,6 +192,7 @@ public sealed interface SyncRecord
           payload,
           blocking,
           Membership.NONE,
+          Caller.UNKNOWN,
           at);
     }
 

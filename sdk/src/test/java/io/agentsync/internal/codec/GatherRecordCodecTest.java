@@ -116,6 +116,7 @@ class GatherRecordCodecTest {
             true,
             Optional.of(true),
             new InputChanges(List.of(1, 0), Map.of("a", "1.txt")),
+            true,
             AT),
         new Inputs("o", 1, "lead", new InputChanges(List.of(1, 0), Map.of()), AT),
         new Inputs("o", 2, "lead", new InputChanges(List.of(), Map.of("a", "\"é\"", "b", "")), AT),

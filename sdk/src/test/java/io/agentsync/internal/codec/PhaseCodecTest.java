@@ -3,6 +3,7 @@ package io.agentsync.internal.codec;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.internal.syncpoint.Caller;
 import io.agentsync.internal.syncpoint.ExpectedSpec;
 import io.agentsync.internal.syncpoint.Membership;
 import io.agentsync.internal.syncpoint.PhaseState;
@@ -18,6 +19,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -59,6 +61,7 @@ class PhaseCodecTest {
           Optional.empty(),
           false,
           new Membership(PHASES, Set.of("a")),
+          new Caller(Caller.Kind.BACKGROUND_THREAD, 7),
           AT);
 
   /** Decodes a record after giving one of its objects another value. */
@@ -67,6 +70,16 @@ class PhaseCodecTest {
         new String(SyncRecordCodec.encode(record), UTF_8)
             .replace("\"" + field + "\":{", "\"%s\":%s,\"unknown\":{".formatted(field, value));
     return SyncRecordCodec.decode(line.getBytes(UTF_8));
+  }
+
+  @Test
+  void anArrivalCountsWithoutItsInvalidThread() throws Exception {
+    String line =
+        new String(SyncRecordCodec.encode(ARRIVAL), UTF_8)
+            .replace("\"thread\":7", "\"thread\":\"main\"");
+
+    assertThat(((Arrive) SyncRecordCodec.decode(line.getBytes(UTF_8))).caller())
+        .isEqualTo(Caller.UNKNOWN);
   }
 
   @ParameterizedTest

@@ -7,6 +7,7 @@ import io.agentsync.internal.diagnosis.facts.Facts;
 import io.agentsync.internal.diagnosis.facts.Facts.Registry;
 import io.agentsync.internal.diagnosis.facts.TrackRecord;
 import io.agentsync.internal.diagnosis.rules.LastSeenIndex;
+import io.agentsync.internal.diagnosis.rules.LastSeenIndex.LastSeen;
 import io.agentsync.internal.syncpoint.SyncRecord.Excuse;
 import io.agentsync.internal.syncpoint.SyncRecord.Extend;
 import io.agentsync.internal.syncpoint.SyncRecord.Mismatch;
@@ -358,7 +359,11 @@ class DiagnosisTest {
       @Override
       public Facts.AgentEnd end(String id) {
         return new Facts.AgentEnd(
-            Optional.ofNullable(departed.get(id)), Optional.empty(), Optional.empty());
+            Optional.ofNullable(departed.get(id)),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            false);
       }
 
       @Override
@@ -416,10 +421,14 @@ class DiagnosisTest {
             Sleeps.wallOnly(Instant.EPOCH.plusSeconds(60)),
             Optional.empty(),
             List.of(),
-            Scope.NONE);
-    LastSeenIndex none = new LastSeenIndex(List.of(), id -> List.of());
-    List<Explanation> causes = new RootCauses(List.of(facts), none, Instant.MAX).all();
-    return Diagnosis.of(facts, WaitStatus.barrier(status), causes, List.of(), Audience.ANYONE)
+            Scope.NONE,
+            any -> false);
+    LastSeen here = new LastSeen("p", Scope.NONE, Sleeps.wallOnly(Instant.EPOCH), Optional.empty());
+    LastSeenIndex seen =
+        new LastSeenIndex(died.stream().map(it -> Map.of(it, here)).toList(), id -> List.of());
+    List<Explanation> causes = new RootCauses(List.of(facts), seen, Instant.MAX).all();
+    return Diagnosis.of(
+            facts, WaitStatus.barrier(status), causes, List.of(), List.of(), Audience.ANYONE)
         .toSyncDiagnosis();
   }
 

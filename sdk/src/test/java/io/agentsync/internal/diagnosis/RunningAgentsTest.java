@@ -416,7 +416,8 @@ class RunningAgentsTest {
             Sleeps.wallOnly(NOW),
             Optional.empty(),
             List.of(),
-            Scope.NONE);
+            Scope.NONE,
+            any -> false);
     return new RootCauses(
         List.of(facts), new LastSeenIndex(lastSeenIndex, id -> List.of()), Instant.MAX);
   }

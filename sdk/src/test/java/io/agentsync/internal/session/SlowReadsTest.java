@@ -119,7 +119,7 @@ class SlowReadsTest {
     distant.history.close();
     SyncOptions options = SyncOptions.builder().timeout(SHORT).after(0).build();
 
-    assertThatThrownBy(() -> session.arrive(POINT, "a", team("a", "b", SHORT), options))
+    assertThatThrownBy(() -> session.arrive(owner, POINT, "a", team("a", "b", SHORT), options))
         .hasMessageContaining("the history");
   }
 
@@ -164,8 +164,8 @@ class SlowReadsTest {
     distant.history.close();
     SyncFuture reading = join(POINT, "a", "b", LONG);
 
-    assertThat(session.arrive(POINT, "x", team("x", "y", LONG), after).open()).isTrue();
-    assertThat(session.arrive(POINT, "y", team("y", "x", LONG), after).open()).isFalse();
+    assertThat(session.arrive(owner, POINT, "x", team("x", "y", LONG), after).open()).isTrue();
+    assertThat(session.arrive(owner, POINT, "y", team("y", "x", LONG), after).open()).isFalse();
     assertThat(join(elsewhere, "x", "y", SHORT).join().outcome()).isEqualTo(SyncOutcome.TIMED_OUT);
     assertThat(reading).isNotDone();
   }
@@ -175,7 +175,7 @@ class SlowReadsTest {
     List<JournalName> points =
         IntStream.range(0, 20).mapToObj(i -> POINT.space().journal("p" + i)).toList();
     for (JournalName point : points) {
-      session.arrive(point, "x", team("x", "x2", LONG), within(LONG));
+      session.arrive(owner, point, "x", team("x", "x2", LONG), within(LONG));
       session.workers.all().get(point).release();
     }
     distant.current.close();
@@ -230,7 +230,7 @@ class SlowReadsTest {
 
     a.withdraw();
     distant.current.open();
-    session.arrive(POINT, "c", team("c", "b", LONG), within(LONG));
+    session.arrive(owner, POINT, "c", team("c", "b", LONG), within(LONG));
 
     assertThat(content.records(Arrive.class))
         .extracting(Arrive::agent)
@@ -239,7 +239,7 @@ class SlowReadsTest {
 
   @Test
   void sp12_aCallThatExpiresInAnExtendedGenerationLeavesNoArrival() {
-    session.arrive(POINT, "b", team("b", "a", Duration.ofSeconds(1)), within(LONG));
+    session.arrive(owner, POINT, "b", team("b", "a", Duration.ofSeconds(1)), within(LONG));
     other.run(
         RepairOperation.of("p", "memory", new SyncRepair.Extend(LONG, Optional.empty()), "op"));
     session.workers.all().get(POINT).release();

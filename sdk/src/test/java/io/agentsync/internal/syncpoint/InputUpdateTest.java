@@ -59,7 +59,8 @@ class InputUpdateTest {
             Optional.of(new RunMark(Instant.EPOCH, true)),
             0,
             true,
-            InputUpdate.of(workers, names)));
+            InputUpdate.of(workers, names),
+            false));
   }
 
   private Step<?> step(Operation<?> lead) {

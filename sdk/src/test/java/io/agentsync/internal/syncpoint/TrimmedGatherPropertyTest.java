@@ -220,6 +220,7 @@ class TrimmedGatherPropertyTest {
               true,
               Optional.of(seconds % 2 == 0),
               inputs,
+              false,
               now()));
       sorted.stream().filter(it -> random.nextInt(12) > 0).forEach(this::work);
       Gather attempt = newest();

@@ -5,6 +5,7 @@ import io.agentsync.internal.diagnosis.reason.LastProcess;
 import io.agentsync.internal.registry.ActivityRecord.Sampled;
 import io.agentsync.internal.registry.AgentFailure;
 import io.agentsync.internal.registry.Assignment;
+import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.PhaseAttempt;
@@ -36,6 +37,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * All that is known of a sync point at one moment.
@@ -58,6 +60,7 @@ import java.util.TreeSet;
  * @param moment that moment
  * @param gather the gather, if this is one
  * @param torn what is left of failed writes
+ * @param outdated tests whether an agent has been back since the end that the registry shows
  */
 public record Facts(
     SyncStatus status,
@@ -77,7 +80,8 @@ public record Facts(
     Moment moment,
     Optional<Gather> gather,
     List<Problem> torn,
-    Scope scope) {
+    Scope scope,
+    Predicate<String> outdated) {
 
   private static final int NEAR_PERCENT = 80;
 
@@ -97,9 +101,14 @@ public record Facts(
       return ErrorDetail.NONE;
     }
 
+    /** Returns an agent's last registration, even if it has ended. */
+    default Optional<Registration> registration(String id) {
+      return Optional.empty();
+    }
+
     /** Returns the work for which an agent was last registered, if that is known. */
     default Optional<Assignment> assignment(String id) {
-      return Optional.empty();
+      return registration(id).flatMap(it -> it.profile().assignment());
     }
 
     /**
@@ -108,11 +117,6 @@ public record Facts(
      */
     default boolean hasRejoinedSinceWorkingWith(String id, String departed) {
       return false;
-    }
-
-    /** Returns when an agent was last registered, even if it has left since. */
-    default Optional<Instant> lastStart(String id) {
-      return Optional.empty();
     }
 
     boolean isStopped(AgentInfo agent);
@@ -180,6 +184,11 @@ public record Facts(
   public record SessionProcess(LastProcess state, Optional<String> label) {
     public static final SessionProcess UNKNOWN =
         new SessionProcess(LastProcess.UNKNOWN, Optional.empty());
+
+    /** A session that a cleanup has removed has no label, and may have ended in any way. */
+    public boolean hasEndedItsSession() {
+      return state == LastProcess.ENDED && label.isPresent();
+    }
   }
 
   /**
@@ -189,19 +198,16 @@ public record Facts(
    * @param failed when it reported an error
    * @param action its last action before that
    * @param thrown the exception of its block, if that ended the registration
+   * @param stopped whether it was told to stop
    */
   public record AgentEnd(
       Optional<Instant> departed,
       Optional<Instant> failed,
       Optional<String> action,
-      Optional<AgentFailure> thrown) {
+      Optional<AgentFailure> thrown,
+      boolean stopped) {
     public static final AgentEnd NONE =
-        new AgentEnd(Optional.empty(), Optional.empty(), Optional.empty());
-
-    /** Creates an end without an exception. */
-    public AgentEnd(Optional<Instant> departed, Optional<Instant> failed, Optional<String> action) {
-      this(departed, failed, action, Optional.empty());
-    }
+        new AgentEnd(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), false);
   }
 
   public Instant now() {
@@ -314,23 +320,35 @@ public record Facts(
     return agents.stream().map(id -> participant(id, arrived.contains(id))).toList();
   }
 
+  /** Returns a registered agent, unless its registration has ended and is outdated. */
+  public Optional<AgentInfo> agent(String id) {
+    return registry.agent(id).filter(it -> !hasFailed(it) || !outdated.test(id));
+  }
+
+  /** Returns how an agent has ended, unless that is outdated. */
+  public AgentEnd end(String id) {
+    return outdated.test(id) ? AgentEnd.NONE : registry.end(id);
+  }
+
+  /** Returns whether a registered agent is proven dead, or has reported an error. */
+  public static boolean hasFailed(AgentInfo agent) {
+    return agent.liveness() == Liveness.DEAD || agent.status() == AgentStatus.ERROR;
+  }
+
   /** Returns whether an agent is proven dead. */
-  public boolean dead(String agent) {
-    return registry.agent(agent).filter(it -> it.liveness() == Liveness.DEAD).isPresent();
+  public boolean dead(String id) {
+    return agent(id).filter(it -> it.liveness() == Liveness.DEAD).isPresent();
   }
 
   /** Returns whether an agent has died, failed or left. */
-  public boolean hasEnded(String agent) {
-    return registry
-        .agent(agent)
-        .map(known -> known.liveness() == Liveness.DEAD || known.status() == AgentStatus.ERROR)
-        .orElseGet(() -> registry.end(agent).departed().isPresent());
+  public boolean hasEnded(String id) {
+    return agent(id).map(Facts::hasFailed).orElseGet(() -> end(id).departed().isPresent());
   }
 
   /** Returns whether an agent without a registration is suspicious: the others have one. */
   public boolean shouldHaveStarted() {
     return status.waited().compareTo(STARTUP_GRACE) >= 0
-        && status.arrived().stream().allMatch(agent -> registry.agent(agent).isPresent())
+        && status.arrived().stream().allMatch(id -> agent(id).isPresent())
         && registryIsComplete();
   }
 
@@ -350,12 +368,18 @@ public record Facts(
   }
 
   private Participant participant(String id, boolean arrived) {
-    Optional<AgentInfo> registered = registry.agent(id);
+    Optional<AgentInfo> registered = agent(id);
     Optional<Instant> departed =
         registered.isEmpty() && status.missing().contains(id)
-            ? registry.end(id).departed()
+            ? end(id).departed()
             : Optional.empty();
-    boolean never = registryIsComplete() && registered.isEmpty() && departed.isEmpty();
+    boolean never =
+        registryIsComplete()
+            && registered.isEmpty()
+            && departed.isEmpty()
+            && !(status.missing().contains(id)
+                ? outdated.test(id)
+                : registry.agent(id).isPresent());
     return new Participant(
         id, arrived, Optional.ofNullable(arrivals.get(id)), registered, departed, never);
   }

@@ -14,6 +14,8 @@ public enum Activity {
   DETACHED(Outlook.NO_EVIDENCE),
   /** It has been calling {@code progress()}, and the calls have stopped. */
   STALLED(Outlook.SLOW_OR_HUNG),
+  /** Its thread is not computing, and the JVM cannot measure whether it receives data. */
+  UNMEASURED(Outlook.SLOW_OR_HUNG),
   NETWORK(Outlook.SLOW_OR_HUNG),
   SLEEP(Outlook.SLOW_OR_HUNG),
   WAITING(Outlook.SLOW_OR_HUNG),

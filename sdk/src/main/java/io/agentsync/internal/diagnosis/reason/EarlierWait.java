@@ -1,6 +1,5 @@
 package io.agentsync.internal.diagnosis.reason;
 
-import io.agentsync.internal.diagnosis.reason.Traits.Repairs;
 import io.agentsync.internal.diagnosis.reason.Traits.Trait;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.SyncOutcome;
@@ -15,6 +14,12 @@ public sealed interface EarlierWait extends Reason {
   sealed interface Refusal extends EarlierWait {
     /** Returns the team that the other agents expected. */
     NameList team();
+
+    @Override
+    default Traits traits() {
+      return Traits.of(
+          CauseKind.DIFFERENT_SETS, Trait.SELF_CONTAINED, Trait.WRONG_TEAM, Trait.EXPLAINS_LOSS);
+    }
 
     /** Returns the reason for a refusal, given both teams in full. */
     static Refusal of(NameList expected, NameList team) {
@@ -34,67 +39,16 @@ public sealed interface EarlierWait extends Reason {
    * @param omitted the names that only the others expected
    */
   record TeamMismatch(NameList expected, NameList team, NameList extra, NameList omitted)
-      implements Refusal {
-    @Override
-    public Traits traits() {
-      return Traits.of(
-          CauseKind.DIFFERENT_SETS,
-          Repairs.CONTINUE_WITHOUT,
-          Trait.PROVEN,
-          Trait.WRONG_TEAM,
-          Trait.EXPLAINS_LOSS);
-    }
-
-    @Override
-    public List<?> key() {
-      return List.of(this);
-    }
-
-    @Override
-    public <T> T accept(Visitor<T> visitor) {
-      return visitor.visit(this);
-    }
-  }
+      implements Refusal {}
 
   /** It expected the same team, but another quorum. */
-  record QuorumMismatch(NameList team) implements Refusal {
-    @Override
-    public Traits traits() {
-      return Traits.of(
-          CauseKind.DIFFERENT_SETS,
-          Repairs.CONTINUE_WITHOUT,
-          Trait.PROVEN,
-          Trait.WRONG_TEAM,
-          Trait.EXPLAINS_LOSS);
-    }
-
-    @Override
-    public List<?> key() {
-      return List.of(team);
-    }
-
-    @Override
-    public <T> T accept(Visitor<T> visitor) {
-      return visitor.visit(this);
-    }
-  }
+  record QuorumMismatch(NameList team) implements Refusal {}
 
   /** It was canceled or gave up while it was waiting. */
   record Withdrew(String syncId, long generation, Optional<Instant> at) implements EarlierWait {
     @Override
-    public Traits traits() {
-      return Traits.of(
-          CauseKind.GONE_ON, Repairs.CONTINUE_WITHOUT, Trait.EXPLAINS_CYCLE, Trait.EXPLAINS_LOSS);
-    }
-
-    @Override
     public List<?> key() {
       return List.of(syncId);
-    }
-
-    @Override
-    public <T> T accept(Visitor<T> visitor) {
-      return visitor.visit(this);
     }
   }
 
@@ -111,43 +65,21 @@ public sealed interface EarlierWait extends Reason {
       Optional<NameList> awaited)
       implements EarlierWait {
     @Override
-    public Traits traits() {
-      return Traits.of(
-          CauseKind.GONE_ON, Repairs.CONTINUE_WITHOUT, Trait.EXPLAINS_CYCLE, Trait.EXPLAINS_LOSS);
-    }
-
-    @Override
     public List<?> key() {
       return List.of(syncId, outcome);
-    }
-
-    @Override
-    public <T> T accept(Visitor<T> visitor) {
-      return visitor.visit(this);
     }
   }
 
   /**
    * It was on time, and the waiting agents came after its generation had ended.
    *
-   * @param inTurn whether they came from the same process, and just when that generation had ended
+   * @param inTurn whether they came on a thread that had waited in that generation
    */
   record Latecomer(GoneOn missed, NameList late, Optional<Instant> arrived, boolean inTurn)
       implements EarlierWait {
     @Override
-    public Traits traits() {
-      return Traits.of(
-          CauseKind.GONE_ON, Repairs.CONTINUE_WITHOUT, Trait.EXPLAINS_CYCLE, Trait.EXPLAINS_LOSS);
-    }
-
-    @Override
     public List<?> key() {
       return List.of(missed.key(), late, inTurn);
-    }
-
-    @Override
-    public <T> T accept(Visitor<T> visitor) {
-      return visitor.visit(this);
     }
   }
 
@@ -155,39 +87,17 @@ public sealed interface EarlierWait extends Reason {
   record RunReused(String syncId, Optional<Instant> completed) implements EarlierWait {
     @Override
     public Traits traits() {
-      return Traits.of(CauseKind.RUN_USED_AGAIN, Repairs.CONTINUE_WITHOUT, Trait.EXPLAINS_LOSS);
+      return Traits.of(CauseKind.RUN_USED_AGAIN, Trait.EXPLAINS_LOSS);
     }
 
     @Override
     public List<?> key() {
       return List.of(syncId);
     }
-
-    @Override
-    public <T> T accept(Visitor<T> visitor) {
-      return visitor.visit(this);
-    }
   }
-
-  /** Handles every reason of this topic. */
-  interface Visitor<T> {
-    T visit(TeamMismatch reason);
-
-    T visit(QuorumMismatch reason);
-
-    T visit(Withdrew reason);
-
-    T visit(GoneOn reason);
-
-    T visit(Latecomer reason);
-
-    T visit(RunReused reason);
-  }
-
-  <T> T accept(Visitor<T> visitor);
 
   @Override
-  default <T> T accept(Visitors<T> visitors) {
-    return accept(visitors.earlier());
+  default Traits traits() {
+    return Traits.of(CauseKind.GONE_ON, Trait.EXPLAINS_CYCLE, Trait.EXPLAINS_LOSS);
   }
 }

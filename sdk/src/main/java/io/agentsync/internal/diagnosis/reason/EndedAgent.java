@@ -18,6 +18,11 @@ public sealed interface EndedAgent extends Reason {
     /** Describes the processes that the agent's command has left running. */
     Optional<String> leftRunning();
 
+    @Override
+    default Traits traits() {
+      return hasFailed(CauseKind.DIED, Repairs.CONTINUE_WITHOUT);
+    }
+
     /** An exit code that is recorded a moment after the death is not a second death. */
     @Override
     default List<?> news() {
@@ -30,9 +35,23 @@ public sealed interface EndedAgent extends Reason {
     Optional<String> error();
 
     @Override
+    default Traits traits() {
+      return hasFailed(CauseKind.FAILED, Repairs.CONTINUE_WITHOUT);
+    }
+
+    @Override
+    default List<?> key() {
+      return List.of(error());
+    }
+
+    @Override
     default String gist() {
       return error().orElse("");
     }
+  }
+
+  private static Traits hasFailed(CauseKind kind, Repairs repairs) {
+    return Traits.of(kind, repairs, Trait.SELF_CONTAINED, Trait.NOT_RUNNING, Trait.EXPLAINS_LOSS);
   }
 
   /** An agent that is running again must not be dropped by {@code diagnose --fix}. */
@@ -57,16 +76,6 @@ public sealed interface EndedAgent extends Reason {
     }
 
     @Override
-    public Traits traits() {
-      return Traits.of(
-          CauseKind.DIED,
-          Repairs.CONTINUE_WITHOUT,
-          Trait.PROVEN,
-          Trait.NOT_RUNNING,
-          Trait.EXPLAINS_LOSS);
-    }
-
-    @Override
     public List<?> key() {
       return List.of(code, leftRunning, error);
     }
@@ -75,18 +84,22 @@ public sealed interface EndedAgent extends Reason {
     public String gist() {
       return "code " + code + " " + error.orElse("");
     }
-
-    @Override
-    public <T> T accept(Visitor<T> visitor) {
-      return visitor.visit(this);
-    }
   }
 
-  /** Its process is gone without an exit code, perhaps after reporting an error. */
-  record Died(Optional<String> error, LastSign sign, Optional<String> leftRunning, ErrorClue clue)
+  /**
+   * Its process is gone without an exit code, perhaps after reporting an error.
+   *
+   * @param orderly whether the process has ended its session, and only not deregistered the agent
+   */
+  record Died(
+      Optional<String> error,
+      LastSign sign,
+      Optional<String> leftRunning,
+      ErrorClue clue,
+      boolean orderly)
       implements Death {
     public Died(Optional<String> error, LastSign sign, Optional<String> leftRunning) {
-      this(error, sign, leftRunning, ErrorClue.NONE);
+      this(error, sign, leftRunning, ErrorClue.NONE, false);
     }
 
     public static Died silently(LastSign sign) {
@@ -94,28 +107,13 @@ public sealed interface EndedAgent extends Reason {
     }
 
     @Override
-    public Traits traits() {
-      return Traits.of(
-          CauseKind.DIED,
-          Repairs.CONTINUE_WITHOUT,
-          Trait.PROVEN,
-          Trait.NOT_RUNNING,
-          Trait.EXPLAINS_LOSS);
-    }
-
-    @Override
     public List<?> key() {
-      return List.of(error, leftRunning);
+      return List.of(error, leftRunning, orderly, sign.point());
     }
 
     @Override
     public String gist() {
       return error.orElse("");
-    }
-
-    @Override
-    public <T> T accept(Visitor<T> visitor) {
-      return visitor.visit(this);
     }
   }
 
@@ -123,8 +121,7 @@ public sealed interface EndedAgent extends Reason {
   record CrashLoop(long crashes, Death last, Optional<Instant> restarted) implements EndedAgent {
     @Override
     public Traits traits() {
-      return Traits.of(
-          CauseKind.DIED, unless(restarted), Trait.PROVEN, Trait.NOT_RUNNING, Trait.EXPLAINS_LOSS);
+      return hasFailed(CauseKind.DIED, unless(restarted));
     }
 
     @Override
@@ -151,11 +148,6 @@ public sealed interface EndedAgent extends Reason {
     public LastSign sign() {
       return last.sign();
     }
-
-    @Override
-    public <T> T accept(Visitor<T> visitor) {
-      return visitor.visit(this);
-    }
   }
 
   /** It has reported an error, thrown an exception, or delivered a failure. */
@@ -165,72 +157,17 @@ public sealed interface EndedAgent extends Reason {
     }
 
     @Override
-    public Traits traits() {
-      return Traits.of(
-          CauseKind.FAILED,
-          Repairs.CONTINUE_WITHOUT,
-          Trait.PROVEN,
-          Trait.NOT_RUNNING,
-          Trait.EXPLAINS_LOSS);
-    }
-
-    @Override
     public List<?> key() {
       return List.of(error, clue.frame());
-    }
-
-    @Override
-    public <T> T accept(Visitor<T> visitor) {
-      return visitor.visit(this);
     }
   }
 
   /** Its block has thrown because its own wait failed, at the point that the sign names. */
-  record PassedOn(Optional<String> error, LastSign sign) implements ReportedError {
-    @Override
-    public Traits traits() {
-      return Traits.of(
-          CauseKind.FAILED,
-          Repairs.CONTINUE_WITHOUT,
-          Trait.PROVEN,
-          Trait.NOT_RUNNING,
-          Trait.EXPLAINS_LOSS);
-    }
-
-    @Override
-    public List<?> key() {
-      return List.of(error);
-    }
-
-    @Override
-    public <T> T accept(Visitor<T> visitor) {
-      return visitor.visit(this);
-    }
-  }
+  record PassedOn(Optional<String> error, LastSign sign) implements ReportedError {}
 
   /** It has arrived with the status FAILED. */
   record ArrivedFailed(long generation, Optional<String> error, LastSign sign)
-      implements ReportedError {
-    @Override
-    public Traits traits() {
-      return Traits.of(
-          CauseKind.FAILED,
-          Repairs.CONTINUE_WITHOUT,
-          Trait.PROVEN,
-          Trait.NOT_RUNNING,
-          Trait.EXPLAINS_LOSS);
-    }
-
-    @Override
-    public List<?> key() {
-      return List.of(error);
-    }
-
-    @Override
-    public <T> T accept(Visitor<T> visitor) {
-      return visitor.visit(this);
-    }
-  }
+      implements ReportedError {}
 
   /** Its result did not fit, or it was not started because none would (G-10, G-17). */
   record ResultTooLarge(Limit limit, String failure) implements ReportedError {
@@ -238,43 +175,31 @@ public sealed interface EndedAgent extends Reason {
     public Optional<String> error() {
       return Optional.of(failure);
     }
-
-    @Override
-    public Traits traits() {
-      return Traits.of(
-          CauseKind.FAILED,
-          Repairs.CONTINUE_WITHOUT,
-          Trait.PROVEN,
-          Trait.NOT_RUNNING,
-          Trait.EXPLAINS_LOSS);
-    }
-
-    @Override
-    public List<?> key() {
-      return List.of(failure);
-    }
-
-    @Override
-    public <T> T accept(Visitor<T> visitor) {
-      return visitor.visit(this);
-    }
   }
 
-  /** It was deregistered before it arrived. */
-  record Left(LastSign sign, How how) implements EndedAgent {
+  /**
+   * It was deregistered before it arrived.
+   *
+   * @param generation the last generation in which it arrived here; 0 at a phase, or if unknown
+   */
+  record Left(LastSign sign, How how, long generation) implements EndedAgent {
 
     /** What its departure has to do with this wait. */
     public enum How {
-      /** It should have arrived before it left. */
+      /** It left without ever arriving here. */
       EARLY,
+      /** It arrived in an earlier generation, and finished then. */
+      AFTER_ARRIVING,
+      /** It was told to stop. */
+      INTERRUPTED,
       /** It was a worker that would have delivered, had it not been stopped. */
       STOPPED,
-      /** It had finished its earlier work, and has not been started for this wait. */
+      /** It had ended before this wait began, and probably belongs to an earlier run. */
       FINISHED
     }
 
     public Left(LastSign sign) {
-      this(sign, How.EARLY);
+      this(sign, How.EARLY, 0);
     }
 
     @Override
@@ -284,18 +209,13 @@ public sealed interface EndedAgent extends Reason {
 
     @Override
     public Traits traits() {
-      return Traits.of(
-          CauseKind.LEFT, Repairs.CONTINUE_WITHOUT, Trait.NOT_RUNNING, Trait.EXPLAINS_LOSS);
+      Traits left = Traits.of(CauseKind.LEFT, Trait.NOT_RUNNING, Trait.EXPLAINS_LOSS);
+      return how == How.FINISHED ? left.guessing(Guess.Kind.NOT_STARTED) : left;
     }
 
     @Override
     public List<?> key() {
-      return List.of(how);
-    }
-
-    @Override
-    public <T> T accept(Visitor<T> visitor) {
-      return visitor.visit(this);
+      return List.of(how, generation);
     }
   }
 
@@ -320,11 +240,6 @@ public sealed interface EndedAgent extends Reason {
     public Optional<Instant> runningSince() {
       return restarted;
     }
-
-    @Override
-    public <T> T accept(Visitor<T> visitor) {
-      return visitor.visit(this);
-    }
   }
 
   /** It has died after arriving, which holds up no other agent. */
@@ -332,16 +247,6 @@ public sealed interface EndedAgent extends Reason {
     @Override
     public Traits traits() {
       return Traits.of(CauseKind.DIED_WAITING, Repairs.NONE, Trait.EXPLAINS_LOSS);
-    }
-
-    @Override
-    public List<?> key() {
-      return List.of(syncIds);
-    }
-
-    @Override
-    public <T> T accept(Visitor<T> visitor) {
-      return visitor.visit(this);
     }
   }
 
@@ -351,51 +256,9 @@ public sealed interface EndedAgent extends Reason {
     public Traits traits() {
       return Traits.of(CauseKind.FAILED, Repairs.NONE);
     }
-
-    @Override
-    public List<?> key() {
-      return List.of(error);
-    }
-
-    @Override
-    public <T> T accept(Visitor<T> visitor) {
-      return visitor.visit(this);
-    }
-  }
-
-  /** Handles every reason of this topic. */
-  interface Visitor<T> {
-    T visit(Exited reason);
-
-    T visit(Died reason);
-
-    T visit(CrashLoop reason);
-
-    T visit(Failed reason);
-
-    T visit(PassedOn reason);
-
-    T visit(ArrivedFailed reason);
-
-    T visit(ResultTooLarge reason);
-
-    T visit(Left reason);
-
-    T visit(ExitLoop reason);
-
-    T visit(DiedWaiting reason);
-
-    T visit(AwaitingRetry reason);
   }
 
   default ErrorClue clue() {
     return ErrorClue.NONE;
-  }
-
-  <T> T accept(Visitor<T> visitor);
-
-  @Override
-  default <T> T accept(Visitors<T> visitors) {
-    return accept(visitors.ended());
   }
 }

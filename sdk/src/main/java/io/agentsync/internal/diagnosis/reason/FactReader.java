@@ -42,6 +42,7 @@ import io.agentsync.internal.diagnosis.reason.UnknownAgent.UnnamedWorkers;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.Unstarted;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Aborted;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Canceled;
+import io.agentsync.internal.diagnosis.reason.WaitProblem.Cycle.Proof;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Damaged;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Deadlock;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Incomplete;
@@ -52,6 +53,7 @@ import io.agentsync.internal.diagnosis.reason.WaitProblem.RepeatedPhase;
 import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.internal.syncpoint.CauseFacts.Fact;
 import io.agentsync.internal.syncpoint.ResultLimits.Limit;
+import io.agentsync.model.CauseKind;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.text.Scope;
 import java.time.Duration;
@@ -74,7 +76,7 @@ record FactReader(CauseFacts facts) {
   }
 
   private Reason reason() {
-    return switch (facts.kind()) {
+    return switch (has(Fact.PROOF) ? CauseKind.DEADLOCK : facts.kind()) {
       case DIED ->
           has(Fact.CRASHES)
               ? new CrashLoop(count(Fact.CRASHES), death(), time(Fact.RESTARTED))
@@ -83,7 +85,7 @@ record FactReader(CauseFacts facts) {
       case LEFT ->
           has(Fact.EXITS)
               ? new ExitLoop(count(Fact.EXITS), sign(), time(Fact.RESTARTED))
-              : new Left(sign(), departure());
+              : new Left(sign(), departure(), number(Fact.GENERATION).orElse(0L));
       case DIED_WAITING -> new DiedWaiting(names(Fact.POINT));
       case BUSY ->
           has(Fact.QUEUED)
@@ -116,7 +118,7 @@ record FactReader(CauseFacts facts) {
           has(Fact.BEGAN)
               ? new NameInUse(sign(), facts.get(Fact.RUN), true)
               : new OtherRun(text(Fact.POINT), scope(), time(Fact.SINCE));
-      case MISSPELT_AGENT -> new MisspeltAgent(text(Fact.NAME));
+      case MISSPELT_AGENT -> new MisspeltAgent(text(Fact.NAME), has(Fact.REFUSED));
       case WAITS_FOR_ITSELF ->
           has(Fact.GATHER) && !has(Fact.NAME)
               ? new AwaitsOwnResult()
@@ -142,15 +144,36 @@ record FactReader(CauseFacts facts) {
   }
 
   private Reason deadlock() {
+    Proof proof =
+        has(Fact.PROOF)
+            ? constant(Fact.PROOF, Proof.values()).orElse(Proof.NONE)
+            : Proof.ALL_BLOCKED;
     if (has(Fact.PHASE)) {
-      return new RepeatedPhase(text(Fact.PHASE));
+      return new RepeatedPhase(proof, text(Fact.PHASE));
     }
-    return has(Fact.POINT) ? new OutOfStep(names(Fact.NAMES), text(Fact.POINT)) : new Deadlock();
+    return has(Fact.POINT)
+        ? new OutOfStep(proof, names(Fact.NAMES), text(Fact.POINT), has(Fact.STARTUP))
+        : new Deadlock(proof);
+  }
+
+  /** Earlier versions wrote {@code serial} alone, from the times of the arrivals. */
+  Optional<Guess> hint() {
+    if (has(Fact.POOL) || (has(Fact.SERIAL) && !has(Fact.THREAD))) {
+      return Optional.of(Guess.Kind.IN_POOL.about(facts.get(Fact.POOL).orElse("")));
+    } else if (has(Fact.BEHIND)) {
+      return number(Fact.MISSED).map(it -> new Guess(Guess.Kind.BEHIND, text(Fact.BEHIND), it));
+    }
+    return constant(Fact.GUESS, Guess.Kind.values())
+        .map(it -> new Guess(it, facts.get(Fact.ABOUT).orElse(""), number(Fact.FIGURE).orElse(0L)));
   }
 
   private Left.How departure() {
     if (has(Fact.STOPPED)) {
       return Left.How.STOPPED;
+    } else if (has(Fact.INTERRUPTED)) {
+      return Left.How.INTERRUPTED;
+    } else if (has(Fact.GENERATION)) {
+      return Left.How.AFTER_ARRIVING;
     }
     return has(Fact.FINISHED) ? Left.How.FINISHED : Left.How.EARLY;
   }
@@ -159,7 +182,7 @@ record FactReader(CauseFacts facts) {
     Optional<String> leftRunning = facts.get(Fact.OBSERVED);
     return number(Fact.EXIT).isPresent()
         ? new Exited(count(Fact.EXIT), sign(), leftRunning, facts.get(Fact.TEXT), clue())
-        : new Died(facts.get(Fact.TEXT), sign(), leftRunning, clue());
+        : new Died(facts.get(Fact.TEXT), sign(), leftRunning, clue(), has(Fact.SESSION));
   }
 
   private Reason failure() {
@@ -229,7 +252,7 @@ record FactReader(CauseFacts facts) {
             time(Fact.SINCE),
             facts.get(Fact.NAMES).map(FactReader::split));
     return has(Fact.LATE)
-        ? new Latecomer(gone, names(Fact.LATE), time(Fact.BEGAN), has(Fact.SERIAL))
+        ? new Latecomer(gone, names(Fact.LATE), time(Fact.BEGAN), has(Fact.THREAD))
         : gone;
   }
 
@@ -260,7 +283,9 @@ record FactReader(CauseFacts facts) {
             .get(Fact.OBSERVED)
             .map(seen -> new Work.Sample(seen, List.of(seen), length(Fact.USUAL))),
         facts.get(Fact.TEXT),
-        constant(Fact.SESSION, LastProcess.values()).orElse(LastProcess.UNKNOWN));
+        facts.get(Fact.SESSION).equals(Optional.of("gone"))
+            ? LastProcess.ENDED
+            : constant(Fact.SESSION, LastProcess.values()).orElse(LastProcess.UNKNOWN));
   }
 
   private boolean has(Fact fact) {

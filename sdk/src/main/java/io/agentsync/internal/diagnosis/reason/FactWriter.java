@@ -17,17 +17,14 @@ import io.agentsync.internal.diagnosis.reason.EndedAgent.Failed;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.Left;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.PassedOn;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.ResultTooLarge;
-import io.agentsync.internal.diagnosis.reason.RunningAgent.Busy;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.CatchingUp;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.ExecEnded;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.FailsRepeatedly;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.NeedsPerson;
-import io.agentsync.internal.diagnosis.reason.RunningAgent.NoHeartbeat;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.Stuck;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.Suspended;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.TimeoutTooShort;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.AwaitingThread;
-import io.agentsync.internal.diagnosis.reason.UnknownAgent.AwaitsOwnResult;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.DuplicateAgent;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.MisspeltAgent;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.MisspeltGather;
@@ -41,9 +38,9 @@ import io.agentsync.internal.diagnosis.reason.UnknownAgent.SpellingOfWaiter;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.UnnamedWorkers;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Aborted;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Canceled;
+import io.agentsync.internal.diagnosis.reason.WaitProblem.Cycle;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Damaged;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Deadlock;
-import io.agentsync.internal.diagnosis.reason.WaitProblem.Incomplete;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.OutOfStep;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Outage;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Paused;
@@ -56,301 +53,190 @@ import java.time.Duration;
 import java.util.Optional;
 
 /** Adds the facts of a reason to a cause that has none yet. */
-record FactWriter(CauseFacts bare)
-    implements EndedAgent.Visitor<CauseFacts>,
-        RunningAgent.Visitor<CauseFacts>,
-        UnknownAgent.Visitor<CauseFacts>,
-        EarlierWait.Visitor<CauseFacts>,
-        WaitProblem.Visitor<CauseFacts> {
+record FactWriter(CauseFacts bare) {
 
-  @Override
-  public CauseFacts visit(Exited it) {
-    return clue(it)
-        .withError(it.error())
-        .with(Fact.EXIT, it.code())
-        .with(Fact.OBSERVED, it.leftRunning());
+  CauseFacts of(Reason reason) {
+    if (reason instanceof EndedAgent it) {
+      return ended(it);
+    } else if (reason instanceof RunningAgent it) {
+      return running(it);
+    } else if (reason instanceof UnknownAgent it) {
+      return unknown(it);
+    } else if (reason instanceof EarlierWait it) {
+      return earlier(it);
+    }
+    return problem((WaitProblem) reason);
   }
 
-  @Override
-  public CauseFacts visit(Died it) {
-    return clue(it).withError(it.error()).with(Fact.OBSERVED, it.leftRunning());
+  private CauseFacts ended(EndedAgent reason) {
+    if (reason instanceof Exited it) {
+      return clue(it)
+          .withError(it.error())
+          .with(Fact.EXIT, it.code())
+          .with(Fact.OBSERVED, it.leftRunning());
+    } else if (reason instanceof Died it) {
+      CauseFacts died = clue(it).withError(it.error()).with(Fact.OBSERVED, it.leftRunning());
+      return it.orderly() ? died.with(Fact.SESSION, StoredReasons.word(LastProcess.ENDED)) : died;
+    } else if (reason instanceof CrashLoop it) {
+      return of(it.last()).with(Fact.CRASHES, it.crashes()).with(Fact.RESTARTED, it.restarted());
+    } else if (reason instanceof Failed it) {
+      return withLimit(clue(it).withError(it.error()), Optional.empty());
+    } else if (reason instanceof PassedOn it) {
+      return clue(it).withError(it.error());
+    } else if (reason instanceof ArrivedFailed it) {
+      return sign(it).with(Fact.TEXT, it.error()).with(Fact.GENERATION, it.generation());
+    } else if (reason instanceof ResultTooLarge it) {
+      return withLimit(bare.withError(it.error()), Optional.of(it.limit()));
+    } else if (reason instanceof Left it) {
+      return switch (it.how()) {
+        case EARLY -> sign(it);
+        case AFTER_ARRIVING -> sign(it).with(Fact.GENERATION, it.generation());
+        case INTERRUPTED -> sign(it).with(Fact.INTERRUPTED, true);
+        case STOPPED -> sign(it).with(Fact.STOPPED, true);
+        case FINISHED -> sign(it).with(Fact.FINISHED, true);
+      };
+    } else if (reason instanceof ExitLoop it) {
+      return sign(it).with(Fact.EXITS, it.exits()).with(Fact.RESTARTED, it.restarted());
+    } else if (reason instanceof DiedWaiting it) {
+      return bare.with(Fact.POINT, it.syncIds().joined());
+    }
+    AwaitingRetry it = (AwaitingRetry) reason;
+    return bare.with(Fact.TEXT, it.error()).with(Fact.RETRY, it.grace().toMillis());
   }
 
-  @Override
-  public CauseFacts visit(CrashLoop it) {
-    return it.last()
-        .accept(this)
-        .with(Fact.CRASHES, it.crashes())
-        .with(Fact.RESTARTED, it.restarted());
+  private CauseFacts running(RunningAgent reason) {
+    if (reason instanceof CatchingUp it) {
+      return work(it).with(Fact.COUNT, it.rounds());
+    } else if (reason instanceof Stuck it) {
+      return work(it).with(Fact.ALARM, StoredReasons.word(it.alarm()));
+    } else if (reason instanceof ExecEnded it) {
+      return sign(it).with(Fact.ORPHANED, true);
+    } else if (reason instanceof Suspended it) {
+      return sign(it);
+    } else if (reason instanceof NeedsPerson it) {
+      return sign(it).with(Fact.TEXT, it.request());
+    } else if (reason instanceof FailsRepeatedly it) {
+      return work(it).with(Fact.COUNT, it.generations());
+    } else if (reason instanceof TimeoutTooShort it) {
+      return work(it)
+          .with(Fact.POINT, it.syncId())
+          .with(Fact.USUAL, it.usual().toMillis())
+          .with(Fact.TIMEOUT, it.timeout().toMillis());
+    }
+    return work(reason);
   }
 
-  @Override
-  public CauseFacts visit(Failed it) {
-    return withLimit(clue(it).withError(it.error()), Optional.empty());
+  private CauseFacts unknown(UnknownAgent reason) {
+    if (reason instanceof NeverSeen it) {
+      return bare.with(Fact.NAMES, unlessEmpty(it.strangers()));
+    } else if (reason instanceof NotStartedAgain it) {
+      return sign(it).with(Fact.RUN, it.run()).with(Fact.NAMES, unlessEmpty(it.strangers()));
+    } else if (reason instanceof Queued it) {
+      return of(it.worker()).with(Fact.COUNT, it.running());
+    } else if (reason instanceof AwaitingThread it) {
+      CauseFacts queued = bare.with(Fact.QUEUED, true);
+      return it.ahead() > 0 ? queued.with(Fact.COUNT, it.ahead()) : queued;
+    } else if (reason instanceof NameInUse it) {
+      // Older versions need the name for the text of DUPLICATE_AGENT.
+      Optional<String> name = bare.agents().stream().findFirst().filter(any -> !it.otherRun());
+      return sign(it).with(Fact.NAME, name).with(Fact.RUN, it.run());
+    } else if (reason instanceof OtherRun it) {
+      return bare.with(Fact.POINT, it.syncId())
+          .with(Fact.RUN, it.scope().run())
+          .with(Fact.JOB, it.scope().job())
+          .with(Fact.SINCE, it.at());
+    } else if (reason instanceof MisspeltAgent it) {
+      return bare.with(Fact.NAME, it.seen()).with(Fact.REFUSED, ifTrue(it.refused()));
+    } else if (reason instanceof SpellingOfWaiter it) {
+      return bare.with(Fact.NAME, it.waiter());
+    } else if (reason instanceof MisspeltSyncPoint it) {
+      return bare.with(Fact.POINT, it.one())
+          .with(Fact.NAME, it.other())
+          .with(Fact.TEAM, it.team().joined());
+    } else if (reason instanceof MisspeltGather it) {
+      return bare.with(Fact.POINT, it.awaited()).with(Fact.NAME, it.used());
+    } else if (reason instanceof DuplicateAgent it) {
+      return bare.with(Fact.NAME, it.name()).with(Fact.PROCESS, unlessEmpty(it.processes()));
+    } else if (reason instanceof UnnamedWorkers it) {
+      return bare.with(Fact.COUNT, it.count());
+    }
+    return bare;
   }
 
-  @Override
-  public CauseFacts visit(PassedOn it) {
-    return clue(it).withError(it.error());
+  private CauseFacts earlier(EarlierWait reason) {
+    if (reason instanceof TeamMismatch it) {
+      CauseFacts teams =
+          bare.with(Fact.NAMES, it.expected().joined()).with(Fact.TEAM, it.team().joined());
+      return new FactReader(teams).refusal().equals(it)
+          ? teams
+          : teams.with(Fact.EXTRA, it.extra().joined()).with(Fact.OMITTED, it.omitted().joined());
+    } else if (reason instanceof QuorumMismatch it) {
+      CauseFacts teams =
+          bare.with(Fact.NAMES, it.team().joined()).with(Fact.TEAM, it.team().joined());
+      return new FactReader(teams).refusal().equals(it)
+          ? teams
+          : teams.with(Fact.EXTRA, "").with(Fact.OMITTED, "");
+    } else if (reason instanceof Withdrew it) {
+      return bare.with(Fact.POINT, it.syncId())
+          .with(Fact.GENERATION, it.generation())
+          .with(Fact.OUTCOME, SyncOutcome.WITHDRAWN)
+          .with(Fact.SINCE, it.at());
+    } else if (reason instanceof GoneOn it) {
+      return bare.with(Fact.POINT, it.syncId())
+          .with(Fact.GENERATION, it.generation())
+          .with(Fact.OUTCOME, it.outcome())
+          .with(Fact.SINCE, it.ended())
+          .with(Fact.NAMES, it.awaited().map(NameList::joined));
+    } else if (reason instanceof Latecomer it) {
+      CauseFacts late =
+          of(it.missed()).with(Fact.LATE, it.late().joined()).with(Fact.BEGAN, it.arrived());
+      return it.inTurn() ? late.with(Fact.SERIAL, true).with(Fact.THREAD, true) : late;
+    }
+    RunReused it = (RunReused) reason;
+    return bare.with(Fact.POINT, it.syncId()).with(Fact.SINCE, it.completed());
   }
 
-  @Override
-  public CauseFacts visit(ArrivedFailed it) {
-    return sign(it).with(Fact.TEXT, it.error()).with(Fact.GENERATION, it.generation());
-  }
-
-  @Override
-  public CauseFacts visit(ResultTooLarge it) {
-    return withLimit(bare.withError(it.error()), Optional.of(it.limit()));
+  private CauseFacts problem(WaitProblem reason) {
+    if (reason instanceof Deadlock it) {
+      return cycle(it);
+    } else if (reason instanceof OutOfStep it) {
+      return cycle(it)
+          .with(Fact.POINT, it.syncId())
+          .with(Fact.NAMES, unlessEmpty(it.restarted()))
+          .with(Fact.STARTUP, ifTrue(it.beforePhases()));
+    } else if (reason instanceof RepeatedPhase it) {
+      return cycle(it).with(Fact.PHASE, it.phase());
+    } else if (reason instanceof Aborted it) {
+      return bare.with(Fact.NAME, it.actor()).with(Fact.TEXT, it.note());
+    } else if (reason instanceof Canceled it) {
+      return bare.with(Fact.CANCELED, true).with(Fact.NAME, it.actor()).with(Fact.TEXT, it.note());
+    } else if (reason instanceof Damaged it) {
+      return bare.with(Fact.POINT, it.syncId()).with(Fact.TEXT, it.problem());
+    } else if (reason instanceof Paused it) {
+      return bare.with(Fact.PAUSED, it.length().toMillis()).with(Fact.NAMES, it.missing().joined());
+    } else if (reason instanceof Outage it) {
+      return bare.with(Fact.OUTAGE, it.length().toMillis()).with(Fact.NAMES, it.calling().joined());
+    }
+    return bare;
   }
 
   private static CauseFacts withLimit(CauseFacts failure, Optional<Limit> limit) {
     return failure.with(Fact.LIMIT, Limit.write(limit, failure.get(Fact.TEXT).orElse("")));
   }
 
-  @Override
-  public CauseFacts visit(Left it) {
-    return switch (it.how()) {
-      case EARLY -> sign(it);
-      case STOPPED -> sign(it).with(Fact.STOPPED, true);
-      case FINISHED -> sign(it).with(Fact.FINISHED, true);
-    };
+  private CauseFacts cycle(Cycle reason) {
+    return bare.with(Fact.PROOF, StoredReasons.unless(Cycle.Proof.ALL_BLOCKED, reason.proof()));
   }
 
-  @Override
-  public CauseFacts visit(ExitLoop it) {
-    return sign(it).with(Fact.EXITS, it.exits()).with(Fact.RESTARTED, it.restarted());
-  }
-
-  @Override
-  public CauseFacts visit(DiedWaiting it) {
-    return bare.with(Fact.POINT, it.syncIds().joined());
-  }
-
-  @Override
-  public CauseFacts visit(AwaitingRetry it) {
-    return bare.with(Fact.TEXT, it.error()).with(Fact.RETRY, it.grace().toMillis());
-  }
-
-  @Override
-  public CauseFacts visit(Busy it) {
-    return work(it);
-  }
-
-  @Override
-  public CauseFacts visit(CatchingUp it) {
-    return work(it).with(Fact.COUNT, it.rounds());
-  }
-
-  @Override
-  public CauseFacts visit(Stuck it) {
-    return work(it).with(Fact.ALARM, StoredReasons.word(it.alarm()));
-  }
-
-  @Override
-  public CauseFacts visit(NoHeartbeat it) {
-    return work(it);
-  }
-
-  @Override
-  public CauseFacts visit(ExecEnded it) {
-    return sign(it).with(Fact.ORPHANED, true);
-  }
-
-  @Override
-  public CauseFacts visit(Suspended it) {
-    return sign(it);
-  }
-
-  @Override
-  public CauseFacts visit(NeedsPerson it) {
-    return sign(it).with(Fact.TEXT, it.request());
-  }
-
-  @Override
-  public CauseFacts visit(FailsRepeatedly it) {
-    return work(it).with(Fact.COUNT, it.generations());
-  }
-
-  @Override
-  public CauseFacts visit(TimeoutTooShort it) {
-    return work(it)
-        .with(Fact.POINT, it.syncId())
-        .with(Fact.USUAL, it.usual().toMillis())
-        .with(Fact.TIMEOUT, it.timeout().toMillis());
-  }
-
-  @Override
-  public CauseFacts visit(NeverSeen it) {
-    return bare.with(Fact.NAMES, unlessEmpty(it.strangers()));
-  }
-
-  @Override
-  public CauseFacts visit(NotStartedAgain it) {
-    return sign(it).with(Fact.RUN, it.run()).with(Fact.NAMES, unlessEmpty(it.strangers()));
-  }
-
-  @Override
-  public CauseFacts visit(Queued it) {
-    return it.worker().accept(this).with(Fact.COUNT, it.running());
-  }
-
-  @Override
-  public CauseFacts visit(AwaitingThread it) {
-    CauseFacts queued = bare.with(Fact.QUEUED, true);
-    return it.ahead() > 0 ? queued.with(Fact.COUNT, it.ahead()) : queued;
-  }
-
-  @Override
-  public CauseFacts visit(NameInUse it) {
-    // Older versions need the name for the text of DUPLICATE_AGENT.
-    Optional<String> name = bare.agents().stream().findFirst().filter(any -> !it.otherRun());
-    return sign(it).with(Fact.NAME, name).with(Fact.RUN, it.run());
-  }
-
-  @Override
-  public CauseFacts visit(OtherRun it) {
-    return bare.with(Fact.POINT, it.syncId())
-        .with(Fact.RUN, it.scope().run())
-        .with(Fact.JOB, it.scope().job())
-        .with(Fact.SINCE, it.at());
-  }
-
-  @Override
-  public CauseFacts visit(MisspeltAgent it) {
-    return bare.with(Fact.NAME, it.seen());
-  }
-
-  @Override
-  public CauseFacts visit(SpellingOfWaiter it) {
-    return bare.with(Fact.NAME, it.waiter());
-  }
-
-  @Override
-  public CauseFacts visit(AwaitsOwnResult it) {
-    return bare;
-  }
-
-  @Override
-  public CauseFacts visit(MisspeltSyncPoint it) {
-    return bare.with(Fact.POINT, it.one())
-        .with(Fact.NAME, it.other())
-        .with(Fact.TEAM, it.team().joined());
-  }
-
-  @Override
-  public CauseFacts visit(MisspeltGather it) {
-    return bare.with(Fact.POINT, it.awaited()).with(Fact.NAME, it.used());
-  }
-
-  @Override
-  public CauseFacts visit(DuplicateAgent it) {
-    return bare.with(Fact.NAME, it.name()).with(Fact.PROCESS, unlessEmpty(it.processes()));
-  }
-
-  @Override
-  public CauseFacts visit(UnnamedWorkers it) {
-    return bare.with(Fact.COUNT, it.count());
-  }
-
-  @Override
-  public CauseFacts visit(TeamMismatch it) {
-    CauseFacts teams =
-        bare.with(Fact.NAMES, it.expected().joined()).with(Fact.TEAM, it.team().joined());
-    return new FactReader(teams).refusal().equals(it)
-        ? teams
-        : teams.with(Fact.EXTRA, it.extra().joined()).with(Fact.OMITTED, it.omitted().joined());
-  }
-
-  @Override
-  public CauseFacts visit(QuorumMismatch it) {
-    CauseFacts teams =
-        bare.with(Fact.NAMES, it.team().joined()).with(Fact.TEAM, it.team().joined());
-    return new FactReader(teams).refusal().equals(it)
-        ? teams
-        : teams.with(Fact.EXTRA, "").with(Fact.OMITTED, "");
-  }
-
-  @Override
-  public CauseFacts visit(Withdrew it) {
-    return bare.with(Fact.POINT, it.syncId())
-        .with(Fact.GENERATION, it.generation())
-        .with(Fact.OUTCOME, SyncOutcome.WITHDRAWN)
-        .with(Fact.SINCE, it.at());
-  }
-
-  @Override
-  public CauseFacts visit(GoneOn it) {
-    return bare.with(Fact.POINT, it.syncId())
-        .with(Fact.GENERATION, it.generation())
-        .with(Fact.OUTCOME, it.outcome())
-        .with(Fact.SINCE, it.ended())
-        .with(Fact.NAMES, it.awaited().map(NameList::joined));
-  }
-
-  @Override
-  public CauseFacts visit(Latecomer it) {
-    CauseFacts late =
-        visit(it.missed()).with(Fact.LATE, it.late().joined()).with(Fact.BEGAN, it.arrived());
-    return it.inTurn() ? late.with(Fact.SERIAL, true) : late;
-  }
-
-  @Override
-  public CauseFacts visit(RunReused it) {
-    return bare.with(Fact.POINT, it.syncId()).with(Fact.SINCE, it.completed());
-  }
-
-  @Override
-  public CauseFacts visit(Deadlock it) {
-    return bare;
-  }
-
-  @Override
-  public CauseFacts visit(OutOfStep it) {
-    return bare.with(Fact.POINT, it.syncId()).with(Fact.NAMES, unlessEmpty(it.restarted()));
-  }
-
-  @Override
-  public CauseFacts visit(RepeatedPhase it) {
-    return bare.with(Fact.PHASE, it.phase());
-  }
-
-  @Override
-  public CauseFacts visit(Aborted it) {
-    return bare.with(Fact.NAME, it.actor()).with(Fact.TEXT, it.note());
-  }
-
-  @Override
-  public CauseFacts visit(Canceled it) {
-    return bare.with(Fact.CANCELED, true).with(Fact.NAME, it.actor()).with(Fact.TEXT, it.note());
-  }
-
-  @Override
-  public CauseFacts visit(Damaged it) {
-    return bare.with(Fact.POINT, it.syncId()).with(Fact.TEXT, it.problem());
-  }
-
-  @Override
-  public CauseFacts visit(Paused it) {
-    return bare.with(Fact.PAUSED, it.length().toMillis()).with(Fact.NAMES, it.missing().joined());
-  }
-
-  @Override
-  public CauseFacts visit(Outage it) {
-    return bare.with(Fact.OUTAGE, it.length().toMillis()).with(Fact.NAMES, it.calling().joined());
-  }
-
-  @Override
-  public CauseFacts visit(Incomplete it) {
-    return bare;
+  private static Optional<Boolean> ifTrue(boolean flag) {
+    return flag ? Optional.of(true) : Optional.empty();
   }
 
   private CauseFacts clue(EndedAgent reason) {
     ErrorClue clue = reason.clue();
-    CauseFacts facts = sign(reason).with(Fact.FRAME, clue.frame());
-    return clue.stderr() == ErrorClue.Stderr.NONE
-        ? facts
-        : facts.with(Fact.STDERR, StoredReasons.word(clue.stderr()));
+    return sign(reason)
+        .with(Fact.FRAME, clue.frame())
+        .with(Fact.STDERR, StoredReasons.unless(ErrorClue.Stderr.NONE, clue.stderr()));
   }
 
   private CauseFacts sign(Reason reason) {
@@ -369,16 +255,8 @@ record FactWriter(CauseFacts bare)
     Work work = reason.work();
     CauseFacts facts =
         sign(reason)
-            .with(
-                Fact.ACTIVITY,
-                Optional.of(work.activity())
-                    .filter(it -> it != Activity.UNKNOWN)
-                    .map(StoredReasons::word))
-            .with(
-                Fact.SESSION,
-                Optional.of(work.lastProcess())
-                    .filter(it -> it != LastProcess.UNKNOWN)
-                    .map(StoredReasons::word))
+            .with(Fact.ACTIVITY, StoredReasons.unless(Activity.UNKNOWN, work.activity()))
+            .with(Fact.SESSION, StoredReasons.unless(LastProcess.UNKNOWN, work.lastProcess()))
             .with(Fact.PROGRESS, work.progress())
             .with(Fact.STEP, work.stepBegan())
             .with(Fact.EXPECTED, work.expected().map(Duration::toMillis))

@@ -8,7 +8,7 @@ public enum LastProcess {
   UNKNOWN,
   RUNNING,
   /** It may have been a script's call, or have ended with an exception or normally. */
-  GONE,
+  ENDED,
   /** It died without ending its session, while a process that it had met is still waiting. */
   KILLED
 }

@@ -24,26 +24,19 @@ public record LastSign(
 
   public static final LastSign NONE = seen(Optional.empty(), Optional.empty());
 
-  public LastSign(
-      Optional<String> process,
-      Optional<Instant> began,
-      Optional<Instant> at,
-      Optional<String> point,
-      Optional<String> action) {
-    this(process, began, at, point, action, Optional.empty());
-  }
-
   public static LastSign of(AgentInfo agent) {
     return new LastSign(
         agent.process(),
         Optional.empty(),
         Optional.of(agent.lastSeen()),
         Optional.empty(),
-        agent.lastAction());
+        agent.lastAction(),
+        Optional.empty());
   }
 
   public static LastSign seen(Optional<Instant> at, Optional<String> point) {
-    return new LastSign(Optional.empty(), Optional.empty(), at, point, Optional.empty());
+    return new LastSign(
+        Optional.empty(), Optional.empty(), at, point, Optional.empty(), Optional.empty());
   }
 
   public LastSign withProcess(Optional<String> label) {

@@ -10,21 +10,11 @@ import java.util.Optional;
  * Why an agent is missing, or why a wait has failed. There is one record for each real cause, and
  * the records are grouped by topic. Several of them may share a public {@link CauseKind}.
  *
- * <p>Each topic has a visitor, because Java 17 cannot check a switch over types. A new record
- * therefore does not compile until it has a text and a stored form.
+ * <p>Java 17 cannot check a switch over types, so a test checks that each record has a text and a
+ * stored form.
  */
 public sealed interface Reason
     permits EndedAgent, RunningAgent, UnknownAgent, EarlierWait, WaitProblem {
-
-  /** One visitor for each topic. */
-  record Visitors<T>(
-      EndedAgent.Visitor<T> ended,
-      RunningAgent.Visitor<T> running,
-      UnknownAgent.Visitor<T> unknown,
-      EarlierWait.Visitor<T> earlier,
-      WaitProblem.Visitor<T> problem) {}
-
-  <T> T accept(Visitors<T> visitors);
 
   Traits traits();
 
@@ -32,7 +22,9 @@ public sealed interface Reason
    * Returns what has to be equal for agents with this type of reason to share a sentence. That is
    * everything that the message and the advice rest on, but not times or process IDs.
    */
-  List<?> key();
+  default List<?> key() {
+    return List.of(this);
+  }
 
   /** Returns what has to change for a waiting agent to be told again. */
   default List<?> news() {

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -25,13 +26,14 @@ import java.util.stream.Stream;
  * @param more the number of further agents, whose names did not fit into the journal
  * @param waits the waits, the nearest first
  * @param gather the gather whose workers or leads the agents are
- * @param pool the thread pool in which the agents may be queued; an empty string if it has no name
  * @param foreign the other run in which the chain of waits begins
  * @param others the stored note on agents with other reasons, since a failed wait has only one
  *     cause
  * @param afterRestart what the first agent would do if it alone were restarted
  * @param firstPoint the sync point at which that agent may then begin again
- * @param behind a waiting script that has missed a generation
+ * @param hint the guess that a rule has added, if the reason has none
+ * @param failures the note on the missing agents' own failures, if the reason is something else
+ * @param style how the agents that have to change are written
  */
 public record RootCause(
     Reason reason,
@@ -39,18 +41,16 @@ public record RootCause(
     long more,
     List<Wait> waits,
     Optional<String> gather,
-    Optional<String> pool,
     Optional<ForeignWaits> foreign,
     Optional<Text> others,
     AfterRestart afterRestart,
     Optional<String> firstPoint,
-    Optional<Behind> behind) {
+    Optional<Guess> hint,
+    Optional<Text> failures,
+    Style style) {
 
   /** Says how many of the first waits are in another run, or outside any run. */
   public record ForeignWaits(long count, Optional<String> run) {}
-
-  /** A script, and the last generation that continued without it. */
-  public record Behind(String agent, long generation) {}
 
   public RootCause {
     agents = Names.sorted(agents);
@@ -66,10 +66,11 @@ public record RootCause(
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
-        Optional.empty(),
         AfterRestart.UNKNOWN,
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        Optional.empty(),
+        Style.UNKNOWN);
   }
 
   /** Merges the causes that share a reason, and keeps their order. */
@@ -119,48 +120,35 @@ public record RootCause(
     return reason.kind();
   }
 
+  /** Returns the only claim of this cause that no record proves. */
+  public Optional<Guess> guess() {
+    return hint.or(() -> reason.traits().guess());
+  }
+
   public boolean is(Trait trait) {
     return reason.is(trait);
   }
 
   /** Returns a key that is equal for causes that one sentence can describe together. */
   public Object key() {
-    return List.of(reason.getClass(), kind(), reason.key(), pool);
+    return List.of(
+        reason.getClass(),
+        kind(),
+        reason.key(),
+        hint.filter(it -> it.kind() != Guess.Kind.PASSED_ON));
   }
 
   /** Returns a key that stays the same as long as there is nothing new to report. */
   public String identity(Severity severity) {
-    return List.of(kind(), severity, agents, reason.news()).toString();
+    return List.of(kind(), severity, agents, reason.news(), failures.isPresent()).toString();
   }
 
   public RootCause because(Reason other) {
-    return new RootCause(
-        other,
-        agents,
-        more,
-        waits,
-        gather,
-        pool,
-        foreign,
-        others,
-        afterRestart,
-        firstPoint,
-        behind);
+    return edit(it -> it.reason = other);
   }
 
   public RootCause about(Set<String> otherAgents, List<Wait> theirWaits) {
-    return new RootCause(
-        reason,
-        otherAgents,
-        more,
-        theirWaits,
-        gather,
-        pool,
-        foreign,
-        others,
-        afterRestart,
-        firstPoint,
-        behind);
+    return edit(it -> it.agents = otherAgents).edit(it -> it.waits = theirWaits);
   }
 
   public RootCause leadingTo(Wait next) {
@@ -177,96 +165,70 @@ public record RootCause(
 
   /** Notes that the agents belong to a gather, unless the cause comes from another wait. */
   public RootCause inGather(String id) {
-    return waits.isEmpty() && gather.isEmpty()
-        ? new RootCause(
-            reason,
-            agents,
-            more,
-            waits,
-            Optional.of(id),
-            pool,
-            foreign,
-            others,
-            afterRestart,
-            firstPoint,
-            behind)
-        : this;
+    return waits.isEmpty() && gather.isEmpty() ? edit(it -> it.gather = Optional.of(id)) : this;
   }
 
-  public RootCause inPool(Optional<String> name) {
-    return new RootCause(
-        reason,
-        agents,
-        more,
-        waits,
-        gather,
-        name,
-        foreign,
-        others,
-        afterRestart,
-        firstPoint,
-        behind);
+  /** Adds a guess, unless there is one already. That an agent was not started is the weakest. */
+  public RootCause hinting(Guess added) {
+    boolean free = guess().filter(it -> it.kind() != Guess.Kind.NOT_STARTED).isEmpty();
+    return free ? edit(it -> it.hint = Optional.of(added)) : this;
   }
 
   /** Notes that the waits so far are in another run, unless a run is already noted. */
   public RootCause fromRun(Optional<String> run) {
-    ForeignWaits first = foreign.orElse(new ForeignWaits(waits.size(), run));
-    return new RootCause(
-        reason,
-        agents,
-        more,
-        waits,
-        gather,
-        pool,
-        Optional.of(first),
-        others,
-        afterRestart,
-        firstPoint,
-        behind);
+    return edit(
+        it -> it.foreign = foreign.or(() -> Optional.of(new ForeignWaits(waits.size(), run))));
   }
 
   public RootCause withOthers(Optional<Text> note) {
-    return new RootCause(
-        reason, agents, more, waits, gather, pool, foreign, note, afterRestart, firstPoint, behind);
+    return edit(it -> it.others = note);
+  }
+
+  public RootCause withFailures(Optional<Text> note) {
+    return edit(it -> it.failures = note);
   }
 
   public RootCause with(AfterRestart next) {
-    return new RootCause(
-        reason, agents, more, waits, gather, pool, foreign, others, next, firstPoint, behind);
+    return edit(it -> it.afterRestart = next);
   }
 
   public RootCause mayBeginAgainAt(String syncId) {
-    return new RootCause(
-        reason,
-        agents,
-        more,
-        waits,
-        gather,
-        pool,
-        foreign,
-        others,
-        afterRestart,
-        Optional.of(syncId),
-        behind);
+    return edit(it -> it.firstPoint = Optional.of(syncId));
   }
 
-  public RootCause with(Behind script) {
-    return new RootCause(
-        reason,
-        agents,
-        more,
-        waits,
-        gather,
-        pool,
-        foreign,
-        others,
-        afterRestart,
-        firstPoint,
-        Optional.of(script));
+  public RootCause with(Style written) {
+    return edit(it -> it.style = written);
   }
 
-  /** Returns whether the agents have only finished their rounds before a script that is behind. */
-  public boolean isExplainedByLag() {
-    return behind.isPresent() && reason instanceof EndedAgent.Left;
+  private RootCause edit(Consumer<Draft> change) {
+    Draft it = new Draft();
+    change.accept(it);
+    return new RootCause(
+        it.reason,
+        it.agents,
+        more,
+        it.waits,
+        it.gather,
+        it.foreign,
+        it.others,
+        it.afterRestart,
+        it.firstPoint,
+        it.hint,
+        it.failures,
+        it.style);
+  }
+
+  private final class Draft {
+    Reason reason = reason();
+    Set<String> agents = agents();
+    List<Wait> waits = waits();
+    Optional<String> gather = gather();
+    Optional<ForeignWaits> foreign = foreign();
+    Optional<Text> others = others();
+    AfterRestart afterRestart = afterRestart();
+    Optional<String> firstPoint = firstPoint();
+    Optional<Guess> hint = hint();
+    Optional<Text> failures = failures();
+    Style style = style();
   }
 }

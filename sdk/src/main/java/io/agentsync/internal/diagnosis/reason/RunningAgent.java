@@ -19,32 +19,23 @@ public sealed interface RunningAgent extends Reason {
     @Override
     public Traits traits() {
       return work.lastProcess() == LastProcess.KILLED
-          ? Traits.of(timing.traits().kind(), Repairs.CONTINUE_WITHOUT)
+          ? Traits.of(timing.traits().kind()).guessing(Guess.Kind.KILLED)
           : timing.traits();
-    }
-
-    @Override
-    public List<?> key() {
-      return work.key();
     }
 
     @Override
     public List<?> news() {
       return List.of(sign().action(), work.activity() == Activity.REJECTED);
     }
-
-    @Override
-    public <T> T accept(Visitor<T> visitor) {
-      return visitor.visit(this);
-    }
   }
 
-  /** It was restarted in a job or run, and has to repeat the completed rounds first (SP-4). */
+  /** It was restarted in a job or run, and may have to repeat the completed rounds first (SP-4). */
   record CatchingUp(Timing timing, long rounds, Work work) implements RunningAgent {
     @Override
     public Traits traits() {
       Repairs repairs = timing == Timing.IN_TIME ? Repairs.NONE : Repairs.ONLY_MORE_TIME;
-      return Traits.of(timing.traits().kind(), repairs, Trait.EXPLAINS_LOSS);
+      return Traits.of(timing.traits().kind(), repairs, Trait.EXPLAINS_LOSS)
+          .guessing(Guess.Kind.CATCHING_UP);
     }
 
     @Override
@@ -56,18 +47,13 @@ public sealed interface RunningAgent extends Reason {
     public List<?> news() {
       return List.of(rounds);
     }
-
-    @Override
-    public <T> T accept(Visitor<T> visitor) {
-      return visitor.visit(this);
-    }
   }
 
   /** There is a reason for an alarm about its progress. */
   record Stuck(Alarm alarm, Work work) implements RunningAgent {
     @Override
     public Traits traits() {
-      return Traits.of(CauseKind.SILENT, Repairs.CONTINUE_WITHOUT, Trait.PROVEN);
+      return Traits.of(CauseKind.SILENT, Trait.SELF_CONTAINED);
     }
 
     @Override
@@ -79,33 +65,18 @@ public sealed interface RunningAgent extends Reason {
     public List<?> news() {
       return List.of(alarm, sign().action());
     }
-
-    @Override
-    public <T> T accept(Visitor<T> visitor) {
-      return visitor.visit(this);
-    }
   }
 
   /** It has stopped sending heartbeats. */
   record NoHeartbeat(Work work) implements RunningAgent {
     @Override
     public Traits traits() {
-      return Traits.of(CauseKind.SILENT, Repairs.CONTINUE_WITHOUT, Trait.PROVEN, Trait.VAGUE);
-    }
-
-    @Override
-    public List<?> key() {
-      return work.key();
+      return Traits.of(CauseKind.SILENT, Trait.SELF_CONTAINED, Trait.VAGUE);
     }
 
     @Override
     public List<?> news() {
       return List.of(sign().action());
-    }
-
-    @Override
-    public <T> T accept(Visitor<T> visitor) {
-      return visitor.visit(this);
     }
   }
 
@@ -113,17 +84,12 @@ public sealed interface RunningAgent extends Reason {
   record ExecEnded(LastSign sign) implements RunningAgent {
     @Override
     public Traits traits() {
-      return Traits.of(CauseKind.SILENT, Repairs.CONTINUE_WITHOUT, Trait.PROVEN);
+      return Traits.of(CauseKind.SILENT, Trait.SELF_CONTAINED).guessing(Guess.Kind.DIED_WITH_EXEC);
     }
 
     @Override
     public List<?> key() {
       return List.of(sign.action());
-    }
-
-    @Override
-    public <T> T accept(Visitor<T> visitor) {
-      return visitor.visit(this);
     }
   }
 
@@ -134,18 +100,12 @@ public sealed interface RunningAgent extends Reason {
 
     @Override
     public Traits traits() {
-      return Traits.of(
-          CauseKind.STOPPED, Repairs.CONTINUE_WITHOUT, Trait.PROVEN, Trait.SELF_EXPLANATORY);
+      return Traits.of(CauseKind.STOPPED, Trait.SELF_CONTAINED, Trait.SELF_EXPLANATORY);
     }
 
     @Override
     public List<?> key() {
       return List.of(sign.process(), sign.action());
-    }
-
-    @Override
-    public <T> T accept(Visitor<T> visitor) {
-      return visitor.visit(this);
     }
   }
 
@@ -153,8 +113,7 @@ public sealed interface RunningAgent extends Reason {
   record NeedsPerson(Optional<String> request, LastSign sign) implements RunningAgent {
     @Override
     public Traits traits() {
-      return Traits.of(
-          CauseKind.NEEDS_PERSON, Repairs.CONTINUE_WITHOUT, Trait.PROVEN, Trait.SELF_EXPLANATORY);
+      return Traits.of(CauseKind.NEEDS_PERSON, Trait.SELF_CONTAINED, Trait.SELF_EXPLANATORY);
     }
 
     @Override
@@ -166,85 +125,38 @@ public sealed interface RunningAgent extends Reason {
     public List<?> news() {
       return List.of(request);
     }
-
-    @Override
-    public <T> T accept(Visitor<T> visitor) {
-      return visitor.visit(this);
-    }
   }
 
   /** It was missing from several failed generations in a row. */
   record FailsRepeatedly(long generations, Work work) implements RunningAgent {
     @Override
     public Traits traits() {
-      return Traits.of(CauseKind.FAILS_REPEATEDLY, Repairs.CONTINUE_WITHOUT);
-    }
-
-    @Override
-    public List<?> key() {
-      return work.key();
+      return Traits.of(CauseKind.FAILS_REPEATEDLY);
     }
 
     @Override
     public List<?> news() {
       return List.of();
     }
-
-    @Override
-    public <T> T accept(Visitor<T> visitor) {
-      return visitor.visit(this);
-    }
   }
 
-  /** The sync point usually takes longer than this wait is allowed to. */
+  /** It is running, and the sync point usually takes longer than this wait is allowed to. */
   record TimeoutTooShort(String syncId, Duration usual, Duration timeout, Work work)
       implements RunningAgent {
     @Override
     public Traits traits() {
-      return Traits.of(CauseKind.TIMEOUT_TOO_SHORT, Repairs.MORE_TIME);
-    }
-
-    @Override
-    public List<?> key() {
-      return work.key();
+      return Traits.of(CauseKind.TIMEOUT_TOO_SHORT, Repairs.MORE_TIME)
+          .guessing(Guess.Kind.SHORT_TIMEOUT);
     }
 
     @Override
     public List<?> news() {
       return List.of();
     }
-
-    @Override
-    public <T> T accept(Visitor<T> visitor) {
-      return visitor.visit(this);
-    }
   }
-
-  /** Handles every reason of this topic. */
-  interface Visitor<T> {
-    T visit(Busy reason);
-
-    T visit(CatchingUp reason);
-
-    T visit(Stuck reason);
-
-    T visit(NoHeartbeat reason);
-
-    T visit(ExecEnded reason);
-
-    T visit(Suspended reason);
-
-    T visit(NeedsPerson reason);
-
-    T visit(FailsRepeatedly reason);
-
-    T visit(TimeoutTooShort reason);
-  }
-
-  <T> T accept(Visitor<T> visitor);
 
   @Override
-  default <T> T accept(Visitors<T> visitors) {
-    return accept(visitors.running());
+  default List<?> key() {
+    return work().key();
   }
 }

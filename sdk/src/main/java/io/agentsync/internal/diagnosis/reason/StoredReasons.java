@@ -4,14 +4,16 @@ import io.agentsync.internal.diagnosis.reason.EndedAgent.Died;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.Failed;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.Left;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.ResultTooLarge;
-import io.agentsync.internal.diagnosis.reason.RootCause.Behind;
 import io.agentsync.internal.diagnosis.reason.RootCause.ForeignWaits;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.Suspended;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Canceled;
+import io.agentsync.internal.diagnosis.reason.WaitProblem.Cycle;
+import io.agentsync.internal.diagnosis.reason.WaitProblem.Cycle.Proof;
 import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.internal.syncpoint.CauseFacts.Fact;
 import io.agentsync.internal.syncpoint.ResultLimits.Limit;
 import io.agentsync.internal.syncpoint.SyncRecord.Lost;
+import io.agentsync.model.CauseKind;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +27,9 @@ import java.util.regex.Pattern;
  * <p>The format has a fixed set of kinds, so several reasons share one, and differ in the facts
  * that they have. A few things are stored only as text. Only this class, {@link FactWriter} and
  * {@link FactReader} may know any of that.
+ *
+ * <p>Earlier versions word some facts as certain that are only guesses, such as {@code behind}.
+ * Those are still read, but are written in a form that earlier versions skip.
  */
 public final class StoredReasons {
 
@@ -36,25 +41,28 @@ public final class StoredReasons {
 
   /** Returns as much of a cause as fits into a record. */
   public static CauseFacts write(RootCause cause) {
-    FactWriter out =
-        new FactWriter(new CauseFacts(cause.kind(), cause.agents(), Map.of(), cause.waits()));
-    CauseFacts facts =
-        cause
-            .reason()
-            .accept(new Reason.Visitors<>(out, out, out, out, out))
+    boolean onlyLate = cause.reason() instanceof Cycle it && it.proof() == Proof.MAY_CONTINUE;
+    CauseKind kind = onlyLate ? CauseKind.DEADLINE_PASSED : cause.kind();
+    FactWriter out = new FactWriter(new CauseFacts(kind, cause.agents(), Map.of(), cause.waits()));
+    Optional<Guess> hint = cause.hint().filter(it -> it.kind() != Guess.Kind.IN_POOL);
+    CauseFacts plain =
+        out.of(cause.reason())
             .with(Fact.MORE, Optional.of(cause.more()).filter(more -> more > 0))
             .with(Fact.GATHER, cause.gather())
-            .with(Fact.POOL, cause.pool())
-            .with(
-                Fact.RESTART,
-                Optional.of(cause.afterRestart())
-                    .filter(it -> it != AfterRestart.UNKNOWN)
-                    .map(StoredReasons::word))
+            .with(Fact.POOL, cause.hint().filter(any -> hint.isEmpty()).map(Guess::about))
+            .with(Fact.RESTART, unless(AfterRestart.UNKNOWN, cause.afterRestart()))
+            .with(Fact.STYLE, unless(Style.UNKNOWN, cause.style()))
             .with(Fact.FIRST, cause.firstPoint())
-            .with(Fact.BEHIND, cause.behind().map(Behind::agent))
-            .with(Fact.MISSED, cause.behind().map(Behind::generation))
+            .with(Fact.GUESS, hint.map(it -> word(it.kind())))
+            .with(Fact.ABOUT, hint.map(Guess::about).filter(it -> !it.isEmpty()))
+            .with(Fact.FIGURE, hint.map(Guess::figure).filter(it -> it != 0))
             .with(Fact.FOREIGN, cause.foreign().map(ForeignWaits::count))
             .with(Fact.RUN, cause.foreign().flatMap(ForeignWaits::run));
+    CauseFacts facts =
+        cause
+            .failures()
+            .map(it -> plain.withDescription(Fact.FAILURES, it.toString()))
+            .orElse(plain);
     return cause
         .others()
         .map(note -> note.shortened(it -> CauseFacts.description(it, CauseFacts.FACT_BYTES)))
@@ -76,14 +84,13 @@ public final class StoredReasons {
         in.number(Fact.MORE).orElse(0L),
         facts.waits(),
         facts.get(Fact.GATHER),
-        facts.get(Fact.POOL),
         in.number(Fact.FOREIGN).map(count -> new ForeignWaits(count, facts.get(Fact.RUN))),
         facts.get(Fact.OTHERS).map(it -> MarkedText.read(it, facts.get(Fact.MARKS))),
         in.constant(Fact.RESTART, AfterRestart.values()).orElse(AfterRestart.UNKNOWN),
         facts.get(Fact.FIRST),
-        facts
-            .get(Fact.BEHIND)
-            .flatMap(agent -> in.number(Fact.MISSED).map(it -> new Behind(agent, it))));
+        in.hint(),
+        facts.get(Fact.FAILURES).map(it -> MarkedText.read(it, Optional.empty())),
+        in.constant(Fact.STYLE, Style.values()).orElse(Style.UNKNOWN));
   }
 
   /** Returns the cause for the {@code abort} record of a wait whose job is canceled (JOB-5). */
@@ -149,6 +156,11 @@ public final class StoredReasons {
 
   static Optional<Long> parseNumber(String text) {
     return Optional.of(text).filter(NUMBER.asMatchPredicate()).map(Long::parseLong);
+  }
+
+  /** Returns the word for a constant, unless it is the one that goes without saying. */
+  static <E extends Enum<E>> Optional<String> unless(E usual, E constant) {
+    return constant == usual ? Optional.empty() : Optional.of(word(constant));
   }
 
   static String word(Enum<?> constant) {

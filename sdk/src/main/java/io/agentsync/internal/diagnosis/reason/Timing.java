@@ -14,7 +14,7 @@ public enum Timing {
     return switch (this) {
       case IN_TIME -> Traits.of(CauseKind.BUSY, Repairs.NONE, Trait.VAGUE, Trait.EXPLAINS_LOSS);
       case NEAR -> Traits.of(CauseKind.DEADLINE_NEAR, Repairs.MORE_TIME, Trait.EXPLAINS_LOSS);
-      case PASSED -> Traits.of(CauseKind.DEADLINE_PASSED, Repairs.CONTINUE_WITHOUT);
+      case PASSED -> Traits.of(CauseKind.DEADLINE_PASSED);
     };
   }
 }

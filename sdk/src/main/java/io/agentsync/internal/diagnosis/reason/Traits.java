@@ -1,6 +1,7 @@
 package io.agentsync.internal.diagnosis.reason;
 
 import io.agentsync.model.CauseKind;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -8,10 +9,23 @@ import java.util.Set;
  *
  * @param kind what programs and other versions see
  */
-public record Traits(CauseKind kind, Repairs repairs, Set<Trait> flags) {
+public record Traits(CauseKind kind, Repairs repairs, Set<Trait> flags, Optional<Guess> guess) {
 
   static Traits of(CauseKind kind, Repairs repairs, Trait... flags) {
-    return new Traits(kind, repairs, Set.of(flags));
+    return new Traits(kind, repairs, Set.of(flags), Optional.empty());
+  }
+
+  /** Most waits can continue without the agent. */
+  static Traits of(CauseKind kind, Trait... flags) {
+    return of(kind, Repairs.CONTINUE_WITHOUT, flags);
+  }
+
+  Traits guessing(Guess.Kind what) {
+    return guessing(what, "");
+  }
+
+  Traits guessing(Guess.Kind what, String about) {
+    return new Traits(kind, repairs, flags, Optional.of(what.about(about)));
   }
 
   /** The commands that follow the advice while the wait is open. */
@@ -23,6 +37,8 @@ public record Traits(CauseKind kind, Repairs repairs, Set<Trait> flags) {
     /** Extends the deadline. Continuing without the agent would leave it further behind. */
     ONLY_MORE_TIME,
     BREAK_DEADLOCK,
+    /** Lets a restarted member pass a sync point that its team has left behind. */
+    PASS_ALONE,
     /** Aborts the wait at a phase, so that every member does the phase again. */
     REPEAT_PHASE,
     ABORT_ONE_SPELLING,
@@ -37,8 +53,8 @@ public record Traits(CauseKind kind, Repairs repairs, Set<Trait> flags) {
     EXPLAINS_LOSS,
     /** It lasts until the agent is started, even after a wait for the agent has failed. */
     NOT_RUNNING,
-    /** No later arrival at another sync point can disprove it. */
-    PROVEN,
+    /** It can be found without reading other sync points. */
+    SELF_CONTAINED,
     /** It probably follows from another agent's reason, so it comes last and raises no alarm. */
     SECONDARY,
     /** No earlier failure can explain it. */

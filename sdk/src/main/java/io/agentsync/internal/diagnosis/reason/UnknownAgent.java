@@ -15,54 +15,38 @@ public sealed interface UnknownAgent extends Reason {
   sealed interface Unstarted extends UnknownAgent {
     /** Returns the workers that have come although the lead did not ask for them. */
     NameList strangers();
-  }
-
-  /** The store has no record of it. */
-  record NeverSeen(NameList strangers) implements Unstarted {
-    @Override
-    public Traits traits() {
-      return Traits.of(CauseKind.NEVER_STARTED, Repairs.CONTINUE_WITHOUT, Trait.NOT_RUNNING);
-    }
 
     @Override
-    public List<?> key() {
+    default List<?> key() {
       return List.of();
     }
 
     @Override
-    public <T> T accept(Visitor<T> visitor) {
-      return visitor.visit(this);
+    default Traits traits() {
+      Traits unseen = Traits.of(CauseKind.NEVER_STARTED, Trait.NOT_RUNNING);
+      if (!strangers().isEmpty()) {
+        return unseen.guessing(Guess.Kind.TYPO_IN_WORKER);
+      }
+      return this instanceof NotStartedAgain ? unseen.guessing(Guess.Kind.NOT_STARTED) : unseen;
     }
   }
+
+  /** The store has no record of it. */
+  record NeverSeen(NameList strangers) implements Unstarted {}
 
   /**
    * The worker has ended its earlier work, perhaps in another run, and has not started on this
    * gather.
    */
   record NotStartedAgain(LastSign sign, Optional<String> run, NameList strangers)
-      implements Unstarted {
-    @Override
-    public Traits traits() {
-      return Traits.of(CauseKind.NEVER_STARTED, Repairs.CONTINUE_WITHOUT, Trait.NOT_RUNNING);
-    }
-
-    @Override
-    public List<?> key() {
-      return List.of();
-    }
-
-    @Override
-    public <T> T accept(Visitor<T> visitor) {
-      return visitor.visit(this);
-    }
-  }
+      implements Unstarted {}
 
   /** The worker has not started, and may be queued behind the workers that are still running. */
   record Queued(Unstarted worker, long running) implements UnknownAgent {
     @Override
     public Traits traits() {
-      return Traits.of(
-          CauseKind.NEVER_STARTED, Repairs.CONTINUE_WITHOUT, Trait.NOT_RUNNING, Trait.SECONDARY);
+      return Traits.of(CauseKind.NEVER_STARTED, Trait.NOT_RUNNING, Trait.SECONDARY)
+          .guessing(Guess.Kind.QUEUED);
     }
 
     @Override
@@ -73,11 +57,6 @@ public sealed interface UnknownAgent extends Reason {
     @Override
     public LastSign sign() {
       return worker.sign();
-    }
-
-    @Override
-    public <T> T accept(Visitor<T> visitor) {
-      return visitor.visit(this);
     }
   }
 
@@ -90,18 +69,12 @@ public sealed interface UnknownAgent extends Reason {
   record NameInUse(LastSign sign, Optional<String> run, boolean otherRun) implements UnknownAgent {
     @Override
     public Traits traits() {
-      return Traits.of(
-          otherRun ? CauseKind.OTHER_RUN : CauseKind.DUPLICATE_AGENT, Repairs.CONTINUE_WITHOUT);
+      return Traits.of(otherRun ? CauseKind.OTHER_RUN : CauseKind.DUPLICATE_AGENT);
     }
 
     @Override
     public List<?> key() {
       return List.of(run, sign.point());
-    }
-
-    @Override
-    public <T> T accept(Visitor<T> visitor) {
-      return visitor.visit(this);
     }
   }
 
@@ -120,50 +93,31 @@ public sealed interface UnknownAgent extends Reason {
     public List<?> key() {
       return List.of();
     }
-
-    @Override
-    public <T> T accept(Visitor<T> visitor) {
-      return visitor.visit(this);
-    }
   }
 
   /** It has used this ID in another run, or only one side is in a job. */
   record OtherRun(String syncId, Scope scope, Optional<Instant> at) implements UnknownAgent {
     @Override
     public Traits traits() {
-      return Traits.of(CauseKind.OTHER_RUN, Repairs.CONTINUE_WITHOUT, Trait.EXPLAINS_LOSS);
+      return Traits.of(CauseKind.OTHER_RUN, Trait.EXPLAINS_LOSS).guessing(Guess.Kind.WRONG_RUN);
     }
 
     @Override
     public List<?> key() {
       return List.of(scope);
     }
-
-    @Override
-    public <T> T accept(Visitor<T> visitor) {
-      return visitor.visit(this);
-    }
   }
 
-  /** An agent with a similar name has been seen instead. */
-  record MisspeltAgent(String seen) implements UnknownAgent {
+  /**
+   * An agent with a similar name has been seen instead.
+   *
+   * @param refused whether that agent was refused, and its own list names the missing agent too
+   */
+  record MisspeltAgent(String seen, boolean refused) implements UnknownAgent {
     @Override
     public Traits traits() {
-      return Traits.of(
-          CauseKind.MISSPELT_AGENT,
-          Repairs.CONTINUE_WITHOUT,
-          Trait.WRONG_TEAM,
-          Trait.EXPLAINS_LOSS);
-    }
-
-    @Override
-    public List<?> key() {
-      return List.of(seen);
-    }
-
-    @Override
-    public <T> T accept(Visitor<T> visitor) {
-      return visitor.visit(this);
+      return Traits.of(CauseKind.MISSPELT_AGENT, Trait.WRONG_TEAM, Trait.EXPLAINS_LOSS)
+          .guessing(refused ? Guess.Kind.TYPO_IN_OWN_NAME : Guess.Kind.TYPO, seen);
     }
   }
 
@@ -171,21 +125,8 @@ public sealed interface UnknownAgent extends Reason {
   record SpellingOfWaiter(String waiter) implements UnknownAgent {
     @Override
     public Traits traits() {
-      return Traits.of(
-          CauseKind.WAITS_FOR_ITSELF,
-          Repairs.CONTINUE_WITHOUT,
-          Trait.WRONG_TEAM,
-          Trait.EXPLAINS_LOSS);
-    }
-
-    @Override
-    public List<?> key() {
-      return List.of(waiter);
-    }
-
-    @Override
-    public <T> T accept(Visitor<T> visitor) {
-      return visitor.visit(this);
+      return Traits.of(CauseKind.WAITS_FOR_ITSELF, Trait.WRONG_TEAM, Trait.EXPLAINS_LOSS)
+          .guessing(Guess.Kind.TWO_NAMES, waiter);
     }
   }
 
@@ -193,21 +134,7 @@ public sealed interface UnknownAgent extends Reason {
   record AwaitsOwnResult() implements UnknownAgent {
     @Override
     public Traits traits() {
-      return Traits.of(
-          CauseKind.WAITS_FOR_ITSELF,
-          Repairs.CONTINUE_WITHOUT,
-          Trait.WRONG_TEAM,
-          Trait.EXPLAINS_LOSS);
-    }
-
-    @Override
-    public List<?> key() {
-      return List.of();
-    }
-
-    @Override
-    public <T> T accept(Visitor<T> visitor) {
-      return visitor.visit(this);
+      return Traits.of(CauseKind.WAITS_FOR_ITSELF, Trait.WRONG_TEAM, Trait.EXPLAINS_LOSS);
     }
   }
 
@@ -216,20 +143,11 @@ public sealed interface UnknownAgent extends Reason {
     @Override
     public Traits traits() {
       return Traits.of(
-          CauseKind.MISSPELT_SYNC_POINT,
-          Repairs.ABORT_ONE_SPELLING,
-          Trait.EXPLAINS_CYCLE,
-          Trait.EXPLAINS_LOSS);
-    }
-
-    @Override
-    public List<?> key() {
-      return List.of(one, other);
-    }
-
-    @Override
-    public <T> T accept(Visitor<T> visitor) {
-      return visitor.visit(this);
+              CauseKind.MISSPELT_SYNC_POINT,
+              Repairs.ABORT_ONE_SPELLING,
+              Trait.EXPLAINS_CYCLE,
+              Trait.EXPLAINS_LOSS)
+          .guessing(Guess.Kind.TWO_IDS);
     }
   }
 
@@ -238,17 +156,11 @@ public sealed interface UnknownAgent extends Reason {
     @Override
     public Traits traits() {
       return Traits.of(
-          CauseKind.MISSPELT_SYNC_POINT, Repairs.NONE, Trait.EXPLAINS_CYCLE, Trait.EXPLAINS_LOSS);
-    }
-
-    @Override
-    public List<?> key() {
-      return List.of(awaited, used);
-    }
-
-    @Override
-    public <T> T accept(Visitor<T> visitor) {
-      return visitor.visit(this);
+              CauseKind.MISSPELT_SYNC_POINT,
+              Repairs.NONE,
+              Trait.EXPLAINS_CYCLE,
+              Trait.EXPLAINS_LOSS)
+          .guessing(Guess.Kind.TYPO_IN_ID);
     }
   }
 
@@ -256,17 +168,7 @@ public sealed interface UnknownAgent extends Reason {
   record DuplicateAgent(String name, NameList processes) implements UnknownAgent {
     @Override
     public Traits traits() {
-      return Traits.of(CauseKind.DUPLICATE_AGENT, Repairs.CONTINUE_WITHOUT, Trait.EXPLAINS_LOSS);
-    }
-
-    @Override
-    public List<?> key() {
-      return List.of(name);
-    }
-
-    @Override
-    public <T> T accept(Visitor<T> visitor) {
-      return visitor.visit(this);
+      return Traits.of(CauseKind.DUPLICATE_AGENT, Trait.EXPLAINS_LOSS);
     }
   }
 
@@ -276,51 +178,5 @@ public sealed interface UnknownAgent extends Reason {
     public Traits traits() {
       return timing.traits();
     }
-
-    @Override
-    public List<?> key() {
-      return List.of(count);
-    }
-
-    @Override
-    public <T> T accept(Visitor<T> visitor) {
-      return visitor.visit(this);
-    }
-  }
-
-  /** Handles every reason of this topic. */
-  interface Visitor<T> {
-    T visit(NeverSeen reason);
-
-    T visit(NotStartedAgain reason);
-
-    T visit(Queued reason);
-
-    T visit(AwaitingThread reason);
-
-    T visit(NameInUse reason);
-
-    T visit(OtherRun reason);
-
-    T visit(MisspeltAgent reason);
-
-    T visit(SpellingOfWaiter reason);
-
-    T visit(AwaitsOwnResult reason);
-
-    T visit(MisspeltSyncPoint reason);
-
-    T visit(MisspeltGather reason);
-
-    T visit(DuplicateAgent reason);
-
-    T visit(UnnamedWorkers reason);
-  }
-
-  <T> T accept(Visitor<T> visitor);
-
-  @Override
-  default <T> T accept(Visitors<T> visitors) {
-    return accept(visitors.unknown());
   }
 }

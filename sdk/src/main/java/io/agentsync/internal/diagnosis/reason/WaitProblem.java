@@ -4,32 +4,41 @@ import io.agentsync.internal.diagnosis.reason.Traits.Repairs;
 import io.agentsync.internal.diagnosis.reason.Traits.Trait;
 import io.agentsync.model.CauseKind;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** The problem lies with the wait or the store, and not with one missing agent. */
 public sealed interface WaitProblem extends Reason {
 
-  /** The agents are waiting for each other. */
-  record Deadlock() implements WaitProblem {
+  /** Agents are waiting for each other. */
+  sealed interface Cycle extends WaitProblem {
+    /** What is known about whether the agents are blocked in their waits. */
+    enum Proof {
+      ALL_BLOCKED,
+      NONE,
+      /** An agent is working on another thread, or has several waits without blocking. */
+      MAY_CONTINUE
+    }
+
+    Proof proof();
+  }
+
+  /** Doubt about the deadlock itself replaces any guess about its origin. */
+  private static Traits deadlock(Cycle cycle, Repairs repairs, Optional<Guess> origin) {
+    return new Traits(
+        CauseKind.DEADLOCK,
+        repairs,
+        Set.of(Trait.SELF_CONTAINED, Trait.EXPLAINS_CYCLE, Trait.EXPLAINS_LOSS),
+        cycle.proof() == Cycle.Proof.ALL_BLOCKED
+            ? origin
+            : Optional.of(Guess.Kind.DEADLOCK.about("")));
+  }
+
+  /** Nothing shows how the cycle has come about. */
+  record Deadlock(Proof proof) implements Cycle {
     @Override
     public Traits traits() {
-      return Traits.of(
-          CauseKind.DEADLOCK,
-          Repairs.BREAK_DEADLOCK,
-          Trait.PROVEN,
-          Trait.EXPLAINS_CYCLE,
-          Trait.EXPLAINS_LOSS);
-    }
-
-    @Override
-    public List<?> key() {
-      return List.of();
-    }
-
-    @Override
-    public <T> T accept(Visitor<T> visitor) {
-      return visitor.visit(this);
+      return deadlock(this, Repairs.BREAK_DEADLOCK, Optional.empty());
     }
   }
 
@@ -37,54 +46,31 @@ public sealed interface WaitProblem extends Reason {
    * The agents are waiting for each other in a loop. No repair ends that: an agent that is left out
    * of a wait receives its outcome later (SP-3), so the agents stay as far apart as they are.
    *
-   * @param restarted the agents that have begun again, if that is known to be the reason
+   * @param restarted the agents that have come back in a new process, while others kept running
    * @param syncId where those agents are waiting, or else any sync point of the loop
+   * @param beforePhases whether the others are at a phase. Then a repair does help, because a
+   *     member rejoins its team once it has passed this sync point (SP-23).
    */
-  record OutOfStep(NameList restarted, String syncId) implements WaitProblem {
+  record OutOfStep(Proof proof, NameList restarted, String syncId, boolean beforePhases)
+      implements Cycle {
     @Override
     public Traits traits() {
-      return Traits.of(
-          CauseKind.DEADLOCK,
-          Repairs.NONE,
-          Trait.PROVEN,
-          Trait.EXPLAINS_CYCLE,
-          Trait.EXPLAINS_LOSS);
-    }
-
-    @Override
-    public List<?> key() {
-      return List.of(restarted);
-    }
-
-    @Override
-    public <T> T accept(Visitor<T> visitor) {
-      return visitor.visit(this);
+      return deadlock(
+          this,
+          beforePhases ? Repairs.PASS_ALONE : Repairs.NONE,
+          restarted.isEmpty() ? Optional.empty() : Optional.of(Guess.Kind.RESTARTED.about("")));
     }
   }
 
   /**
-   * Some members of a team meet at a plain sync point inside a phase. After a restart, one of them
-   * is repeating the phase, and waits there for another that has finished it (SP-23).
+   * A member is waiting at a plain sync point that another has passed since its last phase. They
+   * probably meet inside this phase, which a restart has made the first one repeat (SP-23).
    */
-  record RepeatedPhase(String phase) implements WaitProblem {
+  record RepeatedPhase(Proof proof, String phase) implements Cycle {
     @Override
     public Traits traits() {
-      return Traits.of(
-          CauseKind.DEADLOCK,
-          Repairs.REPEAT_PHASE,
-          Trait.PROVEN,
-          Trait.EXPLAINS_CYCLE,
-          Trait.EXPLAINS_LOSS);
-    }
-
-    @Override
-    public List<?> key() {
-      return List.of(phase);
-    }
-
-    @Override
-    public <T> T accept(Visitor<T> visitor) {
-      return visitor.visit(this);
+      return deadlock(
+          this, Repairs.REPEAT_PHASE, Optional.of(Guess.Kind.MEETING_IN_PHASE.about(phase)));
     }
   }
 
@@ -92,22 +78,12 @@ public sealed interface WaitProblem extends Reason {
   record Aborted(Optional<String> actor, Optional<String> note) implements WaitProblem {
     @Override
     public Traits traits() {
-      return Traits.of(CauseKind.ABORTED, Repairs.CONTINUE_WITHOUT, Trait.EXPLAINS_LOSS);
-    }
-
-    @Override
-    public List<?> key() {
-      return List.of(actor, note);
+      return Traits.of(CauseKind.ABORTED, Trait.EXPLAINS_LOSS);
     }
 
     @Override
     public String gist() {
       return note.orElse("");
-    }
-
-    @Override
-    public <T> T accept(Visitor<T> visitor) {
-      return visitor.visit(this);
     }
   }
 
@@ -117,16 +93,6 @@ public sealed interface WaitProblem extends Reason {
     public Traits traits() {
       return Traits.of(CauseKind.ABORTED, Repairs.NONE, Trait.EXPLAINS_LOSS);
     }
-
-    @Override
-    public List<?> key() {
-      return List.of(actor, note);
-    }
-
-    @Override
-    public <T> T accept(Visitor<T> visitor) {
-      return visitor.visit(this);
-    }
   }
 
   /** The journal has lines that are not valid records. */
@@ -135,34 +101,14 @@ public sealed interface WaitProblem extends Reason {
     public Traits traits() {
       return Traits.of(CauseKind.DAMAGED, Repairs.DOCTOR, Trait.EXPLAINS_LOSS);
     }
-
-    @Override
-    public List<?> key() {
-      return List.of(syncId);
-    }
-
-    @Override
-    public <T> T accept(Visitor<T> visitor) {
-      return visitor.visit(this);
-    }
   }
 
   /** The waiting agents' own process did not run while the deadline passed. */
   record Paused(Duration length, NameList missing) implements WaitProblem {
     @Override
     public Traits traits() {
-      return Traits.of(
-          CauseKind.STOPPED, Repairs.CONTINUE_WITHOUT, Trait.PROVEN, Trait.SELF_EXPLANATORY);
-    }
-
-    @Override
-    public List<?> key() {
-      return List.of(length);
-    }
-
-    @Override
-    public <T> T accept(Visitor<T> visitor) {
-      return visitor.visit(this);
+      return Traits.of(CauseKind.STOPPED, Trait.SELF_CONTAINED, Trait.SELF_EXPLANATORY)
+          .guessing(Guess.Kind.INTERRUPTED);
     }
   }
 
@@ -173,17 +119,8 @@ public sealed interface WaitProblem extends Reason {
   record Outage(Duration length, NameList calling) implements WaitProblem {
     @Override
     public Traits traits() {
-      return Traits.of(CauseKind.DEADLINE_PASSED, Repairs.CONTINUE_WITHOUT);
-    }
-
-    @Override
-    public List<?> key() {
-      return List.of();
-    }
-
-    @Override
-    public <T> T accept(Visitor<T> visitor) {
-      return visitor.visit(this);
+      Traits late = Traits.of(CauseKind.DEADLINE_PASSED);
+      return calling.isEmpty() ? late.guessing(Guess.Kind.INTERRUPTED) : late;
     }
   }
 
@@ -193,43 +130,5 @@ public sealed interface WaitProblem extends Reason {
     public Traits traits() {
       return Traits.of(kind, Repairs.NONE);
     }
-
-    @Override
-    public List<?> key() {
-      return List.of();
-    }
-
-    @Override
-    public <T> T accept(Visitor<T> visitor) {
-      return visitor.visit(this);
-    }
-  }
-
-  /** Handles every reason of this topic. */
-  interface Visitor<T> {
-    T visit(Deadlock reason);
-
-    T visit(OutOfStep reason);
-
-    T visit(RepeatedPhase reason);
-
-    T visit(Aborted reason);
-
-    T visit(Canceled reason);
-
-    T visit(Damaged reason);
-
-    T visit(Paused reason);
-
-    T visit(Outage reason);
-
-    T visit(Incomplete reason);
-  }
-
-  <T> T accept(Visitor<T> visitor);
-
-  @Override
-  default <T> T accept(Visitors<T> visitors) {
-    return accept(visitors.problem());
   }
 }

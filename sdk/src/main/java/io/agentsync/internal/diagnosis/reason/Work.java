@@ -28,43 +28,6 @@ public record Work(
     Optional<String> error,
     LastProcess lastProcess) {
 
-  public Work(
-      LastSign sign,
-      Activity activity,
-      Optional<Instant> progress,
-      Optional<Instant> stepBegan,
-      Optional<Duration> expected,
-      Optional<Duration> longest,
-      Optional<String> rejected,
-      Optional<Sample> sample) {
-    this(
-        sign,
-        activity,
-        progress,
-        stepBegan,
-        expected,
-        longest,
-        rejected,
-        sample,
-        Optional.empty(),
-        LastProcess.UNKNOWN);
-  }
-
-  /** Adds the last error that the agent's command has printed. */
-  public Work withError(Optional<String> line) {
-    return new Work(
-        sign,
-        activity,
-        progress,
-        stepBegan,
-        expected,
-        longest,
-        rejected,
-        sample,
-        line,
-        lastProcess);
-  }
-
   public Work with(LastProcess state) {
     return new Work(
         sign, activity, progress, stepBegan, expected, longest, rejected, sample, error, state);
@@ -91,7 +54,9 @@ public record Work(
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        Optional.empty(),
+        LastProcess.UNKNOWN);
   }
 
   public Work withSign(LastSign other) {

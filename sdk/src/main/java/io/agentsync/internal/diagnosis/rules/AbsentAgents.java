@@ -1,24 +1,45 @@
 package io.agentsync.internal.diagnosis.rules;
 
+import io.agentsync.internal.deadlock.WaitingAgents;
 import io.agentsync.internal.diagnosis.facts.Facts;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.CrashLoop;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.Death;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.Failed;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.Left;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.PassedOn;
+import io.agentsync.internal.diagnosis.reason.Guess;
+import io.agentsync.internal.diagnosis.reason.Reason;
+import io.agentsync.internal.diagnosis.reason.RunningAgent;
 import io.agentsync.internal.diagnosis.reason.Traits.Trait;
+import io.agentsync.internal.diagnosis.reason.WaitProblem.Cycle;
 import io.agentsync.internal.diagnosis.rules.LastSeenIndex.LastSeen;
+import io.agentsync.internal.diagnosis.text.OtherAgentsText;
+import io.agentsync.model.ArrivalStatus;
+import io.agentsync.model.CauseKind;
 import io.agentsync.model.Severity;
+import io.agentsync.model.text.Text;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 
 /**
  * Determines why one agent is missing from one sync point. {@link
  * io.agentsync.internal.diagnosis.RootCauses} calls it for the agent at the end of each chain of
  * waits, and itself handles the causes that involve several agents, such as a deadlock.
  *
- * <p>The first of the {@link #RULES} that applies gives the agent's own cause. {@link #reason} then
- * checks whether the past offers a better explanation, and lets the first of the {@link
- * #REFINEMENTS} that applies have the last word.
+ * <p>{@link #reason} chooses the cause, from the records that {@link Present} accepts:
+ *
+ * <ol>
+ *   <li>The first of the {@link #RULES} that applies gives the agent's own cause.
+ *   <li>A failed wait elsewhere, or the first of the {@link #REFINEMENTS}, may explain that cause.
+ *   <li>The first of the {@link #HINTS} adds a guess, unless the cause has one.
+ *   <li>If the result is not the agent's own failure or death, that is added to it.
+ * </ol>
  */
 public final class AbsentAgents {
 
@@ -33,6 +54,7 @@ public final class AbsentAgents {
           EarlierWaitRules::refused,
           GatherRules::endedInEarlierAttempt,
           FailedBlockRules::threw,
+          LatecomerRules::waitedInTurn,
           EarlierWaitRules::cameEarlier,
           UnknownAgentRules::atOtherSpelling,
           UnknownAgentRules::inOtherRun,
@@ -44,9 +66,7 @@ public final class AbsentAgents {
 
           // Something is known to be wrong with the agent.
           FailedBlockRules::passedOn,
-          FailedBlockRules::exitedAfterItsWait,
-          EndedAgentRules::failed,
-          EndedAgentRules::died,
+          EndedAgentRules::failedOrDied,
           RunningAgentRules::execEnded,
           RunningAgentRules::suspended,
           GatherRules::awaitsThread,
@@ -62,7 +82,7 @@ public final class AbsentAgents {
           RunningAgentRules::heartbeatIsLate,
           RunningAgentRules::running,
           EarlierWaitRules::failedElsewhere,
-          LastProcessRules::seenElsewhere,
+          RunningAgentRules::seenElsewhere,
           // The agent has never been seen.
           UnknownAgentRules::spellingOfAWaiter,
           UnknownAgentRules::typo,
@@ -75,14 +95,15 @@ public final class AbsentAgents {
 
   private static final List<Refinement> REFINEMENTS =
       List.of(
-          (agent, found, ending) -> LatecomerRules.waitedInTurn(agent, found),
           (agent, found, ending) -> LatecomerRules.missedItsWait(agent, found),
           WaitInOtherRun::heldUp,
           (agent, found, ending) -> CrashLoopRules.keepsCrashing(agent, found),
           (agent, found, ending) -> CrashLoopRules.keepsExiting(agent, found),
           LatecomerRules::missedItsQuorum,
-          (agent, found, ending) -> GatherRules.queued(agent, found),
-          (agent, found, ending) -> ThreadPoolRules.mayBeQueued(agent, found));
+          (agent, found, ending) -> GatherRules.queued(agent, found));
+
+  private static final List<BiFunction<MissingAgent, Reason, Optional<Guess>>> HINTS =
+      List.of(ThreadPoolRules::mayBeQueued, UnknownAgentRules::typoInWaiter);
 
   private final Map<String, Facts> points;
   private final LastSeenIndex lastSeenIndex;
@@ -109,26 +130,66 @@ public final class AbsentAgents {
    */
   public Absence reason(String id, Facts at, boolean ending) {
     MissingAgent agent = missing(id, at);
-    return GatherRules.labeled(agent, refinedReason(agent, ending));
+    Absence own = ownCause(agent);
+    // What has held up an earlier wait of the agent does not say what other agents are doing now.
+    boolean passing = own.reason() instanceof RunningAgent || own.reason() instanceof Cycle;
+    Absence found =
+        reasonInThisRun(agent, passing && !ending ? agent.failure().orElse(own) : own, ending);
+    // A cause that lies with other agents was refined when their wait failed.
+    if (isAbout(agent, found)) {
+      found = refined(agent, found, ending);
+    }
+    if (isAbout(agent, found)) {
+      found = withHint(agent, found);
+    }
+    return GatherRules.labeled(agent, withOwnFailure(agent, found));
   }
 
-  private Absence refinedReason(MissingAgent agent, boolean ending) {
-    Absence found = reasonInThisRun(agent, ending);
-    if (!found.cause().agents().equals(Set.of(agent.id())) || !found.cause().waits().isEmpty()) {
-      // The cause lies with other agents, and was refined when their wait failed.
+  private static boolean isAbout(MissingAgent agent, Absence found) {
+    return found.cause().agents().equals(Set.of(agent.id())) && found.cause().waits().isEmpty();
+  }
+
+  private static Absence refined(MissingAgent agent, Absence found, boolean ending) {
+    return REFINEMENTS.stream()
+        .flatMap(it -> it.apply(agent, found, ending).stream())
+        .findFirst()
+        .orElse(found);
+  }
+
+  private static Absence withHint(MissingAgent agent, Absence found) {
+    Optional<Guess> hint =
+        HINTS.stream().flatMap(it -> it.apply(agent, found.reason()).stream()).findFirst();
+    // After a normal exit, it is the waiting agents that have to expect the agent back.
+    boolean finished = found.reason() instanceof Left it && it.how() == Left.How.AFTER_ARRIVING;
+    return found
+        .with(cause -> hint.map(cause::hinting).orElse(cause))
+        .with(cause -> cause.with(finished ? agent.styleOfWaiters() : agent.style()));
+  }
+
+  private static Absence withOwnFailure(MissingAgent agent, Absence found) {
+    Absence failure = agent.failure().orElse(null);
+    Reason reason = found.reason();
+    boolean shown =
+        isAbout(agent, found)
+            && (reason instanceof Death
+                || reason instanceof CrashLoop
+                || reason instanceof Failed
+                || reason instanceof PassedOn);
+    if (failure == null && isAbout(agent, found)) {
+      return found.with(it -> it.withFailures(EndedAgentRules.earlierEnd(agent, reason)));
+    } else if (failure == null || shown) {
       return found;
     }
-    for (Refinement refinement : REFINEMENTS) {
-      Optional<Absence> better = refinement.apply(agent, found, ending);
-      if (better.isPresent()) {
-        return better.get();
-      }
-    }
-    return found;
+    boolean passedOn = EndedAgentRules.hasPassedOn(agent, failure.reason());
+    Optional<Text> note =
+        Optional.of(OtherAgentsText.failure(agent.id(), failure.reason(), passedOn));
+    boolean guessed = !passedOn && (!isAbout(agent, found) || reason.kind() == CauseKind.GONE_ON);
+    return found.with(
+        it ->
+            (guessed ? it.hinting(Guess.Kind.PASSED_ON.about(agent.id())) : it).withFailures(note));
   }
 
-  private Absence reasonInThisRun(MissingAgent agent, boolean ending) {
-    Absence own = ownCause(agent);
+  private Absence reasonInThisRun(MissingAgent agent, Absence own, boolean ending) {
     if (!ending && harmless.includes(agent, own)) {
       return new Absence(own.cause(), Severity.INFO);
     }
@@ -137,7 +198,15 @@ public final class AbsentAgents {
     }
     Optional<Absence> upstream =
         EarlierWaitRules.heldUpElsewhere(agent, own)
-            .filter(root -> ending || (own.urgent() && lasts(root, agent)));
+            .filter(root -> ending || (own.urgent() && lasts(root, agent)))
+            // Unless it has ended, the agent may be doing without an optional partner.
+            .map(
+                root ->
+                    ending
+                            || own.is(Trait.NOT_RUNNING)
+                            || root.cause().kind() != CauseKind.NEVER_STARTED
+                        ? root
+                        : new Absence(root.cause(), own.severity()));
     if (upstream.isPresent() || own.urgent()) {
       return upstream.orElse(own);
     }
@@ -164,14 +233,53 @@ public final class AbsentAgents {
             .allMatch(id -> ownCause(agent.other(id)).cause().kind() == earlier.cause().kind());
   }
 
-  /** Returns whether an agent is no longer at the sync points where its arrival still stands. */
+  /**
+   * Returns whether an agent's standing arrivals say nothing about why it is missing: it has failed
+   * or died, or is no longer at those sync points.
+   */
   public boolean waitsNowhere(String id, Facts at) {
     MissingAgent agent = missing(id, at);
     Optional<LastSeen> last = lastSeenIndex.lastArrival(id, horizon);
-    return at.dead(id)
+    return agent.registered().filter(Facts::hasFailed).isPresent()
+        || FailedBlockRules.threw(agent).or(() -> FailedBlockRules.passedOn(agent)).isPresent()
         || EndedAgentRules.placeOfDeath(agent).isPresent()
-        || EarlierWaitRules.cameEarlier(agent).isPresent()
         || last.filter(seen -> !seen.openAt(horizon) && !isHeldByAProcess(id)).isPresent();
+  }
+
+  /** Returns the waiting agents, without the dead arrivals of those that have been back since. */
+  public Optional<WaitingAgents> waiting(Facts at) {
+    Set<String> back = new HashSet<>(at.died());
+    back.removeIf(id -> isStillDown(id, at));
+    return at.waiting().map(it -> it.knowing(Set.of(), back));
+  }
+
+  /** Returns whether an agent that has died while it was waiting has not been back since. */
+  public boolean isStillDown(String id, Facts at) {
+    MissingAgent agent = missing(id, at);
+    return at.dead(id) || EndedAgentRules.placeOfDeath(agent).isPresent();
+  }
+
+  /** Returns the agents' arrivals with the status FAILED, which do not count for a quorum. */
+  public List<Text> failedArrivals(String id, Facts at) {
+    return missing(id, at).generation().filter(any -> at.quorum()).stream()
+        .flatMap(
+            open ->
+                open.claims().stream()
+                    .filter(it -> it.status() == ArrivalStatus.FAILED)
+                    .map(
+                        it ->
+                            OtherAgentsText.failure(
+                                it.agent(),
+                                JournalCauses.reason(it, open, Optional.empty()),
+                                false)))
+        .toList();
+  }
+
+  /** Returns a guess about a waiting script, for the cause of a wait that fails. */
+  public Optional<Guess> scriptBehind(Facts at) {
+    return at.status().arrived().stream()
+        .flatMap(it -> TrackRecordRules.behind(missing(it, at)).stream())
+        .findFirst();
   }
 
   public Optional<ProgressRules> progress(String id, Facts at) {
@@ -179,13 +287,12 @@ public final class AbsentAgents {
   }
 
   private boolean isHeldByAProcess(String agent) {
-    for (LastSeen seen : lastSeenIndex.upTo(agent, horizon)) {
-      if (seen.openAt(horizon)) {
-        return seen.generation().orElseThrow().claims().stream()
-            .anyMatch(claim -> claim.agent().equals(agent) && claim.session().isPresent());
-      }
-    }
-    return false;
+    return lastSeenIndex
+        .upTo(agent, horizon)
+        .filter(seen -> seen.openAt(horizon))
+        .limit(1)
+        .flatMap(seen -> seen.generation().orElseThrow().claims().stream())
+        .anyMatch(claim -> claim.agent().equals(agent) && claim.session().isPresent());
   }
 
   private MissingAgent missing(String id, Facts at) {

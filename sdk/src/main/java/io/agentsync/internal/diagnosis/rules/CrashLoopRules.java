@@ -106,7 +106,7 @@ final class CrashLoopRules {
     Duration recovery =
         exits.stream()
             .map(exit -> Duration.between(exit.began(), exit.ended()).multipliedBy(RECOVERY_FACTOR))
-            .reduce(MissingAgent.REACTION, (one, other) -> one.compareTo(other) > 0 ? one : other);
+            .reduce(Present.REACTION, (one, other) -> one.compareTo(other) > 0 ? one : other);
 
     return agent
         .registered()

@@ -1,20 +1,16 @@
 package io.agentsync.internal.diagnosis.rules;
 
-import io.agentsync.internal.diagnosis.facts.Facts;
 import io.agentsync.internal.diagnosis.reason.EarlierWait.GoneOn;
 import io.agentsync.internal.diagnosis.reason.EarlierWait.Refusal;
 import io.agentsync.internal.diagnosis.reason.EarlierWait.Withdrew;
 import io.agentsync.internal.diagnosis.reason.NameList;
 import io.agentsync.internal.diagnosis.rules.LastSeenIndex.LastSeen;
-import io.agentsync.internal.registry.AgentLiveness;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Moment;
 import io.agentsync.model.SyncStatus;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.Set;
@@ -44,8 +40,7 @@ final class EarlierWaitRules {
         .at()
         .past()
         .previous()
-        .filter(before -> before.hasSeen(agent.id()) && agent.isOfThisJob(before))
-        .filter(before -> !diedWaiting(agent.id(), before, agent.at()))
+        .filter(before -> before.hasSeen(agent.id()) && agent.present().includes(before))
         .filter(before -> !before.completed() || before.spec().quorum().isEmpty())
         .filter(
             before ->
@@ -76,21 +71,13 @@ final class EarlierWaitRules {
         .map(seen -> endOfItsWait(agent, seen.syncId(), seen.generation().orElseThrow()));
   }
 
-  /**
-   * Returns why the agent's wait at another sync point failed during this wait. That does not apply
-   * if the agent has since had most of the time to arrive, or later ended for an unrelated reason.
-   */
+  /** Returns why the agent's wait at another sync point failed during this wait. */
   static Optional<Absence> heldUpElsewhere(MissingAgent agent, Absence own) {
     SyncStatus here = agent.here();
-    Optional<Instant> ended = own.endedAt();
-    Instant from =
-        agent.waitBegan().plus(agent.isAtWork() ? here.waited().dividedBy(2) : Duration.ZERO);
     return agent
         .lastFailure()
-        .filter(seen -> !seen.syncId().equals(here.syncId()) && seen.waitedUntil().isAfter(from))
-        .filter(
-            seen ->
-                ended.filter(seen.waitedUntil().plus(MissingAgent.REACTION)::isBefore).isEmpty())
+        .filter(seen -> !seen.syncId().equals(here.syncId()))
+        .filter(seen -> agent.present().wasHeldUpUntil(seen.waitedUntil(), own))
         .flatMap(LastSeen::causeOfEnd)
         // That an agent of this wait was missing there explains nothing, except in a deadlock.
         .filter(
@@ -99,15 +86,6 @@ final class EarlierWaitRules {
                     || Collections.disjoint(cause.agents(), here.arrived()))
         .filter(cause -> refused(agent).or(() -> cameEarlier(agent)).isEmpty())
         .map(Absence::error);
-  }
-
-  /** Returns whether an agent had died before its wait ended, and so cannot have continued. */
-  private static boolean diedWaiting(String agent, Generation before, Facts at) {
-    Instant heartbeatDue =
-        before.end().orElseThrow().due().minus(AgentLiveness.HEARTBEAT.plusSeconds(2));
-    return at.dead(agent)
-        && at.registry().agent(agent).filter(it -> it.lastSeen().isBefore(heartbeatDue)).isPresent()
-        && at.registry().died(before).contains(agent);
   }
 
   private static Absence endOfItsWait(MissingAgent agent, String syncId, Generation generation) {

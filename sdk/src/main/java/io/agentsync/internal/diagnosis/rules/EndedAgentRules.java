@@ -6,37 +6,92 @@ import io.agentsync.internal.diagnosis.reason.EndedAgent.Died;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.Exited;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.Failed;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.Left;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.PassedOn;
 import io.agentsync.internal.diagnosis.reason.ErrorClue;
+import io.agentsync.internal.diagnosis.reason.LastProcess;
 import io.agentsync.internal.diagnosis.reason.LastSign;
 import io.agentsync.internal.diagnosis.reason.Reason;
 import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.internal.diagnosis.rules.LastSeenIndex.LastSeen;
+import io.agentsync.internal.diagnosis.text.OtherAgentsText;
 import io.agentsync.internal.registry.Assignment;
+import io.agentsync.internal.registry.Registration;
+import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.model.AgentActivity;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
+import io.agentsync.model.CauseKind;
 import io.agentsync.model.ErrorDetail;
+import io.agentsync.model.GatherFailedException;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.ProcessEvidence;
+import io.agentsync.model.SyncFailedException;
+import io.agentsync.model.text.Text;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Rules for an agent that has died, failed or left. */
 final class EndedAgentRules {
 
   private EndedAgentRules() {}
 
-  /** Applies if the agent has reported an error, or its command has ended with one. */
-  static Optional<Absence> failed(MissingAgent agent) {
-    return agent
-        .registered()
-        .filter(info -> info.status() == AgentStatus.ERROR)
-        .map(info -> agent.error(failure(agent, info)));
+  /**
+   * Returns the agent's own recorded failure or death, unless that belongs to another run, or to an
+   * earlier attempt of its gather.
+   */
+  static Optional<Absence> failure(MissingAgent agent) {
+    return failedOrDied(agent)
+        .or(() -> FailedBlockRules.thrown(agent))
+        .filter(
+            any ->
+                GatherRules.endedInEarlierAttempt(agent)
+                    .or(() -> GatherRules.endedInAnotherRun(agent))
+                    .isEmpty());
   }
 
-  private static Reason failure(MissingAgent agent, AgentInfo info) {
-    AgentEnd end = agent.at().registry().end(agent.id());
+  /** Returns whether an agent has thrown the exception of its own wait, and none of its own. */
+  static boolean hasPassedOn(MissingAgent agent, Reason failure) {
+    Optional<Registration> last = agent.at().registry().registration(agent.id());
+    return (failure instanceof PassedOn || last.filter(Registration::hasPassedOn).isPresent())
+        && Stream.of(SyncFailedException.class, GatherFailedException.class)
+            .anyMatch(it -> failure.gist().contains(it.getName()));
+  }
+
+  /** Returns a note on an end that the cause does not rest on, as the agent may have continued. */
+  static Optional<Text> earlierEnd(MissingAgent agent, Reason cause) {
+    boolean killed =
+        cause.kind() == CauseKind.GONE_ON
+            && agent
+                .lastWait()
+                .filter(it -> agent.processAt(it).state() == LastProcess.KILLED)
+                .isPresent();
+    return agent
+        .at()
+        .registry()
+        .agent(agent.id())
+        .filter(it -> it.status() == AgentStatus.ERROR && it.lastSeen().isAfter(agent.waitBegan()))
+        .filter(any -> agent.registered().isEmpty())
+        .map(it -> OtherAgentsText.earlierEnd(agent.id(), it.lastAction()))
+        .or(
+            () ->
+                Optional.of(OtherAgentsText.earlierEnd(agent.id(), Optional.empty()))
+                    .filter(any -> killed));
+  }
+
+  /** Applies if a registered agent has reported an error, or its process is proven dead. */
+  static Optional<Absence> failedOrDied(MissingAgent agent) {
+    return agent
+        .registered()
+        .filter(Facts::hasFailed)
+        .map(
+            info ->
+                agent.error(
+                    info.status() == AgentStatus.ERROR ? error(agent, info) : death(agent, info)));
+  }
+
+  private static Reason error(MissingAgent agent, AgentInfo info) {
+    AgentEnd end = agent.end();
     Optional<String> error = info.lastAction();
     LastSign sign =
         LastSign.of(info)
@@ -53,7 +108,7 @@ final class EndedAgentRules {
           detail);
     }
     return info.liveness() == Liveness.DEAD
-        ? new Died(error, sign, leftRunning(agent), ErrorClue.of(detail))
+        ? new Died(error, sign, leftRunning(agent), ErrorClue.of(detail), false)
         : new Failed(error, sign, ErrorClue.of(detail));
   }
 
@@ -68,18 +123,15 @@ final class EndedAgentRules {
         .map(ProcessEvidence::describe);
   }
 
-  /** Applies if the agent is registered, and its process is proven dead. */
-  static Optional<Absence> died(MissingAgent agent) {
-    return agent
-        .registered()
-        .filter(info -> info.liveness() == Liveness.DEAD)
-        .map(
-            info ->
-                agent.error(
-                    new Died(
-                        agent.at().registry().printed(agent.id(), Instant.MAX).errorLine(),
-                        LastSign.of(info).withStall(LastStall.ofDeath(agent)),
-                        Optional.empty())));
+  private static Reason death(MissingAgent agent, AgentInfo info) {
+    Facts.Registry registry = agent.at().registry();
+    Optional<String> session = registry.registration(agent.id()).flatMap(Registration::session);
+    return new Died(
+        registry.printed(agent.id(), Instant.MAX).errorLine(),
+        LastSign.of(info).withStall(LastStall.ofDeath(agent)),
+        Optional.empty(),
+        ErrorClue.NONE,
+        session.filter(it -> registry.processOf(it).hasEndedItsSession()).isPresent());
   }
 
   /** Applies if an unregistered agent was killed while it was waiting at another sync point. */
@@ -89,7 +141,7 @@ final class EndedAgentRules {
         .map(seen -> agent.error(Died.silently(seen.sign())));
   }
 
-  /** Returns the agent's last arrival, if the process that made it has died. */
+  /** Returns the agent's last arrival, if its process has died and no other has registered. */
   static Optional<LastSeen> placeOfDeath(MissingAgent agent) {
     return agent
         .lastSeen()
@@ -97,17 +149,15 @@ final class EndedAgentRules {
             seen ->
                 Optional.ofNullable(agent.points().get(seen.syncId()))
                     .filter(there -> there.died().contains(agent.id()))
-                    .isPresent());
+                    .isPresent())
+        .filter(seen -> !agent.present().hasRegisteredSince(seen.at()));
   }
 
-  /** Applies if the agent was deregistered, and has not been seen since. */
+  /** Applies if the agent was deregistered, and has not arrived since. */
   static Optional<Absence> left(MissingAgent agent) {
-    if (agent.registered().isPresent()) {
-      return Optional.empty();
-    }
-    AgentEnd end = agent.at().registry().end(agent.id());
+    AgentEnd end = agent.registered().isPresent() ? AgentEnd.NONE : agent.end();
     Instant left = end.departed().orElse(null);
-    if (left == null || agent.lastSeen().filter(it -> it.at().isAfter(left)).isPresent()) {
+    if (left == null) {
       return Optional.empty();
     }
     LastSign sign =
@@ -115,40 +165,28 @@ final class EndedAgentRules {
             .withTime(left)
             .withAction(end.action())
             .withStall(LastStall.ofDeparture(agent));
-    Left.How how = Left.How.EARLY;
-    if (end.thrown().isEmpty()) {
-      Optional<String> gather =
-          agent.at().registry().assignment(agent.id()).flatMap(Assignment::gather);
-      // The library delivers for the workers that it runs, whether they return or throw.
-      if (gather.equals(Optional.of(agent.here().syncId()))) {
-        how = Left.How.STOPPED;
-      } else if (end.failed().isEmpty() && sign.stall().isEmpty() && ranEarlier(agent, left)) {
-        how = Left.How.FINISHED;
-      }
+    Optional<String> gather =
+        agent.at().registry().assignment(agent.id()).flatMap(Assignment::gather);
+    Optional<Generation> arrived =
+        agent
+            .seenHere()
+            .filter(it -> !agent.present().hasRegisteredSince(it.at()))
+            .flatMap(LastSeen::generation)
+            .filter(it -> !it.open());
+    boolean normally = end.thrown().isEmpty() && end.failed().isEmpty();
+    Left reason = new Left(sign);
+    // The library delivers for the workers that it runs, whether they return or throw.
+    if (end.thrown().isEmpty() && gather.equals(Optional.of(agent.here().syncId()))) {
+      reason = new Left(sign, Left.How.STOPPED, 0);
+    } else if (normally && sign.stall().isEmpty() && agent.present().ranEarlier(left)) {
+      reason = new Left(sign, Left.How.FINISHED, 0);
+    } else if (end.stopped()) {
+      reason = new Left(sign, Left.How.INTERRUPTED, 0);
+    } else if (arrived.isPresent()) {
+      reason =
+          new Left(
+              sign, Left.How.AFTER_ARRIVING, agent.at().isPhase() ? 0 : arrived.get().number());
     }
-    return Optional.of(agent.warning(new Left(sign, how)));
-  }
-
-  /** Returns whether an agent that has left was started for other work than this wait. */
-  private static boolean ranEarlier(MissingAgent agent, Instant left) {
-    if (agent.at().gather().isPresent() || !left.isBefore(agent.waitBegan())) {
-      return false;
-    }
-    Facts.Registry registry = agent.at().registry();
-    List<MissingAgent> waiting = agent.here().arrived().stream().map(agent::other).toList();
-    List<MissingAgent> notRestarted =
-        waiting.stream()
-            .filter(it -> !registry.hasRejoinedSinceWorkingWith(it.id(), agent.id()))
-            .toList();
-    if (notRestarted.stream()
-        .anyMatch(it -> it.registered().isPresent() && !it.startedAfter(left))) {
-      // It has dropped out of a team that is still running.
-      return false;
-    }
-    Instant start = registry.lastStart(agent.id()).orElse(Instant.MAX);
-    return notRestarted.size() < waiting.size()
-        || left.isBefore(agent.waitBegan().minus(MissingAgent.SAME_JOB))
-        || (waiting.stream().allMatch(it -> it.startedAfter(left))
-            && agent.lastSeen().filter(it -> !it.at().isBefore(start)).isPresent());
+    return Optional.of(agent.warning(reason));
   }
 }

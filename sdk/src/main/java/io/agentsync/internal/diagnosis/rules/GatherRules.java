@@ -53,7 +53,7 @@ public final class GatherRules {
 
   /** In a queue that moves, there are moments between two workers in which none is running. */
   private static long workersAhead(MissingAgent worker) {
-    Instant recently = worker.at().now().minus(MissingAgent.REACTION);
+    Instant recently = worker.at().now().minus(Present.REACTION);
     boolean moving =
         worker
             .at()
@@ -79,7 +79,7 @@ public final class GatherRules {
     return worker
         .registered()
         .map(AgentInfo::lastSeen)
-        .or(worker.at().registry().end(worker.id())::departed)
+        .or(worker.end()::departed)
         .filter(ended -> !ended.isAfter(attempt.openedAt().wall()))
         .map(ended -> afterEarlierWork(worker, LastSign.NONE.withTime(ended), Optional.empty()));
   }
@@ -92,7 +92,7 @@ public final class GatherRules {
     return strangers(worker).known().stream()
         .filter(other -> NearNames.sameSpelling(worker.id(), other))
         .min(Comparator.naturalOrder())
-        .map(other -> worker.warning(new MisspeltAgent(other)));
+        .map(other -> worker.warning(new MisspeltAgent(other, false)));
   }
 
   /** Applies if the worker has used a similar ID, for which there is no lead. */
@@ -150,7 +150,7 @@ public final class GatherRules {
   }
 
   private static boolean isRecent(LastSeen seen, MissingAgent worker) {
-    return seen.at().isAfter(worker.waitBegan().minus(MissingAgent.SAME_JOB));
+    return seen.at().isAfter(worker.waitBegan().minus(Present.SAME_RUN));
   }
 
   /**
@@ -158,18 +158,14 @@ public final class GatherRules {
    */
   static Optional<Absence> endedInAnotherRun(MissingAgent worker) {
     Optional<AgentInfo> held = worker.registered();
-    boolean running =
-        held.filter(it -> it.liveness() != Liveness.DEAD && it.status() != AgentStatus.ERROR)
-            .isPresent();
-    if (running || !hasNotStarted(worker)) {
+    if (held.filter(it -> !Facts.hasFailed(it)).isPresent() || !hasNotStarted(worker)) {
       return Optional.empty();
     }
     Optional<Assignment> other = workInAnotherRun(worker);
     if (other.isEmpty()) {
       return Optional.empty();
     }
-    Optional<Instant> ended =
-        held.map(AgentInfo::lastSeen).or(worker.at().registry().end(worker.id())::departed);
+    Optional<Instant> ended = held.map(AgentInfo::lastSeen).or(worker.end()::departed);
     return Optional.of(
         afterEarlierWork(worker, LastSign.seen(ended, other.get().gather()), other.get().run()));
   }
@@ -194,11 +190,8 @@ public final class GatherRules {
     Optional<LastSeen> elsewhere = worker.lastSeen().filter(seen -> seen.workerOf().isPresent());
 
     return worker
-        .at()
-        .registry()
-        .end(worker.id())
+        .end()
         .departed()
-        .filter(left -> worker.lastSeen().filter(seen -> seen.at().isAfter(left)).isEmpty())
         .filter(left -> !left.isAfter(worker.waitBegan()) || elsewhere.isPresent())
         .map(
             left ->
@@ -231,7 +224,7 @@ public final class GatherRules {
 
   /** Returns when a gather will have been unchanged for long enough to doubt its workers. */
   public static Optional<Instant> quietFrom(Facts at) {
-    return at.gather().map(it -> at.skipSleep(it.changedAt()).plus(MissingAgent.REACTION));
+    return at.gather().map(it -> at.skipSleep(it.changedAt()).plus(Present.REACTION));
   }
 
   /** Returns the workers that have started or delivered although the lead named others. */
@@ -250,7 +243,7 @@ public final class GatherRules {
   /** Marks the cause that lies with a missing worker itself, so that it gets a gather's words. */
   static Absence labeled(MissingAgent agent, Absence found) {
     return agent.at().gather().isPresent() && found.cause().agents().equals(Set.of(agent.id()))
-        ? new Absence(found.cause().inGather(agent.here().syncId()), found.severity())
+        ? found.with(it -> it.inGather(agent.here().syncId()))
         : found;
   }
 }

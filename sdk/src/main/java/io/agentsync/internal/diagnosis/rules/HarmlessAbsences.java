@@ -6,10 +6,8 @@ import io.agentsync.internal.diagnosis.reason.Reason;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.Unstarted;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Severity;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
 
 /** Recognizes the absences that are part of healthy quorums, gathers, retries and reruns. */
 final class HarmlessAbsences {
@@ -30,11 +28,11 @@ final class HarmlessAbsences {
     }
     Reason reason = absence.reason();
     boolean young =
-        agent.at().waiting().isPresent()
-            && agent.here().waited().compareTo(MissingAgent.REACTION) < 0;
+        agent.at().waiting().isPresent() && agent.here().waited().compareTo(Present.REACTION) < 0;
     return (reason instanceof Unstarted && areEnoughAtWork(agent))
         || (reason instanceof Left
-            && (areEnoughAtWork(agent) || (young && leftWithEarlierJob(agent))))
+            && (areEnoughAtWork(agent)
+                || (young && agent.present().mayHaveRunEarlier(absence.endedAt().orElseThrow()))))
         || (reason.kind() == CauseKind.GONE_ON && young && isRetry(agent.at()));
   }
 
@@ -48,7 +46,7 @@ final class HarmlessAbsences {
               id -> worker.here().missing().stream().anyMatch(it -> worker.other(it).isAtWork()));
     }
     // The registry still shows how the worker ended in an earlier job.
-    return worker.here().waited().compareTo(MissingAgent.REACTION) < 0
+    return worker.here().waited().compareTo(Present.REACTION) < 0
         && absence.endedAt().filter(worker.waitBegan()::isAfter).isPresent();
   }
 
@@ -62,22 +60,8 @@ final class HarmlessAbsences {
                     <= spare);
   }
 
-  private static boolean leftWithEarlierJob(MissingAgent agent) {
-    Facts.Registry registry = agent.at().registry();
-    Set<String> arrived = agent.here().arrived();
-    Instant left = registry.end(agent.id()).departed().orElseThrow();
-    boolean seen = agent.lastSeen().isPresent();
-    // The next job may start before the last agent of the previous job has left, and a cleanup may
-    // have removed the sync points where that agent was seen.
-    return left.isBefore(agent.waitBegan().minus(MissingAgent.SAME_JOB))
-        || (seen && arrived.stream().allMatch(it -> agent.other(it).startedAfter(left)))
-        || (!arrived.isEmpty()
-            && arrived.stream()
-                .allMatch(it -> registry.hasRejoinedSinceWorkingWith(it, agent.id())));
-  }
-
   /** Returns whether an agent of the generation before is back, so that the others may follow. */
-  private static boolean isRetry(Facts at) {
+  static boolean isRetry(Facts at) {
     return at.past()
         .previous()
         .filter(before -> at.status().arrived().stream().anyMatch(before::hasSeen))

@@ -1,12 +1,15 @@
 package io.agentsync.internal.diagnosis.rules;
 
 import io.agentsync.internal.diagnosis.reason.EndedAgent.ArrivedFailed;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.Exited;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.Failed;
 import io.agentsync.internal.diagnosis.reason.ErrorClue;
+import io.agentsync.internal.diagnosis.reason.Guess;
 import io.agentsync.internal.diagnosis.reason.LastSign;
 import io.agentsync.internal.diagnosis.reason.Reason;
 import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.reason.StoredReasons;
+import io.agentsync.internal.diagnosis.reason.Style;
 import io.agentsync.internal.diagnosis.reason.Traits.Trait;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Aborted;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Canceled;
@@ -126,6 +129,7 @@ public final class JournalCauses {
   /** Returns one cause for each reason why workers have failed or were lost, the failures first. */
   public static List<RootCause> failedWorkers(GatherSnapshot gather, Predicate<String> wanted) {
     Set<String> limited = rateLimited(gather.status());
+    Style style = styleOf(gather.status());
     List<RootCause> failed = new ArrayList<>();
     List<RootCause> lost = new ArrayList<>();
     gather
@@ -134,7 +138,9 @@ public final class JournalCauses {
         .forEach(
             (worker, failure) -> {
               if (failure.kind() == Kind.FAILED && wanted.test(worker)) {
-                failed.add(ofFailure(gather, worker, failure, limited.contains(worker)));
+                boolean hit = limited.contains(worker);
+                RootCause cause = ofFailure(gather, worker, failure, hit);
+                failed.add(hit ? cause.with(style) : cause);
               } else if (failure.kind() == Kind.LOST) {
                 lost.add(
                     evidence(gather, worker)
@@ -193,22 +199,45 @@ public final class JournalCauses {
     return workers.size() > 1 ? workers : Set.of();
   }
 
+  /** Returns how the workers that have failed are written. */
+  public static Style styleOf(GatherStatus gather) {
+    return gather.failures().values().stream()
+        .filter(it -> it.kind() == Kind.FAILED)
+        .map(
+            it ->
+                it.exception().isPresent()
+                    ? Style.JAVA
+                    : it.exitCode().isPresent() ? Style.SCRIPT : Style.UNKNOWN)
+        .reduce(Style::and)
+        .orElse(Style.UNKNOWN);
+  }
+
   /** A block or command that has only passed a failure on leaves its root as evidence (G-11). */
   private static RootCause ofFailure(
       GatherSnapshot gather, String worker, WorkerFailure failure, boolean rateLimited) {
     RootCause root = evidence(gather, worker).orElse(null);
+    ErrorDetail detail = gather.errorDetails().getOrDefault(worker, ErrorDetail.NONE);
     boolean reported = failure.exitCode().isEmpty() && failure.exception().isEmpty();
     if (root == null || reported || root.agents().isEmpty() || root.agents().contains(worker)) {
-      ErrorClue clue =
-          ErrorClue.of(
-              failure, gather.errorDetails().getOrDefault(worker, ErrorDetail.NONE), rateLimited);
+      ErrorClue clue = ErrorClue.of(failure, detail, rateLimited);
       Optional<Limit> limit = Optional.ofNullable(gather.limits().get(worker));
       return RootCause.of(StoredReasons.ofDelivery(failure.message(), limit, clue), Set.of(worker));
     }
     GatherStatus status = gather.status();
+    RootCause both =
+        failure.exitCode().isEmpty()
+            ? root
+            : root.hinting(Guess.Kind.PASSED_ON.about(worker))
+                .withFailures(
+                    Optional.of(
+                        OtherAgentsText.failure(
+                            worker,
+                            new Exited(
+                                failure.exitCode().get(), LastSign.NONE, Optional.empty(), detail),
+                            false)));
     return status.leads().isEmpty()
-        ? root
-        : root.leadingTo(new Wait(status.point().syncId(), status.leads(), Set.of(worker)));
+        ? both
+        : both.leadingTo(new Wait(status.point().syncId(), status.leads(), Set.of(worker)));
   }
 
   public static Optional<RootCause> evidence(GatherSnapshot gather, String worker) {

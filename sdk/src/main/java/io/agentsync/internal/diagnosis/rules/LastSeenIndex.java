@@ -4,6 +4,7 @@ import io.agentsync.internal.diagnosis.facts.Facts;
 import io.agentsync.internal.diagnosis.facts.Spellings;
 import io.agentsync.internal.diagnosis.reason.LastSign;
 import io.agentsync.internal.diagnosis.reason.RootCause;
+import io.agentsync.internal.syncpoint.Caller;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.Generation;
@@ -12,18 +13,21 @@ import io.agentsync.model.Moment;
 import io.agentsync.model.text.Scope;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
+import java.util.Spliterator;
+import java.util.Spliterators;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,12 +70,12 @@ public final class LastSeenIndex {
   }
 
   /** Returns where an agent was seen up to a time, the latest place first. */
-  public Iterable<LastSeen> upTo(String agent, Instant horizon) {
-    return byTime
-        .computeIfAbsent(agent, this::sorted)
-        .headMap(horizon, true)
-        .descendingMap()
-        .values();
+  public Stream<LastSeen> upTo(String agent, Instant horizon) {
+    Collection<LastSeen> all =
+        byTime.computeIfAbsent(agent, this::sorted).headMap(horizon, true).descendingMap().values();
+    // The collection's own stream would count the entries first.
+    return StreamSupport.stream(
+        Spliterators.spliteratorUnknownSize(all.iterator(), Spliterator.ORDERED), false);
   }
 
   private NavigableMap<Instant, LastSeen> sorted(String agent) {
@@ -84,17 +88,15 @@ public final class LastSeenIndex {
   }
 
   Optional<LastSeen> last(String agent, Instant horizon) {
-    Iterator<LastSeen> all = upTo(agent, horizon).iterator();
-    return all.hasNext() ? Optional.of(all.next()) : Optional.empty();
+    return upTo(agent, horizon).findFirst();
   }
 
-  Optional<LastSeen> lastArrival(String agent, Instant horizon) {
-    for (LastSeen seen : upTo(agent, horizon)) {
-      if (!seen.isWithdrawalOf(agent)) {
-        return Optional.of(seen);
-      }
-    }
-    return Optional.empty();
+  Optional<LastSeen> at(String syncId, String agent, Instant horizon) {
+    return upTo(agent, horizon).filter(it -> it.syncId().equals(syncId)).findFirst();
+  }
+
+  public Optional<LastSeen> lastArrival(String agent, Instant horizon) {
+    return upTo(agent, horizon).filter(it -> !it.isWithdrawalOf(agent)).findFirst();
   }
 
   /**
@@ -179,13 +181,14 @@ public final class LastSeenIndex {
       String syncId,
       Scope scope,
       Moment moment,
+      Caller caller,
       Optional<Generation> generation,
       Optional<Gather> workerOf,
       Map<String, Optional<String>> saved) {
 
     /** Creates the entry for an agent that is not a worker there. */
     public LastSeen(String syncId, Scope scope, Moment at, Optional<Generation> generation) {
-      this(syncId, scope, at, generation, Optional.empty(), Map.of());
+      this(syncId, scope, at, Caller.UNKNOWN, generation, Optional.empty(), Map.of());
     }
 
     /** Returns the agents that have arrived in its generation, each with its last session. */
@@ -206,6 +209,10 @@ public final class LastSeenIndex {
     boolean hasPassed() {
       return workerOf.isEmpty()
           && generation.map(it -> it.completed() && it.asGather().isEmpty()).orElse(true);
+    }
+
+    boolean isAtPhase() {
+      return generation.flatMap(Generation::asPhase).isPresent();
     }
 
     public Instant at() {
@@ -234,6 +241,10 @@ public final class LastSeenIndex {
 
     boolean isWithdrawalOf(String agent) {
       return generation.filter(it -> !it.waiting().contains(agent)).isPresent();
+    }
+
+    boolean isWaitOf(String agent, Instant horizon) {
+      return openAt(horizon) && !isWithdrawalOf(agent);
     }
 
     /** Returns whether its generation was still open at a time. */

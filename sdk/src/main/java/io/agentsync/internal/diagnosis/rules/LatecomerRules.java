@@ -3,6 +3,7 @@ package io.agentsync.internal.diagnosis.rules;
 import io.agentsync.internal.diagnosis.reason.EarlierWait.GoneOn;
 import io.agentsync.internal.diagnosis.reason.EarlierWait.Latecomer;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.Left;
+import io.agentsync.internal.diagnosis.reason.Guess;
 import io.agentsync.internal.diagnosis.reason.NameList;
 import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.Busy;
@@ -14,8 +15,11 @@ import io.agentsync.model.Severity;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncStatus;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Rules for a wait in which the missing agent was on time, and the waiting agents came too late.
@@ -27,49 +31,56 @@ public final class LatecomerRules {
   private LatecomerRules() {}
 
   /**
-   * Applies if one process lets its agents wait one after another, as a loop in a single thread
-   * does: the agent's wait here has timed out, and the waiting agents came from the same session
-   * just after the previous generation timed out.
+   * Applies if agents wait one after another on one thread: the agent's wait here has timed out,
+   * and the waiting agents came on a thread of the previous generation, in the agent's process.
    */
-  static Optional<Absence> waitedInTurn(MissingAgent agent, Absence own) {
+  static Optional<Absence> waitedInTurn(MissingAgent agent) {
     Generation before = agent.at().past().previous().orElse(null);
-    Generation open = before == null ? null : agent.generation().orElse(null);
     LastSeen seen =
-        agent.lastFailure().filter(it -> it.syncId().equals(agent.here().syncId())).orElse(null);
-    boolean hasOnlyMovedOn = own.reason() instanceof GoneOn || own.reason() instanceof Left;
-    if (before == null || open == null || seen == null || !hasOnlyMovedOn) {
+        before == null
+            ? null
+            : agent
+                .lastFailure()
+                .filter(it -> it.syncId().equals(agent.here().syncId()))
+                .orElse(null);
+    Generation open = seen == null ? null : agent.generation().orElse(null);
+    if (before == null
+        || seen == null
+        || open == null
+        || !areInTurn(before, open)
+        || !seen.sessionOf(agent.id()).equals(open.first().flatMap(Arrive::session))) {
       return Optional.empty();
     }
-    Optional<String> session = sessionInTurn(before, open);
-    // A pool with too few threads has the same effect, and ThreadPoolRules can name it.
-    boolean inPool = JournalCauses.stored(before).flatMap(RootCause::pool).isPresent();
-    if (inPool || session.isEmpty() || !session.equals(seen.sessionOf(agent.id()))) {
-      return Optional.empty();
-    }
-    Latecomer reason =
-        new Latecomer(
-            endOf(before, seen.syncId()),
-            NameList.of(open.arrived()),
-            Optional.of(agent.waitBegan()),
-            true);
-    return Optional.of(agent.warning(reason));
+    NameList late = NameList.of(open.arrived());
+    return Optional.of(
+        agent.warning(
+            new Latecomer(
+                endOf(before, seen.syncId()), late, Optional.of(agent.waitBegan()), true)));
   }
 
-  /** Returns the only session of two generations, if one began when the other had timed out. */
-  private static Optional<String> sessionInTurn(Generation before, Generation next) {
-    End end = before.end().orElseThrow();
-    Optional<String> session = next.first().flatMap(Arrive::session);
-    boolean inTurn =
-        end.outcome() == SyncOutcome.TIMED_OUT
-            && next.claims().stream()
-                .allMatch(
-                    it ->
-                        !before.hasSeen(it.agent())
-                            && it.session().equals(session)
-                            && end.at().elapsedUntil(it.at()).compareTo(ThreadPoolRules.MOMENT) < 0)
-            && before.claims().stream().allMatch(it -> it.session().equals(session))
-            && allMissed(next.arrived(), before);
-    return inTurn ? session : Optional.empty();
+  /** A thread with two arrivals in one generation does not block, and so holds up no agent. */
+  private static boolean areInTurn(Generation before, Generation next) {
+    Map<List<?>, Long> earlier = arrivalsByThread(before);
+    // A sample that shows a full pool says more.
+    return before.end().orElseThrow().outcome() == SyncOutcome.TIMED_OUT
+        && sampledPool(before).isEmpty()
+        && allMissed(next.arrived(), before)
+        && next.claims().stream().allMatch(it -> it.caller().isThread())
+        && arrivalsByThread(next).entrySet().stream()
+            .allMatch(it -> it.getValue() == 1 && earlier.getOrDefault(it.getKey(), 0L) == 1);
+  }
+
+  private static Map<List<?>, Long> arrivalsByThread(Generation generation) {
+    return generation.claims().stream()
+        .collect(
+            Collectors.groupingBy(
+                it -> List.of(it.session(), it.caller().thread()), Collectors.counting()));
+  }
+
+  private static Optional<Guess> sampledPool(Generation failed) {
+    return JournalCauses.stored(failed)
+        .flatMap(RootCause::hint)
+        .filter(it -> it.kind() == Guess.Kind.IN_POOL);
   }
 
   /** Applies if the agent waited until the end of a generation that all waiting agents missed. */
@@ -95,7 +106,7 @@ public final class LatecomerRules {
     }
     return missedGeneration(agent)
         .filter(before -> before.completed() && before.spec().quorum().isPresent())
-        .filter(before -> agent.isOfThisJob(before) && !mayBeInTheNextRound(agent, before))
+        .filter(before -> agent.present().includes(before) && !mayBeInTheNextRound(agent, before))
         .map(before -> late(endOf(before, agent.here().syncId()), agent, before))
         .map(late -> new Absence(late, ending ? Severity.WARNING : own.severity()));
   }
@@ -114,7 +125,7 @@ public final class LatecomerRules {
             && before.arrived().containsAll(failed.missing())
             && end.outcome() != SyncOutcome.ABORTED
             && !(before.completed() && inRun)
-            && end.due().isAfter(began.minus(MissingAgent.SAME_JOB));
+            && end.due().isAfter(began.minus(Present.SAME_RUN));
     return late
         ? Optional.of(
             RootCause.of(
@@ -122,7 +133,7 @@ public final class LatecomerRules {
                     endOf(before, syncId),
                     NameList.of(failed.arrived()),
                     Optional.of(began),
-                    sessionInTurn(before, failed).isPresent()),
+                    areInTurn(before, failed)),
                 failed.missing()))
         : Optional.empty();
   }
@@ -179,7 +190,15 @@ public final class LatecomerRules {
     Latecomer reason =
         new Latecomer(
             missed, NameList.of(agent.here().arrived()), Optional.of(agent.waitBegan()), false);
-    return RootCause.of(reason, Set.of(agent.id()))
-        .inPool(ThreadPoolRules.heldUpLatecomers(agent, before));
+    RootCause cause = RootCause.of(reason, Set.of(agent.id()));
+    return sampledPool(before)
+        .filter(any -> !before.completed())
+        .filter(
+            any ->
+                before.claims().stream()
+                    .flatMap(it -> it.session().stream())
+                    .anyMatch(agent.waitingSessions()::contains))
+        .map(cause::hinting)
+        .orElse(cause);
   }
 }

@@ -10,6 +10,7 @@ import io.agentsync.internal.diagnosis.reason.RunningAgent.Busy;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.CatchingUp;
 import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.internal.diagnosis.reason.Timing;
+import io.agentsync.internal.diagnosis.reason.WaitProblem.Cycle.Proof;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.OutOfStep;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.RepeatedPhase;
 import io.agentsync.internal.diagnosis.rules.LastSeenIndex.LastSeen;
@@ -20,7 +21,6 @@ import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Severity;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -95,32 +95,27 @@ public record LoopRules(LastSeenIndex lastSeenIndex, Instant horizon) {
     return at.status().arrived().stream()
         .filter(waiter -> !waiter.equals(agent))
         .limit(MOST_WAITERS)
-        .flatMap(waiter -> sinceItBegan(waiter, at).stream())
+        .flatMap(waiter -> sinceItBegan(waiter, at))
         .filter(seen -> seen.hasPassed() && !seen.syncId().equals(at.status().syncId()))
         .sorted(Comparator.comparing(LastSeen::at))
         .filter(seen -> seen.sessions().containsKey(agent))
         .findFirst()
-        .filter(seen -> seen.generation().flatMap(Generation::asPhase).isEmpty())
+        .filter(seen -> !seen.isAtPhase())
         .map(LastSeen::syncId);
   }
 
   /** Returns where an agent was seen in its registration or, without one, in its session. */
-  private List<LastSeen> sinceItBegan(String agent, Facts at) {
+  private Stream<LastSeen> sinceItBegan(String agent, Facts at) {
     Optional<Instant> registered = registeredAt(agent, at);
     Optional<String> session =
         lastSeenIndex.lastArrival(agent, horizon).flatMap(it -> it.sessionOf(agent));
-    List<LastSeen> found = new ArrayList<>();
-    for (LastSeen seen : lastSeenIndex.upTo(agent, horizon)) {
-      boolean same =
-          registered.isPresent()
-              ? !seen.at().isBefore(registered.get())
-              : (session.isPresent() && session.equals(seen.sessionOf(agent)));
-      if (!same) {
-        break;
-      }
-      found.add(seen);
-    }
-    return found;
+    return lastSeenIndex
+        .upTo(agent, horizon)
+        .takeWhile(
+            seen ->
+                registered.isPresent()
+                    ? !seen.at().isBefore(registered.get())
+                    : (session.isPresent() && session.equals(seen.sessionOf(agent))));
   }
 
   /**
@@ -134,23 +129,22 @@ public record LoopRules(LastSeenIndex lastSeenIndex, Instant horizon) {
         .filter(end -> end.due().isAfter(since))
         .flatMap(End::cause)
         .map(facts -> StoredReasons.read(facts).reason())
-        .equals(Optional.of(new RepeatedPhase(phase.status().syncId())));
+        .filter(
+            it ->
+                it instanceof RepeatedPhase inside
+                    && inside.phase().equals(phase.status().syncId()))
+        .isPresent();
   }
 
   private boolean usesPhases(String agent) {
-    for (LastSeen seen : lastSeenIndex.upTo(agent, horizon)) {
-      if (seen.generation().flatMap(Generation::asPhase).isPresent()) {
-        return true;
-      }
-    }
-    return false;
+    return lastSeenIndex.upTo(agent, horizon).anyMatch(LastSeen::isAtPhase);
   }
 
   /** A member that uses {@code Phases} is registered for as long as it is running. */
   private static boolean isTeamDown(Facts at) {
     return at.status().open()
         && at.status().required().stream()
-            .flatMap(it -> at.registry().agent(it).stream())
+            .flatMap(it -> at.agent(it).stream())
             .allMatch(it -> it.liveness() == Liveness.DEAD);
   }
 
@@ -162,35 +156,25 @@ public record LoopRules(LastSeenIndex lastSeenIndex, Instant horizon) {
             .flatMap(it -> registeredAt(it, at).stream())
             .min(Comparator.naturalOrder())
             .orElse(Instant.MAX);
-    for (LastSeen seen : lastSeenIndex.upTo(agent, horizon)) {
-      if (seen.at().isBefore(began)) {
-        break;
-      }
-      if (!seen.syncId().equals(at.status().syncId())
-          && seen.workerOf().isEmpty()
-          && team.stream().anyMatch(it -> !it.equals(agent) && wasAt(it, seen.syncId()))) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  private boolean wasAt(String agent, String syncId) {
-    for (LastSeen seen : lastSeenIndex.upTo(agent, horizon)) {
-      if (seen.syncId().equals(syncId)) {
-        return seen.workerOf().isEmpty();
-      }
-    }
-    return false;
+    return lastSeenIndex
+        .upTo(agent, horizon)
+        .takeWhile(seen -> !seen.at().isBefore(began))
+        .filter(seen -> !seen.syncId().equals(at.status().syncId()) && seen.workerOf().isEmpty())
+        .flatMap(
+            seen ->
+                team.stream()
+                    .filter(it -> !it.equals(agent))
+                    .flatMap(it -> lastSeenIndex.at(seen.syncId(), it, horizon).stream()))
+        .anyMatch(seen -> seen.workerOf().isEmpty());
   }
 
   /**
-   * Applies to a deadlock that would come back after any repair.
+   * Applies to a deadlock that follows a restart, or would come back after any repair.
    *
    * @param agents the agents that are waiting for each other
    * @param blocked the sync points that the deadlock blocks
    */
-  public Optional<Reason> outOfStep(Set<String> agents, List<Facts> blocked) {
+  public Optional<Reason> outOfStep(Set<String> agents, List<Facts> blocked, Proof proof) {
     List<Facts> cycle =
         blocked.stream()
             .filter(it -> !Collections.disjoint(agents, it.status().arrived()))
@@ -199,38 +183,69 @@ public record LoopRules(LastSeenIndex lastSeenIndex, Instant horizon) {
     if (cycle.isEmpty() || cycle.stream().anyMatch(it -> it.gather().isPresent())) {
       return Optional.empty();
     }
-    Optional<Reason> repeated = repeatedPhase(agents, cycle);
-    if (repeated.isPresent()) {
-      return repeated;
-    }
     Facts first = cycle.get(0);
     boolean inRun = first.scope().run().isPresent();
-    boolean sameProcess = agents.stream().anyMatch(it -> isSameProcess(it, cycle));
-    if (!inRun && (sameProcess || agents.stream().anyMatch(it -> isStillRegistered(it, cycle)))) {
-      for (Facts point : cycle) {
-        List<String> restarted =
-            point.status().arrived().stream().filter(it -> wasRestarted(it, cycle)).toList();
-        if (!restarted.isEmpty() && usage(point).completed() > 0 && !point.isPhase()) {
-          return Optional.of(new OutOfStep(NameList.of(restarted), point.status().syncId()));
-        }
+    List<Facts> phases = cycle.stream().filter(Facts::isPhase).toList();
+    for (Facts point : cycle) {
+      List<String> back =
+          point.status().arrived().stream().filter(it -> wasRestarted(it, cycle)).toList();
+      boolean repeats = !point.isPhase() && usage(point).completed() > 0 && !back.isEmpty();
+      // In a job or run, a restarted member replays its meetings, so the deadlock comes later.
+      if (phases.size() == 1
+          && (inRun ? isLoop(cycle) || repeats : repeats && mayBeInside(point, phases.get(0)))) {
+        return Optional.of(new RepeatedPhase(proof, phases.get(0).status().syncId()));
+      } else if (repeats && !inRun && hasRunOn(agents, back.get(0), cycle)) {
+        return Optional.of(
+            new OutOfStep(proof, NameList.of(back), point.status().syncId(), phases.size() == 1));
       }
     }
     // Outside a run, a new process does not receive the outcome of a wait that it has missed.
-    return (inRun || sameProcess) && isLoop(cycle)
-        ? Optional.of(new OutOfStep(NameList.EMPTY, first.status().syncId()))
+    boolean passedByThem =
+        cycle.stream()
+            .allMatch(at -> agents.stream().anyMatch(it -> isSameProcess(it, List.of(at))));
+    return (inRun || passedByThem) && isLoop(cycle)
+        ? Optional.of(new OutOfStep(proof, NameList.EMPTY, first.status().syncId(), false))
         : Optional.empty();
   }
 
-  /** Applies if members meet inside a phase, and a restart has made only some of them repeat it. */
-  private Optional<Reason> repeatedPhase(Set<String> agents, List<Facts> cycle) {
-    List<Facts> phases = cycle.stream().filter(Facts::isPhase).toList();
-    // In a job or run, a restarted member first replays its meetings, so the deadlock comes later.
-    boolean restarted =
-        agents.stream().anyMatch(it -> wasRestarted(it, cycle))
-            || (cycle.get(0).scope().run().isPresent() && isLoop(cycle));
-    return phases.size() == 1 && restarted
-        ? Optional.of(new RepeatedPhase(phases.get(0).status().syncId()))
-        : Optional.empty();
+  private boolean wasRestarted(String agent, List<Facts> cycle) {
+    // A script has a new session for each call, so a session proves a restart only after a loop.
+    return lastPass(agent, cycle)
+        .filter(
+            pass ->
+                registeredAt(agent, cycle.get(0))
+                    .map(pass.at()::isBefore)
+                    .orElseGet(() -> pass.looping() && !isSameProcess(agent, cycle)))
+        .isPresent();
+  }
+
+  /** Returns whether any agent has kept running since a restarted one last passed a sync point. */
+  private boolean hasRunOn(Set<String> agents, String restarted, List<Facts> cycle) {
+    Instant passed = lastPass(restarted, cycle).orElseThrow().at();
+    return agents.stream()
+        .anyMatch(
+            it ->
+                registeredAt(it, cycle.get(0))
+                    .map(start -> !start.isAfter(passed))
+                    .orElseGet(() -> isSameProcess(it, cycle)));
+  }
+
+  /** Returns false if a member has passed a phase since it last passed a plain sync point. */
+  private boolean mayBeInside(Facts meeting, Facts phase) {
+    String member =
+        meeting.status().missing().stream()
+            .filter(phase.status().arrived()::contains)
+            .findFirst()
+            .orElse("");
+    Instant met =
+        Optional.ofNullable(usage(meeting).latest().get(member)).map(Pass::at).orElse(Instant.MIN);
+    return Stream.concat(
+            lastSeenIndex
+                .upTo(member, horizon)
+                .filter(it -> it.isAtPhase() && it.hasPassed())
+                .map(LastSeen::at),
+            Stream.ofNullable(usage(phase).latest().get(member)).map(Pass::at))
+        .noneMatch(met::isBefore);
   }
 
   /**
@@ -254,23 +269,6 @@ public record LoopRules(LastSeenIndex lastSeenIndex, Instant horizon) {
         .anyMatch(seen -> !seen.at().isBefore(repaired));
   }
 
-  private boolean wasRestarted(String agent, List<Facts> cycle) {
-    Pass pass = lastPass(agent, cycle).orElse(null);
-    if (pass == null) {
-      return false;
-    }
-    // A script has a new session for each call, so a session proves a restart only after a loop.
-    return registeredAt(agent, cycle.get(0))
-        .map(pass.at()::isBefore)
-        .orElseGet(() -> pass.looping() && !isSameProcess(agent, cycle));
-  }
-
-  private static boolean isStillRegistered(String agent, List<Facts> cycle) {
-    return lastPass(agent, cycle)
-        .flatMap(pass -> registeredAt(agent, cycle.get(0)).filter(it -> !it.isAfter(pass.at())))
-        .isPresent();
-  }
-
   /** Returns whether an agent is waiting in the session in which it has last passed a barrier. */
   private boolean isSameProcess(String agent, List<Facts> cycle) {
     Optional<String> session = lastPass(agent, cycle).flatMap(Pass::session);
@@ -289,7 +287,7 @@ public record LoopRules(LastSeenIndex lastSeenIndex, Instant horizon) {
   }
 
   private static Optional<Instant> registeredAt(String agent, Facts at) {
-    return at.registry().agent(agent).map(AgentInfo::registeredAt);
+    return at.agent(agent).map(AgentInfo::registeredAt);
   }
 
   private static Usage usage(Facts at) {

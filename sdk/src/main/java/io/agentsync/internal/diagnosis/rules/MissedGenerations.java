@@ -23,10 +23,9 @@ public final class MissedGenerations {
     End end = before.end().orElseThrow();
     Set<String> late = new HashSet<>(open.arrived());
     late.removeAll(before.arrived());
-    if (!end.due().plus(MissingAgent.SAME_JOB).isAfter(open.startedAt().orElse(facts.now()))) {
+    if (!end.due().plus(Present.SAME_RUN).isAfter(open.startedAt().orElse(facts.now()))) {
       // An agent that was already at work then is late, however long it took.
-      late.removeIf(
-          agent -> facts.registry().agent(agent).isEmpty() || startedAfter(end, agent, facts));
+      late.removeIf(agent -> facts.agent(agent).isEmpty() || startedAfter(end, agent, facts));
     }
     Set<String> gone = new HashSet<>(before.arrived());
     gone.retainAll(open.missing());
@@ -38,10 +37,6 @@ public final class MissedGenerations {
   }
 
   private static boolean startedAfter(End end, String agent, Facts facts) {
-    return facts
-        .registry()
-        .agent(agent)
-        .filter(it -> it.registeredAt().isAfter(end.due()))
-        .isPresent();
+    return facts.agent(agent).filter(it -> it.registeredAt().isAfter(end.due())).isPresent();
   }
 }

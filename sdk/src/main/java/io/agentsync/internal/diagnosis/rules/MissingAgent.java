@@ -1,15 +1,18 @@
 package io.agentsync.internal.diagnosis.rules;
 
 import io.agentsync.internal.diagnosis.facts.Facts;
+import io.agentsync.internal.diagnosis.facts.Facts.AgentEnd;
+import io.agentsync.internal.diagnosis.facts.Facts.SessionProcess;
 import io.agentsync.internal.diagnosis.reason.Reason;
 import io.agentsync.internal.diagnosis.reason.RootCause;
+import io.agentsync.internal.diagnosis.reason.Style;
 import io.agentsync.internal.diagnosis.rules.LastSeenIndex.LastSeen;
+import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncRecord.Mismatch;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Severity;
 import io.agentsync.model.SyncStatus;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -34,12 +37,6 @@ record MissingAgent(
     Instant horizon,
     Map<String, Long> running) {
 
-  /** A generation that ended longer before a wait began belongs to another job. */
-  static final Duration SAME_JOB = Duration.ofMinutes(10);
-
-  /** The time that an agent may take to start, to retry, or to exit after a failed wait. */
-  static final Duration REACTION = Facts.STARTUP_GRACE;
-
   /** Returns another agent, as seen from the same sync point. */
   MissingAgent other(String agent) {
     return new MissingAgent(agent, at, points, lastSeenIndex, horizon, running);
@@ -52,14 +49,15 @@ record MissingAgent(
 
   /** Returns the generation from which the agent is missing, if an agent has arrived there. */
   Optional<Generation> generation() {
-    for (String waiter : here().arrived()) {
-      for (LastSeen seen : lastSeenIndex.upTo(waiter, horizon)) {
-        if (seen.syncId().equals(here().syncId())) {
-          return seen.generation();
-        }
-      }
-    }
-    return Optional.empty();
+    return here().arrived().stream()
+        .flatMap(it -> other(it).seenHere().stream())
+        .findFirst()
+        .flatMap(LastSeen::generation);
+  }
+
+  /** Returns the agent's last record at this sync point. */
+  Optional<LastSeen> seenHere() {
+    return lastSeenIndex.at(here().syncId(), id, horizon);
   }
 
   /** Returns the sessions that are waiting for the agent. */
@@ -77,7 +75,56 @@ record MissingAgent(
   }
 
   Optional<AgentInfo> registered() {
-    return at.registry().agent(id);
+    return at.agent(id);
+  }
+
+  AgentEnd end() {
+    return at.end(id);
+  }
+
+  Present present() {
+    return new Present(this);
+  }
+
+  /** Returns the agent's own recorded failure or death. */
+  Optional<Absence> failure() {
+    return EndedAgentRules.failure(this);
+  }
+
+  boolean wasRunningAt(Instant time) {
+    return registered().isPresent() && !startedAfter(time);
+  }
+
+  /**
+   * Returns how the agent is written. The tool also holds agents, but only in gathers and teams.
+   */
+  Style style() {
+    Style arrived =
+        lastSeenIndex
+            .lastArrival(id, horizon)
+            .filter(it -> !startedAfter(it.at()))
+            .map(it -> Style.of(it.caller()))
+            .orElse(Style.UNKNOWN);
+    Registration held = registered().flatMap(any -> at.registry().registration(id)).orElse(null);
+    if (arrived != Style.UNKNOWN || held == null) {
+      return arrived;
+    } else if (held.process().isPresent()) {
+      return Style.SCRIPT;
+    }
+    return held.session().isPresent()
+            && at.gather().isEmpty()
+            && at.past().usage().phase().isEmpty()
+        ? Style.JAVA
+        : Style.UNKNOWN;
+  }
+
+  /** Returns how the agents that are waiting for this one are written. */
+  Style styleOfWaiters() {
+    return generation().stream()
+        .flatMap(it -> it.claims().stream())
+        .map(claim -> Style.of(claim.caller()))
+        .reduce(Style::and)
+        .orElse(Style.UNKNOWN);
   }
 
   boolean isAtWork() {
@@ -92,20 +139,20 @@ record MissingAgent(
     return lastSeenIndex.last(id, horizon);
   }
 
+  /** Returns what has become of the process of one of the agent's arrivals. */
+  SessionProcess processAt(LastSeen seen) {
+    return seen.sessionOf(id).map(at.registry()::processOf).orElse(SessionProcess.UNKNOWN);
+  }
+
   Optional<LastSeen> lastWait() {
     return lastSeenIndex.lastWait(id, horizon);
   }
 
-  /** Returns the agent's last wait, if that failed during this job. */
+  /** Returns the agent's last wait, if that has failed and still says where the agent is. */
   Optional<LastSeen> lastFailure() {
     return lastWait()
         .filter(seen -> seen.endBy(horizon).filter(end -> !end.outcome().success()).isPresent())
-        .filter(seen -> isOfThisJob(seen.generation().orElseThrow()));
-  }
-
-  boolean isOfThisJob(Generation ended) {
-    Instant end = ended.end().orElseThrow().due();
-    return end.isAfter(waitBegan().minus(SAME_JOB)) && !startedAfter(end);
+        .filter(seen -> present().includes(seen.generation().orElseThrow()));
   }
 
   /** Returns the refused arrivals of all agents at the sync point. */

@@ -3,6 +3,7 @@ package io.agentsync.internal.diagnosis.rules;
 import io.agentsync.internal.diagnosis.facts.Facts;
 import io.agentsync.internal.diagnosis.reason.Activity;
 import io.agentsync.internal.diagnosis.reason.Alarm;
+import io.agentsync.internal.diagnosis.reason.LastProcess;
 import io.agentsync.internal.diagnosis.reason.LastSign;
 import io.agentsync.internal.diagnosis.reason.Work;
 import io.agentsync.internal.diagnosis.rules.LastSeenIndex.LastSeen;
@@ -105,7 +106,9 @@ public record ProgressRules(AgentInfo agent, AgentActivity known, Sleeps sleeps,
         known.rejectedArrival().map(it -> it.syncId() + ": " + it.reason()),
         sampled() == Activity.UNKNOWN
             ? Optional.empty()
-            : Optional.of(sample()).filter(it -> !it.description().isEmpty()));
+            : Optional.of(sample()).filter(it -> !it.description().isEmpty()),
+        at.registry().printed(agent.agentId(), Instant.MAX).errorLine(),
+        LastProcess.UNKNOWN);
   }
 
   /**
@@ -180,6 +183,14 @@ public record ProgressRules(AgentInfo agent, AgentActivity known, Sleeps sleeps,
             .map(Activity::of)
             .filter(it -> it.outlook() == Activity.Outlook.BLOCKED || !processes.isProgress())
             .orElse(processes);
+    boolean idle = found == Activity.NETWORK || found == Activity.WAITING || found == Activity.LOCK;
+    if (idle
+        && at.registry()
+            .sample(agent.agentId())
+            .filter(it -> it.sample().unmeasured())
+            .isPresent()) {
+      found = Activity.UNMEASURED;
+    }
     if (found.outlook() != Activity.Outlook.BLOCKED && found != Activity.SYNC_POINT) {
       found =
           selfReported()

@@ -1,7 +1,10 @@
 package io.agentsync.internal.diagnosis.rules;
 
+import io.agentsync.internal.diagnosis.facts.Facts;
+import io.agentsync.internal.diagnosis.facts.Facts.SessionProcess;
 import io.agentsync.internal.diagnosis.reason.Activity;
 import io.agentsync.internal.diagnosis.reason.Alarm;
+import io.agentsync.internal.diagnosis.reason.LastProcess;
 import io.agentsync.internal.diagnosis.reason.LastSign;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.Busy;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.ExecEnded;
@@ -11,11 +14,11 @@ import io.agentsync.internal.diagnosis.reason.RunningAgent.Stuck;
 import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.internal.diagnosis.reason.Timing;
 import io.agentsync.internal.diagnosis.reason.Work;
+import io.agentsync.internal.diagnosis.rules.LastSeenIndex.LastSeen;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Severity;
 import io.agentsync.model.report.Sleeps;
-import java.time.Instant;
 import java.util.Optional;
 
 /** Rules for an agent that is running, or may be, but has not arrived. */
@@ -90,12 +93,34 @@ final class RunningAgentRules {
     return agent.registered().map(info -> agent.info(new Busy(Timing.IN_TIME, work(agent))));
   }
 
+  /**
+   * Applies if the agent is not registered, but has used a sync point. Only the process of that
+   * arrival is known, and the agent may be running in another.
+   */
+  static Optional<Absence> seenElsewhere(MissingAgent agent) {
+    return agent.lastWait().map(seen -> after(seen, agent));
+  }
+
+  private static Absence after(LastSeen seen, MissingAgent agent) {
+    Facts at = agent.at();
+    SessionProcess process = agent.processAt(seen);
+    // A process that never met the waiting ones may belong to an earlier start of the team.
+    boolean killed =
+        process.state() == LastProcess.KILLED
+            && agent.lastSeenIndex().sharesSessionWithWaiters(seen, agent);
+    LastProcess state =
+        process.state() == LastProcess.KILLED && !killed ? LastProcess.ENDED : process.state();
+    boolean advancing =
+        !killed && ProgressRules.isRecent(at.skipSleep(seen.moment()), agent.id(), at);
+    LastSign sign =
+        seen.sign().withProcess(process.label().filter(any -> state != LastProcess.ENDED));
+    Work work = Work.of(sign, advancing ? Activity.ADVANCING : Activity.UNKNOWN).with(state);
+    return agent.because(new Busy(Timing.IN_TIME, work), killed ? Severity.WARNING : Severity.INFO);
+  }
+
   private static Work work(MissingAgent agent) {
     AgentInfo info = agent.registered().orElseThrow();
     LastSign sign = LastSign.of(info).withStart(info.registeredAt());
-    return ProgressRules.of(agent)
-        .map(it -> it.work(sign))
-        .orElse(Work.of(sign, Activity.UNKNOWN))
-        .withError(agent.at().registry().printed(agent.id(), Instant.MAX).errorLine());
+    return ProgressRules.of(agent).map(it -> it.work(sign)).orElse(Work.of(sign, Activity.UNKNOWN));
   }
 }

@@ -1,22 +1,15 @@
 package io.agentsync.internal.diagnosis.rules;
 
-import io.agentsync.internal.diagnosis.reason.RootCause;
+import io.agentsync.internal.diagnosis.reason.Guess;
+import io.agentsync.internal.diagnosis.reason.Reason;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.AwaitingThread;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.Unstarted;
-import io.agentsync.internal.diagnosis.rules.LastSeenIndex.LastSeen;
-import io.agentsync.internal.syncpoint.Generation;
-import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.model.AgentActivity;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.ThreadEvidence;
 import io.agentsync.model.ThreadEvidence.State;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Rules for an agent that may be queued behind the agents that are waiting for it. A pool's queue
@@ -26,9 +19,6 @@ final class ThreadPoolRules {
 
   /** Bounds the samples that are read for a large team. Its agents usually share one pool. */
   private static final int MOST_WAITERS = 10;
-
-  /** A queued task starts, and registers its agent, within this time of getting a thread. */
-  static final Duration MOMENT = Duration.ofSeconds(1);
 
   /** The calls in which a thread waits for the tasks that it has submitted. */
   private static final Pattern AWAITS_TASKS =
@@ -40,13 +30,13 @@ final class ThreadPoolRules {
    * Applies if waiting agents occupy threads of a pool, and the agent has either not been seen, or
    * was registered in their process and has not run.
    */
-  static Optional<Absence> mayBeQueued(MissingAgent agent, Absence own) {
+  static Optional<Guess> mayBeQueued(MissingAgent agent, Reason own) {
     Optional<AgentInfo> registered = agent.registered();
     boolean hasNotRun =
         registered
             .map(info -> info.active() && hasNotRun(agent, info))
-            .orElse(own.reason() instanceof Unstarted);
-    if (!hasNotRun || own.reason() instanceof AwaitingThread) {
+            .orElse(own instanceof Unstarted);
+    if (!hasNotRun || own instanceof AwaitingThread) {
       return Optional.empty();
     }
     return agent.here().arrived().stream()
@@ -57,35 +47,7 @@ final class ThreadPoolRules {
         .filter(thread -> thread.state() == State.AT_SYNC_POINT)
         .flatMap(thread -> thread.pool().stream())
         .findFirst()
-        .map(pool -> new Absence(own.cause().inPool(Optional.of(pool)), own.severity()));
-  }
-
-  /**
-   * Returns the pool in which latecomers were queued, if they started the moment that the agents of
-   * the previous generation gave up, in the same process. The name is empty if it is unknown.
-   */
-  static Optional<String> heldUpLatecomers(MissingAgent agent, Generation before) {
-    Instant end = before.end().orElseThrow().at().wall();
-    Optional<String> sampled = JournalCauses.stored(before).flatMap(RootCause::pool);
-    MissingAgent late = agent.other(agent.here().arrived().iterator().next());
-    Set<String> sessions = sessions(before).collect(Collectors.toSet());
-    boolean sameProcess =
-        late.lastSeen().flatMap(LastSeen::generation).stream()
-            .flatMap(ThreadPoolRules::sessions)
-            .anyMatch(sessions::contains);
-    boolean startedThen =
-        late.registered()
-            .map(AgentInfo::registeredAt)
-            .filter(start -> start.isAfter(end) && start.isBefore(end.plus(MOMENT)))
-            .isPresent();
-    if (before.completed() || !sameProcess) {
-      return Optional.empty();
-    }
-    return sampled.or(() -> startedThen ? Optional.of("") : Optional.empty());
-  }
-
-  private static Stream<String> sessions(Generation generation) {
-    return generation.claims().stream().map(Arrive::session).flatMap(Optional::stream);
+        .map(Guess.Kind.IN_POOL::about);
   }
 
   private static boolean isInProcessOf(MissingAgent waiter, AgentInfo missing) {

@@ -1,7 +1,10 @@
 package io.agentsync.internal.diagnosis.rules;
 
+import io.agentsync.internal.diagnosis.reason.Guess;
+import io.agentsync.internal.diagnosis.reason.LastProcess;
 import io.agentsync.internal.diagnosis.reason.LastSign;
 import io.agentsync.internal.diagnosis.reason.NameList;
+import io.agentsync.internal.diagnosis.reason.Reason;
 import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.DuplicateAgent;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.MisspeltAgent;
@@ -15,7 +18,6 @@ import io.agentsync.internal.diagnosis.reason.WaitProblem.Aborted;
 import io.agentsync.internal.diagnosis.rules.LastSeenIndex.LastSeen;
 import io.agentsync.internal.registry.Assignment;
 import io.agentsync.internal.syncpoint.Gather;
-import io.agentsync.internal.syncpoint.SyncRecord.Mismatch;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.NearNames;
 import io.agentsync.model.Severity;
@@ -37,6 +39,8 @@ public final class UnknownAgentRules {
     SyncStatus here = agent.here();
     return agent
         .lastFailure()
+        // Before a retry, the ID may have been corrected.
+        .filter(any -> !HarmlessAbsences.isRetry(agent.at()))
         // An operator that has aborted it has called the agent back.
         .filter(
             seen ->
@@ -78,7 +82,8 @@ public final class UnknownAgentRules {
                 !seen.at().isAfter(agent.horizon())
                     && last.filter(it -> it.at().isAfter(seen.at())).isEmpty())
         .filter(seen -> awaits(seen, here) && seen.waitedUntil().isAfter(agent.waitBegan()))
-        .filter(seen -> seen.generation().orElseThrow().waiting().contains(agent.id()))
+        .filter(seen -> !seen.isWithdrawalOf(agent.id()) && !agent.startedAfter(seen.at()))
+        .filter(seen -> agent.processAt(seen).state() != LastProcess.KILLED)
         .findFirst()
         .map(
             seen -> agent.error(new OtherRun(seen.syncId(), seen.scope(), Optional.of(seen.at()))));
@@ -150,16 +155,32 @@ public final class UnknownAgentRules {
                 || agent.other(other).lastSeen().isPresent();
     return agent
         .refusals()
-        .map(Mismatch::agent)
-        .filter(stranger)
-        .filter(other -> NearNames.sameSpelling(agent.id(), other) || here.missing().size() == 1)
+        .filter(
+            it -> stranger.test(it.agent()) && mayBeMeant(agent.id(), it.agent(), here.missing()))
         .findFirst()
+        .map(it -> new MisspeltAgent(it.agent(), it.expected().contains(agent.id())))
         .or(
             () ->
                 agent
                     .lastSeenIndex()
-                    .similar(agent.id(), agent.at().registry(), stranger.and(known)))
-        .map(meant -> agent.warning(new MisspeltAgent(meant)));
+                    .similar(agent.id(), agent.at().registry(), stranger.and(known))
+                    .map(it -> new MisspeltAgent(it, false)))
+        .map(agent::warning);
+  }
+
+  /** Returns whether an agent that was refused may have been meant to be one of the missing. */
+  public static boolean mayBeMeant(String member, String refused, Set<String> missing) {
+    return NearNames.sameSpelling(member, refused) || missing.size() == 1;
+  }
+
+  /** The first agent to arrive adds itself to the team, so its own typo is not refused. */
+  static Optional<Guess> typoInWaiter(MissingAgent agent, Reason own) {
+    return own instanceof NeverSeen && agent.at().gather().isEmpty()
+        ? agent.here().arrived().stream()
+            .filter(it -> NearNames.sameSpelling(agent.id(), it))
+            .findFirst()
+            .map(Guess.Kind.TYPO_IN_WAITER::about)
+        : Optional.empty();
   }
 
   /** Applies if several processes have arrived under one name, so one may be the missing agent. */
@@ -168,7 +189,9 @@ public final class UnknownAgentRules {
         .findFirst()
         .map(
             copies ->
-                agent.warning(new DuplicateAgent(copies.getKey(), NameList.of(copies.getValue()))));
+                agent
+                    .warning(new DuplicateAgent(copies.getKey(), NameList.of(copies.getValue())))
+                    .with(it -> it.hinting(Guess.Kind.WRONG_NAME.about(""))));
   }
 
   /** Applies if no other rule does. */

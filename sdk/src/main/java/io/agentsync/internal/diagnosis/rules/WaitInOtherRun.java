@@ -3,12 +3,12 @@ package io.agentsync.internal.diagnosis.rules;
 import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.reason.Traits.Trait;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.NameInUse;
+import io.agentsync.internal.diagnosis.reason.WaitProblem.Cycle;
 import io.agentsync.internal.diagnosis.rules.LastSeenIndex.LastSeen;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Severity;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -34,7 +34,9 @@ public record WaitInOtherRun(LastSeen seen, RootCause cause) {
           CauseKind.FAILED,
           CauseKind.LEFT);
 
-  /** Applies if a proven problem in another run is holding the agent up, or has made it give up. */
+  /**
+   * Applies if a definite problem in another run is holding the agent up, or has made it give up.
+   */
   static Optional<Absence> heldUp(MissingAgent agent, Absence own, boolean ending) {
     boolean stalled = own.cause().kind() == CauseKind.SILENT && agent.isAtWork();
     // The other run is known only as it is now.
@@ -48,7 +50,7 @@ public record WaitInOtherRun(LastSeen seen, RootCause cause) {
     return agent
         .lastSeenIndex()
         .waitInOtherRun(agent.id())
-        .filter(wait -> wait.cause.is(Trait.PROVEN))
+        .filter(wait -> wait.cause.is(Trait.SELF_CONTAINED))
         .filter(wait -> wait.isOf(agent) && wait.explains(agent, own, ending))
         .map(WaitInOtherRun::asAbsence);
   }
@@ -66,26 +68,24 @@ public record WaitInOtherRun(LastSeen seen, RootCause cause) {
   }
 
   private boolean explains(MissingAgent agent, Absence own, boolean ending) {
-    Optional<Instant> ended = own.endedAt();
     End end = generation().end().orElse(null);
     if (end == null) {
-      return ended.isEmpty() && seen.waitedUntil().isAfter(agent.waitBegan());
+      return own.endedAt().isEmpty() && seen.waitedUntil().isAfter(agent.waitBegan());
     }
-    // As within one run: not if the agent has since had most of the time, or ended much later.
-    Duration head = agent.isAtWork() ? agent.here().waited().dividedBy(2) : Duration.ZERO;
     boolean lasts =
         own.is(Trait.NOT_RUNNING)
             && cause.is(Trait.NOT_RUNNING)
             && cause.agents().stream().noneMatch(id -> agent.other(id).isAtWork());
-    return (ending || lasts)
-        && end.due().isAfter(agent.waitBegan().plus(head))
-        && ended.filter(end.due().plus(MissingAgent.REACTION)::isBefore).isEmpty();
+    return (ending || lasts) && agent.present().wasHeldUpUntil(end.due(), own);
   }
 
   private Absence asAbsence() {
     return new Absence(
         cause.fromRun(seen.scope().run()),
-        cause.kind() == CauseKind.SILENT ? Severity.WARNING : Severity.ERROR);
+        cause.kind() == CauseKind.SILENT
+                || (cause.reason() instanceof Cycle it && it.proof() != Cycle.Proof.ALL_BLOCKED)
+            ? Severity.WARNING
+            : Severity.ERROR);
   }
 
   private Generation generation() {

@@ -1,6 +1,7 @@
 package io.agentsync.internal.diagnosis.text;
 
 import io.agentsync.internal.diagnosis.reason.AfterRestart;
+import io.agentsync.internal.diagnosis.reason.EarlierWait;
 import io.agentsync.internal.diagnosis.reason.EndedAgent;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.ArrivedFailed;
 import io.agentsync.internal.diagnosis.reason.NameList;
@@ -9,6 +10,9 @@ import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.reason.RootCause.ForeignWaits;
 import io.agentsync.internal.diagnosis.reason.RunningAgent;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.CatchingUp;
+import io.agentsync.internal.diagnosis.reason.Style;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent;
+import io.agentsync.internal.diagnosis.reason.WaitProblem;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.OutOfStep;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Paused;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.RepeatedPhase;
@@ -59,10 +63,6 @@ public record CauseText(
   private static final String SPENT =
       "A gather ID is used only once, so repeat the work with a new ID. In a job (AGENT_SYNC_JOB), a failed gather can be reopened and keeps its results.";
 
-  /** Ends the advice for a team in a loop that does not use {@code Phases}. */
-  static final String USE_PHASES =
-      "With Phases, one agent can be restarted alone: see \"Long-lived teams\" in docs/teams.md";
-
   private static final int FIRST_OF_MANY = 5;
   private static final int SHORT_LIST = 3;
 
@@ -85,17 +85,22 @@ public record CauseText(
   }
 
   private Wording wording() {
-    Wording usual =
-        cause
-            .reason()
-            .accept(
-                new Reason.Visitors<>(
-                    new EndedAgentText(this),
-                    new RunningAgentText(this),
-                    new UnknownAgentText(this),
-                    new EarlierWaitText(this),
-                    new WaitProblemText(this)));
-    return LagText.addTo(LastProcessText.addTo(ThreadPoolText.addTo(usual, this), this), this);
+    Wording usual = wording(cause.reason());
+    Wording facts = cause.failures().map(it -> usual.and(Text.of("; ", it))).orElse(usual);
+    return cause.guess().map(new GuessText(this, facts)::with).orElse(facts);
+  }
+
+  private Wording wording(Reason reason) {
+    if (reason instanceof EndedAgent it) {
+      return new EndedAgentText(this).of(it);
+    } else if (reason instanceof RunningAgent it) {
+      return new RunningAgentText(this).of(it);
+    } else if (reason instanceof UnknownAgent it) {
+      return new UnknownAgentText(this).of(it);
+    } else if (reason instanceof EarlierWait it) {
+      return new EarlierWaitText(this).of(it);
+    }
+    return new WaitProblemText(this).of((WaitProblem) reason);
   }
 
   /** Returns the sentences of the cause, without its advice. */
@@ -147,34 +152,65 @@ public record CauseText(
 
   /** Returns what follows the step. A team in a loop retries by itself. */
   private Text end() {
-    if (cause.isExplainedByLag()) {
-      return Text.of(".");
-    }
     return switch (cause.afterRestart()) {
       case REJOINS -> rejoining();
       case WAITS_ALONE ->
           Text.of(". No member is running. After a restart, the team continues where it was.");
       case DEADLOCKS ->
           Text.format(
-              ". Abort the wait at this phase first. Restarted alone, %s would repeat a meeting inside the phase, and wait for a member that has already finished it.",
+              ". Abort the wait at this phase first. Restarted alone, %s may repeat a meeting inside the phase, and wait for a member that has already finished it.",
               again());
       case STARTS_OVER ->
           Text.format(
-              ". Restarted alone, %s would begin again at the first sync point, which can deadlock the team, so stop every agent before you start any. %s.",
-              again(), USE_PHASES);
+              ". Restarted alone, %s may begin again at the first sync point, which can deadlock the team, so stop every agent before you start any.",
+              again());
       case REPLAYS ->
           Text.format(
-              ". Restarted in the same %1$s, %2$s will repeat all completed rounds while the others wait. To avoid that, restart the whole team in a new %1$s. %3$s.",
-              scope.noun(), again(), USE_PHASES);
+              ". Restarted in the same %1$s, %2$s may repeat all completed rounds while the others wait. To avoid that, restart the whole team in a new %1$s.",
+              scope.noun(), again());
       case UNKNOWN -> {
-        boolean inLoop =
-            cause.reason() instanceof OutOfStep
-                || cause.reason() instanceof RepeatedPhase
-                || cause.reason() instanceof CatchingUp;
+        boolean inLoop = isInPlainLoop() || cause.reason() instanceof RepeatedPhase;
         yield Text.of(
             over() && severity == Severity.ERROR && !inLoop ? retry() : ".", mayBeginAgain());
       }
     };
+  }
+
+  private boolean isInPlainLoop() {
+    return cause.reason() instanceof OutOfStep || cause.reason() instanceof CatchingUp;
+  }
+
+  /** Returns what else could be done. A log leaves this out, and {@code diagnose} lists it last. */
+  public List<Advice> alternatives() {
+    AfterRestart next = cause.afterRestart();
+    Reason reason = cause.reason();
+    Text other = Text.EMPTY;
+    if (reason instanceof OutOfStep it && it.beforePhases()) {
+      other =
+          Text.format(
+              "To let a member restart alone, remove the wait at %s. The first phase waits for the whole team anyway.",
+              it.syncId());
+    } else if (reason instanceof RepeatedPhase) {
+      other =
+          Text.of(
+              "If they meet within a phase, use a second Phases for that: see \"A subset\" in docs/teams.md.");
+    } else if (next == AfterRestart.STARTS_OVER
+        || next == AfterRestart.REPLAYS
+        || isInPlainLoop()) {
+      other =
+          Text.format(
+              "With %s, one agent can be restarted alone: see \"Long-lived teams\" in docs/teams.md.",
+              cause.style() == Style.SCRIPT ? "the phases subcommand" : "Phases");
+    } else if (next == AfterRestart.REJOINS
+        && reason instanceof EndedAgent
+        && !(reason instanceof EndedAgent.DiedWaiting)) {
+      // An excuse lasts for one phase only.
+      other =
+          Text.format(
+              "If %s %s gone for good, restart the team with a list that lacks %s.",
+              agents(), are(), them());
+    }
+    return other.isEmpty() ? List.of() : List.of(Advice.manual(other));
   }
 
   private Text mayBeginAgain() {
@@ -198,7 +234,7 @@ public record CauseText(
       return Text.format(". If %s %s hung, restart %s: %s.", agents(), are(), them(), rejoins);
     }
     if (AfterRestart.mattersFor(reason)) {
-      return Text.of(". After a restart, " + rejoins + ", and the others keep waiting.", forGood());
+      return Text.of(". After a restart, " + rejoins + ", and the others keep waiting.");
     }
     return Text.of(".");
   }
@@ -218,16 +254,6 @@ public record CauseText(
       case UNKNOWN -> late && severity != Severity.INFO;
       default -> late || reason instanceof RunningAgent.NoHeartbeat;
     };
-  }
-
-  /** An excuse lasts for one phase only. */
-  private Text forGood() {
-    return cause.reason() instanceof EndedAgent
-            && !(cause.reason() instanceof EndedAgent.DiedWaiting)
-        ? Text.format(
-            " If %s %s gone for good, restart the team with a list that lacks %s.",
-            again(), are(), them())
-        : Text.EMPTY;
   }
 
   /** Returns who has to be restarted, given the words for the agents of the cause. */

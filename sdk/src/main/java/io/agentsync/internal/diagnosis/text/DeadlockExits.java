@@ -33,8 +33,9 @@ final class DeadlockExits {
    *
    * @param agents the agents that are waiting for each other
    * @param points the sync points that the deadlock blocks
+   * @param first the words with which the first way begins, such as "Let"
    */
-  static List<Advice> of(Set<String> agents, List<Facts> points, int most) {
+  static List<Advice> of(Set<String> agents, List<Facts> points, int most, String first) {
     List<Facts> cycle =
         points.stream()
             .filter(point -> !Collections.disjoint(agents, point.status().arrived()))
@@ -46,7 +47,7 @@ final class DeadlockExits {
             .toList();
     List<Advice> exits = new ArrayList<>();
     for (Facts point : cycle) {
-      exits.add(exit(exits.isEmpty() ? "Let" : "Or let", point, agents));
+      exits.add(exit(exits.isEmpty() ? first : "Or let", point, agents));
     }
     return exits;
   }

@@ -8,6 +8,7 @@ import io.agentsync.internal.diagnosis.reason.EarlierWait.Refusal;
 import io.agentsync.internal.diagnosis.reason.EarlierWait.RunReused;
 import io.agentsync.internal.diagnosis.reason.EarlierWait.TeamMismatch;
 import io.agentsync.internal.diagnosis.reason.EarlierWait.Withdrew;
+import io.agentsync.internal.diagnosis.reason.Style;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.report.Advice;
 import io.agentsync.model.text.Text;
@@ -16,13 +17,27 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Words the reasons of an {@link EarlierWait}. */
-record EarlierWaitText(CauseText text) implements EarlierWait.Visitor<Wording> {
+record EarlierWaitText(CauseText text) {
 
   /** Larger teams are too hard to compare by eye, so only their difference is shown. */
   private static final int SMALL_TEAM = 6;
 
-  @Override
-  public Wording visit(TeamMismatch reason) {
+  Wording of(EarlierWait reason) {
+    if (reason instanceof TeamMismatch it) {
+      return teamMismatch(it);
+    } else if (reason instanceof QuorumMismatch it) {
+      return quorumMismatch(it);
+    } else if (reason instanceof Withdrew it) {
+      return withdrew(it);
+    } else if (reason instanceof GoneOn it) {
+      return waitedUntilTheEnd(it);
+    } else if (reason instanceof Latecomer it) {
+      return new LatecomerText(text, it).wording();
+    }
+    return runReused((RunReused) reason);
+  }
+
+  private Wording teamMismatch(TeamMismatch reason) {
     boolean small =
         Stream.of(reason.expected(), reason.team())
             .allMatch(
@@ -40,8 +55,7 @@ record EarlierWaitText(CauseText text) implements EarlierWait.Visitor<Wording> {
             : difference(reason));
   }
 
-  @Override
-  public Wording visit(QuorumMismatch reason) {
+  private Wording quorumMismatch(QuorumMismatch reason) {
     return refused(
         reason,
         "quorum",
@@ -50,8 +64,7 @@ record EarlierWaitText(CauseText text) implements EarlierWait.Visitor<Wording> {
             text.first(), text.all(reason.team())));
   }
 
-  @Override
-  public Wording visit(Withdrew reason) {
+  private Wording withdrew(Withdrew reason) {
     return goneOn(
         Text.format(
             "%s was canceled or gave up in generation %s of %s%s",
@@ -61,8 +74,7 @@ record EarlierWaitText(CauseText text) implements EarlierWait.Visitor<Wording> {
                 "Make sure that %s %s not canceled while waiting", text.agents(), text.are())));
   }
 
-  @Override
-  public Wording visit(GoneOn reason) {
+  private Wording waitedUntilTheEnd(GoneOn reason) {
     // The agents that were missing are not the reason for an abort, so naming them would mislead.
     Text awaited =
         reason
@@ -82,13 +94,7 @@ record EarlierWaitText(CauseText text) implements EarlierWait.Visitor<Wording> {
         Wording.longerTimeout("Start the agents closer together or use a longer timeout"));
   }
 
-  @Override
-  public Wording visit(Latecomer reason) {
-    return new LatecomerText(text, reason).wording();
-  }
-
-  @Override
-  public Wording visit(RunReused reason) {
+  private Wording runReused(RunReused reason) {
     String name = text.scope().run().orElse("?");
     Text evidence =
         Text.format(
@@ -100,14 +106,21 @@ record EarlierWaitText(CauseText text) implements EarlierWait.Visitor<Wording> {
           evidence,
           text.inGather()
               ? GatherWarnings.afterReplay(text.scope(), reason.syncId())
-              : GatherWarnings.REPLAY_AT_BARRIER);
+              : inLoop() + ". For new work, use a new job ID");
     }
     return new Wording(
         "run %s is being reused".formatted(name),
         evidence,
         text.inGather()
             ? GatherWarnings.NEW_ID
-            : "In a loop, a script needs --round or the phases subcommand. Otherwise, unless this is a restart, give each job its own run name, such as one that includes the date");
+            : (text.cause().style() == Style.JAVA ? "Unless" : inLoop() + ". Otherwise, unless")
+                + " this is a restart, give each start a new run name, such as one that includes the date");
+  }
+
+  private String inLoop() {
+    return text.cause().style() == Style.JAVA
+        ? "In a loop, put the round into the ID"
+        : "In a loop, a script needs --round or the phases subcommand";
   }
 
   /** Returns what a refused agent and the others disagree on. */
@@ -144,6 +157,14 @@ record EarlierWaitText(CauseText text) implements EarlierWait.Visitor<Wording> {
     return new Wording(
         text.headline("arrived earlier but %s no longer waiting".formatted(text.be())),
         evidence,
-        text.over() ? afterTheEnd : Advice.manual(Text.format("Have %s retry", text.agents())));
+        text.over() ? afterTheEnd : retry(text));
+  }
+
+  /** The earlier wait may belong to an earlier run, whose agents are about to come again. */
+  static Advice retry(CauseText text) {
+    return Advice.manual(
+        Text.format(
+            "Unless %s %s about to arrive again, have %s retry",
+            text.agents(), text.are(), text.them()));
   }
 }

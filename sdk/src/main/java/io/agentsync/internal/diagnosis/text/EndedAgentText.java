@@ -17,6 +17,7 @@ import io.agentsync.internal.diagnosis.reason.EndedAgent.ReportedError;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.ResultTooLarge;
 import io.agentsync.internal.diagnosis.reason.ErrorClue;
 import io.agentsync.internal.diagnosis.reason.LastSign;
+import io.agentsync.internal.diagnosis.reason.Style;
 import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.internal.syncpoint.ResultLimits.Limit;
 import io.agentsync.model.text.ExitCodes;
@@ -27,7 +28,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /** Words the reasons of an {@link EndedAgent}. */
-public record EndedAgentText(CauseText text) implements EndedAgent.Visitor<Wording> {
+public record EndedAgentText(CauseText text) {
 
   /** Introduces an error line that need not be the reason for the end of the command. */
   public static final String PRINTED = "; standard error: ";
@@ -35,21 +36,36 @@ public record EndedAgentText(CauseText text) implements EndedAgent.Visitor<Wordi
   private static final String DELIVER_A_PATH =
       "have the workers deliver a path or URL instead of the data";
 
-  public static final String FEWER_AT_A_TIME =
-      "run fewer workers at a time (atATime in Java, or -P with sync-diag fanout)";
-
-  @Override
-  public Wording visit(Exited reason) {
-    return died(reason);
+  Wording of(EndedAgent reason) {
+    if (reason instanceof Death it) {
+      return died(it);
+    } else if (reason instanceof CrashLoop it) {
+      return crashLoop(it);
+    } else if (reason instanceof Failed it) {
+      return ownError(it);
+    } else if (reason instanceof PassedOn it) {
+      return failed(it, "failed", fixTheError());
+    } else if (reason instanceof ArrivedFailed it) {
+      return failed(
+          it,
+          "reported status FAILED",
+          text.over()
+              ? fixTheError()
+              : Text.format(
+                  "Unless that was an earlier run, fix the error and restart %s", toRestart()));
+    } else if (reason instanceof ResultTooLarge it) {
+      return failed(it, "failed", "To stay within the limit, " + wayOut(it.limit()));
+    } else if (reason instanceof Left it) {
+      return left(it);
+    } else if (reason instanceof ExitLoop it) {
+      return exitLoop(it);
+    } else if (reason instanceof DiedWaiting it) {
+      return diedWaiting(it);
+    }
+    return awaitingRetry((AwaitingRetry) reason);
   }
 
-  @Override
-  public Wording visit(Died reason) {
-    return died(reason);
-  }
-
-  @Override
-  public Wording visit(CrashLoop reason) {
+  private Wording crashLoop(CrashLoop reason) {
     return new Wording(
         text.headline(Text.of(keeps(), " crashing", printed(reason.last()))),
         Text.format(
@@ -60,16 +76,21 @@ public record EndedAgentText(CauseText text) implements EndedAgent.Visitor<Wordi
             death(reason.last(), reason.restarted().isPresent()),
             restarted(reason.restarted())),
         Text.format(
-            "Restarting has not helped. Check the %s of %s and fix the crash",
-            mayLackMemory(reason.last()) ? "log and the memory use" : "log", text.agents()));
+            "%s the %s of %s and fix the crash",
+            reason.restarted().isPresent() && !text.over()
+                ? "If this restart does not help either, check"
+                : "Restarting has not helped. Check",
+            mayLackMemory(reason.last()) ? "log and the memory use" : "log",
+            text.agents()));
   }
 
-  @Override
-  public Wording visit(Failed reason) {
+  private Wording ownError(Failed reason) {
     if (isRateLimited(reason)) {
       String next = text.over() ? "" : ", and run the job again when the others have finished";
       return failed(
-          reason, "failed", "Several workers hit a rate limit, so " + FEWER_AT_A_TIME + next);
+          reason,
+          "failed",
+          "Several workers hit a rate limit, so " + fewerAtATime(text.cause().style()) + next);
     }
     return failed(
         reason, "failed", reason.clue().signal().map(this::afterStop).orElseGet(this::fixTheError));
@@ -83,19 +104,9 @@ public record EndedAgentText(CauseText text) implements EndedAgent.Visitor<Wordi
             && reason.error().filter(RateLimits::isReportedIn).isPresent());
   }
 
-  @Override
-  public Wording visit(PassedOn reason) {
-    return failed(reason, "failed", fixTheError());
-  }
-
-  @Override
-  public Wording visit(ArrivedFailed reason) {
-    return failed(reason, "reported status FAILED", fixTheError());
-  }
-
-  @Override
-  public Wording visit(ResultTooLarge reason) {
-    return failed(reason, "failed", "To stay within the limit, " + wayOut(reason.limit()));
+  public static String fewerAtATime(Style lead) {
+    return "run fewer workers at a time (%s)"
+        .formatted(lead.choose("atATime", "-P with sync-diag fanout"));
   }
 
   /** Says how to stay within a limit on results. */
@@ -105,41 +116,62 @@ public record EndedAgentText(CauseText text) implements EndedAgent.Visitor<Wordi
         : DELIVER_A_PATH;
   }
 
-  @Override
-  public Wording visit(Left reason) {
-    if (reason.how() == Left.How.FINISHED) {
-      String ago = text.over() ? "" : text.when(reason.sign().at());
-      return new Wording(
-          text.headline(
-              (text.over() ? text.were() + " not" : text.have() + " not been")
-                  + " started this time"),
-          Text.format(
-              "%s finished normally%s before this wait began",
-              text.first(), ago.isEmpty() ? "" : ago + ","),
-          text.concernsWholeTeam()
-              ? Text.of("Restart ", toRestart())
-              : Text.of("Start ", text.agents()));
-    }
-    if (reason.how() == Left.How.STOPPED) {
-      return new Wording(
-          text.headline(text.were() + " stopped before delivering"),
-          Text.format(
-              "%s was stopped%s%s", text.first(), text.when(reason.sign().at()), text.lastAction()),
-          isTooLateToRestart()
-              ? "That happens when a process is shut down or interrupted, so there may be nothing to fix"
-              : Text.of("Restart ", toRestart(), orResume()));
-    }
-    return new Wording(
-        text.headline("left without " + text.kind().arriving()),
-        Text.of(
-            text.first(), " was deregistered", text.when(reason.sign().at()), text.lastAction()),
-        afterLeaving());
+  private Wording left(Left reason) {
+    Text when = Text.of(text.when(reason.sign().at()), text.lastAction());
+    Text deregistered = Text.of(text.first(), " was deregistered", when);
+    return switch (reason.how()) {
+      case FINISHED ->
+          new Wording(
+              text.headline("ended before this wait began"),
+              deregistered,
+              Text.format(
+                  "Unless %s %s running, %s",
+                  text.agents(),
+                  text.are(),
+                  text.concernsWholeTeam()
+                      ? Text.of("restart ", toRestart())
+                      : "start " + text.them()));
+      case STOPPED, INTERRUPTED ->
+          new Wording(
+              text.headline(text.were() + " stopped before " + text.kind().arriving()),
+              Text.of(text.first(), " was stopped", when),
+              isTooLateToRestart()
+                  ? "That happens when a process is shut down or interrupted, so there may be nothing to fix"
+                  : Text.of("Restart ", toRestart(), orResume()));
+      case AFTER_ARRIVING ->
+          new Wording(
+              text.headline(
+                  "finished after "
+                      + (reason.generation() == 0
+                          ? "an earlier round"
+                          : "generation " + reason.generation())),
+              deregistered,
+              rejoins() ? Text.of("Restart ", toRestart()) : ifMeantToComeBack());
+      case EARLY ->
+          new Wording(
+              text.headline("left without " + text.kind().arriving()),
+              deregistered,
+              afterLeaving());
+    };
+  }
+
+  private Text ifMeantToComeBack() {
+    return Text.format(
+        "If %s %s meant to come back, start %s again, and have the others wait with %s",
+        text.agents(),
+        text.are(),
+        text.toRestart(text.them()),
+        text.cause().style().choose("waitForLost", "--loss-grace off"));
+  }
+
+  /** A member of a team may be stopped at any time, as in a deployment. */
+  private boolean rejoins() {
+    AfterRestart next = text.cause().afterRestart();
+    return next == AfterRestart.REJOINS || next == AfterRestart.WAITS_ALONE;
   }
 
   private Text afterLeaving() {
-    AfterRestart next = text.cause().afterRestart();
-    if (next == AfterRestart.REJOINS || next == AfterRestart.WAITS_ALONE) {
-      // A member of a team may be stopped at any time, as in a deployment.
+    if (rejoins()) {
       return Text.of("Restart ", toRestart());
     }
     String arrives = text.kind().arrive() + text.agree("s", "");
@@ -150,8 +182,7 @@ public record EndedAgentText(CauseText text) implements EndedAgent.Visitor<Wordi
             toRestart(), afterRestarting(), arrives);
   }
 
-  @Override
-  public Wording visit(ExitLoop reason) {
+  private Wording exitLoop(ExitLoop reason) {
     return new Wording(
         text.headline(keeps() + " exiting without " + text.kind().arriving()),
         Text.format(
@@ -163,12 +194,11 @@ public record EndedAgentText(CauseText text) implements EndedAgent.Visitor<Wordi
             text.lastAction(),
             restarted(reason.restarted())),
         Text.format(
-            "Restarting has not helped. Check the log of %s for a crash or an early exit",
+            "If %s should have arrived, restarting has not helped, so check the log for a crash or an early exit",
             text.agents()));
   }
 
-  @Override
-  public Wording visit(AwaitingRetry reason) {
+  private Wording awaitingRetry(AwaitingRetry reason) {
     return new Wording(
         text.headline(text.have() + " failed, and the gather is waiting for a retry"),
         Text.format(
@@ -178,8 +208,7 @@ public record EndedAgentText(CauseText text) implements EndedAgent.Visitor<Wordi
         Text.format("Restart %s, unless a launcher is about to do so", text.agents()));
   }
 
-  @Override
-  public Wording visit(DiedWaiting reason) {
+  private Wording diedWaiting(DiedWaiting reason) {
     Text where = text.say(" at %s", Optional.of(text.some(reason.syncIds()).toString()));
     if (text.inGather()) {
       return new Wording(
@@ -193,13 +222,24 @@ public record EndedAgentText(CauseText text) implements EndedAgent.Visitor<Wordi
             "its process is no longer running, but its arrival still counts",
             "their processes are no longer running, but their arrivals still count"),
         text.cause().afterRestart() == AfterRestart.UNKNOWN && !text.renewed()
-            ? Text.format("Restart %s; the others will continue either way", text.agents())
+            ? Text.format("Restart %s; this wait can complete either way", text.agents())
             : Text.of("Restart ", toRestart()));
   }
 
   private Wording died(Death death) {
     Text advice = Text.of("Restart ", toRestart());
-    if (!printed(death).isEmpty() && death.leftRunning().isEmpty()) {
+    String what = "died";
+    if (death instanceof Died it && it.orderly()) {
+      what = "exited without " + text.kind().arriving();
+      advice = afterLeaving();
+    } else if (death.sign().point().isPresent()) {
+      // Only the process of an arrival is known to have died.
+      what = "died while waiting at " + death.sign().point().get();
+      advice =
+          Text.format(
+              "Unless %s %s running again, restart %s",
+              text.agents(), text.are(), text.toRestart(text.them()));
+    } else if (!printed(death).isEmpty() && death.leftRunning().isEmpty()) {
       advice = fixTheError();
     } else if (isTooLateToRestart()) {
       advice =
@@ -215,7 +255,7 @@ public record EndedAgentText(CauseText text) implements EndedAgent.Visitor<Wordi
       advice = Text.format("%s and check whether %s ran out of memory", advice, afterRestarting());
     }
     return new Wording(
-        text.headline(Text.of("died", printed(death))),
+        text.headline(Text.of(what, printed(death))),
         Text.of(text.process(), death(death, false)),
         Text.of(advice, keepStderr(death)));
   }
@@ -269,10 +309,7 @@ public record EndedAgentText(CauseText text) implements EndedAgent.Visitor<Wordi
   }
 
   private Text vanished(Died died, boolean restarted) {
-    Text seen =
-        died.sign().at().isPresent()
-            ? Text.of("; last seen", text.say(" at %s", died.sign().point()), text.lastSeen())
-            : Text.EMPTY;
+    Text seen = died.sign().at().isPresent() ? Text.of("; last seen", text.lastSeen()) : Text.EMPTY;
     return Text.of(
         restarted
             ? " ended without recording an exit code"

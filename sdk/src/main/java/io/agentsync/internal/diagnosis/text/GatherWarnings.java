@@ -36,10 +36,6 @@ public final class GatherWarnings {
   static final String NEW_ID =
       "Unless this is a restart, put the round into the ID, or use a new job ID";
 
-  /** A sync point cannot be redone. */
-  static final String REPLAY_AT_BARRIER =
-      "In a loop, put the round into the ID, or use --round or the phases subcommand. For new work, use a new job ID";
-
   /** Explains why a later attempt may have no room for a small result (G-10). */
   public static final String SUPERSEDED =
       "The results of earlier attempts count toward the limit too, even if they are superseded. To start without them, use a new job ID.";

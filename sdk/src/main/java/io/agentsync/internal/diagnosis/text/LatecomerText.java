@@ -11,9 +11,6 @@ import java.time.Instant;
 /** Words a wait for which the waiting agents came too late. */
 record LatecomerText(CauseText text, Latecomer reason) {
 
-  private static final String USE_A_RUN =
-      "the job a run name (AGENT_SYNC_RUN or --run), so that a latecomer receives the outcome that it missed (in a loop, a script also needs --round, or else the phases subcommand)";
-
   Wording wording() {
     GoneOn missed = reason.missed();
     Text late = text.some(reason.late());
@@ -28,28 +25,31 @@ record LatecomerText(CauseText text, Latecomer reason) {
     return new Wording(
         Text.format("%s arrived only after %s had stopped waiting", late, text.agents()),
         Text.format(
-            "the agents share one process, and generation %s timed out just before that arrival",
+            "that arrival came from the same thread as one in generation %s, so the agents waited in turn",
             reason.missed().generation()),
-        "Give every agent its own thread, so that they wait at the same time");
+        "If that thread runs one agent after another, give every agent its own thread");
   }
 
   private Wording afterFailure(GoneOn missed, Text late) {
     boolean timedOut = missed.outcome() == SyncOutcome.TIMED_OUT;
     Advice advice;
     if (!text.over()) {
-      advice = Advice.manual(Text.format("Have %s retry", text.agents()));
+      advice = EarlierWaitText.retry(text);
     } else if (timedOut) {
-      advice = Wording.longerTimeout(Text.format("Start %s earlier or use a longer timeout", late));
-    } else {
       advice =
-          Advice.manual(Text.format("Restart %s sooner or use a longer loss grace period", late));
+          Wording.longerTimeout(
+              Text.format(
+                  "Unless that was an earlier run, start %s earlier or use a longer timeout",
+                  late));
+    } else {
+      advice = Advice.manual("Restart a lost agent sooner or use a longer loss grace period");
     }
     return new Wording(
         Text.format(
             "%s arrived %s generation %s had %s",
             late, after(), missed.generation(), timedOut ? "timed out" : "ended"),
         Text.format(
-            "%s had been waiting at %s, but stopped%s",
+            "%s had been waiting at %s, in a generation that ended%s",
             text.agents(), missed.syncId(), text.when(missed.ended())),
         advice);
   }
@@ -61,10 +61,9 @@ record LatecomerText(CauseText text, Latecomer reason) {
             "that generation of %s ended with %s%s, and %s arrived %s that",
             missed.syncId(), missed.outcome(), text.when(missed.ended()), late, after()),
         text.over()
-            ? "Give " + USE_A_RUN
+            ? Text.format("Start %s together with %s", late, text.agents())
             : Text.format(
-                "Unless %s %s going to arrive again, stop %s. Next time, give %s",
-                text.agents(), text.be(), late, USE_A_RUN));
+                "Unless %s %s going to arrive again, stop %s", text.agents(), text.be(), late));
   }
 
   /** Returns a phrase such as {@code 3s after}. */

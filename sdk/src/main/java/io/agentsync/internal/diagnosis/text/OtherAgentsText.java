@@ -13,6 +13,7 @@ import io.agentsync.internal.diagnosis.reason.UnknownAgent.Queued;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.UnnamedWorkers;
 import io.agentsync.internal.diagnosis.reason.Work;
 import io.agentsync.internal.syncpoint.CauseFacts;
+import io.agentsync.model.CauseKind;
 import io.agentsync.model.text.CauseTraits;
 import io.agentsync.model.text.ExitCodes;
 import io.agentsync.model.text.Phrases;
@@ -20,6 +21,7 @@ import io.agentsync.model.text.Text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Words the note on the agents whose reasons differ from the one cause that a failed wait has. */
 public final class OtherAgentsText {
@@ -41,7 +43,43 @@ public final class OtherAgentsText {
     // A stored note describes the other agents as they were earlier, or in another wait.
     return causes.stream()
         .findFirst()
+        .map(first -> withAllFailures(first, causes, List.of()))
         .map(first -> others.isEmpty() ? first : first.withOthers(Optional.of(note(others))));
+  }
+
+  /** Returns a cause with the notes on failures of several causes, so that none is hidden. */
+  public static RootCause withAllFailures(RootCause cause, List<RootCause> all, List<Text> others) {
+    List<Text> notes =
+        Stream.concat(all.stream().flatMap(it -> it.failures().stream()), others.stream())
+            .distinct()
+            .toList();
+    Text shown = Text.join("; ", notes.stream().limit(MOST_REASONS).toList());
+    int more = notes.size() - MOST_REASONS;
+    return cause.withFailures(
+        Optional.of(Text.of(shown, more > 0 ? "; " + more + " more" : ""))
+            .filter(it -> !it.isEmpty()));
+  }
+
+  public static Text earlierEnd(String agent, Optional<String> error) {
+    return Text.format(
+        "an earlier process of %s did not end normally%s", Text.agent(agent), quoted(error));
+  }
+
+  /** Words an agent's own failure, for a cause that lies elsewhere. */
+  public static Text failure(String agent, Reason reason, boolean passedOn) {
+    Optional<String> error =
+        reason instanceof Exited
+            ? inBrief(reason)
+            : Optional.of(reason.gist()).filter(it -> !it.isEmpty());
+    return Text.of(
+        Text.agent(agent),
+        reason.kind() == CauseKind.DIED && !passedOn ? " died" : " has failed",
+        passedOn ? " because its wait did" : quoted(error));
+  }
+
+  private static Text quoted(Optional<String> error) {
+    String shown = CauseFacts.beginning(error.orElse(""), CauseFacts.FACT_BYTES / 3);
+    return shown.isEmpty() ? Text.EMPTY : Text.format(" (%s)", Text.quote(shown));
   }
 
   /**
@@ -113,8 +151,8 @@ public final class OtherAgentsText {
     } else if (work.activity().isProgress()) {
       return Optional.of("making progress");
     }
-    // Anything less certain may rest on a partial view of the store (SP-22).
-    boolean certain = reason instanceof EndedAgent || reason.is(Trait.PROVEN);
+    // Anything else may rest on a partial view of the store (SP-22).
+    boolean certain = reason instanceof EndedAgent || reason.is(Trait.SELF_CONTAINED);
     return Optional.of(CauseTraits.of(reason.kind()).label(!reason.is(Trait.VAGUE)))
         .filter(label -> certain && !label.isEmpty());
   }

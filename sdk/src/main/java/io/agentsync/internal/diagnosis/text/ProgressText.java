@@ -1,8 +1,10 @@
 package io.agentsync.internal.diagnosis.text;
 
 import io.agentsync.internal.diagnosis.reason.Activity;
+import io.agentsync.internal.diagnosis.reason.LastProcess;
 import io.agentsync.internal.diagnosis.reason.LastSign;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.TimeoutTooShort;
+import io.agentsync.internal.diagnosis.reason.Style;
 import io.agentsync.internal.diagnosis.reason.Work;
 import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.model.CauseKind;
@@ -38,7 +40,9 @@ record ProgressText(CauseText text, Work work) {
       return Text.format("%s %s still working", agent, text.isOrWas());
     }
     String has = text.over() ? "had" : "has";
-    if (activity == Activity.STALLED) {
+    if (activity == Activity.UNMEASURED) {
+      return Text.format("%s %s been in this step for %s", agent, has, pause);
+    } else if (activity == Activity.STALLED) {
       return Text.format(
           "%s %s reported no progress for %s, since its last call to progress()",
           agent, has, pause);
@@ -57,8 +61,8 @@ record ProgressText(CauseText text, Work work) {
     LastSign sign = work.sign();
     if (sign.point().isPresent()) {
       return Text.format(
-          "%s is not registered and was last seen at %s%s",
-          text.first(), sign.point().get(), text.when(sign.at()));
+          "%s is not registered and was last seen at %s%s%s",
+          text.first(), sign.point().get(), text.when(sign.at()), lastProcess());
     }
     if (sign.at().isEmpty()) {
       return text.cause().kind() == CauseKind.DEADLINE_PASSED
@@ -74,6 +78,18 @@ record ProgressText(CauseText text, Work work) {
     return Text.format(
         "%s started%s and was last seen%s",
         text.firstLocated(), text.when(sign.began()), seen.isEmpty() ? " at the end" : seen);
+  }
+
+  private Text lastProcess() {
+    String process = "; the process of that arrival" + text.pid();
+    return Text.of(
+        switch (work.lastProcess()) {
+          case UNKNOWN -> "";
+          case RUNNING -> process + " " + text.isOrWas() + " still running";
+          case ENDED -> process + (text.over() ? " had" : " has") + " ended";
+          case KILLED ->
+              process + " " + text.isOrWas() + " no longer running, and did not exit normally";
+        });
   }
 
   /** Returns the clauses that follow one about the agent, each after a semicolon. */
@@ -135,6 +151,19 @@ record ProgressText(CauseText text, Work work) {
    * @param moreTime the advice to give if there is a sign of progress, and only then
    */
   Advice advice(Advice moreTime) {
+    if (work.lastProcess() == LastProcess.KILLED) {
+      return Advice.manual(
+          Text.format(
+              "Unless %s %s continued in another process, restart %s",
+              text.agents(), text.have(), text.toRestart(text.them())));
+    } else if (work.lastProcess() == LastProcess.ENDED
+        && work.activity().isProgress()
+        && text.over()) {
+      return Wording.longerTimeout(
+          Text.format(
+              "Check whether %s %s still running. If so, use a longer timeout",
+              text.agents(), text.were()));
+    }
     if (work.error().isPresent() && work.activity().outlook() != Activity.Outlook.BLOCKED) {
       return Advice.manual(
           Text.format(
@@ -153,6 +182,10 @@ record ProgressText(CauseText text, Work work) {
           text.over() ? Text.of("Check that this is not an endless loop. ", moreTime) : moreTime;
       case ADVANCING -> moreTime;
       case UNKNOWN -> howToGetEvidence();
+      case UNMEASURED ->
+          Text.format(
+              "To find out whether %s %s working or hung, have %s call progress()",
+              agents, text.are(), text.them());
       case DETACHED ->
           Text.format(
               "Restarting %s while that process runs would do the work twice. Check on the process",
@@ -183,7 +216,7 @@ record ProgressText(CauseText text, Work work) {
               text.toRestart(agents));
       case STANDARD_INPUT ->
           Text.format(
-              "Give %s the input, or close standard input by starting %s with < /dev/null",
+              "Give %s the input. If none is meant to come, start %s with < /dev/null",
               agents, text.them());
       case PIPE -> "Check the process at the other end of the pipe";
       case FILE_LOCK -> "Have the process that holds the lock release it, or stop that process";
@@ -194,12 +227,18 @@ record ProgressText(CauseText text, Work work) {
   }
 
   private Text howToGetEvidence() {
+    Style style = text.cause().style();
+    boolean registered = work.progress().isPresent() || work.sign().began().isPresent();
     String how =
-        work.progress().isPresent() || work.sign().began().isPresent()
-            ? "have %s report each step (Agent.doing in Java, or the status subcommand with --action)"
-            : "register %s (Agent or SynchronizedAgent.execute() in Java, or the exec subcommand)";
+        registered
+            ? "have %s report each step with "
+                + style.choose("Agent.doing or reportDoing", "the status subcommand and --action")
+            : "run %s with " + style.choose("execute() or as an Agent", "the exec subcommand");
     return Text.format(
-        "To find out whether %s %s working or hung, %s",
-        text.agents(), text.are(), how.formatted(text.them()));
+        "To find out whether %s %s %s, %s",
+        text.agents(),
+        text.are(),
+        registered || work.lastProcess() == LastProcess.RUNNING ? "working or hung" : "running",
+        how.formatted(text.them()));
   }
 }

@@ -12,6 +12,8 @@ import io.agentsync.internal.diagnosis.reason.Traits.Trait;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.MisspeltAgent;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.MisspeltSyncPoint;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.SpellingOfWaiter;
+import io.agentsync.internal.diagnosis.reason.WaitProblem.Cycle;
+import io.agentsync.internal.diagnosis.reason.WaitProblem.OutOfStep;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.RepeatedPhase;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.Action;
@@ -58,7 +60,7 @@ public final class Remedies {
       return List.of(Advice.runAgain(points.apply(where.syncId()).nextRun()));
     }
     if (cause.cause().afterRestart() == AfterRestart.DEADLOCKS) {
-      return repeatPhase(where.syncId());
+      return List.of(repeatPhase(where.syncId()));
     }
     Facts first = points.apply(where.syncId());
     List<Advice> wrongList = TeamChange.atPhase(first, cause);
@@ -82,6 +84,7 @@ public final class Remedies {
       }
     }
     remedies.addAll(forEndedAgents(cause, where));
+    remedies.addAll(cause.alternatives());
     return remedies;
   }
 
@@ -180,10 +183,17 @@ public final class Remedies {
           unlessOverdue(
               cause, where, () -> isProgressing(cause) ? extendOrContinue(where) : without(where));
       case ONLY_MORE_TIME -> unlessOverdue(cause, where, () -> extensions(where));
-      case BREAK_DEADLOCK ->
+      case BREAK_DEADLOCK -> unlessOverdue(cause, where, () -> exits(cause, where, facts(where)));
+      case PASS_ALONE ->
           unlessOverdue(
-              cause, where, () -> DeadlockExits.of(where.agents(), facts(where), MOST_COMMANDS));
-      case REPEAT_PHASE -> repeatPhase(((RepeatedPhase) cause.cause().reason()).phase());
+              cause,
+              where,
+              () ->
+                  exits(
+                      cause,
+                      where,
+                      List.of(points.apply(((OutOfStep) cause.cause().reason()).syncId()))));
+      case REPEAT_PHASE -> List.of(repeatPhase(((RepeatedPhase) cause.cause().reason()).phase()));
       case ABORT_ONE_SPELLING -> unlessOverdue(cause, where, () -> abortOneSpelling(cause, where));
     };
   }
@@ -198,23 +208,30 @@ public final class Remedies {
     return cause.cause().is(Trait.WRONG_TEAM) ? List.of() : moreTime(cause, where);
   }
 
-  private List<Advice> repeatPhase(String phase) {
+  private static List<Advice> exits(CauseText cause, WaitRoot where, List<Facts> at) {
+    boolean proven =
+        cause.cause().reason() instanceof Cycle it && it.proof() == Cycle.Proof.ALL_BLOCKED;
+    return DeadlockExits.of(
+        where.agents(), at, MOST_COMMANDS, proven ? "Let" : "If this is a deadlock, let");
+  }
+
+  private Advice repeatPhase(String phase) {
     String words =
-        "To let every member do %s again, run this command, and then restart the whole team:";
-    return List.of(
-        new Advice(words.formatted(phase), new Action.Abort(target(points.apply(phase)))),
-        Advice.manual(
-            "To keep this from happening again, let the subset meet in a second Phases: see \"A subset\" in docs/teams.md."));
+        "If a restart has led to this, let every member do %s again: run this command, and then restart the whole team:";
+    return new Advice(words.formatted(phase), new Action.Abort(target(points.apply(phase))));
   }
 
   private List<Advice> abortOneSpelling(CauseText cause, WaitRoot where) {
     Facts point = smallerSpelling((MisspeltSyncPoint) cause.cause().reason(), where);
     SyncStatus smallest = point.status();
     String words = "To release %s from %s, abort that generation:";
-    return List.of(
+    Advice abort =
         new Advice(
             Text.format(words, Text.agents(smallest.arrived()), smallest.syncId()),
-            new Action.Abort(target(point))));
+            new Action.Abort(target(point)));
+    // If both IDs are meant, the agents at them are in an ordinary deadlock.
+    List<Facts> cycle = where.kind() == WaitRoot.Kind.MISSING_AGENT ? List.of() : facts(where);
+    return Stream.concat(Stream.of(abort), exits(cause, where, cycle).stream()).toList();
   }
 
   private List<Advice> extendOrContinue(WaitRoot where) {

@@ -17,13 +17,33 @@ import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Text;
 
 /** Words the reasons of a {@link RunningAgent}. */
-record RunningAgentText(CauseText text) implements RunningAgent.Visitor<Wording> {
+record RunningAgentText(CauseText text) {
 
   /** While the wait is open, {@link Remedies} offers a command instead. */
   private static final Advice ONLY_A_COMMAND = Advice.manual("");
 
-  @Override
-  public Wording visit(Busy reason) {
+  Wording of(RunningAgent reason) {
+    if (reason instanceof Busy it) {
+      return busy(it);
+    } else if (reason instanceof CatchingUp it) {
+      return catchingUp(it);
+    } else if (reason instanceof Stuck it) {
+      return stuck(it);
+    } else if (reason instanceof NoHeartbeat it) {
+      return noHeartbeat(it);
+    } else if (reason instanceof ExecEnded) {
+      return execEnded();
+    } else if (reason instanceof Suspended it) {
+      return suspended(it);
+    } else if (reason instanceof NeedsPerson it) {
+      return needsPerson(it);
+    } else if (reason instanceof FailsRepeatedly it) {
+      return failsRepeatedly(it);
+    }
+    return timeoutTooShort((TimeoutTooShort) reason);
+  }
+
+  private Wording busy(Busy reason) {
     return switch (reason.timing()) {
       case IN_TIME ->
           late(
@@ -36,30 +56,25 @@ record RunningAgentText(CauseText text) implements RunningAgent.Visitor<Wording>
     };
   }
 
-  @Override
-  public Wording visit(CatchingUp reason) {
+  private Wording catchingUp(CatchingUp reason) {
     return new Wording(
-        text.headline("%s restarted and %s catching up".formatted(text.were(), text.be())),
+        text.headline(text.were() + " restarted"),
         Text.format(
-            "in a %s, a restarted agent begins again at round 1, so %s %s to repeat %s; %s",
-            text.scope().noun(),
-            text.first(),
-            text.over() ? "had" : "has",
-            Phrases.count(reason.rounds(), "round"),
-            progress().evidence()),
+            "in a %s, an agent that begins again at round 1 has to repeat %s; %s",
+            text.scope().noun(), Phrases.count(reason.rounds(), "round"), progress().evidence()),
         Text.format(
-            "Wait for %s, or restart the whole team in a new %s. %s",
-            text.agents(), text.scope().noun(), CauseText.USE_PHASES));
+            "If %s %s catching up, wait for %s, or restart the whole team in a new %s",
+            text.agents(), text.are(), text.them(), text.scope().noun()));
   }
 
-  @Override
-  public Wording visit(Stuck reason) {
+  private Wording stuck(Stuck reason) {
     String message =
         switch (reason.alarm()) {
           case DEADLOCK -> text.be() + " stuck in a deadlock of threads";
           case OVERDUE_STEP -> text.be() + " taking longer than expected";
           case UNUSUAL_PAUSE ->
               reason.work().activity().isStandstill()
+                      && reason.work().activity() != Activity.STALLED
                   ? "stopped making progress"
                   : (text.over() ? "had" : text.have()) + " been quiet for unusually long";
         };
@@ -72,8 +87,7 @@ record RunningAgentText(CauseText text) implements RunningAgent.Visitor<Wording>
         progress().advice(moreTime(wait)));
   }
 
-  @Override
-  public Wording visit(NoHeartbeat reason) {
+  private Wording noHeartbeat(NoHeartbeat reason) {
     Text evidence =
         Text.of(
             text.firstLocated(),
@@ -91,24 +105,20 @@ record RunningAgentText(CauseText text) implements RunningAgent.Visitor<Wording>
         hasEvidence(reason) ? progress().advice(check) : check);
   }
 
-  @Override
-  public Wording visit(ExecEnded reason) {
+  private Wording execEnded() {
     return new Wording(
-        text.headline(
-            "may have died, because %s exec %s ended"
-                .formatted(text.agree("its", "their"), text.one() ? "has" : "processes have")),
+        text.headline(text.agree("has lost its exec", "have lost their exec processes")),
         Text.of(
-            "no exit code was recorded, and ",
+            "exec has ended without recording an exit code, and ",
             text.process(),
-            " is not visible from here, so it may still be running",
+            " is not visible from here",
             text.lastAction()),
         Text.format(
             "Check whether %s %s still running. If not, restart %s",
             text.located(), text.are(), text.toRestart(text.them())));
   }
 
-  @Override
-  public Wording visit(Suspended reason) {
+  private Wording suspended(Suspended reason) {
     String command =
         reason
             .pid()
@@ -123,8 +133,7 @@ record RunningAgentText(CauseText text) implements RunningAgent.Visitor<Wording>
         Text.format("Resume %s with fg or with %s", text.first(), command));
   }
 
-  @Override
-  public Wording visit(NeedsPerson reason) {
+  private Wording needsPerson(NeedsPerson reason) {
     String needs = text.over() ? "needed" : text.agree("needs", "need");
     return new Wording(
         text.headline(Text.of(needs, " input from a person", text.say(" (%s)", reason.request()))),
@@ -134,8 +143,7 @@ record RunningAgentText(CauseText text) implements RunningAgent.Visitor<Wording>
         Text.of("Respond to ", text.located()));
   }
 
-  @Override
-  public Wording visit(FailsRepeatedly reason) {
+  private Wording failsRepeatedly(FailsRepeatedly reason) {
     Text whether = Text.format("Check whether %s %s ", text.located(), text.are());
     return new Wording(
         text.headline((text.over() ? "" : text.have() + " ") + "repeatedly failed to arrive"),
@@ -151,13 +159,12 @@ record RunningAgentText(CauseText text) implements RunningAgent.Visitor<Wording>
                 Text.of(
                     whether,
                     Text.format(
-                        "hanging or skipping this sync point. Restart %s or remove %s from the team",
+                        "hanging or skipping this sync point. If so, restart %s or remove %s from the team",
                         text.toRestart(text.them()),
                         text.concernsWholeTeam() ? text.agents() : text.them()))));
   }
 
-  @Override
-  public Wording visit(TimeoutTooShort reason) {
+  private Wording timeoutTooShort(TimeoutTooShort reason) {
     String evidence =
         "%s usually takes %s, but the timeout %s %s"
             .formatted(
@@ -169,7 +176,7 @@ record RunningAgentText(CauseText text) implements RunningAgent.Visitor<Wording>
         reason.work().progress().isPresent()
             && (hasEvidence(reason) || reason.work().rejected().isPresent());
     return new Wording(
-        Text.format("the timeout %s too short for %s", text.isOrWas(), text.agents()),
+        text.headline(text.over() ? "did not arrive in time" : text.have() + " not arrived yet"),
         known ? Text.of(evidence, "; ", progress().evidence()) : evidence,
         progress().advice(moreTime(ONLY_A_COMMAND)));
   }

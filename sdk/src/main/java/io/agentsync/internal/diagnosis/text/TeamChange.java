@@ -4,6 +4,7 @@ import io.agentsync.internal.diagnosis.facts.Facts;
 import io.agentsync.internal.diagnosis.reason.AfterRestart;
 import io.agentsync.internal.diagnosis.reason.EarlierWait.Refusal;
 import io.agentsync.internal.diagnosis.reason.EarlierWait.TeamMismatch;
+import io.agentsync.internal.diagnosis.reason.Guess;
 import io.agentsync.internal.diagnosis.reason.Reason;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.MisspeltAgent;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.NeverSeen;
@@ -58,17 +59,22 @@ public record TeamChange(String syncId, long generation, Scope scope, boolean de
           setting);
     }
     Text typo =
-        NearNames.of(cause.firstName().toString(), teams.omitted().known()).stream()
-            .findFirst()
+        cause
+            .cause()
+            .guess()
+            .map(Guess::about)
+            .or(
+                () ->
+                    NearNames.of(cause.firstName().toString(), teams.omitted().known()).stream()
+                        .findFirst())
             .map(
                 member ->
                     Text.format(
-                        " If %s is a typo for %s, correct it and retry.",
+                        "If %s is a typo for %s, correct it and retry.",
                         cause.agents(), Text.agent(member)))
             .orElse(Text.EMPTY);
-    return abort(
-        Text.format("%s%s To add %s to the team,", SAME.formatted(setting), typo, cause.agents()),
-        setting);
+    CharSequence first = typo.isEmpty() ? SAME.formatted(setting) : typo;
+    return abort(Text.format("%s To add %s to the team,", first, cause.agents()), setting);
   }
 
   /** Returns the advice for a phase if a list replaces a member, and otherwise none (SP-25). */
@@ -122,6 +128,9 @@ public record TeamChange(String syncId, long generation, Scope scope, boolean de
 
   /** Returns the advice for an open generation that is waiting for a name that no agent uses. */
   Advice afterTypo(CauseText cause) {
+    if (cause.cause().reason() instanceof MisspeltAgent it && it.refused()) {
+      return cause.advice();
+    }
     if (!cause.one()) {
       return abort(
           Text.format("%s If %s are the typos,", cause.advice().text(), cause.agents()), "name");

@@ -15,7 +15,6 @@ import io.agentsync.internal.diagnosis.reason.UnknownAgent.Queued;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.SpellingOfWaiter;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.UnnamedWorkers;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.Unstarted;
-import io.agentsync.model.NearNames;
 import io.agentsync.model.Severity;
 import io.agentsync.model.report.Action;
 import io.agentsync.model.report.Advice;
@@ -25,42 +24,52 @@ import io.agentsync.model.text.Text;
 import java.util.Optional;
 
 /** Words the reasons of an {@link UnknownAgent}. */
-record UnknownAgentText(CauseText text) implements UnknownAgent.Visitor<Wording> {
+record UnknownAgentText(CauseText text) {
 
-  private static final String SAME_SPELLING = "Use the same spelling in every agent";
+  Wording of(UnknownAgent reason) {
+    if (reason instanceof NeverSeen it) {
+      return neverSeen(it);
+    } else if (reason instanceof NotStartedAgain it) {
+      return notStartedAgain(it);
+    } else if (reason instanceof Queued it) {
+      return queued(it);
+    } else if (reason instanceof AwaitingThread it) {
+      return awaitingThread(it);
+    } else if (reason instanceof NameInUse it) {
+      return nameInUse(it);
+    } else if (reason instanceof OtherRun it) {
+      return otherRun(it);
+    } else if (reason instanceof MisspeltAgent it) {
+      return misspeltAgent(it);
+    } else if (reason instanceof SpellingOfWaiter it) {
+      return spellingOfWaiter(it);
+    } else if (reason instanceof AwaitsOwnResult) {
+      return awaitsOwnResult();
+    } else if (reason instanceof MisspeltSyncPoint it) {
+      return misspeltSyncPoint(it);
+    } else if (reason instanceof MisspeltGather it) {
+      return misspeltGather(it);
+    } else if (reason instanceof DuplicateAgent it) {
+      return duplicateAgent(it);
+    }
+    return unnamedWorkers((UnnamedWorkers) reason);
+  }
 
-  @Override
-  public Wording visit(NeverSeen reason) {
+  private Wording neverSeen(NeverSeen reason) {
     // An agent may work for a long time before it first uses a sync point, or use another store.
-    String open =
-        text.severity() == Severity.INFO ? " not been seen yet" : " not been seen in this store";
+    String here = "in this " + (text.scope().run().isPresent() ? text.scope().noun() : "store");
+    String open = " not been seen " + (text.severity() == Severity.INFO ? "yet" : here);
     return new Wording(
-        text.headline(text.over() ? text.were() + " never seen in this store" : text.have() + open),
+        text.headline(text.over() ? text.were() + " never seen " + here : text.have() + open),
         Text.of(
             "agents are not seen until they register or " + text.kind().arrive(),
-            strangers(reason),
-            similarWaiter()),
+            strangers(reason)),
         start());
   }
 
-  /** The first agent to arrive adds itself to the team, so its own typo is not refused. */
-  private Text similarWaiter() {
-    String missing = text.cause().agents().stream().findFirst().orElse("");
-    Text similar =
-        text.cause().waits().stream()
-            .filter(it -> !text.inGather() && it.missing().contains(missing))
-            .flatMap(it -> it.arrived().stream())
-            .filter(it -> NearNames.sameSpelling(missing, it))
-            .findFirst()
-            .map(Text::agent)
-            .orElse(Text.EMPTY);
-    return text.say("; %s has arrived, and its name may be a typo", similar);
-  }
-
-  @Override
-  public Wording visit(NotStartedAgain reason) {
+  private Wording notStartedAgain(NotStartedAgain reason) {
     return new Wording(
-        notStarted(),
+        Text.of(notSeen(), text.say(" at %s", text.cause().gather())),
         Text.format(
             "%s was last seen%s%s%s%s",
             text.first(),
@@ -71,16 +80,14 @@ record UnknownAgentText(CauseText text) implements UnknownAgent.Visitor<Wording>
         start());
   }
 
-  @Override
-  public Wording visit(Queued reason) {
+  private Wording queued(Queued reason) {
     boolean one = reason.running() == 1;
-    String ahead =
-        one
-            ? "worker that " + text.isOrWas()
-            : reason.running() + " workers that " + (text.over() ? "were" : "are");
     return new Wording(
-        reason.worker().accept(this).message(),
-        "%s may be queued behind the %s still running".formatted(text.agree("it", "they"), ahead),
+        of(reason.worker()).message(),
+        "%s %s still running"
+            .formatted(
+                Phrases.count(reason.running(), "other worker"),
+                one ? text.isOrWas() : text.over() ? "were" : "are"),
         Text.format(
             "Check the running %s first. If %s %s not queued, make sure that %s started",
             one ? "worker" : "workers",
@@ -89,8 +96,7 @@ record UnknownAgentText(CauseText text) implements UnknownAgent.Visitor<Wording>
             text.agree("it is", "they are")));
   }
 
-  @Override
-  public Wording visit(AwaitingThread reason) {
+  private Wording awaitingThread(AwaitingThread reason) {
     if (reason.ahead() > 0) {
       return new Wording(
           text.headline(text.be() + " queued"),
@@ -104,8 +110,7 @@ record UnknownAgentText(CauseText text) implements UnknownAgent.Visitor<Wording>
         "Check what is occupying the executor, or give it more threads");
   }
 
-  @Override
-  public Wording visit(NameInUse reason) {
+  private Wording nameInUse(NameInUse reason) {
     String job =
         reason.otherRun() ? text.place(Scope.ofRun(reason.run())) : "for a gather that has ended";
     return new Wording(
@@ -120,8 +125,7 @@ record UnknownAgentText(CauseText text) implements UnknownAgent.Visitor<Wording>
             text.over() ? "" : Text.format(" and start %s again", text.agents())));
   }
 
-  @Override
-  public Wording visit(OtherRun reason) {
+  private Wording otherRun(OtherRun reason) {
     String where =
         "%s %s%s".formatted(reason.syncId(), text.place(reason.scope()), text.when(reason.at()));
     Text evidence =
@@ -134,24 +138,29 @@ record UnknownAgentText(CauseText text) implements UnknownAgent.Visitor<Wording>
     Optional<String> job = text.scope().job().or(reason.scope()::job);
     if (job.isPresent()) {
       return new Wording(
-          text.headline(
-              "%s %s instead of %s".formatted(text.be(), text.place(reason.scope()), here)),
+          text.headline("%s %s instead of %s".formatted(seen(), text.place(reason.scope()), here)),
           Text.of(evidence, here),
           Text.format(
-              "Give every agent the same job (AGENT_SYNC_JOB or --job %s) and no run%s",
+              "If these agents belong together, give them the same job (AGENT_SYNC_JOB=%s) and no run%s",
               job.get(), andDeliverAgain()));
     }
     return new Wording(
-        text.headline(text.be() + " in a different run"),
+        text.headline(seen() + " in a different run"),
         Text.of(evidence, here),
-        Text.of("Give every agent the same run (AGENT_SYNC_RUN or --run)", andDeliverAgain()));
+        Text.of(
+            "If these agents belong together, give them the same run (AGENT_SYNC_RUN)",
+            andDeliverAgain()));
   }
 
-  @Override
-  public Wording visit(MisspeltAgent reason) {
+  private Wording misspeltAgent(MisspeltAgent reason) {
     Text seen = Text.agent(reason.seen());
-    Text message =
-        text.headline(Text.of(text.agree("may be a typo for ", "may be typos for "), seen));
+    Text message = notSeen();
+    if (reason.refused()) {
+      return new Wording(
+          message,
+          Text.format("%s was refused, and its own list names %s too", seen, text.firstName()),
+          Text.format("If %s is a typo, restart that agent as %s", seen, text.firstName()));
+    }
     if (text.inGather()) {
       return new Wording(
           message,
@@ -159,33 +168,26 @@ record UnknownAgentText(CauseText text) implements UnknownAgent.Visitor<Wording>
               "the lead asked for %s, which has not started, but a worker named %s has been seen",
               text.firstName(), seen),
           text.spent()
-              ? "Use the same name in the lead and the worker"
-              : Text.format("Have %s deliver under the name %s", seen, text.firstName()));
+              ? "Make sure that the lead and the worker use the same name"
+              : Text.format("If so, have %s deliver under the name %s", seen, text.firstName()));
     }
     return new Wording(
         message,
         Text.format("no agent named %s has been seen, but %s has", text.firstName(), seen),
         text.one()
-            ? Text.format("Use the same name in every agent, either %s or %s", text.agents(), seen)
-            : Text.format("Use the same name for %s in every agent", seen));
-  }
-
-  @Override
-  public Wording visit(SpellingOfWaiter reason) {
-    return new Wording(
-        text.one()
             ? Text.format(
-                "%s and %s look like two spellings of one agent",
-                Text.agent(reason.waiter()), text.firstName())
-            : text.headline(Text.of("look like other spellings of ", Text.agent(reason.waiter()))),
-        Text.format(
-            "%s has arrived, but no agent named %s has been seen",
-            Text.agent(reason.waiter()), text.firstName()),
-        SAME_SPELLING);
+                "If so, use the same name in every agent, either %s or %s", text.agents(), seen)
+            : Text.format("If so, use the same name for %s in every agent", seen));
   }
 
-  @Override
-  public Wording visit(AwaitsOwnResult reason) {
+  private Wording spellingOfWaiter(SpellingOfWaiter reason) {
+    return new Wording(
+        notSeen(),
+        Text.of(Text.agent(reason.waiter()), " has arrived"),
+        "If they are one agent, use the same spelling everywhere");
+  }
+
+  private Wording awaitsOwnResult() {
     return new Wording(
         text.headline(
             "%s waiting for %s own result".formatted(text.be(), text.agree("its", "their"))),
@@ -198,26 +200,24 @@ record UnknownAgentText(CauseText text) implements UnknownAgent.Visitor<Wording>
             text.agents(), text.agree("delivers", "deliver")));
   }
 
-  @Override
-  public Wording visit(MisspeltSyncPoint reason) {
+  private Wording misspeltSyncPoint(MisspeltSyncPoint reason) {
     return new Wording(
-        "%s and %s look like two spellings of one sync point"
-            .formatted(reason.one(), reason.other()),
+        "the team %s split between %s and %s"
+            .formatted(text.isOrWas(), reason.one(), reason.other()),
         Text.format("both require the same team {%s}", text.all(reason.team())),
-        SAME_SPELLING);
+        "If they are one sync point, use the same spelling in every agent");
   }
 
-  @Override
-  public Wording visit(MisspeltGather reason) {
+  private Wording misspeltGather(MisspeltGather reason) {
     return new Wording(
-        "%s and %s look like two spellings of one gather"
-            .formatted(reason.awaited(), reason.used()),
-        Text.format("%s used %s, which has no lead", text.agents(), reason.used()),
-        Text.of("Use the same ID in the lead and the workers", andDeliverAgain()));
+        text.headline("used %s but not %s".formatted(reason.used(), reason.awaited())),
+        reason.used() + " has no lead",
+        Text.of(
+            "If they are one gather, use the same ID in the lead and the workers",
+            andDeliverAgain()));
   }
 
-  @Override
-  public Wording visit(DuplicateAgent reason) {
+  private Wording duplicateAgent(DuplicateAgent reason) {
     boolean itsOwnCopy = text.cause().agents().contains(reason.name());
     return new Wording(
         Text.of(
@@ -227,11 +227,10 @@ record UnknownAgentText(CauseText text) implements UnknownAgent.Visitor<Wording>
         Text.format(
             "several processes%s share that name, and only the last payload counts",
             text.say(" (%s)", Optional.of(reason.processes().joined()))),
-        "Give each process its own agent name, or each job its own job ID");
+        "Make sure that each process has its own agent name, or each job its own job ID");
   }
 
-  @Override
-  public Wording visit(UnnamedWorkers reason) {
+  private Wording unnamedWorkers(UnnamedWorkers reason) {
     long count = reason.count();
     String workers = count == 0 ? "some workers" : Phrases.count(count, "more worker");
     String message =
@@ -247,34 +246,30 @@ record UnknownAgentText(CauseText text) implements UnknownAgent.Visitor<Wording>
             .formatted(text.over() ? "were" : "have been", text.scope().noun()));
   }
 
-  private Text notStarted() {
+  private String seen() {
+    return text.over() ? text.were() + " seen" : text.have() + " been seen";
+  }
+
+  private Text notSeen() {
     return text.headline(
-        Text.of(
-            text.over() ? "never" : text.have() + " not",
-            " started",
-            text.say(" on %s", text.cause().gather())));
+        text.over() ? text.were() + " never seen" : text.have() + " not been seen");
   }
 
   private Text strangers(Unstarted reason) {
-    return text.say(
-        "; the lead did not ask for %s, which may be a typo", text.some(reason.strangers()));
+    return text.say("; the lead did not ask for %s", text.some(reason.strangers()));
   }
 
+  /** The agent may be running already, and only be late or use another store. */
   private Advice start() {
-    Text scope = text.say(" in " + text.scope().noun() + " %s", text.scope().run());
-    Text step = Text.format("Start %s with this store%s", text.agents(), scope);
-    if (text.over() && text.inGather()) {
-      step =
-          Text.format(
-              "Make sure that %s %s started with this store and the lead's %s",
-              text.agents(), text.are(), text.scope().noun());
-    } else if (text.over()) {
-      // The agent may be running already, and only have been late.
-      step =
-          Text.format(
-              "Make sure that %s %s running with this store%s", text.agents(), text.are(), scope);
-    }
-    return new Advice(step, new Action.CheckStore());
+    String noun = text.scope().noun();
+    Text step =
+        text.over() && text.inGather()
+            ? Text.of("started with this store and the lead's " + noun)
+            : Text.of(
+                "running with this store", text.say(" in " + noun + " %s", text.scope().run()));
+    return new Advice(
+        Text.format("Make sure that %s %s %s", text.agents(), text.are(), step),
+        new Action.CheckStore());
   }
 
   private Text andDeliverAgain() {

@@ -3,6 +3,8 @@ package io.agentsync.internal.diagnosis.text;
 import io.agentsync.internal.diagnosis.reason.WaitProblem;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Aborted;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Canceled;
+import io.agentsync.internal.diagnosis.reason.WaitProblem.Cycle;
+import io.agentsync.internal.diagnosis.reason.WaitProblem.Cycle.Proof;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Damaged;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Deadlock;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Incomplete;
@@ -13,7 +15,6 @@ import io.agentsync.internal.diagnosis.reason.WaitProblem.RepeatedPhase;
 import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.internal.syncpoint.CauseFacts.Wait;
 import io.agentsync.internal.syncpoint.End;
-import io.agentsync.model.Severity;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Text;
 import java.util.Collections;
@@ -21,30 +22,38 @@ import java.util.List;
 import java.util.Optional;
 
 /** Words the reasons of a {@link WaitProblem}. */
-record WaitProblemText(CauseText text) implements WaitProblem.Visitor<Wording> {
+record WaitProblemText(CauseText text) {
 
   private static final String SAME_ORDER =
       "Make sure that all agents use these sync points in the same order and the same number of times";
 
-  @Override
-  public Wording visit(Deadlock reason) {
-    return new Wording(
-        waitingForEachOther(),
-        "each %s blocked at a sync point that needs %s"
-            .formatted(
-                text.isOrWas(),
-                text.cause().agents().size() == 2 ? "the other" : "one of the others"),
-        text.over() ? SAME_ORDER : "");
+  Wording of(WaitProblem reason) {
+    if (reason instanceof Deadlock it) {
+      return new Wording(waitingForEachOther(it), cycle(it), text.over() ? SAME_ORDER : "");
+    } else if (reason instanceof OutOfStep it) {
+      return outOfStep(it);
+    } else if (reason instanceof RepeatedPhase it) {
+      return repeatedPhase(it);
+    } else if (reason instanceof Aborted it) {
+      return aborted(it);
+    } else if (reason instanceof Canceled it) {
+      return canceled(it);
+    } else if (reason instanceof Damaged it) {
+      return new Wording(it.syncId() + " has damaged records", it.problem(), "");
+    } else if (reason instanceof Paused it) {
+      return paused(it);
+    } else if (reason instanceof Outage it) {
+      return outage(it);
+    }
+    return incomplete((Incomplete) reason);
   }
 
-  @Override
-  public Wording visit(OutOfStep reason) {
+  private Wording outOfStep(OutOfStep reason) {
     if (reason.restarted().isEmpty()) {
       return new Wording(
-          waitingForEachOther(),
-          "they %s at different places in a loop, so a repair would last for one round only"
-              .formatted(text.be()),
-          SAME_ORDER + ", and restart the whole team");
+          waitingForEachOther(reason),
+          cycle(reason) + "; they have passed these sync points before",
+          SAME_ORDER + ", and restart the whole team, because a repair lasts for one round only");
     }
     List<String> restarted = reason.restarted().known();
     boolean one = restarted.size() == 1 && !reason.restarted().cut();
@@ -53,41 +62,54 @@ record WaitProblemText(CauseText text) implements WaitProblem.Visitor<Wording> {
             .filter(it -> !Collections.disjoint(it.missing(), restarted))
             .map(Wait::syncId)
             .toList();
+    Text who = text.some(reason.restarted());
     return new Wording(
         Text.format(
-            "%s: %s %s restarted and began again at %s",
-            deadlock(), text.some(reason.restarted()), one ? "was" : "were", reason.syncId()),
-        "the rest of the team %s waiting for %s %s"
+            "%s%s %s waiting at %s again",
+            label(reason),
+            who,
+            one ? text.isOrWas() : text.over() ? "were" : "are",
+            reason.syncId()),
+        "the rest of the team has passed that sync point, and %s waiting for %s %s"
             .formatted(
                 text.isOrWas(),
                 one ? "it" : "them",
-                places.isEmpty() ? "at another sync point" : "at " + Phrases.some(places)),
-        "Restart the whole team, and stop every agent before you start any. "
-            + CauseText.USE_PHASES);
+                places.isEmpty() ? "elsewhere" : "at " + Phrases.some(places)),
+        reason.beforePhases() && !text.over()
+            ? Text.EMPTY
+            : Text.format(
+                "If %s %s restarted, restart the whole team, and stop every agent before you start any",
+                who, one ? "was" : "were"));
   }
 
-  @Override
-  public Wording visit(RepeatedPhase reason) {
+  private Wording repeatedPhase(RepeatedPhase reason) {
     return new Wording(
-        waitingForEachOther(),
-        "they meet inside the phase %s, which only some of them have had to repeat after a restart"
-            .formatted(reason.phase()),
+        waitingForEachOther(reason),
+        cycle(reason),
         text.over()
-            ? "Abort the wait at %s, so that every member does that phase again, and restart the whole team"
+            ? "If a restart has led to this, abort the wait at %s, so that every member does that phase again, and restart the whole team"
                 .formatted(reason.phase())
             : "");
   }
 
-  private Text waitingForEachOther() {
-    return Text.format("%s: %s %s waiting for each other", deadlock(), text.agents(), text.be());
+  private Text waitingForEachOther(Cycle reason) {
+    return Text.format("%s%s %s waiting for each other", label(reason), text.agents(), text.be());
   }
 
-  private String deadlock() {
-    return text.over() || text.severity() == Severity.ERROR ? "deadlock" : "possible deadlock";
+  private String cycle(Cycle reason) {
+    return "each %s at a sync point that needs %s"
+        .formatted(
+            reason.proof() == Proof.ALL_BLOCKED
+                ? text.isOrWas() + " blocked"
+                : text.over() ? "had arrived" : "has arrived",
+            text.cause().agents().size() == 2 ? "the other" : "one of the others");
   }
 
-  @Override
-  public Wording visit(Aborted reason) {
+  private static String label(Cycle reason) {
+    return reason.proof() == Proof.ALL_BLOCKED ? "deadlock: " : "";
+  }
+
+  private Wording aborted(Aborted reason) {
     if (reason.actor().isEmpty() && text.occasion() == CauseText.Occasion.EARLIER_ATTEMPT) {
       return new Wording(
           "replaced by a new attempt", Text.quote(Phrases.reason(reason.note())), "");
@@ -101,8 +123,7 @@ record WaitProblemText(CauseText text) implements WaitProblem.Visitor<Wording> {
             text.say(" with %s", operator.map(Text::agent).orElse(Text.EMPTY))));
   }
 
-  @Override
-  public Wording visit(Canceled reason) {
+  private Wording canceled(Canceled reason) {
     return new Wording(
         "%s was canceled by %s"
             .formatted(text.scope().job().map("job "::concat).orElse("the job"), reason.actor()),
@@ -110,24 +131,18 @@ record WaitProblemText(CauseText text) implements WaitProblem.Visitor<Wording> {
         "Nothing needs repair. To do the work after all, use a new job ID");
   }
 
-  @Override
-  public Wording visit(Damaged reason) {
-    return new Wording(reason.syncId() + " has damaged records", reason.problem(), "");
-  }
-
-  @Override
-  public Wording visit(Paused reason) {
+  private Wording paused(Paused reason) {
     return new Wording(
         text.headline("did not run for " + Phrases.time(reason.length())),
         Text.format(
             "%s process was suspended or paused, for example by Ctrl-Z or a long garbage collection, and the deadline passed meanwhile%s",
             text.isOwnPause() ? "this" : text.agree("its", "their"),
             text.say("; still missing: %s", text.all(reason.missing()))),
-        Text.of("Find out what paused ", text.agents()));
+        Text.format(
+            "Check what paused %s, and whether the missing agents were running", text.agents()));
   }
 
-  @Override
-  public Wording visit(Outage reason) {
+  private Wording outage(Outage reason) {
     return new Wording(
         "an outage made the store unreachable for at least " + Phrases.time(reason.length()),
         Text.of(
@@ -137,8 +152,7 @@ record WaitProblemText(CauseText text) implements WaitProblem.Visitor<Wording> {
         "Check that the server is running and reachable");
   }
 
-  @Override
-  public Wording visit(Incomplete reason) {
+  private Wording incomplete(Incomplete reason) {
     return new Wording(
         Text.format(
             "the recorded cause%s is %s", text.say(" for %s", text.agents()), reason.kind()),

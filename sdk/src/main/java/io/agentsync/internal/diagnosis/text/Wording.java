@@ -22,6 +22,20 @@ record Wording(Text message, Text evidence, Advice advice) {
     this(message, evidence, Advice.manual(advice));
   }
 
+  /** Adds to the evidence. */
+  Wording and(CharSequence more) {
+    return new Wording(message, Text.of(evidence, more), advice);
+  }
+
+  Wording with(Advice other) {
+    return new Wording(message, evidence, other);
+  }
+
+  /** Puts a check before the advice. */
+  Wording after(CharSequence check) {
+    return advice.text().isEmpty() ? this : with(advice.after(check));
+  }
+
   static Advice longerTimeout(CharSequence text) {
     return new Advice(Text.of(text), new Action.LongerTimeout());
   }

@@ -5,8 +5,12 @@ import io.agentsync.internal.follow.ActivityLog;
 import io.agentsync.internal.machine.SystemTime;
 import io.agentsync.internal.registry.ActivitySample;
 import io.agentsync.internal.sampling.SampledAgents;
+import io.agentsync.internal.syncpoint.Caller;
+import io.agentsync.internal.syncpoint.Caller.Kind;
 import io.agentsync.journal.JournalName;
 import io.agentsync.model.TimeSource;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Follows what a session's agents are doing between changes of the registry: their steps, their
@@ -14,11 +18,15 @@ import io.agentsync.model.TimeSource;
  */
 public final class ActivityTracker {
 
+  /** The name of the threads that complete the futures of waits. */
+  public static final String CALLBACKS = "agent-sync-callbacks";
+
   private final TimeSource time;
   private final Heartbeats heartbeats;
   private final ActivityLog activityLog;
   private final SampledAgents sampled;
   private final WantedArrivals arrivals = new WantedArrivals();
+  private final Map<JournalName, Thread> executing = new ConcurrentHashMap<>();
 
   ActivityTracker(TimeSource time, Heartbeats heartbeats, ActivityLog activityLog) {
     this.time = time;
@@ -44,6 +52,26 @@ public final class ActivityTracker {
     if (time == SystemTime.INSTANCE || time instanceof StoreClock) {
       sampled.add(agent, sampling);
     }
+  }
+
+  /** Notes that the calling thread runs an agent's code, until {@link #endExecution}. */
+  public void beginExecution(JournalName agent) {
+    executing.put(agent, Thread.currentThread());
+    sampled.pin(agent);
+  }
+
+  public void endExecution(JournalName agent, Thread thread) {
+    executing.remove(agent, thread);
+  }
+
+  /** Describes the calling thread, which is making an agent arrive. */
+  public Caller caller(JournalName agent) {
+    Thread calling = Thread.currentThread();
+    // A callback on one of the library's threads only continues what the agent's thread has begun.
+    boolean background =
+        !executing.getOrDefault(agent, calling).equals(calling)
+            && !calling.getName().startsWith(CALLBACKS);
+    return new Caller(background ? Kind.BACKGROUND_THREAD : Kind.THREAD, calling.getId());
   }
 
   private boolean write(JournalName agent, ActivitySample sample) {

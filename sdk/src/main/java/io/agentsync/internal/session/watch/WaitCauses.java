@@ -5,8 +5,9 @@ import io.agentsync.internal.diagnosis.FailedWaits.Failure;
 import io.agentsync.internal.diagnosis.GatherOutcomes;
 import io.agentsync.internal.diagnosis.reason.EarlierWait.RunReused;
 import io.agentsync.internal.diagnosis.reason.RootCause;
+import io.agentsync.internal.diagnosis.reason.Style;
+import io.agentsync.internal.diagnosis.rules.Interruptions;
 import io.agentsync.internal.diagnosis.rules.JournalCauses;
-import io.agentsync.internal.diagnosis.rules.PausedProcess;
 import io.agentsync.internal.evidence.WaitExplainer;
 import io.agentsync.internal.evidence.WaitExplainer.Answer;
 import io.agentsync.internal.evidence.WaitExplainer.Wait;
@@ -229,7 +230,7 @@ public final class WaitCauses {
 
   /** Returns the cause with which a generation ends at its deadline. */
   Optional<RootCause> ofDeadline(Generation open, Instant deadline, Moment now) {
-    Optional<PausedProcess> pause = pauseAt(deadline);
+    Optional<Duration> pause = pauseAt(deadline);
     Optional<RootCause> found =
         open instanceof Gather gather ? ofGather(gather, deadline) : ofBarrier(open, deadline);
     if (pause.isEmpty()) {
@@ -241,7 +242,7 @@ public final class WaitCauses {
             .map(Arrive::agent)
             .collect(Collectors.toSet());
     Duration waited = open.first().map(Arrive::at).orElse(open.openedAt()).elapsedUntil(now);
-    return pause.get().ofTimeout(found, own, open.missing(), waited);
+    return Interruptions.ofPause(pause.get(), waited, found, own, open.missing());
   }
 
   private Optional<RootCause> ofBarrier(Generation open, Instant deadline) {
@@ -287,10 +288,10 @@ public final class WaitCauses {
   }
 
   /** Returns the pause of this process that included a deadline. */
-  private Optional<PausedProcess> pauseAt(Instant deadline) {
+  private Optional<Duration> pauseAt(Instant deadline) {
     long nanos = context.ticker().nanos();
     long ago = Duration.between(deadline, context.time().now().wall()).toMillis();
-    return context.pauses().at(nanos - TimeUnit.MILLISECONDS.toNanos(ago)).map(PausedProcess::new);
+    return context.pauses().at(nanos - TimeUnit.MILLISECONDS.toNanos(ago));
   }
 
   /**
@@ -433,7 +434,8 @@ public final class WaitCauses {
         && !call.lookback().namesLatest(state)
         && !collects(call.agent(), ended, now)) {
       return Optional.of(
-              RootCause.of(new RunReused(point.id(), Optional.of(end.due())), Set.of(call.agent())))
+              RootCause.of(new RunReused(point.id(), Optional.of(end.due())), Set.of(call.agent()))
+                  .with(Style.of(call.caller())))
           .map(ofCall);
     }
     Optional<RootCause> cause = JournalCauses.of(point.id(), ended);
@@ -443,16 +445,12 @@ public final class WaitCauses {
           ofEnd(ended, end.due(), any -> true)
               .or(() -> Optional.of(FailedWaits.ofTimeout(point.id(), scope, state, ended)));
     }
-    Optional<PausedProcess> pause =
+    Optional<Duration> pause =
         call != null && end.outcome() == SyncOutcome.TIMED_OUT
             ? pauseAt(end.due())
             : Optional.empty();
     return cause
-        .map(
-            facts ->
-                Failure.of(point.id(), scope, ended, facts)
-                    .explanation(pause.map(PausedProcess::length))
-                    .to(audience()))
+        .map(facts -> Failure.of(point.id(), scope, ended, facts).explanation(pause).to(audience()))
         .or(
             () ->
                 call == null || result.late()

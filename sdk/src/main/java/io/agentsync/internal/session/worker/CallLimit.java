@@ -180,6 +180,7 @@ final class CallLimit implements TimeLimit {
         arrival.payload(),
         arrival.blocking(),
         arrival.membership(),
+        arrival.caller(),
         arrival.at());
   }
 

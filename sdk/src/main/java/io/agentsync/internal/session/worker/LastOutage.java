@@ -1,7 +1,8 @@
 package io.agentsync.internal.session.worker;
 
+import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.reason.StoredReasons;
-import io.agentsync.internal.diagnosis.rules.InterruptedStore;
+import io.agentsync.internal.diagnosis.rules.Interruptions;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncRecord;
 import io.agentsync.internal.syncpoint.SyncRecord.Timeout;
@@ -67,17 +68,18 @@ final class LastOutage {
       return end;
     }
     Duration length = firstFailure.elapsedUntil(lastFailure);
-    InterruptedStore outage =
-        new InterruptedStore(
-            length.compareTo(TO_NOTICE) < 0 ? TO_NOTICE : length, Set.copyOf(calling));
+    RootCause cause =
+        Interruptions.ofOutage(
+            length.compareTo(TO_NOTICE) < 0 ? TO_NOTICE : length,
+            timeout.cause().map(StoredReasons::read),
+            Set.copyOf(calling),
+            open.missing());
     return new Timeout(
         timeout.op(),
         timeout.generation(),
         timeout.nonce(),
         timeout.deadline(),
-        Optional.of(
-            StoredReasons.write(
-                outage.ofTimeout(timeout.cause().map(StoredReasons::read), open.missing()))),
+        Optional.of(StoredReasons.write(cause)),
         timeout.at());
   }
 }

@@ -44,6 +44,7 @@ import io.agentsync.internal.diagnosis.reason.UnknownAgent.SpellingOfWaiter;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.UnnamedWorkers;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Aborted;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Canceled;
+import io.agentsync.internal.diagnosis.reason.WaitProblem.Cycle.Proof;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Damaged;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Deadlock;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Incomplete;
@@ -83,7 +84,12 @@ class StoredReasonsTest {
   private static final NameList TEAM = NameList.of(List.of("a", "b"));
   private static final LastSign SIGN =
       new LastSign(
-          Optional.of("pid 7 on host"), THEN, LATER, Optional.empty(), Optional.of("indexing"));
+          Optional.of("pid 7 on host"),
+          THEN,
+          LATER,
+          Optional.empty(),
+          Optional.of("indexing"),
+          Optional.empty());
   private static final LastSign AT_P = LastSign.seen(THEN, Optional.of("p"));
   private static final Work WORK =
       new Work(
@@ -94,7 +100,9 @@ class StoredReasonsTest {
           Optional.of(MINUTE.plusSeconds(1)),
           Optional.of(MINUTE.plusSeconds(2)),
           TEXT,
-          Optional.of(new Work.Sample("in send", List.of("in send"), Optional.of(MINUTE))));
+          Optional.of(new Work.Sample("in send", List.of("in send"), Optional.of(MINUTE))),
+          Optional.empty(),
+          LastProcess.UNKNOWN);
 
   static Stream<Reason> examples() {
     Exited exited =
@@ -108,6 +116,7 @@ class StoredReasonsTest {
     return Stream.of(
         exited,
         new Died(TEXT, SIGN, Optional.empty()),
+        new Died(Optional.empty(), SIGN, Optional.empty(), ErrorClue.NONE, true),
         new CrashLoop(2, exited, LATER),
         new Failed(
             TEXT, SIGN, new ErrorClue(Optional.of("A.parse(A.java:7)"), ErrorClue.Stderr.NONE)),
@@ -118,8 +127,10 @@ class StoredReasonsTest {
         new ResultTooLarge(Limit.RESULT, "in other words"),
         new Failed(Optional.of("the API says: " + Limit.RESULT.words()), LastSign.NONE),
         new Left(SIGN),
-        new Left(SIGN, Left.How.STOPPED),
-        new Left(SIGN, Left.How.FINISHED),
+        new Left(SIGN, Left.How.STOPPED, 0),
+        new Left(SIGN, Left.How.INTERRUPTED, 0),
+        new Left(SIGN, Left.How.AFTER_ARRIVING, 3),
+        new Left(SIGN, Left.How.FINISHED, 0),
         new ExitLoop(3, SIGN, LATER),
         new DiedWaiting(TEAM),
         new Busy(Timing.IN_TIME, WORK),
@@ -143,7 +154,8 @@ class StoredReasonsTest {
         new AwaitingThread(0),
         new AwaitingThread(4),
         new AwaitingRetry("disk full", MINUTE),
-        new MisspeltAgent("b"),
+        new MisspeltAgent("b", false),
+        new MisspeltAgent("b", true),
         new SpellingOfWaiter("b"),
         new AwaitsOwnResult(),
         new MisspeltSyncPoint("p", "q", TEAM),
@@ -157,10 +169,13 @@ class StoredReasonsTest {
         new Latecomer(gone, TEAM, LATER, false),
         new Latecomer(gone, TEAM, LATER, true),
         new RunReused("p", THEN),
-        new Deadlock(),
-        new OutOfStep(TEAM, "p"),
-        new RepeatedPhase("p"),
-        new OutOfStep(NameList.EMPTY, "p"),
+        new Deadlock(Proof.ALL_BLOCKED),
+        new Deadlock(Proof.NONE),
+        new Deadlock(Proof.MAY_CONTINUE),
+        new OutOfStep(Proof.ALL_BLOCKED, TEAM, "p", false),
+        new OutOfStep(Proof.ALL_BLOCKED, TEAM, "p", true),
+        new RepeatedPhase(Proof.ALL_BLOCKED, "p"),
+        new OutOfStep(Proof.NONE, NameList.EMPTY, "p", false),
         new CatchingUp(Timing.PASSED, 40, WORK),
         new Aborted(Optional.of("ops"), TEXT),
         new Canceled("ops", TEXT),
@@ -200,10 +215,46 @@ class StoredReasonsTest {
         RootCause.of(new Left(SIGN), Set.of())
             .about(Set.of("a"), List.of(new Wait("p", Set.of("b"), Set.of("a"))))
             .fromRun(RUN)
-            .inPool(Optional.of(""))
+            .withFailures(TEXT.map(Text::quote))
+            .with(Style.SCRIPT)
             .withOthers(TEXT.map(Text::quote));
 
     assertThat(stored(cause)).isEqualTo(cause);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aHintIsReadAsItWasWritten(Guess.Kind kind) {
+    RootCause cause = RootCause.of(Busy.TOO_LATE, Set.of("a")).hinting(kind.about("b"));
+
+    assertThat(stored(cause)).isEqualTo(cause);
+  }
+
+  @Test
+  void whatAnEarlierVersionHasStoredAboutAScriptThatIsBehindIsReadAsAGuess() {
+    CauseFacts old =
+        CauseFacts.of(CauseKind.LEFT, Set.of("a")).with(Fact.BEHIND, "b").with(Fact.MISSED, 2);
+
+    assertThat(StoredReasons.read(old).guess()).contains(new Guess(Guess.Kind.BEHIND, "b", 2));
+  }
+
+  @Test
+  void aSharedThreadThatAnEarlierVersionHasInferredIsReadAsAGuess() {
+    GoneOn gone = new GoneOn("p", 2, SyncOutcome.TIMED_OUT, THEN, Optional.empty());
+    Reason late = new Latecomer(gone, TEAM, LATER, false);
+    CauseFacts old = StoredReasons.write(RootCause.of(late, Set.of("c"))).with(Fact.SERIAL, true);
+
+    assertThat(StoredReasons.read(old))
+        .returns(late, RootCause::reason)
+        .returns(Optional.of(Guess.Kind.IN_POOL.about("")), RootCause::guess);
+  }
+
+  /** An earlier version would word it as a certain one. */
+  @Test
+  void aPossibleDeadlockIsNotStoredWithTheKindOfADeadlock() {
+    RootCause cause = RootCause.of(new Deadlock(Proof.MAY_CONTINUE), Set.of("a", "b"));
+
+    assertThat(StoredReasons.write(cause).kind()).isEqualTo(CauseKind.DEADLINE_PASSED);
   }
 
   @ParameterizedTest
@@ -212,7 +263,8 @@ class StoredReasonsTest {
     CauseFacts facts = CauseFacts.of(kind, Set.of("a"));
     for (Fact fact : Fact.values()) {
       assertThat(StoredReasons.read(facts).kind()).isEqualTo(kind);
-      facts = facts.with(fact, "...");
+      // That fact stands for a kind of its own.
+      facts = fact == Fact.PROOF ? facts : facts.with(fact, "...");
     }
   }
 

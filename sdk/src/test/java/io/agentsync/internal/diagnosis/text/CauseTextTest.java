@@ -30,7 +30,7 @@ class CauseTextTest {
       delimiter = '|',
       value = {
         "SILENT           | a is hanging. If so, restart it | a and b are hanging. If so, restart them",
-        "FAILS_REPEATEDLY | Restart it or remove it | Restart them or remove them",
+        "FAILS_REPEATEDLY | restart it or remove it | restart them or remove them",
         "LEFT             | that it arrives | that they arrive",
         "NEVER_STARTED    | that a is running | that a and b are running",
       })

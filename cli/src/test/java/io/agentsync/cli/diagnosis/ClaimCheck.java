@@ -1,0 +1,227 @@
+package io.agentsync.cli.diagnosis;
+
+import io.agentsync.cli.diagnosis.PlayedAgent.Call;
+import io.agentsync.cli.diagnosis.PlayedAgent.End;
+import io.agentsync.cli.diagnosis.RandomProgram.Style;
+import io.agentsync.internal.diagnosis.RootCauses;
+import io.agentsync.internal.diagnosis.RootCauses.Root;
+import io.agentsync.internal.diagnosis.reason.EarlierWait.GoneOn;
+import io.agentsync.internal.diagnosis.reason.EarlierWait.Latecomer;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.CrashLoop;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.Death;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.DiedWaiting;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.Left;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.ReportedError;
+import io.agentsync.internal.diagnosis.reason.LastProcess;
+import io.agentsync.internal.diagnosis.reason.Reason;
+import io.agentsync.internal.diagnosis.reason.RootCause;
+import io.agentsync.internal.diagnosis.reason.RunningAgent.TimeoutTooShort;
+import io.agentsync.internal.diagnosis.reason.StoredReasons;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.NeverSeen;
+import io.agentsync.internal.diagnosis.reason.WaitProblem.Cycle;
+import io.agentsync.internal.diagnosis.reason.WaitProblem.Cycle.Proof;
+import io.agentsync.internal.diagnosis.reason.WaitProblem.OutOfStep;
+import io.agentsync.internal.evidence.Subject;
+import io.agentsync.internal.syncpoint.CauseFacts.Wait;
+import io.agentsync.model.CauseKind;
+import io.agentsync.model.Severity;
+import io.agentsync.model.SyncStatus;
+import io.agentsync.model.text.Text;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Compares the typed claims of a diagnosis with what the agents have really done. A guess may be
+ * wrong, so only facts are checked.
+ */
+final class ClaimCheck {
+
+  private final List<PlayedAgent> played;
+  private final List<PlayedAgent> present;
+  private final List<SyncStatus> waits;
+  private final boolean healthy;
+  private final List<String> faults = new ArrayList<>();
+
+  /**
+   * Takes the truth at one moment.
+   *
+   * @param played the executions of all runs, the oldest first
+   * @param healthy whether no run has had a fault
+   */
+  ClaimCheck(
+      List<PlayedAgent> played, List<PlayedAgent> present, List<Subject> points, boolean healthy) {
+    this.played = played;
+    this.present = present;
+    this.waits = points.stream().map(Subject::status).filter(SyncStatus::open).toList();
+    this.healthy = healthy;
+  }
+
+  List<String> faultsOf(RootCauses diagnosis) {
+    List<Root> shown = diagnosis.rated();
+    shown.forEach(root -> checkFacts(root.cause()));
+    for (SyncStatus wait : waits) {
+      Optional<RootCause> stored =
+          diagnosis.ofFailure(wait.syncId()).map(StoredReasons::write).map(StoredReasons::read);
+      stored.ifPresent(this::checkFacts);
+      for (String agent : wait.missing()) {
+        if (onRecord(agent)
+            .filter(present::contains)
+            .filter(PlayedAgent::hasRecordedFailure)
+            .isPresent()) {
+          require(
+              shown.stream().anyMatch(it -> namesFailureOf(agent, it.cause())),
+              "the failure of " + agent + " is hidden",
+              shown);
+          require(
+              stored
+                  .filter(it -> namesFailureOf(agent, it) || isIn(it.others(), agent))
+                  .isPresent(),
+              "the failure of " + agent + " would not be stored",
+              stored);
+        }
+      }
+    }
+    if (present.stream().anyMatch(it -> isDeadlocked(it.name)) && !mayEndInBackground()) {
+      require(shown.stream().anyMatch(this::isDeadlockAlarm), "a deadlock is hidden", shown);
+    }
+    for (Root root : healthy ? shown : List.<Root>of()) {
+      require(
+          root.severity() != Severity.ERROR || looksLikeADeadlock(root.cause()),
+          "a healthy program has an error",
+          root);
+    }
+    return faults;
+  }
+
+  private void checkFacts(RootCause cause) {
+    Reason reason = cause.reason();
+    for (String agent : cause.agents()) {
+      Optional<PlayedAgent> last = onRecord(agent);
+      Predicate<Predicate<PlayedAgent>> has = truth -> last.filter(truth).isPresent();
+      boolean isTrue = true;
+      if (isFailure(reason) || reason instanceof DiedWaiting) {
+        isTrue = has.test(it -> it.end == End.FAILED || it.end == End.KILLED);
+      } else if (reason instanceof Left) {
+        Left left = (Left) reason;
+        boolean neverCame = left.how() == Left.How.EARLY;
+        String syncId =
+            cause.waits().stream()
+                .filter(it -> it.missing().contains(agent))
+                .map(Wait::syncId)
+                .findFirst()
+                .orElse("");
+        isTrue = has.test(it -> it.finished && !(neverCame && it.passed.contains(syncId)));
+      } else if (reason instanceof NeverSeen) {
+        isTrue = last.isEmpty();
+      } else if (reason instanceof TimeoutTooShort) {
+        isTrue = has.test(it -> !it.finished);
+      } else if (reason instanceof GoneOn || reason instanceof Latecomer) {
+        isTrue = has.test(it -> it.main.call == null);
+      } else if (reason instanceof Cycle cycle) {
+        // A deadlock that has ended an earlier wait was checked while it lasted.
+        isTrue =
+            cycle.proof() != Proof.ALL_BLOCKED || !areOpen(cause.waits()) || isDeadlocked(agent);
+      } else if (reason.work().lastProcess() != LastProcess.UNKNOWN) {
+        boolean running = reason.work().lastProcess() == LastProcess.RUNNING;
+        isTrue = lastCall(agent).filter(it -> it.client().ended != running).isPresent();
+      }
+      require(isTrue, "false about " + agent + ": " + reason.getClass().getSimpleName(), cause);
+    }
+    if (reason instanceof Latecomer it && it.inTurn()) {
+      require(
+          it.late().known().stream().allMatch(this::sharesItsThread), "no thread is shared", cause);
+    }
+    if (reason instanceof OutOfStep it) {
+      require(it.restarted().isEmpty(), "no agent was restarted alone", cause);
+    }
+  }
+
+  private static boolean isFailure(Reason reason) {
+    return reason instanceof Death
+        || reason instanceof ReportedError
+        || reason instanceof CrashLoop;
+  }
+
+  private static boolean namesFailureOf(String agent, RootCause cause) {
+    return (isFailure(cause.reason()) && cause.agents().contains(agent))
+        || isIn(cause.failures(), agent);
+  }
+
+  private static boolean isIn(Optional<Text> note, String agent) {
+    return note.filter(it -> it.toString().contains(agent)).isPresent();
+  }
+
+  private boolean areOpen(List<Wait> chain) {
+    return waits.stream().map(Wait::at).toList().containsAll(chain);
+  }
+
+  private boolean sharesItsThread(String agent) {
+    List<Thread> own = onRecord(agent).orElseThrow().calls.stream().map(Call::thread).toList();
+    return played.stream()
+        .filter(it -> !it.name.equals(agent))
+        .flatMap(it -> it.calls.stream())
+        .anyMatch(it -> own.contains(it.thread()));
+  }
+
+  private Optional<Call> lastCall(String agent) {
+    return onRecord(agent).flatMap(it -> it.calls.stream().reduce((earlier, later) -> later));
+  }
+
+  /** An agent with two waits counts as free to continue while one of them can still complete. */
+  private boolean mayEndInBackground() {
+    return present.stream().anyMatch(it -> it.background.call != null)
+        && present.stream().anyMatch(it -> it.main.call == null && it.background.call == null);
+  }
+
+  /** Without a sample, an agent with two waits is not known to be blocked in either. */
+  private boolean isDeadlockAlarm(Root root) {
+    return root.cause().kind() == CauseKind.DEADLOCK
+        && (root.severity() == Severity.ERROR
+            || present.stream().anyMatch(it -> it.background.call != null && !it.isSampled()));
+  }
+
+  /** Nothing shows where the other threads of an unregistered agent are. */
+  private boolean looksLikeADeadlock(RootCause cause) {
+    return cause.kind() == CauseKind.DEADLOCK
+        && present.stream()
+            .anyMatch(it -> it.script.style() == Style.PLAIN && it.background.call != null);
+  }
+
+  /** Returns whether the waits of the agents' main threads lead from an agent back to it. */
+  private boolean isDeadlocked(String agent) {
+    Set<String> reached = new HashSet<>();
+    List<String> next = awaitedBy(agent).toList();
+    while (reached.addAll(next)) {
+      next = next.stream().flatMap(this::awaitedBy).toList();
+    }
+    return reached.contains(agent);
+  }
+
+  /** The wait of an agent that has failed is a consequence of that, and so is no deadlock. */
+  private Stream<String> awaitedBy(String agent) {
+    return present.stream()
+        .filter(it -> it.name.equals(agent) && !it.hasRecordedFailure())
+        .flatMap(it -> Stream.ofNullable(it.main.call))
+        .flatMap(call -> waits.stream().filter(it -> it.syncId().equals(call.syncId())))
+        .flatMap(it -> it.missing().stream())
+        .distinct();
+  }
+
+  /** Returns the latest execution of an agent of which the store has any record. */
+  private Optional<PlayedAgent> onRecord(String agent) {
+    return played.stream()
+        .filter(it -> it.name.equals(agent) && it.isOnRecord())
+        .reduce((earlier, later) -> later);
+  }
+
+  private void require(boolean right, String fault, Object found) {
+    if (!right) {
+      faults.add(fault + "\n  in " + found);
+    }
+  }
+}

@@ -1,0 +1,85 @@
+package io.agentsync.cli.diagnosis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.agentsync.cli.diagnosis.RandomProgram.Fault;
+import io.agentsync.cli.testing.TestSize;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.SplittableRandom;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Plays random programs whose truth is known, and has {@link ClaimCheck} compare the diagnosis with
+ * it. To repeat one program, pass its seed, and {@code -Dagentsync.programs=1}.
+ */
+@Tag("needs-time")
+@DisabledOnOs(OS.WINDOWS)
+class GeneratedProgramsTest {
+
+  private static final int PROGRAMS_IN_CI = 200;
+  private static final int PROGRAMS =
+      Integer.getInteger("agentsync.programs", TestSize.of(PROGRAMS_IN_CI, 1000));
+
+  @TempDir Path directory;
+
+  @Test
+  void theDiagnosisSaysOnlyWhatIsTrue_andHidesNoFailureOrDeadlock() throws Exception {
+    List<Callable<Optional<String>>> plays = new ArrayList<>();
+    LongStream.range(0, PROGRAMS).forEach(i -> plays.add(() -> violation(TestSize.SEED + i)));
+    ExecutorService threads = Executors.newFixedThreadPool(3);
+    List<String> violations = new ArrayList<>();
+    try {
+      for (Future<Optional<String>> play : threads.invokeAll(plays)) {
+        play.get().ifPresent(violations::add);
+      }
+    } finally {
+      threads.shutdown();
+    }
+
+    assertThat(violations).isEmpty();
+  }
+
+  /** A change to the generator changes every program, and could leave CI without some fault. */
+  @Test
+  void theProgramsOfCiHaveEveryFault_afterAnEarlierRun() {
+    assertThat(
+            LongStream.rangeClosed(1, PROGRAMS_IN_CI)
+                .mapToObj(seed -> RandomProgram.runs(random(seed)))
+                .filter(runs -> runs.size() > 1)
+                .map(runs -> runs.get(runs.size() - 1).fault()))
+        .contains(Fault.values());
+  }
+
+  private Optional<String> violation(long seed) throws Exception {
+    Random random = random(seed);
+    try (ProgramPlayer player = new ProgramPlayer(directory.resolve("s" + seed), random)) {
+      try {
+        for (RandomProgram run : RandomProgram.runs(random)) {
+          player.play(run);
+        }
+        return Optional.empty();
+      } catch (AssertionError e) {
+        Throwable cause = e.getCause() == null ? e : e.getCause();
+        return Optional.of("%n%nSeed %d: %s%s".formatted(seed, cause, player.log()));
+      }
+    }
+  }
+
+  /** The first numbers of {@link Random} are alike for similar seeds. */
+  private static Random random(long seed) {
+    return new Random(new SplittableRandom(seed).nextLong());
+  }
+}

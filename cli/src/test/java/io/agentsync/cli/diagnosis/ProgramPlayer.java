@@ -1,0 +1,332 @@
+package io.agentsync.cli.diagnosis;
+
+import io.agentsync.cli.diagnosis.PlayedAgent.Call;
+import io.agentsync.cli.diagnosis.PlayedAgent.Client;
+import io.agentsync.cli.diagnosis.PlayedAgent.Lane;
+import io.agentsync.cli.diagnosis.RandomProgram.Act;
+import io.agentsync.cli.diagnosis.RandomProgram.Fault;
+import io.agentsync.cli.diagnosis.RandomProgram.Step;
+import io.agentsync.cli.testing.QuickStore;
+import io.agentsync.cli.testing.SwitchedEngine;
+import io.agentsync.internal.evidence.Diagnoser;
+import io.agentsync.internal.evidence.Registries;
+import io.agentsync.internal.evidence.RelatedSyncPoints;
+import io.agentsync.internal.evidence.Subject;
+import io.agentsync.internal.follow.ActivityLog;
+import io.agentsync.internal.follow.AgentJournals;
+import io.agentsync.internal.registry.ActivitySample;
+import io.agentsync.internal.registry.ActivitySample.ExecutingThread;
+import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.view.StoreView;
+import io.agentsync.internal.view.SyncSpaces;
+import io.agentsync.journal.Engines;
+import io.agentsync.journal.JournalStore;
+import io.agentsync.journal.Space;
+import io.agentsync.model.Durability;
+import io.agentsync.model.ManualTime;
+import io.agentsync.model.text.Scope;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+
+/**
+ * Plays the runs of a {@link RandomProgram} in one store, one step at a time and in a random order,
+ * and has {@link ClaimCheck} judge the diagnosis after each step.
+ */
+final class ProgramPlayer implements AutoCloseable {
+
+  private static final Space POINTS = SyncSpaces.syncPoints(Scope.NONE);
+  private static final List<Duration> BETWEEN_RUNS =
+      List.of(Duration.ofSeconds(2), Duration.ofMinutes(2), Duration.ofHours(1));
+
+  /** Longer than an agent may take to start, and than a wait takes to lose one. */
+  private static final Duration PAUSE = Duration.ofSeconds(40);
+
+  private final Path directory;
+  private final Random random;
+  private final ManualTime time = new ManualTime();
+  private final JournalStore store;
+
+  /** It reuses the thread of an agent that has ended. */
+  private final ExecutorService pool = Executors.newCachedThreadPool();
+
+  private final ExecutorService oneThread = Executors.newSingleThreadExecutor();
+
+  /** The executions of all runs so far, the oldest first. */
+  private final List<PlayedAgent> played = new ArrayList<>();
+
+  private final Set<PlayedAgent> dieInNextWait = new HashSet<>();
+  private final List<String> log = new ArrayList<>();
+  private List<PlayedAgent> agents = List.of();
+  private boolean allHealthy = true;
+  private boolean hasTimedOut;
+
+  ProgramPlayer(Path directory, Random random) throws IOException {
+    QuickStore.create(directory);
+    this.directory = directory;
+    this.random = random;
+    this.store = Engines.open(directory.toString(), Durability.PROCESS);
+  }
+
+  /** Returns what has happened so far. */
+  String log() {
+    return String.join("; ", log);
+  }
+
+  void play(RandomProgram program) throws Exception {
+    log.add("%nRUN with %s, one process: %s".formatted(program.fault(), program.oneProcess()));
+    allHealthy &= program.fault() == Fault.NONE;
+    hasTimedOut = false;
+    Client shared = newProcess();
+    List<PlayedAgent> team = new ArrayList<>();
+    program
+        .scripts()
+        .forEach(
+            (name, script) -> {
+              boolean shares = program.oneProcess() && script.style().isJava();
+              team.add(
+                  new PlayedAgent(name, script, shares ? shared : newProcess(), this::newProcess));
+            });
+    agents = team;
+    played.addAll(team);
+    int stepsToPause = random.nextInt(12);
+    while (!agents.stream().allMatch(it -> it.finished)) {
+      List<Runnable> moves = moves(program.fault());
+      if (moves.isEmpty()) {
+        pass(PAUSE);
+        passNextDeadline();
+      } else if (stepsToPause-- == 0) {
+        pass(PAUSE);
+      } else {
+        time.advance(Duration.ofMillis(100));
+        RandomProgram.pick(moves, random).run();
+        settleAndCheck();
+      }
+    }
+    time.advance(RandomProgram.pick(BETWEEN_RUNS, random));
+  }
+
+  private Client newProcess() {
+    return new Client(directory, time);
+  }
+
+  private List<Runnable> moves(Fault fault) {
+    boolean inTurn = fault == Fault.ONE_THREAD;
+    List<Runnable> moves = new ArrayList<>();
+    for (PlayedAgent agent : agents) {
+      if (dieInNextWait.contains(agent) && agent.main.call != null) {
+        return List.of(fault == Fault.ALL_KILLED ? this::killAll : () -> kill(agent));
+      }
+      for (Lane lane : agent.finished ? List.<Lane>of() : agent.lanes()) {
+        if (!lane.busy && !lane.steps.isEmpty() && isAllowed(lane.steps.element(), agent, inTurn)) {
+          moves.add(() -> take(agent, lane, inTurn));
+        }
+      }
+    }
+    return moves;
+  }
+
+  private boolean isAllowed(Step step, PlayedAgent agent, boolean inTurn) {
+    if (step == Act.START) {
+      return !inTurn || agents.stream().noneMatch(it -> it.started && !it.finished);
+    } else if (step == Act.RETURN) {
+      return !agent.background.busy && agent.background.steps.isEmpty();
+    }
+    return step != Act.AWAIT_A_TIMEOUT || hasTimedOut;
+  }
+
+  private void take(PlayedAgent agent, Lane lane, boolean inTurn) {
+    Step step = lane.steps.element();
+    log.add("%s (%s) %s".formatted(agent.name, agent.script.style(), step));
+    if (step == Act.START) {
+      agent.start(inTurn ? oneThread : pool);
+    } else if (step == Act.DIE) {
+      kill(agent);
+    } else if (step == Act.DIE_IN_NEXT_WAIT || step == Act.AWAIT_A_TIMEOUT) {
+      if (lane.steps.remove() == Act.DIE_IN_NEXT_WAIT) {
+        dieInNextWait.add(agent);
+      }
+    } else {
+      lane.allowStep();
+    }
+  }
+
+  private void kill(PlayedAgent agent) {
+    log.add(agent.name + " is killed");
+    dieInNextWait.remove(agent);
+    agent.kill();
+  }
+
+  private void killAll() {
+    agents.stream().filter(it -> !it.started).forEach(it -> it.finished = true);
+    agents.stream().filter(it -> !it.finished).forEach(this::kill);
+  }
+
+  private void passNextDeadline() throws Exception {
+    if (!waitingCalls().isEmpty()) {
+      Instant next =
+          read().stream()
+              .filter(it -> waitingCalls().stream().anyMatch(call -> isAt(call, it)))
+              .flatMap(it -> it.status().deadline().stream())
+              .min(Comparator.naturalOrder())
+              .orElse(time.now().wall());
+      pass(Duration.between(time.now().wall(), next).plusMillis(1));
+    }
+    hasTimedOut = true;
+  }
+
+  private static boolean isAt(Call call, Subject point) {
+    return call.syncId().equals(point.name().id());
+  }
+
+  private void pass(Duration pause) throws Exception {
+    log.add(pause.toSeconds() + "s pass");
+    time.advance(pause);
+    for (PlayedAgent agent : agents) {
+      if (agent.started && !agent.finished && agent.script.style().isRegistered()) {
+        agent.process().synchronizer().registry().heartbeat(agent.name);
+      }
+    }
+    settleAndCheck();
+  }
+
+  /** A waiting process may lose an agent at any time, so a check counts only if nothing moved. */
+  private void settleAndCheck() throws Exception {
+    until(
+        () -> {
+          if (!isSettled()) {
+            return false;
+          }
+          List<Call> waiting = waitingCalls();
+          agents.stream().filter(PlayedAgent::isSampled).forEach(this::sample);
+          List<String> faults = check();
+          if (!isSettled() || !waiting.equals(waitingCalls())) {
+            return false;
+          } else if (!faults.isEmpty()) {
+            throw new AssertionError(String.join("\n", faults));
+          }
+          return true;
+        });
+  }
+
+  /** Writes what the sampler would, which runs only in real time. */
+  private void sample(PlayedAgent agent) {
+    if (agent.main.call == null && agent.background.call == null) {
+      return;
+    }
+    ExecutingThread place =
+        agent.main.call != null ? ExecutingThread.IN_WAIT : ExecutingThread.ELSEWHERE;
+    ActivitySample sample =
+        new ActivitySample(
+            time.now(),
+            false,
+            0,
+            Duration.ZERO,
+            Optional.empty(),
+            Optional.empty(),
+            false,
+            false,
+            false,
+            place);
+    agent
+        .process()
+        .synchronizer()
+        .registry()
+        .getAgent(agent.name)
+        .ifPresent(
+            it ->
+                new ActivityLog(store, time)
+                    .write(AgentJournals.of(agent.name), it.registeredAt(), sample));
+  }
+
+  private List<String> check() {
+    StoreView view = StoreView.of(store);
+    List<Subject> points = read();
+    Diagnoser diagnoser =
+        new Diagnoser(points, new Registries(view, time).in(POINTS), id -> List.of(), time.now());
+    return new ClaimCheck(played, agents, points, allHealthy).faultsOf(diagnoser.ofOpenWaits());
+  }
+
+  /**
+   * Returns whether each thread is between two steps, has ended, or waits in an open generation.
+   */
+  private boolean isSettled() throws InterruptedException {
+    for (PlayedAgent agent : agents) {
+      if (agent.unexpected != null) {
+        throw new AssertionError(agent.name + " has ended unexpectedly", agent.unexpected);
+      }
+      for (Lane lane : agent.lanes()) {
+        Call call = lane.call;
+        if (lane.busy && (call == null || call.client().killed.get() || !isOpen(agent, call))) {
+          return false;
+        }
+      }
+    }
+    for (PlayedAgent agent : agents) {
+      if (agents.stream()
+          .filter(it -> it.process() == agent.process())
+          .allMatch(it -> it.finished)) {
+        agent.process().end();
+      }
+    }
+    return true;
+  }
+
+  private boolean isOpen(PlayedAgent agent, Call call) throws InterruptedException {
+    return SwitchedEngine.poll(call.client().location)
+        && read().stream()
+            .filter(it -> isAt(call, it))
+            .filter(it -> it.status().deadline().filter(time.now().wall()::isBefore).isPresent())
+            .flatMap(it -> it.newest().filter(Generation::open).stream())
+            .flatMap(it -> it.sessionOf(agent.name).stream())
+            .anyMatch(SwitchedEngine.sessionOf(call.client().location)::equals);
+  }
+
+  private List<Call> waitingCalls() {
+    List<Call> calls = new ArrayList<>();
+    for (PlayedAgent agent : agents) {
+      for (Lane lane : agent.lanes()) {
+        Call call = lane.call;
+        if (call != null) {
+          calls.add(call);
+        }
+      }
+    }
+    return calls;
+  }
+
+  private List<Subject> read() {
+    return RelatedSyncPoints.ofOneSpace(StoreView.of(store), time).in(POINTS);
+  }
+
+  private static void until(Callable<Boolean> condition) throws Exception {
+    long end = System.nanoTime() + Duration.ofMinutes(1).toNanos();
+    while (!condition.call()) {
+      if (System.nanoTime() - end > 0) {
+        throw new AssertionError("the agents do not come to rest");
+      }
+      Thread.sleep(1);
+    }
+  }
+
+  @Override
+  public void close() throws Exception {
+    killAll();
+    until(() -> agents.stream().allMatch(it -> it.finished));
+    agents.forEach(it -> it.process().end());
+    pool.shutdown();
+    oneThread.shutdown();
+    store.close();
+  }
+}

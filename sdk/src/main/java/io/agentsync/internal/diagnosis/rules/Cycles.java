@@ -1,0 +1,69 @@
+package io.agentsync.internal.diagnosis.rules;
+
+import io.agentsync.internal.deadlock.WaitAnalysis;
+import io.agentsync.internal.deadlock.WaitAnalysis.WaitRoot;
+import io.agentsync.internal.deadlock.WaitingAgents;
+import io.agentsync.internal.diagnosis.facts.Facts;
+import io.agentsync.internal.diagnosis.reason.WaitProblem.Cycle.Proof;
+import io.agentsync.internal.diagnosis.rules.LastSeenIndex.LastSeen;
+import io.agentsync.internal.registry.ActivitySample.ExecutingThread;
+import io.agentsync.internal.syncpoint.Caller;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Finds out whether the agents that are waiting for each other are blocked in their waits. */
+public record Cycles(LastSeenIndex lastSeenIndex, Instant horizon) {
+
+  /** Returns what is known about a cycle, given the waits that it holds up. */
+  public Proof proof(WaitRoot cycle, Facts at, List<WaitingAgents> waiting) {
+    Map<String, ExecutingThread> threads = new HashMap<>();
+    cycle.agents().forEach(agent -> threads.put(agent, threadOf(agent, at, waiting)));
+    if (threads.values().stream().allMatch(ExecutingThread.IN_WAIT::equals)) {
+      return Proof.ALL_BLOCKED;
+    }
+    // The agents that are at work may not be needed to close a cycle among the others.
+    Set<String> working = having(ExecutingThread.ELSEWHERE, threads);
+    List<WaitingAgents> waits =
+        waiting.stream()
+            .map(it -> it.knowing(having(ExecutingThread.IN_WAIT, threads), working))
+            .toList();
+    return new WaitAnalysis(waits, Set.of())
+            .blockers().stream().anyMatch(it -> it.kind() == WaitRoot.Kind.DEADLOCK)
+        ? Proof.NONE
+        : Proof.MAY_CONTINUE;
+  }
+
+  private static Set<String> having(ExecutingThread place, Map<String, ExecutingThread> threads) {
+    return threads.keySet().stream()
+        .filter(it -> threads.get(it) == place)
+        .collect(Collectors.toSet());
+  }
+
+  private ExecutingThread threadOf(String agent, Facts at, List<WaitingAgents> waiting) {
+    List<LastSeen> waits =
+        lastSeenIndex.upTo(agent, horizon).filter(it -> it.isWaitOf(agent, horizon)).toList();
+    List<String> async =
+        waits.stream()
+            .filter(it -> it.caller().equals(Caller.ASYNC_LEAD))
+            .map(LastSeen::syncId)
+            .toList();
+    if (waiting.stream()
+        .anyMatch(it -> it.blocked().contains(agent) && !async.contains(it.syncId()))) {
+      return ExecutingThread.IN_WAIT;
+    }
+    Optional<ExecutingThread> sampled =
+        at.registry()
+            .sample(agent)
+            .filter(sample -> waits.stream().noneMatch(it -> it.at().isAfter(sample.at())))
+            .map(it -> it.sample().executingThread())
+            .filter(it -> it != ExecutingThread.UNKNOWN);
+    boolean background =
+        waits.stream().allMatch(it -> it.caller().kind() == Caller.Kind.BACKGROUND_THREAD);
+    return sampled.orElse(background ? ExecutingThread.ELSEWHERE : ExecutingThread.UNKNOWN);
+  }
+}

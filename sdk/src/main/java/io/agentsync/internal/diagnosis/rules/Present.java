@@ -1,0 +1,219 @@
+package io.agentsync.internal.diagnosis.rules;
+
+import io.agentsync.internal.diagnosis.facts.Facts;
+import io.agentsync.internal.diagnosis.facts.Facts.AgentEnd;
+import io.agentsync.internal.diagnosis.facts.Facts.SessionProcess;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.Died;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.Exited;
+import io.agentsync.internal.diagnosis.reason.LastProcess;
+import io.agentsync.internal.diagnosis.reason.LastSign;
+import io.agentsync.internal.diagnosis.reason.Reason;
+import io.agentsync.internal.diagnosis.reason.RootCause;
+import io.agentsync.internal.diagnosis.reason.StoredReasons;
+import io.agentsync.internal.diagnosis.rules.LastSeenIndex.LastSeen;
+import io.agentsync.internal.registry.Registration;
+import io.agentsync.internal.syncpoint.Caller;
+import io.agentsync.internal.syncpoint.End;
+import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.model.AgentInfo;
+import io.agentsync.model.Liveness;
+import io.agentsync.model.text.ExitCodes;
+import io.agentsync.model.text.Scope;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/**
+ * Decides which records of an agent still describe the present, and which belong to an earlier run
+ * in the same store. The order of the records decides where it can. A run without a name has no
+ * recorded start, so two lengths of time cover the rest.
+ */
+public final class Present {
+
+  /** What ended longer before a wait began belongs to an earlier run. */
+  static final Duration SAME_RUN = Duration.ofMinutes(10);
+
+  /** The time that an agent may take to start, to retry, or to exit after a failed wait. */
+  static final Duration REACTION = Facts.STARTUP_GRACE;
+
+  private final MissingAgent agent;
+
+  Present(MissingAgent agent) {
+    this.agent = agent;
+  }
+
+  /**
+   * Returns whether another execution or process has arrived under an agent's name since its end. A
+   * new registration has already replaced that end in the registry.
+   */
+  public static boolean isEndOutdated(
+      String agent, Facts.Registry registry, Supplier<Optional<LastSeen>> lastArrival) {
+    Optional<AgentInfo> held = registry.agent(agent);
+    LastSeen seen = held.map(Facts::hasFailed).orElse(true) ? lastArrival.get().orElse(null) : null;
+    Registration last = seen == null ? null : registry.registration(agent).orElse(null);
+    if (seen == null || last == null) {
+      return false;
+    }
+    AgentEnd end = registry.end(agent);
+    Optional<Instant> ended =
+        end.departed().or(end::failed).or(() -> held.map(AgentInfo::lastSeen));
+    if (ended.filter(seen.at()::isAfter).isEmpty()) {
+      return false;
+    } else if (held.isEmpty() && (end.thrown().isEmpty() || seen.workerOf().isPresent())) {
+      return true;
+    }
+    Optional<String> session = seen.sessionOf(agent);
+    boolean byScript = seen.caller().equals(Caller.SCRIPT);
+    if (last.session().isPresent() && !byScript) {
+      // The failed execution may still arrive from its cleanup.
+      return session.isPresent() && !session.equals(last.session());
+    }
+    if (held.isEmpty()
+        || last.detail().rootException().isPresent()
+        || last.action().flatMap(StoredReasons::exitCode).isPresent()) {
+      return true;
+    } else if (held.get().liveness() != Liveness.DEAD) {
+      return false;
+    }
+    // A death has no time, and each call of a script is a process of its own. But a call that was
+    // not killed counts as the agent's progress, and does so only while the agent is alive.
+    SessionProcess caller = session.map(registry::processOf).orElse(SessionProcess.UNKNOWN);
+    boolean running = caller.state() == LastProcess.RUNNING;
+    if (!byScript) {
+      return running && seen.caller().isThread();
+    }
+    boolean finished = session.isEmpty() || caller.hasEndedItsSession();
+    return (running || finished || !isReaction(seen.at(), ended.get()))
+        && registry.activity(agent).filter(it -> it.lastProgress().isBefore(seen.at())).isPresent();
+  }
+
+  /**
+   * Returns whether a wait that has ended still says where the agent is. It does not once the agent
+   * has been restarted, is waiting again, has met a waiting agent, or has failed for another
+   * reason.
+   */
+  boolean includes(Generation ended) {
+    Instant end = ended.end().orElseThrow().due();
+    return end.isAfter(agent.waitBegan().minus(SAME_RUN))
+        && !hasRegisteredSince(end)
+        && !hasMovedOnSince(end)
+        && agent.failure().filter(it -> !mayFollow(it.reason(), end)).isEmpty();
+  }
+
+  boolean hasRegisteredSince(Instant time) {
+    return agent
+        .at()
+        .registry()
+        .registration(agent.id())
+        .filter(it -> it.since().wall().isAfter(time))
+        .isPresent();
+  }
+
+  private boolean hasMovedOnSince(Instant end) {
+    String id = agent.id();
+    return agent
+        .lastSeenIndex()
+        .upTo(id, agent.horizon())
+        .anyMatch(
+            seen -> {
+              boolean later = !seen.at().isBefore(end);
+              return seen.isWaitOf(id, agent.horizon())
+                  ? later || seen.sessionOf(id).isPresent()
+                  : later
+                      && seen.hasPassed()
+                      && !Collections.disjoint(agent.here().arrived(), seen.sessions().keySet());
+            });
+  }
+
+  /** Returns whether the agent's end may be a consequence of a wait that failed at a time. */
+  boolean mayFollow(Reason end, Instant failed) {
+    if (end instanceof Died died && agent.end().failed().isEmpty()) {
+      return died.orderly();
+    }
+    boolean killed = end instanceof Exited it && ExitCodes.isSignal(it.code());
+    return !killed && end.sign().at().filter(it -> isReaction(it, failed)).isPresent();
+  }
+
+  private static boolean isReaction(Instant end, Instant failed) {
+    return !end.isBefore(failed) && end.isBefore(failed.plus(REACTION));
+  }
+
+  /** Returns whether a command has ended soon after a wait of its own had failed. */
+  public static boolean follows(LastSign exit, LastSeen wait) {
+    return exit.began().filter(wait.at()::isBefore).isEmpty()
+        && wait.endBy(Instant.MAX)
+            .filter(end -> !end.outcome().success())
+            .flatMap(end -> exit.at().filter(at -> isReaction(at, end.due())))
+            .isPresent();
+  }
+
+  /**
+   * Returns whether a wait elsewhere has held the agent up during this one. It has not if the agent
+   * has since had most of the time to arrive, or later ended for an unrelated reason.
+   */
+  boolean wasHeldUpUntil(Instant end, Absence own) {
+    Duration head = agent.isAtWork() ? agent.here().waited().dividedBy(2) : Duration.ZERO;
+    return end.isAfter(agent.waitBegan().plus(head))
+        && own.endedAt().filter(end.plus(REACTION)::isBefore).isEmpty()
+        && agent.failure().filter(it -> !mayFollow(it.reason(), end)).isEmpty();
+  }
+
+  /** Returns whether none of the agents that a failed wait blames has come back. */
+  boolean stillHolds(RootCause cause, End failed) {
+    return cause.agents().stream()
+        .noneMatch(
+            it ->
+                agent.here().arrived().contains(it) || agent.other(it).startedAfter(failed.due()));
+  }
+
+  /** Outside runs, an exception from before this wait may belong to other work. */
+  boolean concernsThisWait(Instant threw, boolean passedOn) {
+    if (agent.here().run().isPresent() || !threw.isBefore(agent.waitBegan())) {
+      return true;
+    }
+    return agent.at().gather().isEmpty()
+        && !passedOn
+        && (agent.at().registry().isPhase(Scope.NONE, agent.here().syncId())
+            || waiters().stream().anyMatch(it -> it.wasRunningAt(threw)));
+  }
+
+  /** Returns whether an agent that has left was started for other work than this wait. */
+  boolean ranEarlier(Instant left) {
+    List<MissingAgent> notRestarted =
+        waiters().stream().filter(it -> !hasRejoined(it.id())).toList();
+    // An agent may also have dropped out of a team that is still running.
+    if (agent.at().gather().isPresent()
+        || !left.isBefore(agent.waitBegan())
+        || notRestarted.stream().anyMatch(it -> it.wasRunningAt(left))) {
+      return false;
+    }
+    return notRestarted.size() < agent.here().arrived().size()
+        || left.isBefore(agent.waitBegan().minus(SAME_RUN))
+        || (waiters().stream().allMatch(it -> it.startedAfter(left))
+            && agent.lastSeen().filter(it -> !hasRegisteredSince(it.at())).isPresent());
+  }
+
+  /**
+   * Returns whether that is at least possible. The next run may start before the last agent of the
+   * previous one has left, and a cleanup may have removed the sync points where it was seen.
+   */
+  boolean mayHaveRunEarlier(Instant left) {
+    Set<String> arrived = agent.here().arrived();
+    return left.isBefore(agent.waitBegan().minus(SAME_RUN))
+        || (agent.lastSeen().isPresent()
+            && waiters().stream().allMatch(it -> it.startedAfter(left)))
+        || (!arrived.isEmpty() && arrived.stream().allMatch(this::hasRejoined));
+  }
+
+  private boolean hasRejoined(String waiter) {
+    return agent.at().registry().hasRejoinedSinceWorkingWith(waiter, agent.id());
+  }
+
+  private List<MissingAgent> waiters() {
+    return agent.here().arrived().stream().map(agent::other).toList();
+  }
+}

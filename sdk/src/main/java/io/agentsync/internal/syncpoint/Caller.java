@@ -1,0 +1,29 @@
+package io.agentsync.internal.syncpoint;
+
+/**
+ * What has made an arrival. Only the diagnosis uses this, so it decides no outcome.
+ *
+ * @param thread the ID of a Java thread, which can be compared only within one session; otherwise 0
+ */
+public record Caller(Kind kind, long thread) {
+
+  public static final Caller UNKNOWN = new Caller(Kind.UNKNOWN, 0);
+  public static final Caller SCRIPT = new Caller(Kind.SCRIPT, 0);
+  public static final Caller ASYNC_LEAD = new Caller(Kind.ASYNC_LEAD, 0);
+
+  /** The kinds of caller. */
+  public enum Kind {
+    UNKNOWN,
+    /** {@code sync-diag}. */
+    SCRIPT,
+    /** A lead that counts as blocking (SP-15), although it has only taken a future. */
+    ASYNC_LEAD,
+    THREAD,
+    /** A thread of the application, while another thread is executing the agent. */
+    BACKGROUND_THREAD
+  }
+
+  public boolean isThread() {
+    return kind == Kind.THREAD || kind == Kind.BACKGROUND_THREAD;
+  }
+}
