@@ -106,8 +106,7 @@ final class ClaimCheck {
       boolean isTrue = true;
       if (isFailure(reason) || reason instanceof DiedWaiting) {
         isTrue = has.test(it -> it.end == End.FAILED || it.end == End.KILLED);
-      } else if (reason instanceof Left) {
-        Left left = (Left) reason;
+      } else if (reason instanceof Left left) {
         boolean neverCame = left.how() == Left.How.EARLY;
         String syncId =
             cause.waits().stream()

@@ -83,7 +83,7 @@ record OtherRoots(Map<String, Facts> points) {
                         && !gather.awaitedRetries().contains(worker))
             .stream()
             .limit(MOST_FAILURES)
-            .forEach(cause -> roots.add(warning(cause.inGather(id), point)));
+            .forEach(cause -> roots.add(root(cause.inGather(id), point, Severity.WARNING)));
       }
       awaitedRetries(open).stream()
           .limit(MOST_FAILURES)
@@ -113,13 +113,9 @@ record OtherRoots(Map<String, Facts> points) {
           .map(
               problem ->
                   new Damaged(point.status().syncId(), problem.path() + ": " + problem.reason()))
-          .ifPresent(reason -> roots.add(warning(RootCause.of(reason, Set.of()), point)));
+          .ifPresent(it -> roots.add(root(RootCause.of(it, Set.of()), point, Severity.WARNING)));
     }
     return roots;
-  }
-
-  private static Root warning(RootCause cause, Facts point) {
-    return root(cause, point, Severity.WARNING);
   }
 
   private static Root root(RootCause cause, Facts point, Severity severity) {

@@ -67,9 +67,6 @@ public sealed interface EndedAgent extends Reason {
       Optional<String> error,
       ErrorClue clue)
       implements Death {
-    public Exited(long code, LastSign sign, Optional<String> leftRunning) {
-      this(code, sign, leftRunning, ErrorDetail.NONE);
-    }
 
     public Exited(long code, LastSign sign, Optional<String> leftRunning, ErrorDetail detail) {
       this(code, sign, leftRunning, detail.errorLine(), ErrorClue.of(detail));

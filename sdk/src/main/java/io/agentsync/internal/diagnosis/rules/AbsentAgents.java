@@ -8,8 +8,10 @@ import io.agentsync.internal.diagnosis.reason.EndedAgent.Failed;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.Left;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.PassedOn;
 import io.agentsync.internal.diagnosis.reason.Guess;
+import io.agentsync.internal.diagnosis.reason.LastProcess;
 import io.agentsync.internal.diagnosis.reason.Reason;
 import io.agentsync.internal.diagnosis.reason.RunningAgent;
+import io.agentsync.internal.diagnosis.reason.RunningAgent.Busy;
 import io.agentsync.internal.diagnosis.reason.Traits.Trait;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Cycle;
 import io.agentsync.internal.diagnosis.rules.LastSeenIndex.LastSeen;
@@ -141,6 +143,12 @@ public final class AbsentAgents {
     }
     if (isAbout(agent, found)) {
       found = withHint(agent, found);
+    } else if (found.reason() instanceof Busy old
+        && old.work().lastProcess() == LastProcess.RUNNING) {
+      // That process may have ended since the earlier wait did.
+      found =
+          found.with(
+              it -> it.because(new Busy(old.timing(), old.work().with(LastProcess.UNKNOWN))));
     }
     return GatherRules.labeled(agent, withOwnFailure(agent, found));
   }
@@ -250,6 +258,9 @@ public final class AbsentAgents {
   public Optional<WaitingAgents> waiting(Facts at) {
     Set<String> back = new HashSet<>(at.died());
     back.removeIf(id -> isStillDown(id, at));
+    at.arrivals().keySet().stream()
+        .filter(id -> missing(id, at).hasReplacedItsArrival())
+        .forEach(back::add);
     return at.waiting().map(it -> it.knowing(Set.of(), back));
   }
 

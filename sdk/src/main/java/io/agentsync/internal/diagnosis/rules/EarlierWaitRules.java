@@ -4,6 +4,7 @@ import io.agentsync.internal.diagnosis.reason.EarlierWait.GoneOn;
 import io.agentsync.internal.diagnosis.reason.EarlierWait.Refusal;
 import io.agentsync.internal.diagnosis.reason.EarlierWait.Withdrew;
 import io.agentsync.internal.diagnosis.reason.NameList;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.NeverSeen;
 import io.agentsync.internal.diagnosis.rules.LastSeenIndex.LastSeen;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Generation;
@@ -84,6 +85,10 @@ final class EarlierWaitRules {
             cause ->
                 cause.kind() == CauseKind.DEADLOCK
                     || Collections.disjoint(cause.agents(), here.arrived()))
+        .filter(
+            it ->
+                !(it.reason() instanceof NeverSeen)
+                    || it.agents().stream().allMatch(id -> agent.other(id).lastSeen().isEmpty()))
         .filter(cause -> refused(agent).or(() -> cameEarlier(agent)).isEmpty())
         .map(Absence::error);
   }

@@ -7,7 +7,6 @@ import io.agentsync.internal.diagnosis.reason.Guess;
 import io.agentsync.internal.diagnosis.reason.NameList;
 import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.Busy;
-import io.agentsync.internal.diagnosis.rules.LastSeenIndex.LastSeen;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
@@ -36,26 +35,20 @@ public final class LatecomerRules {
    */
   static Optional<Absence> waitedInTurn(MissingAgent agent) {
     Generation before = agent.at().past().previous().orElse(null);
-    LastSeen seen =
-        before == null
-            ? null
-            : agent
-                .lastFailure()
-                .filter(it -> it.syncId().equals(agent.here().syncId()))
-                .orElse(null);
-    Generation open = seen == null ? null : agent.generation().orElse(null);
-    if (before == null
-        || seen == null
-        || open == null
-        || !areInTurn(before, open)
-        || !seen.sessionOf(agent.id()).equals(open.first().flatMap(Arrive::session))) {
+    Generation open = before == null ? null : agent.generation().orElse(null);
+    if (before == null || open == null) {
       return Optional.empty();
     }
-    NameList late = NameList.of(open.arrived());
-    return Optional.of(
-        agent.warning(
-            new Latecomer(
-                endOf(before, seen.syncId()), late, Optional.of(agent.waitBegan()), true)));
+    return agent
+        .lastFailure()
+        .filter(it -> it.syncId().equals(agent.here().syncId()) && areInTurn(before, open))
+        .filter(it -> it.sessionOf(agent.id()).equals(open.first().flatMap(Arrive::session)))
+        .map(it -> endOf(before, it.syncId()))
+        .map(
+            it ->
+                new Latecomer(
+                    it, NameList.of(open.arrived()), Optional.of(agent.waitBegan()), true))
+        .map(agent::warning);
   }
 
   /** A thread with two arrivals in one generation does not block, and so holds up no agent. */

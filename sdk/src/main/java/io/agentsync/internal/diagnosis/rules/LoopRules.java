@@ -14,6 +14,7 @@ import io.agentsync.internal.diagnosis.reason.WaitProblem.Cycle.Proof;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.OutOfStep;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.RepeatedPhase;
 import io.agentsync.internal.diagnosis.rules.LastSeenIndex.LastSeen;
+import io.agentsync.internal.syncpoint.Caller;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
@@ -210,12 +211,17 @@ public record LoopRules(LastSeenIndex lastSeenIndex, Instant horizon) {
 
   private boolean wasRestarted(String agent, List<Facts> cycle) {
     // A script has a new session for each call, so a session proves a restart only after a loop.
+    boolean script =
+        lastSeenIndex
+            .lastArrival(agent, horizon)
+            .filter(it -> it.caller().equals(Caller.SCRIPT))
+            .isPresent();
     return lastPass(agent, cycle)
         .filter(
             pass ->
                 registeredAt(agent, cycle.get(0))
                     .map(pass.at()::isBefore)
-                    .orElseGet(() -> pass.looping() && !isSameProcess(agent, cycle)))
+                    .orElseGet(() -> !script && pass.looping() && !isSameProcess(agent, cycle)))
         .isPresent();
   }
 

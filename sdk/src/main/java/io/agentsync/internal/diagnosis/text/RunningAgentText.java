@@ -102,7 +102,7 @@ record RunningAgentText(CauseText text) {
     return new Wording(
         text.headline(Text.of("stopped sending heartbeats", action(reason))),
         evidence,
-        hasEvidence(reason) ? progress().advice(check) : check);
+        reason.work().activity() != Activity.UNKNOWN ? progress().advice(check) : check);
   }
 
   private Wording execEnded() {
@@ -150,7 +150,7 @@ record RunningAgentText(CauseText text) {
         Text.format(
             "%s was missing from %s failed generations in a row; %s%s",
             text.first(), reason.generations(), progress().evidence(), text.lastAction()),
-        hasEvidence(reason)
+        reason.work().activity() != Activity.UNKNOWN
             ? progress()
                 .advice(
                     Wording.longerTimeout(
@@ -174,7 +174,8 @@ record RunningAgentText(CauseText text) {
                 Phrases.time(reason.timeout()));
     boolean known =
         reason.work().progress().isPresent()
-            && (hasEvidence(reason) || reason.work().rejected().isPresent());
+            && (reason.work().activity() != Activity.UNKNOWN
+                || reason.work().rejected().isPresent());
     return new Wording(
         text.headline(text.over() ? "did not arrive in time" : text.have() + " not arrived yet"),
         known ? Text.of(evidence, "; ", progress().evidence()) : evidence,
@@ -201,10 +202,6 @@ record RunningAgentText(CauseText text) {
 
   private ProgressText progress() {
     return ProgressText.of(text);
-  }
-
-  private static boolean hasEvidence(Reason reason) {
-    return reason.work().activity() != Activity.UNKNOWN;
   }
 
   private Text action(Reason reason) {
