@@ -4,6 +4,7 @@ import io.agentsync.internal.deadlock.WaitAnalysis;
 import io.agentsync.internal.deadlock.WaitAnalysis.WaitRoot;
 import io.agentsync.internal.deadlock.WaitingAgents;
 import io.agentsync.internal.diagnosis.facts.Facts;
+import io.agentsync.internal.diagnosis.reason.LastProcess;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Cycle.Proof;
 import io.agentsync.internal.diagnosis.rules.LastSeenIndex.LastSeen;
 import io.agentsync.internal.registry.ActivitySample.ExecutingThread;
@@ -47,13 +48,10 @@ public record Cycles(LastSeenIndex lastSeenIndex, Instant horizon) {
   private ExecutingThread threadOf(String agent, Facts at, List<WaitingAgents> waiting) {
     List<LastSeen> waits =
         lastSeenIndex.upTo(agent, horizon).filter(it -> it.isWaitOf(agent, horizon)).toList();
-    List<String> async =
-        waits.stream()
-            .filter(it -> it.caller().equals(Caller.ASYNC_LEAD))
-            .map(LastSeen::syncId)
-            .toList();
+    List<String> loose =
+        waits.stream().filter(it -> !mayBlock(agent, it, at)).map(LastSeen::syncId).toList();
     if (waiting.stream()
-        .anyMatch(it -> it.blocked().contains(agent) && !async.contains(it.syncId()))) {
+        .anyMatch(it -> it.blocked().contains(agent) && !loose.contains(it.syncId()))) {
       return ExecutingThread.IN_WAIT;
     }
     Optional<ExecutingThread> sampled =
@@ -65,5 +63,11 @@ public record Cycles(LastSeenIndex lastSeenIndex, Instant horizon) {
     boolean background =
         waits.stream().allMatch(it -> it.caller().kind() == Caller.Kind.BACKGROUND_THREAD);
     return sampled.orElse(background ? ExecutingThread.ELSEWHERE : ExecutingThread.UNKNOWN);
+  }
+
+  private static boolean mayBlock(String agent, LastSeen wait, Facts at) {
+    return !wait.caller().equals(Caller.ASYNC_LEAD)
+        && wait.sessionOf(agent).stream()
+            .noneMatch(it -> at.registry().processOf(it).state() == LastProcess.ENDED);
   }
 }
