@@ -1,15 +1,9 @@
 package io.agentsync.admin;
 
 import io.agentsync.internal.clock.StoreClock;
-import io.agentsync.internal.codec.RejectionText;
-import io.agentsync.internal.command.StoreIdentity;
-import io.agentsync.internal.delivery.Courier;
-import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.internal.engine.WriteObstacles;
-import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.AgentReader;
 import io.agentsync.internal.follow.JobJournals;
-import io.agentsync.internal.follow.ResultValues;
 import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.inspect.JobCache;
 import io.agentsync.internal.inspect.JobIndex;
@@ -19,16 +13,12 @@ import io.agentsync.internal.inspect.StoreInspector;
 import io.agentsync.internal.inspect.SurveyFiles;
 import io.agentsync.internal.inspect.cleanup.StoreCleanup;
 import io.agentsync.internal.inspect.health.StoreSurveyor;
-import io.agentsync.internal.session.ArrivalLog;
 import io.agentsync.internal.session.StoreHandle;
-import io.agentsync.internal.session.StoreSession;
 import io.agentsync.internal.synchronizer.ScopeContext;
 import io.agentsync.internal.synchronizer.StoredGathers;
 import io.agentsync.internal.syncpoint.FanOutStages;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.Generation;
-import io.agentsync.internal.syncpoint.MissedOperation;
-import io.agentsync.internal.syncpoint.ResultLimits;
 import io.agentsync.internal.view.BoundedRead;
 import io.agentsync.internal.view.CombinedStore;
 import io.agentsync.internal.view.StoreView;
@@ -41,7 +31,6 @@ import io.agentsync.model.Arguments;
 import io.agentsync.model.Check;
 import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.CleanupReport;
-import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Names;
 import io.agentsync.model.Problem;
@@ -62,7 +51,6 @@ import io.agentsync.model.UnreadableSyncPointException;
 import io.agentsync.model.report.Audience;
 import io.agentsync.model.report.Diagnoses;
 import io.agentsync.model.report.ExplainedGather;
-import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.FanOutStage;
 import io.agentsync.model.report.Health;
 import io.agentsync.model.report.PlainAdvice;
@@ -81,7 +69,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -91,8 +78,8 @@ import java.util.function.Supplier;
  *
  * <p>This is the facade over {@code internal.inspect} that both {@code AgentSynchronizer} and
  * {@code sync-diag} use. It validates arguments and adds the store's location to suggested
- * commands. It never participates in a sync point, and inspection writes nothing, so a read-only
- * client can use it.
+ * commands. It never participates in a sync point, which is left to {@link LocalAgents}. Inspection
+ * writes nothing, so a read-only client can use it.
  *
  * <p>An instance covers the run or job of its synchronizer, or the whole store if neither is set.
  * This class is thread-safe.
@@ -116,7 +103,6 @@ public final class StoreAdmin {
   final TimeSource time;
   private final Audience audience;
   private final StoreHandle handle;
-  private final ArrivalLog arrivals;
   private final AgentReader agents;
   private final StoreInspector inspector;
   private final JobCache cache;
@@ -135,7 +121,6 @@ public final class StoreAdmin {
     this.time = context.timeForReaders();
     this.audience = context.audience();
     this.handle = context.handle();
-    this.arrivals = context.arrivals();
     this.agents = new AgentReader(store, this.time, scope());
     this.inspector = new StoreInspector(combined, this.time, audience);
     OperatorRepairs repairs =
@@ -170,35 +155,6 @@ public final class StoreAdmin {
     return HealthCheck.ofDiagnosis(time.now().wall()).judge(store.location(), alone, List.of());
   }
 
-  /** Returns what tells this store from the others that processes on this machine may use. */
-  public StoreIdentity identity() {
-    return new StoreIdentity(store);
-  }
-
-  /**
-   * Promises that this synchronizer stays open until it has recorded the end of each command that
-   * it starts, and that the caller sends a heartbeat for each of them every 10 seconds. Its session
-   * then stands in for those commands where they cannot be seen (R-2).
-   */
-  public void actAsExec() {
-    handle.actAsExec();
-  }
-
-  /** Marks this synchronizer's arrivals as a script's, so that the advice for them fits. */
-  public void actAsTool() {
-    handle.actAsTool();
-  }
-
-  /** Records the exit code of an agent's command that has obeyed a request to stop. */
-  public void recordStop(String agent, int exitCode, ErrorDetail detail) {
-    handle
-        .session()
-        .agents()
-        .updates()
-        .commandStopped(
-            AgentJournals.of(scope(), agent), StoredReasons.exitAction(exitCode), detail);
-  }
-
   /** Returns the run or job that this instance covers. */
   public Scope scope() {
     return SyncSpaces.scopeOf(space);
@@ -211,6 +167,21 @@ public final class StoreAdmin {
    */
   public JobAdmin job() {
     return new JobAdmin(context);
+  }
+
+  /** Lists and finds jobs and runs, and reads their stories, for the tool. */
+  public JobReports jobs() {
+    return jobs(reports);
+  }
+
+  /** Does the same in the pass of some other reports. */
+  public JobReports jobs(Reports pass) {
+    return new JobReports(combined, pass::index, time, audience);
+  }
+
+  /** Returns the means to run agents in this process. */
+  public LocalAgents localAgents() {
+    return new LocalAgents(context, agents);
   }
 
   /** Returns the surveys, diagnoses and repairs in their typed form. */
@@ -361,11 +332,6 @@ public final class StoreAdmin {
   /** Checks only the store's location and this machine. The store does not have to exist yet. */
   public List<Check> checkUpPlace() {
     return withStore(check().place());
-  }
-
-  /** Returns whether this process samples its agents when they stop making progress. */
-  public boolean sampling() {
-    return handle.sampling();
   }
 
   /** Returns the script that creates the store, if its engine has one. */
@@ -527,75 +493,6 @@ public final class StoreAdmin {
         .isPresent();
   }
 
-  /**
-   * Runs code that waits at a sync point, and reports each new urgent cause of that wait to a
-   * listener.
-   *
-   * @param listener called on a library thread, which it must not block
-   */
-  public <T> T tellingCauses(String syncId, Consumer<Explanation> listener, Supplier<T> waiting) {
-    return handle.tellingCauses(point(syncId), listener, waiting);
-  }
-
-  /**
-   * Samples the command of an agent that this process holds, until the command has ended. The
-   * agent's own thread only waits for its commands, and is no longer sampled.
-   */
-  public SampledCommand sample(String agent, Process command) {
-    JournalName journal = AgentJournals.of(context.scope(), agent);
-    handle.present().ifPresent(it -> it.agents().activity().stopSampling(journal));
-    return new SampledCommand(handle, context.timeForReaders(), journal, command);
-  }
-
-  /**
-   * Records each later arrival of an agent as its progress. This is for an agent that another
-   * process has registered, and costs a read of the registry for each arrival.
-   */
-  public void recordArrivalsOf(String agent) {
-    arrivals.follow(Arguments.require("agent", agent));
-  }
-
-  /**
-   * Returns the generations that have continued without a registered agent, since its registration
-   * and its previous arrival. There are none in a job or run, which keeps its outcomes for later
-   * calls (SP-4). For an agent that arrived in the previous generation, this reads nothing.
-   *
-   * @param generation the generation in which the agent has arrived through this synchronizer, or 0
-   *     for the open one
-   */
-  public List<Long> missedBefore(String syncId, long generation, String agent) {
-    StoreSession session = handle.present().orElse(null);
-    if (session == null || scope().run().isPresent()) {
-      return List.of();
-    }
-    JournalName point = point(syncId);
-    Optional<Long> arrival =
-        session.findInMemory(point, it -> MissedOperation.arrivalAfterGap(it, agent, generation));
-    if (arrival.isEmpty()) {
-      return List.of();
-    }
-    return agents
-        .running(agent)
-        .map(it -> session.run(point, new MissedOperation(agent, arrival.get(), it.since())))
-        .orElse(List.of());
-  }
-
-  /**
-   * Records why a tool rejected an agent's arrival, for the agents that are waiting for it. Does
-   * nothing if the agent is not registered or the store cannot be written.
-   *
-   * @param reason a message that contains nothing of the payload; its first sentence is stored
-   */
-  public void recordRejectedArrival(String syncId, String agent, String reason) {
-    arrivals.reject(syncId, agent, RejectionText.clause(reason));
-  }
-
-  /** Returns a courier for one worker of a gather, which passes its warnings to {@code notes}. */
-  @SuppressWarnings("exports")
-  public Courier courier(String gatherId, String worker, Consumer<String> notes) {
-    return context.gathers().courier(gatherId, worker, notes);
-  }
-
   private List<Check> withStore(List<Check> checks) {
     return checks.stream()
         .map(
@@ -615,38 +512,5 @@ public final class StoreAdmin {
 
   private JournalName point(String syncId) {
     return context.point(syncId);
-  }
-
-  /** Lists and finds jobs and runs, and reads their stories, for the tool. */
-  public JobReports jobs() {
-    return jobs(reports);
-  }
-
-  /** Does the same in the pass of some other reports. */
-  public JobReports jobs(Reports pass) {
-    return new JobReports(combined, pass::index, time, audience);
-  }
-
-  /**
-   * Prepares for closing the synchronizer as at the JVM's exit: starts no more workers, and gives
-   * the running ones the grace period to deliver (JOB-11).
-   */
-  public void drainWorkers() {
-    handle.drain();
-  }
-
-  /**
-   * Makes this synchronizer's outcomes read large results from the store on each use, so that they
-   * need no memory. They then cannot be read once it is closed.
-   */
-  public void readResultsOnDemand() {
-    handle.readResultsOnDemand();
-  }
-
-  /** Returns the size of the largest result that a worker can deliver, as text or JSON. */
-  public int largestResult() {
-    return new ResultValues(store, scope()).areOffered()
-        ? ResultLimits.ONE_RESULT
-        : ResultLimits.IN_RECORD;
   }
 }

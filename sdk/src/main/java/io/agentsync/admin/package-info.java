@@ -1,10 +1,10 @@
 /**
  * The operations behind {@code sync-diag}: inspecting, repairing and cleaning up a store.
  *
- * <p>{@link io.agentsync.admin.StoreAdmin} is the tool's entry point. To run commands, the tool
- * also uses the types of {@code internal.command}, {@code internal.delivery} and {@code
- * internal.rerun}. This package is exported only to the tool. Applications reach the same features
- * through {@code AgentSynchronizer}.
+ * <p>{@link io.agentsync.admin.StoreAdmin} is the tool's entry point. To run agents and their
+ * commands, the tool uses {@link io.agentsync.admin.LocalAgents}, and the types of {@code
+ * internal.command}, {@code internal.delivery} and {@code internal.rerun}. This package is exported
+ * only to the tool. Applications reach the same features through {@code AgentSynchronizer}.
  */
 @NullMarked
 package io.agentsync.admin;

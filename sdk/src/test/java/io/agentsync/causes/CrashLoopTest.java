@@ -134,7 +134,7 @@ class CrashLoopTest extends BlameTestBase {
     arrive(0, "lead", "worker");
     for (int i = 0; i < 2; i++) {
       kill(1);
-      sync.admin().recordStop("worker", code, ErrorDetail.NONE);
+      sync.admin().localAgents().recordStop("worker", code, ErrorDetail.NONE);
     }
     startWorker();
 

@@ -105,6 +105,7 @@ class StoredCausesTest {
     List<Cause> told = new CopyOnWriteArrayList<>();
     CompletableFuture<SyncResult> result = waitForB();
     sync.admin()
+        .localAgents()
         .tellingCauses(
             "p",
             found -> told.add(found.cause()),
@@ -136,6 +137,7 @@ class StoredCausesTest {
     CompletableFuture<?> unused =
         sync.joinOrCreateSyncPoint("old", "c", Set.of("a"), Duration.ofDays(30));
     sync.admin()
+        .localAgents()
         .tellingCauses(
             "p",
             found -> told.add(found.cause().kind()),
@@ -199,6 +201,7 @@ class StoredCausesTest {
   private List<Cause> listenFor(int count) {
     List<Cause> told = new CopyOnWriteArrayList<>();
     return sync.admin()
+        .localAgents()
         .tellingCauses(
             "p",
             found -> told.add(found.cause()),

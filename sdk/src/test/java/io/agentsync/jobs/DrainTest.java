@@ -79,7 +79,7 @@ class DrainTest {
   }
 
   private void drainWhileTheCallIsRunning() throws Exception {
-    Future<?> drain = callers.submit(sync.admin()::drainWorkers);
+    Future<?> drain = callers.submit(sync.admin().localAgents()::drainWorkers);
     while (!Contexts.of(sync).handle().workers().isDraining()) {
       Thread.sleep(1);
     }
@@ -137,7 +137,7 @@ class DrainTest {
   void job11_afterADrain_noWorkStarts() throws Exception {
     SyncJob job = sync.job("j");
     job.resume(lead -> "opens the session");
-    sync.admin().drainWorkers();
+    sync.admin().localAgents().drainWorkers();
 
     assertThatThrownBy(() -> job.resume(lead -> ran.add("block")))
         .hasMessageContaining("shutting down");
@@ -153,7 +153,7 @@ class DrainTest {
     sync = withGrace(Duration.ofMillis(1));
     Future<?> caller = inBackground(this::fanOut);
 
-    sync.admin().drainWorkers();
+    sync.admin().localAgents().drainWorkers();
 
     assertThatThrownBy(caller::get).hasMessageContaining("shutting down");
     assertThat(status("g").failures()).isEmpty();

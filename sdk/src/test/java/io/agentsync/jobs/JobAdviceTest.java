@@ -165,7 +165,7 @@ class JobAdviceTest extends SyncJobTestBase {
     reopenFindingsAfterTheSummary();
     List<String> notes = new ArrayList<>();
 
-    job.synchronizer().admin().courier("findings", "a", notes::add).start();
+    job.synchronizer().admin().localAgents().courier("findings", "a", notes::add).start();
 
     assertThat(notes).isEmpty();
   }

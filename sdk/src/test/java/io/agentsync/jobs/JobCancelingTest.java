@@ -270,7 +270,9 @@ class JobCancelingTest {
     List<String> calls = new CopyOnWriteArrayList<>();
     StoreAdmin admin = jobs.in("j", calls::add).admin();
     List<Courier> couriers =
-        IntStream.range(0, 50).mapToObj(i -> admin.courier("g", "w" + i, note -> {})).toList();
+        IntStream.range(0, 50)
+            .mapToObj(i -> admin.localAgents().courier("g", "w" + i, note -> {}))
+            .toList();
 
     assertThat(Courier.startAll(couriers))
         .hasSize(50)

@@ -498,6 +498,7 @@ class GatherCausesTest {
     inThread(
         () ->
             sync.admin()
+                .localAgents()
                 .tellingCauses(
                     "g",
                     found -> told.add(found.cause()),

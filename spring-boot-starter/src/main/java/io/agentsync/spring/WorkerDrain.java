@@ -74,7 +74,7 @@ final class WorkerDrain implements SmartLifecycle, ApplicationListener<ContextCl
   public void stop() {
     running = false;
     if (closing) {
-      synchronizer.admin().drainWorkers();
+      synchronizer.admin().localAgents().drainWorkers();
     }
   }
 

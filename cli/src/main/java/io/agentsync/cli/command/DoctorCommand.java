@@ -84,7 +84,7 @@ final class DoctorCommand extends Subcommand<ExitCode> {
   private static Check sampling(StoreAdmin admin) {
     return Check.ok(
         "sampling",
-        admin.sampling()
+        admin.localAgents().sampling()
             ? "on; for commands under exec: %s; for Java agents: thread state and stack, plus deadlocks and garbage collection if the JVM has java.management"
                 .formatted(SynchronizedAgentRegistry.processEvidenceAvailable())
             : "turned off by AGENT_SYNC_SAMPLING, so agents started from this environment do not record what they are blocked on");

@@ -82,7 +82,7 @@ public final class MessageWriter {
         };
     return options.quiet
         ? waiting.get()
-        : synchronizer.admin().tellingCauses(syncId, print, waiting);
+        : synchronizer.admin().localAgents().tellingCauses(syncId, print, waiting);
   }
 
   /** Returns whether to print progress. */

@@ -195,9 +195,9 @@ public final class StoreAccess {
   private AgentSynchronizer openIn(Scope scope, SynchronizerBuilder builder) {
     scope.run().ifPresent(scope.isJob() ? builder::job : builder::run);
     AgentSynchronizer synchronizer = builder.build();
-    synchronizer.admin().readResultsOnDemand();
+    synchronizer.admin().localAgents().readResultsOnDemand();
     synchronizer.admin().reportInParallel();
-    synchronizer.admin().actAsTool();
+    synchronizer.admin().localAgents().actAsTool();
     // In a pipe, the next program may be using the terminal, as less does.
     if (console.errIsTerminal() && console.outIsTerminal() && !options.quiet) {
       call.answers().columns().ifPresent(console.progress()::fitInto);
@@ -210,10 +210,10 @@ public final class StoreAccess {
   public int largestResult() {
     AgentSynchronizer known = opened;
     if (known != null) {
-      return known.admin().largestResult();
+      return known.admin().localAgents().largestResult();
     }
     try (AgentSynchronizer synchronizer = openIn(call.scope())) {
-      return synchronizer.admin().largestResult();
+      return synchronizer.admin().localAgents().largestResult();
     }
   }
 

@@ -95,7 +95,7 @@ public final class BatchRunner implements AutoCloseable {
     this(
         call,
         admin,
-        new Limits(timeout, admin.largestResult(), false),
+        new Limits(timeout, admin.localAgents().largestResult(), false),
         new PrivateDirectory(call, TemporaryFiles.FOR_PIPES));
   }
 
@@ -185,7 +185,7 @@ public final class BatchRunner implements AutoCloseable {
     latest = process;
     try {
       after.accept(process);
-      SampledCommand sampled = admin.sample(command.worker(), process);
+      SampledCommand sampled = admin.localAgents().sample(command.worker(), process);
       if (!awaitExit(process)) {
         String where = sampled.whereBlocked().map(": "::concat).orElse("");
         boolean tooLarge = hasPrintedTooMuch();

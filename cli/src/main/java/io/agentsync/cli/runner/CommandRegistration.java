@@ -93,7 +93,7 @@ public final class CommandRegistration {
     int code = process.exitValue();
     if (code != 0 && info.status() != AgentStatus.ERROR) {
       if (canStopCleanly() && signal.explains(code, exit)) {
-        synchronizer.admin().recordStop(agent, code, detail.apply(code));
+        synchronizer.admin().localAgents().recordStop(agent, code, detail.apply(code));
       } else {
         registry.recordExit(agent, code, detail.apply(code));
       }

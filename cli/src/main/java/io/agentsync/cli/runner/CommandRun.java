@@ -116,7 +116,7 @@ public final class CommandRun {
   public int run(ProcessBuilder builder) throws InterruptedException {
     try (SignalHandlers unused = SignalHandlers.forwardingTo(started, this::signaled)) {
       SynchronizedAgentRegistry registry = synchronizer.registry();
-      synchronizer.admin().actAsExec();
+      synchronizer.admin().localAgents().actAsExec();
       worker =
           settings
               .gatherId()

@@ -65,9 +65,10 @@ final class ExecWorker {
     this.courier =
         synchronizer
             .admin()
+            .localAgents()
             .courier(id, agent, call.messages()::printError)
             .inNotes(label, call.messages()::printError);
-    this.starter = synchronizer.admin().courier(id, agent, note -> {});
+    this.starter = synchronizer.admin().localAgents().courier(id, agent, note -> {});
     starter.running(settings.command(), settings.stopWhenEnded());
   }
 

@@ -48,7 +48,7 @@ final class LeftoverCommands {
 
   LeftoverCommands(Invocation call, AgentSynchronizer synchronizer, String agent) {
     this.call = call;
-    this.store = synchronizer.admin().identity();
+    this.store = synchronizer.admin().localAgents().identity();
     String member = List.of(call.scope().arguments(), agent).toString();
     this.keys =
         store.all().stream().map(it -> digest(it + member)).sorted().limit(MOST_KEYS).toList();

@@ -92,7 +92,7 @@ public final class ProgramRunner implements ProgramCommand, AutoCloseable {
       Process process = builder.start();
       started.complete(process);
       stderr.commandStarted(process, detail -> false);
-      synchronizer.admin().sample(agent, process);
+      synchronizer.admin().localAgents().sample(agent, process);
       witness.onSignal(this::signaled);
       Optional<Stop> stop = job.await(process, Optional.empty());
       witness.signalSoFar().ifPresent(signal::note);

@@ -31,7 +31,7 @@ class SilentExecTest {
   @BeforeEach
   void startCommand() throws IOException {
     exec = AgentSynchronizer.builder().store(store.toString()).time(time).build();
-    exec.admin().actAsExec();
+    exec.admin().localAgents().actAsExec();
     command = exec.registry().startAgent("worker", "", new ProcessBuilder("cat"));
     registration = new CommandRegistration(exec, "worker", false);
   }

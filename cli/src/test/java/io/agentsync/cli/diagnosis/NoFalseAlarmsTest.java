@@ -209,6 +209,7 @@ class NoFalseAlarmsTest {
         (writer, own) ->
             succeed(
                 sync.admin()
+                    .localAgents()
                     .tellingCauses(
                         job + "p",
                         found -> alarm("waiting agent", found.cause()),

@@ -191,7 +191,7 @@ final class PlayedAgent {
 
   private void underExec() throws Exception {
     SynchronizedAgentRegistry registry = process.synchronizer().registry();
-    process.synchronizer().admin().actAsExec();
+    process.synchronizer().admin().localAgents().actAsExec();
     Process command = registry.startAgent(name, "", new ProcessBuilder("cat"));
     try {
       runAndCleanUp();

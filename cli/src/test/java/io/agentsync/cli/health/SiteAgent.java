@@ -156,7 +156,7 @@ final class SiteAgent {
     SynchronizedAgentRegistry registry = sync.registry();
     announce = (action, time) -> registry.updateAgentStatus(name, AgentStatus.ACTIVE, action, time);
     report = action -> registry.updateAgentStatus(name, AgentStatus.ACTIVE, action);
-    sync.admin().actAsExec();
+    sync.admin().localAgents().actAsExec();
     Process command =
         registry.startAgent(name, "", new ProcessBuilder("sh", "-c", "read c; exit $c"));
     try {

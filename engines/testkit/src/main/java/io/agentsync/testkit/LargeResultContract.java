@@ -222,7 +222,7 @@ public interface LargeResultContract extends StoreOfTest {
       job.reopen();
       List<String> notes = new CopyOnWriteArrayList<>();
 
-      job.synchronizer().admin().courier("g", "a", notes::add).deliver(large);
+      job.synchronizer().admin().localAgents().courier("g", "a", notes::add).deliver(large);
 
       assertThat(notes).singleElement().asString().contains("superseded");
       assertThat(gathers.gather("g", "lead", String.class).from("a").awaitOutcome().warnings())

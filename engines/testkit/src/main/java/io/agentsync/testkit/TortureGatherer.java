@@ -132,7 +132,12 @@ final class TortureGatherer {
     // A large one takes up to three appends (G-17).
     int large = 270_000 + random.nextInt(1_000_000);
     int length =
-        oneIn(3) && job.view(process.synchronizer(Optional.empty())).admin().largestResult() > large
+        oneIn(3)
+                && job.view(process.synchronizer(Optional.empty()))
+                        .admin()
+                        .localAgents()
+                        .largestResult()
+                    > large
             ? large
             : random.nextInt(oneIn(10) ? 100_000 : 100);
     String padding = "x".repeat(length);

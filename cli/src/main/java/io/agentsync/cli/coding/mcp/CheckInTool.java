@@ -46,6 +46,7 @@ record CheckInTool(AgentSynchronizer synchronizer, ClientAgents agents) {
     Delivery start =
         synchronizer
             .admin()
+            .localAgents()
             .courier(gatherId, worker, note -> notes.append(' ').append(note))
             .start();
     Optional<JobReceipt> late = new ReceiptReader(synchronizer).lateReceipt(start);

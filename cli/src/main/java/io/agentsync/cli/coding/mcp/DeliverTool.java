@@ -35,6 +35,7 @@ record DeliverTool(
     Courier courier =
         synchronizer
             .admin()
+            .localAgents()
             .courier(id, worker, note -> notes.append(note).append('\n'))
             .within(RETRY_TIME);
     Delivery receipt;

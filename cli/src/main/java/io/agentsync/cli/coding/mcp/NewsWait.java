@@ -51,6 +51,7 @@ record NewsWait(AgentSynchronizer synchronizer, TimeSource time, Duration progre
     try {
       return synchronizer
           .admin()
+          .localAgents()
           .tellingCauses(awaited.syncId(), wake, () -> poll(awaited, news, maxWait, progress));
     } finally {
       synchronized (waiting) {

@@ -152,10 +152,10 @@ public final class DeliverCommand extends Subcommand<ExitCode> {
 
   private Delivery handIn(String worker, Optional<Object> result, Supplier<Text> redelivery) {
     try (AgentSynchronizer synchronizer = call.store().openOrCreate()) {
-      synchronizer.admin().recordArrivalsOf(worker);
+      synchronizer.admin().localAgents().recordArrivalsOf(worker);
       Delivery delivery =
           deliver(
-              synchronizer.admin().courier(id, worker, call.messages()::printError),
+              synchronizer.admin().localAgents().courier(id, worker, call.messages()::printError),
               result,
               redelivery);
       Optional<JobReceipt> job = new ReceiptReader(synchronizer).receipt(delivery);

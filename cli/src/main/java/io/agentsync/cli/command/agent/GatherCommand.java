@@ -150,7 +150,7 @@ public final class GatherCommand extends Subcommand<ExitCode> {
     directory.ifPresent(ResultsDirectory::create);
     try (AgentSynchronizer synchronizer = call.store().openOrCreate();
         ExitDelay unused = new ExitDelay()) {
-      synchronizer.admin().recordArrivalsOf(lead);
+      synchronizer.admin().localAgents().recordArrivalsOf(lead);
       Gathering<Object> gathering =
           prepare(synchronizer, synchronizer.gathers().gather(id, lead, Object.class));
       Gathered<Object> gathered =

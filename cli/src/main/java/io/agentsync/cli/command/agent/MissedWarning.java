@@ -81,7 +81,7 @@ final class MissedWarning implements AutoCloseable {
 
   private List<Long> missedBefore(long generation) {
     try {
-      return admin.missedBefore(syncId, generation, agent);
+      return admin.localAgents().missedBefore(syncId, generation, agent);
     } catch (AgentSyncException e) {
       // The outcome must not be lost for the sake of a warning.
       return List.of();

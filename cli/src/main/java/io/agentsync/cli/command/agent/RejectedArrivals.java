@@ -54,7 +54,7 @@ public final class RejectedArrivals {
     try {
       String name = call.agent(agent);
       try (AgentSynchronizer synchronizer = call.store().openOrCreate()) {
-        synchronizer.admin().recordRejectedArrival(syncId, name, reason);
+        synchronizer.admin().localAgents().recordRejectedArrival(syncId, name, reason);
       }
     } catch (CommandException | AgentSyncException e) {
       // The user is about to see the first mistake, and will find this one after fixing it.

@@ -71,7 +71,7 @@ public final class SyncCommand extends Subcommand<ExitCode> {
     SyncOptions options = arrival.recordingRejection(call, id, this::options);
     try (AgentSynchronizer synchronizer = call.store().openOrCreate();
         ExitDelay unused = new ExitDelay()) {
-      synchronizer.admin().recordArrivalsOf(agent);
+      synchronizer.admin().localAgents().recordArrivalsOf(agent);
       Supplier<SyncResult> meet = () -> meet(synchronizer, agent, options);
       SyncResult result =
           call.store()

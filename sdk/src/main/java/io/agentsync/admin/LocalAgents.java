@@ -1,0 +1,170 @@
+package io.agentsync.admin;
+
+import io.agentsync.internal.codec.RejectionText;
+import io.agentsync.internal.command.StoreIdentity;
+import io.agentsync.internal.delivery.Courier;
+import io.agentsync.internal.diagnosis.reason.StoredReasons;
+import io.agentsync.internal.follow.AgentJournals;
+import io.agentsync.internal.follow.AgentReader;
+import io.agentsync.internal.follow.ResultValues;
+import io.agentsync.internal.session.StoreHandle;
+import io.agentsync.internal.session.StoreSession;
+import io.agentsync.internal.synchronizer.ScopeContext;
+import io.agentsync.internal.syncpoint.MissedOperation;
+import io.agentsync.internal.syncpoint.ResultLimits;
+import io.agentsync.journal.JournalName;
+import io.agentsync.model.Arguments;
+import io.agentsync.model.ErrorDetail;
+import io.agentsync.model.report.Explanation;
+import io.agentsync.model.text.Scope;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * What {@code sync-diag} needs, beyond the API, to run agents in its own process: it arrives on
+ * behalf of scripts, watches their commands, and delivers their results. The Spring Boot starter
+ * uses {@link #drainWorkers}.
+ *
+ * <p>An instance covers the run or job of its synchronizer. This class is thread-safe.
+ */
+public final class LocalAgents {
+
+  private final ScopeContext context;
+  private final StoreHandle handle;
+  private final Scope scope;
+  private final AgentReader agents;
+
+  LocalAgents(ScopeContext context, AgentReader agents) {
+    this.context = context;
+    this.handle = context.handle();
+    this.scope = context.scope();
+    this.agents = agents;
+  }
+
+  /** Marks this synchronizer's arrivals as a script's, so that the advice for them fits. */
+  public void actAsTool() {
+    handle.actAsTool();
+  }
+
+  /**
+   * Promises that this synchronizer stays open until it has recorded the end of each command that
+   * it starts, and that the caller sends a heartbeat for each of them every 10 seconds. Its session
+   * then stands in for those commands where they cannot be seen (R-2).
+   */
+  public void actAsExec() {
+    handle.actAsExec();
+  }
+
+  /** Returns what tells this store from the others that processes on this machine may use. */
+  public StoreIdentity identity() {
+    return new StoreIdentity(context.store());
+  }
+
+  /** Records the exit code of an agent's command that has obeyed a request to stop. */
+  public void recordStop(String agent, int exitCode, ErrorDetail detail) {
+    handle
+        .session()
+        .agents()
+        .updates()
+        .commandStopped(AgentJournals.of(scope, agent), StoredReasons.exitAction(exitCode), detail);
+  }
+
+  /**
+   * Samples the command of an agent that this process holds, until the command has ended. The
+   * agent's own thread only waits for its commands, and is no longer sampled.
+   */
+  public SampledCommand sample(String agent, Process command) {
+    JournalName journal = AgentJournals.of(scope, agent);
+    handle.present().ifPresent(it -> it.agents().activity().stopSampling(journal));
+    return new SampledCommand(handle, context.timeForReaders(), journal, command);
+  }
+
+  /** Returns whether this process samples its agents when they stop making progress. */
+  public boolean sampling() {
+    return handle.sampling();
+  }
+
+  /**
+   * Runs code that waits at a sync point, and reports each new urgent cause of that wait to a
+   * listener.
+   *
+   * @param listener called on a library thread, which it must not block
+   */
+  public <T> T tellingCauses(String syncId, Consumer<Explanation> listener, Supplier<T> waiting) {
+    return handle.tellingCauses(context.point(syncId), listener, waiting);
+  }
+
+  /**
+   * Records each later arrival of an agent as its progress. This is for an agent that another
+   * process has registered, and costs a read of the registry for each arrival.
+   */
+  public void recordArrivalsOf(String agent) {
+    context.arrivals().follow(Arguments.require("agent", agent));
+  }
+
+  /**
+   * Records why a tool rejected an agent's arrival, for the agents that are waiting for it. Does
+   * nothing if the agent is not registered or the store cannot be written.
+   *
+   * @param reason a message that contains nothing of the payload; its first sentence is stored
+   */
+  public void recordRejectedArrival(String syncId, String agent, String reason) {
+    context.arrivals().reject(syncId, agent, RejectionText.clause(reason));
+  }
+
+  /**
+   * Returns the generations that have continued without a registered agent, since its registration
+   * and its previous arrival. There are none in a job or run, which keeps its outcomes for later
+   * calls (SP-4). For an agent that arrived in the previous generation, this reads nothing.
+   *
+   * @param generation the generation in which the agent has arrived through this synchronizer, or 0
+   *     for the open one
+   */
+  public List<Long> missedBefore(String syncId, long generation, String agent) {
+    StoreSession session = handle.present().orElse(null);
+    if (session == null || scope.run().isPresent()) {
+      return List.of();
+    }
+    JournalName point = context.point(syncId);
+    Optional<Long> arrival =
+        session.findInMemory(point, it -> MissedOperation.arrivalAfterGap(it, agent, generation));
+    if (arrival.isEmpty()) {
+      return List.of();
+    }
+    return agents
+        .running(agent)
+        .map(it -> session.run(point, new MissedOperation(agent, arrival.get(), it.since())))
+        .orElse(List.of());
+  }
+
+  /** Returns a courier for one worker of a gather, which passes its warnings to {@code notes}. */
+  @SuppressWarnings("exports")
+  public Courier courier(String gatherId, String worker, Consumer<String> notes) {
+    return context.gathers().courier(gatherId, worker, notes);
+  }
+
+  /** Returns the size of the largest result that a worker can deliver, as text or JSON. */
+  public int largestResult() {
+    return new ResultValues(context.store(), scope).areOffered()
+        ? ResultLimits.ONE_RESULT
+        : ResultLimits.IN_RECORD;
+  }
+
+  /**
+   * Makes this synchronizer's outcomes read large results from the store on each use, so that they
+   * need no memory. They then cannot be read once it is closed.
+   */
+  public void readResultsOnDemand() {
+    handle.readResultsOnDemand();
+  }
+
+  /**
+   * Prepares for closing the synchronizer as at the JVM's exit: starts no more workers, and gives
+   * the running ones the grace period to deliver (JOB-11).
+   */
+  public void drainWorkers() {
+    handle.drain();
+  }
+}
