@@ -243,6 +243,7 @@ public final class FailedWaits {
   public static RootCause ofTimeout(
       String syncId, Scope scope, SyncPoint state, Generation failed) {
     return state
+        .oldOutcomes()
         .whole(failed.number() - 1)
         .flatMap(
             before -> LatecomerRules.inJournal(syncId, scope.run().isPresent(), before, failed))
@@ -281,7 +282,11 @@ public final class FailedWaits {
             : change.withoutOpenGeneration(
                 text,
                 refusal,
-                state.ended(number).filter(ended -> ended.outcome().success()).isPresent());
+                state
+                    .oldOutcomes()
+                    .ended(number)
+                    .filter(ended -> ended.outcome().success())
+                    .isPresent());
     Explanation own = ofCall(root, result, scope, now);
     return Explanation.of(own.cause(), own.words(), scope, List.of(advice), own.key()).to(audience);
   }

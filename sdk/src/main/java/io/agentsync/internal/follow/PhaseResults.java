@@ -43,7 +43,7 @@ public final class PhaseResults {
    * next process finds the closed journal, and saves the round again.
    */
   static void save(JournalStore store, JournalName point, SyncPoint closed) {
-    Generation last = closed.lastCompleted().orElse(null);
+    Generation last = closed.oldOutcomes().lastCompleted().orElse(null);
     if (last == null) {
       return;
     }
@@ -65,7 +65,7 @@ public final class PhaseResults {
 
   /** Returns whether a journal belongs to a phase, and has a completed round. */
   static boolean hasRoundToSave(JournalStore store, JournalName point, SyncPoint closed) {
-    if (closed.gather().isPresent() || closed.lastCompleted().isEmpty()) {
+    if (closed.gather().isPresent() || closed.oldOutcomes().lastCompleted().isEmpty()) {
       return false;
     }
     // The members of an earlier version do not name their phases in the journal.
@@ -97,7 +97,10 @@ public final class PhaseResults {
    */
   public static Optional<SyncResult> find(JournalStore store, JournalName point, long round) {
     return SavedRound.result(point.id(), round, saved(store, point))
-        .or(() -> inHistory(store, point, round).flatMap(it -> it.lastResult(point.id())));
+        .or(
+            () ->
+                inHistory(store, point, round)
+                    .flatMap(it -> it.oldOutcomes().lastResult(point.id())));
   }
 
   private static List<SyncRecord> saved(JournalStore store, JournalName point) {
@@ -126,7 +129,7 @@ public final class PhaseResults {
           point,
           newest,
           journal -> {
-            if (journal.completed() == round && journal.lastCompleted().isPresent()) {
+            if (journal.completed() == round && journal.oldOutcomes().lastCompleted().isPresent()) {
               found.add(journal);
             }
           });

@@ -188,9 +188,11 @@ public final class ReadOnlyWatch {
         RemovedGenerations past = new RemovedGenerations();
         reader.history(name, newest, past::add);
         boolean all = newest == Integer.MAX_VALUE;
-        point.recall(
-            past.generations(),
-            all ? Head.FIRST : past.oldest().or(point::head).orElse(Head.FIRST));
+        point
+            .oldOutcomes()
+            .recall(
+                past.generations(),
+                all ? Head.FIRST : past.oldest().or(point::head).orElse(Head.FIRST));
         step = next(recall.then());
       }
     }
@@ -222,6 +224,6 @@ public final class ReadOnlyWatch {
   private void remember(EndedGeneration wanted, SyncPoint journal) {
     journal.generations().stream()
         .filter(it -> !it.open() && it.nonce().equals(wanted.nonce()))
-        .forEach(point::remember);
+        .forEach(point.oldOutcomes()::remember);
   }
 }

@@ -94,7 +94,7 @@ public record OperatorRepairs(
     SyncPoint point =
         new SyncPointReader(store).read(name).map(Reading::state).orElseGet(SyncPoint::new);
     // The reader has already added what is left of earlier journals.
-    point.recall(List.of(), SyncRecord.Head.FIRST);
+    point.oldOutcomes().recall(List.of(), SyncRecord.Head.FIRST);
     Optional<SyncStatus> found = SyncStatuses.status(repair.syncId(), point, now);
     point
         .open()

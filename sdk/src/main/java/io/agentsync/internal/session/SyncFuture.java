@@ -232,7 +232,7 @@ public final class SyncFuture extends AwaitedFuture<SyncResult>
   @Override
   public void decided(SyncResult result, SyncPoint point) {
     told.forgetIfRestarted(point);
-    nonce = point.whole(result.generation()).map(Generation::nonce).orElse(null);
+    nonce = point.oldOutcomes().whole(result.generation()).map(Generation::nonce).orElse(null);
   }
 
   @Override

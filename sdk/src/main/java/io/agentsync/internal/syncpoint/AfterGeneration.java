@@ -40,13 +40,13 @@ public record AfterGeneration(Optional<Long> last) implements Lookback {
   }
 
   private static Past after(long last, SyncPoint point, JoinRequest request) {
-    long newest = point.newestEnded();
+    long newest = point.oldOutcomes().newestEnded();
     if (last > newest) {
       throw new InvalidRequestException(
           "Cannot wait after generation %d of \"%s\" in %s, because it has not ended. Specify the last generation that has ended, which is %d."
               .formatted(last, request.syncId(), request.store(), newest));
     }
-    List<EndedGeneration> ended = point.endedAfter(last);
+    List<EndedGeneration> ended = point.oldOutcomes().endedAfter(last);
     if (ended.size() < newest - last) {
       throw new InvalidRequestException(
           "Generation %d of \"%s\" in %s is no longer in the history, which is limited to 30 days and 64 MiB. Continue after the last generation that has ended, which is %d."
@@ -66,7 +66,7 @@ public record AfterGeneration(Optional<Long> last) implements Lookback {
 
   /** An agent that names no generation may have read the last outcome, or may not have. */
   private static void refuseIfUnclear(SyncPoint point, JoinRequest request) {
-    point.endedAfter(0).stream()
+    point.oldOutcomes().endedAfter(0).stream()
         .filter(past -> past.completed() && request.fits(past.spec()))
         .reduce((earlier, later) -> later)
         .ifPresent(
@@ -75,7 +75,7 @@ public record AfterGeneration(Optional<Long> last) implements Lookback {
                   request.syncId(),
                   request.store(),
                   request.agent(),
-                  point.newestEnded(),
+                  point.oldOutcomes().newestEnded(),
                   last.number(),
                   last.endedAt().wall(),
                   last.arrived().contains(request.agent()));

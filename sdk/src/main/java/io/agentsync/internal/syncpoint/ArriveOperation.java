@@ -53,7 +53,12 @@ public record ArriveOperation(JoinRequest request, Operation<SyncResult> join)
     Generation ended =
         point
             .generation(result.generation())
-            .or(() -> point.ended(result.generation()).flatMap(point::whole))
+            .or(
+                () ->
+                    point
+                        .oldOutcomes()
+                        .ended(result.generation())
+                        .flatMap(point.oldOutcomes()::whole))
             .orElseThrow();
     return new Step.Done<>(SyncStatuses.status(request.syncId(), ended, now));
   }

@@ -63,6 +63,110 @@ public final class Barrier extends Generation {
             : previous.followedBy(this);
   }
 
+  /**
+   * Counts an arrival if the agent expects what this generation requires. The last arrival ends the
+   * generation by itself: no further record is needed.
+   */
+  void arrive(Arrive record, @Nullable Spec view) {
+    boolean fits = view != null && spec.implies(view) && spec.required().contains(record.agent());
+    if (notCounted.containsKey(record.op()) || (!fits && claims.holds(record.op()))) {
+      return;
+    }
+    if (view == null) {
+      notCounted.put(record.op(), ArrivalFate.IGNORED);
+    } else if (!fits) {
+      notCounted.put(record.op(), ArrivalFate.MISMATCHED);
+      note(mismatchOf(record, view));
+    } else if (claims.add(record)) {
+      attempt.note(record, view);
+      deadlines.arrived(record);
+      applyRule(record.op(), record.at(), Optional.empty());
+    }
+  }
+
+  /** Ends the generation if its rule is met, or can no longer be met. */
+  private void applyRule(String op, Moment at, Optional<String> actor) {
+    Verdict verdict = spec.rule().judge(tally());
+    if (verdict == Verdict.COMPLETE) {
+      end = new End(SyncOutcome.COMPLETED, excusedWords().map(Text::toString), actor, op, at);
+    } else if (verdict == Verdict.HOPELESS) {
+      end = new End(SyncOutcome.ABORTED, Optional.of(whyHopeless()), actor, op, at);
+    }
+  }
+
+  private Tally tally() {
+    int arrived = claims.agents().size();
+    int awaited = spec.required().size() - arrived - excused().size();
+    return new Tally(claims.ok(), claims.failed(), arrived, awaited);
+  }
+
+  @Override
+  void withdraw(Withdraw record) {
+    Arrive withdrawn = claims.remove(record.claim());
+    notCounted.put(record.claim(), ArrivalFate.WITHDRAWN);
+    deadlines.withdrawn(record.claim());
+    if (withdrawn == null) {
+      return;
+    }
+    withdrawals.put(withdrawn.agent(), record.at());
+    if (!claims.empty()) {
+      applyRule(record.op(), record.at(), Optional.empty());
+      return;
+    }
+    deadlines.allWithdrawn();
+    if (!declared) {
+      deserted = true;
+      Optional<String> reason = Optional.of("everyone withdrew");
+      end = new End(SyncOutcome.ABORTED, reason, Optional.empty(), record.op(), record.at());
+    }
+  }
+
+  @Override
+  void excuse(Excuse record) {
+    if (missing().contains(record.agent())) {
+      excuses.put(record.agent(), record);
+      applyRule(record.op(), record.at(), Optional.of(record.actor()));
+    }
+  }
+
+  @Override
+  void timeout(Timeout record) {
+    if (deadlines.running(record.deadline()).isPresent()) {
+      Optional<String> reason = Optional.of("still missing: " + String.join(", ", missing()));
+      end =
+          new End(
+              SyncOutcome.TIMED_OUT,
+              reason,
+              Optional.empty(),
+              record.op(),
+              record.at(),
+              record.cause(),
+              due(Optional.of(record.deadline()), record.at()));
+    }
+  }
+
+  void lost(Lost record) {
+    if (missing().containsAll(record.agents()) && hopelessWithout(record.agents())) {
+      lostAgents = record.agents();
+      Optional<String> reason = Optional.of(record.reason());
+      end =
+          new End(
+              SyncOutcome.AGENT_LOST,
+              reason,
+              Optional.empty(),
+              record.op(),
+              record.at(),
+              record.cause(),
+              record.at().wall());
+    }
+  }
+
+  @Override
+  boolean canBeForcedBy(Force record) {
+    return record.deadline().isEmpty()
+        || (deadlines.running(record.deadline().get()).isPresent() && enoughHaveArrived());
+  }
+
   @Override
   public WaitKind kind() {
     return WaitKind.BARRIER;
@@ -197,111 +301,6 @@ public final class Barrier extends Generation {
     }
   }
 
-  void arrive(Arrive record, @Nullable Spec view) {
-    boolean fits = view != null && spec.implies(view) && spec.required().contains(record.agent());
-    if (notCounted.containsKey(record.op()) || (!fits && claims.holds(record.op()))) {
-      return;
-    }
-    if (view == null) {
-      notCounted.put(record.op(), ArrivalFate.IGNORED);
-    } else if (!fits) {
-      notCounted.put(record.op(), ArrivalFate.MISMATCHED);
-      note(mismatchOf(record, view));
-    } else if (claims.add(record)) {
-      attempt.note(record, view);
-      deadlines.arrived(record);
-      applyRule(record.op(), record.at(), Optional.empty());
-    }
-  }
-
-  @Override
-  void withdraw(Withdraw record) {
-    Arrive withdrawn = claims.remove(record.claim());
-    notCounted.put(record.claim(), ArrivalFate.WITHDRAWN);
-    deadlines.withdrawn(record.claim());
-    if (withdrawn == null) {
-      return;
-    }
-    withdrawals.put(withdrawn.agent(), record.at());
-    if (!claims.empty()) {
-      applyRule(record.op(), record.at(), Optional.empty());
-      return;
-    }
-    deadlines.allWithdrawn();
-    if (!declared) {
-      deserted = true;
-      Optional<String> reason = Optional.of("everyone withdrew");
-      end = new End(SyncOutcome.ABORTED, reason, Optional.empty(), record.op(), record.at());
-    }
-  }
-
-  @Override
-  void excuse(Excuse record) {
-    if (missing().contains(record.agent())) {
-      excuses.put(record.agent(), record);
-      applyRule(record.op(), record.at(), Optional.of(record.actor()));
-    }
-  }
-
-  @Override
-  void timeout(Timeout record) {
-    if (deadlines.running(record.deadline()).isPresent()) {
-      Optional<String> reason = Optional.of("still missing: " + String.join(", ", missing()));
-      end =
-          new End(
-              SyncOutcome.TIMED_OUT,
-              reason,
-              Optional.empty(),
-              record.op(),
-              record.at(),
-              record.cause(),
-              due(Optional.of(record.deadline()), record.at()));
-    }
-  }
-
-  /** Returns the agents whose loss has ended it, sorted. */
-  public Set<String> lostAgents() {
-    return lostAgents;
-  }
-
-  void lost(Lost record) {
-    if (missing().containsAll(record.agents()) && hopelessWithout(record.agents())) {
-      lostAgents = record.agents();
-      Optional<String> reason = Optional.of(record.reason());
-      end =
-          new End(
-              SyncOutcome.AGENT_LOST,
-              reason,
-              Optional.empty(),
-              record.op(),
-              record.at(),
-              record.cause(),
-              record.at().wall());
-    }
-  }
-
-  @Override
-  boolean canBeForcedBy(Force record) {
-    return record.deadline().isEmpty()
-        || (deadlines.running(record.deadline().get()).isPresent() && enoughHaveArrived());
-  }
-
-  /** Ends the generation if its rule is met, or can no longer be met. */
-  private void applyRule(String op, Moment at, Optional<String> actor) {
-    Verdict verdict = spec.rule().judge(tally());
-    if (verdict == Verdict.COMPLETE) {
-      end = new End(SyncOutcome.COMPLETED, excusedWords().map(Text::toString), actor, op, at);
-    } else if (verdict == Verdict.HOPELESS) {
-      end = new End(SyncOutcome.ABORTED, Optional.of(whyHopeless()), actor, op, at);
-    }
-  }
-
-  private Tally tally() {
-    int arrived = claims.agents().size();
-    int awaited = spec.required().size() - arrived - excused().size();
-    return new Tally(claims.ok(), claims.failed(), arrived, awaited);
-  }
-
   /** The wording of the reasons in this class is fixed by {@code shared-state/vectors}. */
   private String whyHopeless() {
     TreeSet<String> failed = new TreeSet<>();
@@ -317,6 +316,11 @@ public final class Barrier extends Generation {
       return "%d with OK can no longer be reached%s%s".formatted(quorum.least(), whyNot, without);
     }
     return names + " arrived with status FAILED";
+  }
+
+  /** Returns the agents whose loss has ended it, sorted. */
+  public Set<String> lostAgents() {
+    return lostAgents;
   }
 
   /** Returns whether it has ended because all its arrivals were withdrawn (SP-6). */

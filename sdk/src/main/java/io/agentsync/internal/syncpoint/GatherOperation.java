@@ -24,11 +24,11 @@ interface GatherOperation<T> extends Operation<T> {
       return next(point.gather(), point.removed().isPresent(), now, freshOp);
     }
     long newest = point.nextNumber() - 1;
-    if (point.lacks(head -> head.after() >= newest)) {
+    if (point.oldOutcomes().lacks(head -> head.after() >= newest)) {
       return new Step.Recall<>(this);
     }
-    Optional<EndedGeneration> archived = point.ended(newest);
-    Optional<Generation> whole = archived.flatMap(point::whole);
+    Optional<EndedGeneration> archived = point.oldOutcomes().ended(newest);
+    Optional<Generation> whole = archived.flatMap(point.oldOutcomes()::whole);
     return archived.isPresent() && whole.isEmpty()
         ? new Step.ReadAgain<>(archived.get(), this)
         : next(whole.flatMap(Generation::asGather), true, now, freshOp);

@@ -46,7 +46,7 @@ public interface JoinOperation extends WaitingOperation<SyncResult> {
     @Override
     public Step<SyncResult> next(SyncPoint point, Moment now, String freshOp) {
       Lookback lookback = request.lookback().in(point);
-      if (point.lacks(lookback::needsHistory, lookback::needsOlder)) {
+      if (point.oldOutcomes().lacks(lookback::needsHistory, lookback::needsOlder)) {
         return new Step.Recall<>(this);
       }
       Lookback.Past past = lookback.asOf(now).past(point, request);
@@ -231,10 +231,11 @@ public interface JoinOperation extends WaitingOperation<SyncResult> {
 
     @Override
     public Step<SyncResult> next(SyncPoint point, Moment now, String freshOp) {
-      if (point.lacks(head -> head.after() >= number)) {
+      if (point.oldOutcomes().lacks(head -> head.after() >= number)) {
         return new Step.Recall<>(this);
       }
       return point
+          .oldOutcomes()
           .ended(number)
           .filter(ended -> ended.nonce().equals(nonce))
           .map(ended -> SyncResults.stepTo(ended, point, false, missed, this))

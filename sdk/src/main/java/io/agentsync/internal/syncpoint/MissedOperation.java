@@ -34,21 +34,28 @@ public record MissedOperation(String agent, long arrival, Moment registered)
     return arrival.filter(
         number ->
             number > 1
-                && point.ended(number - 1).filter(it -> it.arrived().contains(agent)).isEmpty());
+                && point
+                    .oldOutcomes()
+                    .ended(number - 1)
+                    .filter(it -> it.arrived().contains(agent))
+                    .isEmpty());
   }
 
   @Override
   public Step<List<Long>> next(SyncPoint point, Moment now, String freshOp) {
     List<EndedGeneration> earlier =
-        point.endedAfter(0).stream().filter(it -> it.number() < arrival).toList();
+        point.oldOutcomes().endedAfter(0).stream().filter(it -> it.number() < arrival).toList();
     long previous =
         earlier.stream()
             .filter(it -> it.arrived().contains(agent))
             .mapToLong(EndedGeneration::number)
             .max()
             .orElse(0);
-    if (point.lacks(
-        head -> head.after() > previous && head.at().map(this::isSinceRegistration).orElse(true))) {
+    if (point
+        .oldOutcomes()
+        .lacks(
+            head ->
+                head.after() > previous && head.at().map(this::isSinceRegistration).orElse(true))) {
       return new Step.Recall<>(this);
     }
     return new Step.Done<>(

@@ -43,7 +43,7 @@ public record NamedRound(long round, long received) implements Lookback {
     }
     List<EndedGeneration> missed = new ArrayList<>();
     // The next round is the usual one, and must not cost as much as the whole journal.
-    List<EndedGeneration> known = point.endedAfter(round > completed ? received : 0);
+    List<EndedGeneration> known = point.oldOutcomes().endedAfter(round > completed ? received : 0);
     long at = completed - known.stream().filter(EndedGeneration::completed).count();
     for (EndedGeneration past : known) {
       if (past.completed() && ++at == round) {

@@ -47,8 +47,8 @@ public record PhaseCount(
                   .map(PhaseAttempt::status)
                   .orElseGet(() -> PhaseAttempt.statusAt(point.head().orElse(Head.FIRST))),
               newest.flatMap(it -> it.finishedWork(agent)),
-              point.lastResult(phase),
-              point.newestEnded(),
+              point.oldOutcomes().lastResult(phase),
+              point.oldOutcomes().newestEnded(),
               point.open().map(OpenAttempt::of)));
     }
   }

@@ -62,11 +62,12 @@ public record RepairOperation(
       // If a generation is open now, it is in the next journal.
       return new Step.Wait<>(this);
     }
-    if (point.lacksNewest()) {
+    if (point.oldOutcomes().lacksNewest()) {
       return new Step.Recall<>(this);
     }
-    Optional<EndedGeneration> archived = point.newestArchived();
-    Optional<Generation> newest = point.newest().or(() -> archived.flatMap(point::whole));
+    Optional<EndedGeneration> archived = point.oldOutcomes().newestArchived();
+    Optional<Generation> newest =
+        point.newest().or(() -> archived.flatMap(point.oldOutcomes()::whole));
     if (newest.isEmpty() && archived.isPresent()) {
       return new Step.ReadAgain<>(archived.get(), this);
     }

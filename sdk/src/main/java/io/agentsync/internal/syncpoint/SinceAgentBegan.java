@@ -37,7 +37,7 @@ public record SinceAgentBegan(Moment began, long received, boolean inRun, Option
 
   @Override
   public Past past(SyncPoint point, JoinRequest request) {
-    List<EndedGeneration> ended = point.endedAfter(received);
+    List<EndedGeneration> ended = point.oldOutcomes().endedAfter(received);
     // If the history no longer holds the generation that comes next, a later one cannot replace it.
     boolean gap = inRun && !ended.isEmpty() && ended.get(0).number() > received + 1;
     List<EndedGeneration> missed = new ArrayList<>();

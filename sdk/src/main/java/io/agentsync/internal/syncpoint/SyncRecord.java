@@ -13,8 +13,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * One record of a sync point's journal: a fact, and its effect at its place in the journal. The
- * kinds come in the order in which a generation meets them.
+ * One record of a sync point's journal. A record states a fact, and its effect depends on its place
+ * in the journal: {@link SyncPoint} has a method for each kind. The kinds come in the order in
+ * which a generation meets them. A barrier at which all goes well has a {@link Head}, an {@link
+ * Arrive} for each agent, and an {@link Ended}.
  *
  * <p>These components mean the same in every record:
  *
@@ -29,8 +31,8 @@ import java.util.Set;
  * </ul>
  *
  * <p>A new kind needs a record here, its fields in {@code SyncRecordCodec}, and its effect in
- * {@link SyncPoint} or {@link Generation}; {@code CONTRIBUTING.md} lists the rest. Older processes
- * would ignore such records, so a new kind also needs a new version of the format (J-4).
+ * {@link SyncPoint}; {@code CONTRIBUTING.md} lists the rest. Older processes would ignore such
+ * records, so a new kind also needs a new version of the format (J-4).
  */
 public sealed interface SyncRecord
     permits SyncRecord.Head,
@@ -223,7 +225,7 @@ public sealed interface SyncRecord
 
     @Override
     public void applyTo(SyncPoint point) {
-      point.known(generation, nonce).ifPresent(known -> known.note(this));
+      point.mismatch(this);
     }
 
     boolean sameAs(Mismatch other) {
@@ -260,7 +262,7 @@ public sealed interface SyncRecord
 
     @Override
     public void applyTo(SyncPoint point) {
-      point.open(generation, nonce).ifPresent(open -> open.excuse(this));
+      point.excuse(this);
     }
 
     Text words() {
@@ -307,7 +309,7 @@ public sealed interface SyncRecord
 
     @Override
     public void applyTo(SyncPoint point) {
-      point.open(generation, nonce).ifPresent(open -> open.extend(this));
+      point.extend(this);
     }
 
     Deadline replacementOf(Deadline old) {
@@ -339,7 +341,7 @@ public sealed interface SyncRecord
 
     @Override
     public void applyTo(SyncPoint point) {
-      point.open(generation, nonce).ifPresent(open -> open.timeout(this));
+      point.timeout(this);
     }
   }
 
@@ -373,9 +375,7 @@ public sealed interface SyncRecord
 
     @Override
     public void applyTo(SyncPoint point) {
-      if (point.open(generation, nonce).orElse(null) instanceof Barrier open) {
-        open.lost(this);
-      }
+      point.lost(this);
     }
   }
 
@@ -417,7 +417,7 @@ public sealed interface SyncRecord
 
     @Override
     public void applyTo(SyncPoint point) {
-      point.open(generation, nonce).ifPresent(open -> open.abort(this));
+      point.abort(this);
     }
   }
 
@@ -431,9 +431,7 @@ public sealed interface SyncRecord
 
     @Override
     public void applyTo(SyncPoint point) {
-      Optional<? extends Generation> wait =
-          point.gather().isPresent() ? point.attempt(generation) : point.generation(generation);
-      wait.filter(it -> it.nonce().equals(nonce) && !it.open()).ifPresent(it -> it.dismiss(how));
+      point.dismiss(this);
     }
   }
 
@@ -478,7 +476,7 @@ public sealed interface SyncRecord
 
     @Override
     public void applyTo(SyncPoint point) {
-      point.open(generation, nonce).ifPresent(open -> open.force(this));
+      point.force(this);
     }
   }
 
@@ -511,10 +509,7 @@ public sealed interface SyncRecord
 
     @Override
     public void applyTo(SyncPoint point) {
-      Optional<Generation> ended = point.known(generation, nonce);
-      if (ended.isPresent()) {
-        ended.get().announce();
-      }
+      point.ended(this);
     }
   }
 

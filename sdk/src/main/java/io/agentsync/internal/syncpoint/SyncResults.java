@@ -51,6 +51,7 @@ final class SyncResults {
       List<EndedGeneration> missed,
       JoinOperation asking) {
     return point
+        .oldOutcomes()
         .whole(ended)
         .<Step<SyncResult>>map(whole -> new Step.Done<>(of(asking.request(), whole, late, missed)))
         .orElseGet(() -> new Step.ReadAgain<>(ended, asking));

@@ -18,8 +18,8 @@ public record UnlessRestarted(Received last, Lookback usual, Lookback restarted)
 
     /** Returns whether the sync point has started again since then. */
     public boolean isForeignTo(SyncPoint point) {
-      return point.newestEnded() < number
-          || point.ended(number).filter(it -> !it.nonce().equals(nonce)).isPresent();
+      return point.oldOutcomes().newestEnded() < number
+          || point.oldOutcomes().ended(number).filter(it -> !it.nonce().equals(nonce)).isPresent();
     }
   }
 

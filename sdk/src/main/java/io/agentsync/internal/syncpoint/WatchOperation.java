@@ -28,21 +28,22 @@ public record WatchOperation(String syncId, String location, long number, boolea
 
   @Override
   public Step<Optional<SyncResult>> next(SyncPoint point, Moment now, String freshOp) {
-    if (number == 0 && point.lacksNewest()) {
+    if (number == 0 && point.oldOutcomes().lacksNewest()) {
       return new Step.Recall<>(this);
     }
     long pinned = number > 0 ? number : newest(point);
     requireKnown(pinned, point);
-    Optional<EndedGeneration> ended = point.ended(pinned);
+    Optional<EndedGeneration> ended = point.oldOutcomes().ended(pinned);
     if (ended.isPresent()) {
       return point
+          .oldOutcomes()
           .whole(ended.get())
           .<Step<Optional<SyncResult>>>map(
               whole -> new Step.Done<>(Optional.of(SyncResults.of(syncId, whole))))
           .orElseGet(() -> new Step.ReadAgain<>(ended.get(), pinnedTo(pinned)));
     }
     Predicate<Head> archived = head -> head.after() >= pinned;
-    if (point.lacks(archived)) {
+    if (point.oldOutcomes().lacks(archived)) {
       return new Step.Recall<>(pinnedTo(pinned));
     }
     if (givenUpAlready) {
@@ -78,7 +79,7 @@ public record WatchOperation(String syncId, String location, long number, boolea
     return point
         .newest()
         .map(Generation::number)
-        .or(() -> point.newestArchived().map(EndedGeneration::number))
+        .or(() -> point.oldOutcomes().newestArchived().map(EndedGeneration::number))
         .orElseGet(point::nextNumber);
   }
 

@@ -62,7 +62,7 @@ class OutlinedGenerationsTest {
     for (int i = 1; i <= GENERATIONS; i++) {
       whole.arrive("a" + i, i, "a", spec("a"));
     }
-    whole.point().outline(10);
+    whole.point().kept().outline(10);
 
     assertThat(whole.point().generations().get(0).number()).isEqualTo(11);
   }
@@ -78,13 +78,13 @@ class OutlinedGenerationsTest {
         default -> records.arriveLike("b" + number, number, "a", "a" + number);
       }
     }
-    outlined.point().outline(number);
+    outlined.point().kept().outline(number);
   }
 
   private Step<SyncResult> answer(FindGeneration call, TestRecords records) {
     Step<SyncResult> step = call.next(records.point(), at(100), "y");
     if (step instanceof Step.ReadAgain<SyncResult> again) {
-      records.point().remember(whole.generation(again.generation().number()));
+      records.point().oldOutcomes().remember(whole.generation(again.generation().number()));
       return again.then().next(records.point(), at(100), "y");
     }
     return step;

@@ -55,7 +55,10 @@ class RunRulesTest {
   void sp04_aLaterGenerationDoesNotReplaceAPrunedOne() {
     completed(1).completed(2).completed(3);
     TestRecords after = closed(3);
-    after.point().recall(List.of(EndedGeneration.of(records.generation(3))), Head.FIRST);
+    after
+        .point()
+        .oldOutcomes()
+        .recall(List.of(EndedGeneration.of(records.generation(3))), Head.FIRST);
 
     assertThat(arrival(next(call(0, Optional.empty()), after)).generation()).isEqualTo(4);
     assertThat(done(next(call(2, Optional.empty()), after)).generation()).isEqualTo(3);
@@ -93,7 +96,7 @@ class RunRulesTest {
     TestRecords third = new TestRecords(second.point().successor());
     RemovedGenerations newest = new RemovedGenerations();
     newest.add(second.point());
-    third.point().recall(newest.generations(), newest.oldest().orElseThrow());
+    third.point().oldOutcomes().recall(newest.generations(), newest.oldest().orElseThrow());
 
     assertThat(next(call(0, Optional.of(1)), third)).isInstanceOf(Step.Recall.class);
   }
@@ -111,7 +114,10 @@ class RunRulesTest {
   void sp04_aPrunedRoundIsRefused() {
     completed(1).completed(2);
     TestRecords after = closed(2);
-    after.point().recall(List.of(EndedGeneration.of(records.generation(2))), Head.FIRST);
+    after
+        .point()
+        .oldOutcomes()
+        .recall(List.of(EndedGeneration.of(records.generation(2))), Head.FIRST);
 
     assertThat(done(next(call(0, Optional.of(2)), after)).generation()).isEqualTo(2);
     assertThatThrownBy(() -> next(call(0, Optional.of(1)), after))
@@ -155,7 +161,7 @@ class RunRulesTest {
   private void recall(TestRecords after) {
     RemovedGenerations past = new RemovedGenerations();
     past.add(records.point());
-    after.point().recall(past.generations(), Head.FIRST);
+    after.point().oldOutcomes().recall(past.generations(), Head.FIRST);
   }
 
   private Step<SyncResult> find(long received) {
@@ -189,7 +195,7 @@ class RunRulesTest {
   private Step<SyncResult> next(JoinRequest request, TestRecords here) {
     Step<SyncResult> step = new FindGeneration(request).next(here.point(), at(100), "y");
     if (step instanceof Step.ReadAgain<SyncResult> again) {
-      here.point().remember(records.generation(again.generation().number()));
+      here.point().oldOutcomes().remember(records.generation(again.generation().number()));
       return again.then().next(here.point(), at(100), "y");
     }
     return step;

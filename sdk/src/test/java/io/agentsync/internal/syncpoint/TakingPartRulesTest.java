@@ -239,10 +239,10 @@ class TakingPartRulesTest {
     FindGeneration finding = new FindGeneration(call("b", 0, Optional.of(AB), at(0)));
 
     assertThat(next(finding, after)).isEqualTo(new Step.Recall<>(finding));
-    after.point().recall(pastOf(before), Head.FIRST);
+    after.point().oldOutcomes().recall(pastOf(before), Head.FIRST);
     EndedGeneration ended = EndedGeneration.of(before.generation(1));
     assertThat(next(finding, after)).isEqualTo(new Step.ReadAgain<>(ended, finding));
-    after.point().remember(before.generation(1));
+    after.point().oldOutcomes().remember(before.generation(1));
     SyncResult result = done(next(finding, after));
     assertThat(result.late()).isTrue();
     assertThat(result.outcome()).isEqualTo(SyncOutcome.FORCED);
@@ -254,7 +254,7 @@ class TakingPartRulesTest {
   void sp03_aFailedGenerationInAnArchivedJournalIsMentioned() {
     TestRecords before = new TestRecords().arrive("a1", 1, "a", AB).abort("x", 1, "a1");
     TestRecords after = following(before.removed("r", 1, "a1", false));
-    after.point().recall(pastOf(before), Head.FIRST);
+    after.point().oldOutcomes().recall(pastOf(before), Head.FIRST);
 
     Step.Append<SyncResult> step =
         (Step.Append<SyncResult>)
@@ -279,7 +279,7 @@ class TakingPartRulesTest {
   void sp03_aPrunedGenerationIsSkipped() {
     TestRecords before = new TestRecords().arrive("a1", 1, "a", AB).force("f", 1, "a1");
     TestRecords after = following(before.removed("r", 1, "a1", false));
-    after.point().recall(List.of(), Head.FIRST);
+    after.point().oldOutcomes().recall(List.of(), Head.FIRST);
 
     JoinRequest request = call("b", 0, Optional.of(AB), at(0));
     assertThat(arrival(next(new FindGeneration(request), after)).generation()).isEqualTo(2);
@@ -292,9 +292,9 @@ class TakingPartRulesTest {
     TestRecords after = following(records);
 
     assertThat(next(restarted, after)).isInstanceOf(Step.Recall.class);
-    after.point().recall(pastOf(records), Head.FIRST);
+    after.point().oldOutcomes().recall(pastOf(records), Head.FIRST);
     assertThat(next(restarted, after)).isInstanceOf(Step.ReadAgain.class);
-    after.point().remember(records.generation(1));
+    after.point().oldOutcomes().remember(records.generation(1));
     SyncResult result = done(next(restarted, after));
     assertThat(result.outcome()).isEqualTo(SyncOutcome.ABORTED);
     assertThat(result.late()).isFalse();

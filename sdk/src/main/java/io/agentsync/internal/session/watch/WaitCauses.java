@@ -421,7 +421,7 @@ public final class WaitCauses {
     if (call != null && result.outcome() == SyncOutcome.MISMATCH) {
       return Optional.of(FailedWaits.ofRefusal(call, result, state, scope, now.wall(), audience()));
     }
-    Generation ended = state.whole(result.generation()).orElse(null);
+    Generation ended = state.oldOutcomes().whole(result.generation()).orElse(null);
     if (ended == null || !result.outcome().ofGeneration()) {
       return Optional.empty();
     }

@@ -73,7 +73,7 @@ final class JournalRotation {
   boolean isDue() {
     return journal.bytes() >= rotateAtBytes
         && (journal.bytes() >= longest()
-            || (phase && journal.state().sinceHead() >= GENERATIONS_OF_PHASE));
+            || (phase && journal.state().kept().count() >= GENERATIONS_OF_PHASE));
   }
 
   /**

@@ -171,7 +171,7 @@ final class OutcomePublisher {
 
   private List<Generation> endedSince() {
     List<Generation> ended = List.of();
-    for (Generation generation : journal.state().generationsAfter(settled)) {
+    for (Generation generation : journal.state().kept().wholeAfter(settled)) {
       if (!generation.open()) {
         ended = ended.isEmpty() ? new ArrayList<>() : ended;
         ended.add(generation);

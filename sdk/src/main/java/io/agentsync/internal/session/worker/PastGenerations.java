@@ -79,7 +79,7 @@ final class PastGenerations {
     List<Outline> known = journals.before(current);
     Head last = known.isEmpty() ? current : known.get(known.size() - 1).head();
     Head oldest = journals.isOldest(last) ? Head.FIRST : last;
-    if (oldest.equals(current) || (point.hasRecalledAny() && oldest.equals(given))) {
+    if (oldest.equals(current) || (point.oldOutcomes().hasRecalledAny() && oldest.equals(given))) {
       Supplier<Head> read =
           () -> {
             journals.readOlder(current);
@@ -91,7 +91,7 @@ final class PastGenerations {
     for (int i = known.size() - 1; i >= 0; i--) {
       past.addAll(known.get(i).generations());
     }
-    point.recall(past, oldest);
+    point.oldOutcomes().recall(past, oldest);
     given = oldest;
     return true;
   }
@@ -110,7 +110,7 @@ final class PastGenerations {
       whole = result(again, ended.nonce(), () -> journals.readAgain(current, ended));
     }
     if (whole != null) {
-      point.remember(whole);
+      point.oldOutcomes().remember(whole);
     }
     return whole != null;
   }

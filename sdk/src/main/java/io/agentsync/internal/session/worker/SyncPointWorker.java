@@ -417,7 +417,7 @@ public final class SyncPointWorker {
         job.afterReading(journal.state());
       }
       if (!operations.anyActive() && !operations.anyReading()) {
-        journal.state().outline(outcomes.settled());
+        journal.state().kept().outline(outcomes.settled());
         past.dropUnclaimed();
       }
       outage.good(journal.state(), now);

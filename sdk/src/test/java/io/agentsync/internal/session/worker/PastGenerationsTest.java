@@ -59,7 +59,7 @@ class PastGenerationsTest {
   @Test
   void aGenerationThatWasDeletedIsAnError() {
     process.call("a").result();
-    EndedGeneration ended = content.fold().ended(1).orElseThrow();
+    EndedGeneration ended = content.fold().oldOutcomes().ended(1).orElseThrow();
     PastGenerations elsewhere =
         new PastGenerations(new ScriptedStore().plain(), TestProcess.POINT, Runnable::run);
 
@@ -69,9 +69,9 @@ class PastGenerationsTest {
   }
 
   private Generation readAgain(SyncPoint point, long number) {
-    EndedGeneration ended = point.ended(number).orElseThrow();
+    EndedGeneration ended = point.oldOutcomes().ended(number).orElseThrow();
     SyncPoint forgetful = new SyncPoint();
     past.readAgain(forgetful, ended);
-    return forgetful.whole(ended).orElseThrow();
+    return forgetful.oldOutcomes().whole(ended).orElseThrow();
   }
 }

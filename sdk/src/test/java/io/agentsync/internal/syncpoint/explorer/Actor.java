@@ -124,7 +124,7 @@ final class Actor {
   SyncPoint recalling(List<EndedGeneration> past, Head oldest) {
     SyncPoint point =
         holdsNothing() || holdsBlank() ? SyncPoint.startingAt(expected) : seen.freshFold();
-    point.recall(past, oldest);
+    point.oldOutcomes().recall(past, oldest);
     return point;
   }
 

@@ -162,8 +162,8 @@ record GatherWorld(
     RemovedGenerations history = new RemovedGenerations();
     history.add(point);
     SyncPoint next = SyncPoint.startingAt(point.successor());
-    next.recall(history.generations(), Head.FIRST);
-    next.remember(point.gather().orElseThrow());
+    next.oldOutcomes().recall(history.generations(), Head.FIRST);
+    next.oldOutcomes().remember(point.gather().orElseThrow());
     return List.of(point, next);
   }
 

@@ -155,7 +155,7 @@ final class ProcessSteps {
         step = recall.then().next(recalled, now(), me.freshOp());
         if (step instanceof Step.ReadAgain<?> again) {
           EndedGeneration ended = again.generation();
-          recalled.remember(shelf.home(ended).opened(ended.nonce()).orElseThrow());
+          recalled.oldOutcomes().remember(shelf.home(ended).opened(ended.nonce()).orElseThrow());
           step = again.then().next(recalled, now(), me.freshOp());
         }
       }

@@ -89,7 +89,8 @@ enum Variant {
     @Override
     public Past past(SyncPoint point, JoinRequest request) {
       Optional<Generation> last = point.newest().filter(newest -> retry && newest.completed());
-      return new Past(last.flatMap(newest -> point.ended(newest.number())), List.of());
+      return new Past(
+          last.flatMap(newest -> point.oldOutcomes().ended(newest.number())), List.of());
     }
   }
 
