@@ -8,6 +8,7 @@ import io.agentsync.cli.invocation.Format;
 import io.agentsync.cli.invocation.GlobalOptions;
 import io.agentsync.cli.invocation.OutputException;
 import io.agentsync.internal.machine.LaunchMechanism;
+import io.agentsync.internal.machine.PlatformLimits;
 import io.agentsync.internal.machine.UserShell;
 import io.agentsync.model.Names;
 import io.agentsync.model.text.LoggerNames;
@@ -15,7 +16,6 @@ import java.io.File;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.MissingParameterException;
@@ -33,25 +33,6 @@ public final class Main {
 
   /** Not an exit code: asks for the arguments to be parsed again with all subcommands. */
   private static final int NEEDS_ALL_SUBCOMMANDS = -1;
-
-  /**
-   * The subcommands that run a command rely on signals, and the hook that setup installs is a shell
-   * script.
-   */
-  private static final Map<String, String> NEED_POSIX_SHELL =
-      Map.of(
-          "exec",
-          "exec is not available on Windows. Run the command directly and let it call sync-diag"
-              + " sync or sync-diag deliver, or run all agents in WSL.",
-          "phases",
-          "phases is not available on Windows. Use Phases in Java, or run the member in WSL.",
-          "step",
-          "step is not available on Windows. Use SyncJob.step in Java, or run the script in WSL.",
-          "fanout",
-          "fanout is not available on Windows. Use SyncJob.fanOut in Java, or run the script in WSL.",
-          "setup",
-          "setup is not available on Windows. Add an MCP server with the command"
-              + " \"cmd /c sync-diag mcp\" to your client's settings, or run the client in WSL.");
 
   private final Console console;
   private final GlobalOptions options = new GlobalOptions();
@@ -177,9 +158,12 @@ public final class Main {
               + " AGENT_SYNC_STORE to the location instead, or put the password in ~/.pgpass,"
               + " PGPASSWORD or a service file.");
     }
-    String refusal = NEED_POSIX_SHELL.get(subcommand.getCommandName());
-    if (refusal != null && UserShell.ofPlatform() != UserShell.POSIX) {
-      return errors.print(ExitCode.USAGE, refusal);
+    String name = subcommand.getCommandName();
+    if (UserShell.ofPlatform() != UserShell.POSIX
+        && PlatformLimits.NOT_ON_WINDOWS.containsKey(name)) {
+      return errors.print(
+          ExitCode.USAGE,
+          name + " is not available on Windows. " + PlatformLimits.NOT_ON_WINDOWS.get(name));
     }
     refuseCommandWithoutName(parsed, subcommand);
     if (options.contradictory()) {

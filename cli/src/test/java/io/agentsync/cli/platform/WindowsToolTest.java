@@ -70,7 +70,8 @@ class WindowsToolTest {
       stop(first);
     }
     assertThat(directory.resolve("local/agent-sync/settings")).isDirectory();
-    assertThat(done("doctor")).contains("exec and setup are not available", "PASSED");
+    assertThat(done("doctor"))
+        .contains("exec, fanout, phases, setup and step are not available", "PASSED");
   }
 
   @Test

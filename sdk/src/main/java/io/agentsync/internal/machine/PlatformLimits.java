@@ -1,8 +1,11 @@
 package io.agentsync.internal.machine;
 
+import io.agentsync.model.text.Phrases;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
 
 /**
  * What agent-sync cannot do on this platform, although it can on Linux.
@@ -11,6 +14,25 @@ import java.util.Optional;
  * @param missing one statement for each limit
  */
 public record PlatformLimits(String platform, List<String> missing) {
+
+  /**
+   * The subcommands that Windows lacks, and what to do instead. Those that run a command rely on
+   * signals, and the hook that setup installs is a shell script.
+   */
+  public static final Map<String, String> NOT_ON_WINDOWS =
+      Map.of(
+          "exec",
+          "Run the command directly and let it call sync-diag sync or sync-diag deliver, or run all"
+              + " agents in WSL.",
+          "phases",
+          "Use Phases in Java, or run the member in WSL.",
+          "step",
+          "Use SyncJob.step in Java, or run the script in WSL.",
+          "fanout",
+          "Use SyncJob.fanOut in Java, or run the script in WSL.",
+          "setup",
+          "Add an MCP server with the command \"cmd /c sync-diag mcp\" to your client's settings, or"
+              + " run the client in WSL.");
 
   private static final String UNDETECTED_DEATHS =
       "the death of a script or coding client is not detected, because the boot ID or the process"
@@ -43,7 +65,7 @@ public record PlatformLimits(String platform, List<String> missing) {
     List<String> missing = new ArrayList<>();
     if (system == OperatingSystem.WINDOWS) {
       missing.add("suspended processes are not recognized");
-      missing.add("exec and setup are not available");
+      missing.add(Phrases.and(new TreeSet<>(NOT_ON_WINDOWS.keySet())) + " are not available");
       missing.add("monitor prints lines instead of using the full screen, and there is no pager");
       missing.add("a process that is suspended while it writes makes other writers fail after 5s");
       missing.add("time that the machine spends asleep counts toward deadlines");

@@ -14,8 +14,8 @@ class PlatformLimitsTest {
   }
 
   @Test
-  void onlyWindowsLacksExecAndSetup() {
-    String limit = "exec and setup are not available";
+  void onlyWindowsLacksSubcommands() {
+    String limit = "exec, fanout, phases, setup and step are not available";
 
     assertThat(missing(OperatingSystem.WINDOWS, true)).contains(limit);
     assertThat(missing(OperatingSystem.MACOS, true)).doesNotContain(limit);
