@@ -3,8 +3,8 @@ package io.agentsync.cli.changes;
 import io.agentsync.cli.stats.AgentAlarms;
 import io.agentsync.cli.text.ScopeOption;
 import io.agentsync.internal.alert.Changes;
-import io.agentsync.internal.alert.Changes.Alarm;
 import io.agentsync.internal.alert.Changes.AllClear;
+import io.agentsync.internal.alert.Changes.News;
 import io.agentsync.internal.alert.Changes.Standing;
 import io.agentsync.internal.alert.Memory.Reason;
 import io.agentsync.model.report.HealthProblem;
@@ -43,11 +43,11 @@ final class Mail {
   }
 
   void add(Changes changes, MailLines words) {
-    for (Alarm alarm : changes.alarms()) {
-      lines.add(words.of(alarm));
-      HealthProblem problem = alarm.incident().problem();
-      if (alarm.standing() != Standing.COUNTS) {
-        pastCommands.add(words.words(alarm.incident()).command());
+    for (News news : changes.news()) {
+      lines.add(words.of(news));
+      HealthProblem problem = news.incident().problem();
+      if (news.standing() != Standing.COUNTS) {
+        pastCommands.add(words.words(news.incident()).command());
       } else if (problem.kind() == Kind.AGENT) {
         agents.add(problem);
       } else if (problem.kind() == Kind.STORE || problem.isQuiet()) {

@@ -3,10 +3,11 @@ package io.agentsync.cli.changes;
 import io.agentsync.admin.HealthCheck;
 import io.agentsync.cli.stats.AgentAlarms;
 import io.agentsync.cli.stats.HealthRow;
+import io.agentsync.cli.stats.IncidentErrors;
 import io.agentsync.cli.text.ScopeOption;
 import io.agentsync.cli.text.TimeText;
-import io.agentsync.internal.alert.Changes.Alarm;
 import io.agentsync.internal.alert.Changes.AllClear;
+import io.agentsync.internal.alert.Changes.News;
 import io.agentsync.internal.alert.CheckResult;
 import io.agentsync.internal.alert.Memory.Words;
 import io.agentsync.internal.alert.ProblemKey;
@@ -14,24 +15,17 @@ import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.HealthProblem.Kind;
 import io.agentsync.model.report.Incident;
-import io.agentsync.model.report.SameReason;
 import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.WaitStatus;
-import io.agentsync.model.text.FreeText;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Programs;
 import io.agentsync.model.text.Text;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Collectors;
 
-/** Words the alarms and all-clears of one check. */
+/** Words the news and all-clears of one check. */
 final class MailLines {
-  private static final int MOST_ERRORS = 3;
-  private static final int LONGEST_ERROR = 200;
 
   private final CheckResult check;
   private final ShownNames names;
@@ -79,38 +73,22 @@ final class MailLines {
             : "explain " + problem.id() + ScopeOption.of(problem.scope()));
   }
 
-  String of(Alarm alarm) {
-    HealthProblem problem = alarm.incident().problem();
+  String of(News news) {
+    HealthProblem problem = news.incident().problem();
     String past =
-        switch (alarm.standing()) {
+        switch (news.standing()) {
           case COUNTS -> "";
           case FORGOTTEN -> " (a later run has succeeded), which no longer counts";
           case VANISHED -> " (since retried or cleaned up), which no longer counts";
         };
-    return (alarm.worse() ? "Worse: " : "New: ")
+    return (news.worse() ? "Worse: " : "New: ")
         + HealthRow.of(problem, check.now()).sentence(names)
-        + errors(alarm.incident())
+        + IncidentErrors.of(news.incident(), names)
         + past
-        + (alarm.repeats() > 0
-            ? " (the latest of %d with this reason)".formatted(alarm.repeats() + 1)
+        + (news.repeats() > 0
+            ? " (the latest of %d with this reason)".formatted(news.repeats() + 1)
             : "")
         + HealthCheck.afterRateLimit(problem, check.found().points()).map("; "::concat).orElse("");
-  }
-
-  private String errors(Incident incident) {
-    Set<String> shown = new HashSet<>();
-    return incident.errors().entrySet().stream()
-        .filter(it -> shown.add(SameReason.ofError(it.getValue(), incident.run())))
-        .limit(MOST_ERRORS)
-        .map(
-            it ->
-                "; %s%s"
-                    .formatted(
-                        incident.problem().kind() == Kind.AGENT
-                            ? ""
-                            : names.inTable(incident.run(), it.getKey()) + ": ",
-                        FreeText.truncate(it.getValue(), LONGEST_ERROR).replaceAll("\\s+", " ")))
-        .collect(Collectors.joining());
   }
 
   String of(AllClear end) {

@@ -1,13 +1,13 @@
 package io.agentsync.cli.changes;
 
 import io.agentsync.cli.text.JsonText;
-import io.agentsync.internal.alert.Alert;
-import io.agentsync.internal.alert.Alert.Phase;
+import io.agentsync.internal.alert.KeyState;
+import io.agentsync.internal.alert.KeyState.Status;
 import io.agentsync.internal.alert.Memory;
+import io.agentsync.internal.alert.Memory.Alarm;
 import io.agentsync.internal.alert.Memory.Entry;
 import io.agentsync.internal.alert.Memory.Failure;
 import io.agentsync.internal.alert.Memory.Reason;
-import io.agentsync.internal.alert.Memory.Report;
 import io.agentsync.internal.alert.Memory.Words;
 import io.agentsync.internal.alert.ProblemKey;
 import io.agentsync.internal.alert.ProblemKey.Kind;
@@ -42,6 +42,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class OldStateFile {
   static final int VERSION = 1;
+
+  private static final JsonText.Records JSON = new JsonText.Records(Map.of());
 
   private static final Pattern PLACE =
       Pattern.compile("(agent|sync point) (\\S+)(?: \\((job|run) (\\S+)\\))?(?:: (.+))?");
@@ -83,14 +85,14 @@ final class OldStateFile {
    * @throws IllegalArgumentException if it is damaged
    */
   OldStateFile(String text) {
-    places = JsonText.read(text, Places.class).problems();
+    places = JSON.read(text, Places.class).problems();
     causes = part(text, CausesOfPlaces.class).map(CausesOfPlaces::problems).orElse(Map.of());
     state = part(text, Reasons.class).map(Reasons::reasons);
   }
 
   private static <T> Optional<T> part(String text, Class<T> type) {
     try {
-      return Optional.of(JsonText.read(text, type));
+      return Optional.of(JSON.read(text, type));
     } catch (IllegalArgumentException notSavedYet) {
       return Optional.empty();
     }
@@ -142,76 +144,75 @@ final class OldStateFile {
       String place, Known known, boolean failedWait, Map<ProblemKey, ProblemKey> shared) {
     Set<String> facts = causes.getOrDefault(place, new Causes(Set.of())).causes();
     ProblemKey subject = keyOf(place);
-    Report report =
-        new Report(
+    Alarm alarm =
+        new Alarm(
             subject, known.told(), textOf(place, known), Optional.ofNullable(shared.get(subject)));
     List<String> culprits =
         facts.stream().filter(it -> it.startsWith("@")).map(it -> it.substring(1)).toList();
     for (String agent : culprits) {
-      put(keyOf(agent), known, facts, symptoms(agent + ": ", facts), report);
+      put(keyOf(agent), known, facts, symptoms(agent + ": ", facts), alarm);
     }
     if (!culprits.isEmpty() && !failedWait) {
       return;
     }
     boolean isWait = subject.kind() == Kind.WAIT;
-    put(subject, known, facts, Symptoms.blaming(isWait ? known.agents() : Set.of()), report);
+    put(subject, known, facts, Symptoms.blaming(isWait ? known.agents() : Set.of()), alarm);
     if (isWait && !failedWait && subject.detail().isEmpty()) {
       // Without symptoms, these agents take on the ones that the next check finds.
       for (String agent : known.agents()) {
         ScopedName name = ScopedName.ofAgent(agent, subject.name().scope());
-        put(ProblemKey.of(Kind.AGENT, name), known, facts, Symptoms.NONE, report);
+        put(ProblemKey.of(Kind.AGENT, name), known, facts, Symptoms.NONE, alarm);
       }
     } else if (subject.kind() == Kind.QUIET_PROGRAM) {
-      put(ProblemKey.of(Kind.AGENT, subject.name()), known, facts, Symptoms.NONE, report);
+      put(ProblemKey.of(Kind.AGENT, subject.name()), known, facts, Symptoms.NONE, alarm);
     }
   }
 
   /** An agent may have been known at several places, of which only one has been reported. */
-  private void put(
-      ProblemKey key, Known known, Set<String> facts, Symptoms symptoms, Report report) {
-    Phase open =
+  private void put(ProblemKey key, Known known, Set<String> facts, Symptoms symptoms, Alarm alarm) {
+    Status open =
         facts.contains("paused")
-            ? Phase.PAUSED
-            : facts.contains("returned") ? Phase.RETURNED : Phase.FIRING;
-    Alert alert =
-        new Alert(
-            known.ended() ? Phase.CLEARED : open,
+            ? Status.PAUSED
+            : facts.contains("returned") ? Status.RETURNED : Status.FIRING;
+    KeyState current =
+        new KeyState(
+            known.ended() ? Status.CLEARED : open,
             known.severity(),
             symptoms,
             known.told(),
             known.seen(),
             known.relapsed());
-    Entry next = new Entry(key, alert, report);
+    Entry next = new Entry(key, current, alarm);
     Entry other = entries.putIfAbsent(key, next);
     if (other == null) {
       return;
     }
     Comparator<Entry> weight =
-        Comparator.comparing((Entry it) -> it.alert().phase() != Phase.CLEARED)
-            .thenComparing(it -> it.report().text().isPresent())
-            .thenComparing(it -> it.report().at());
+        Comparator.comparing((Entry it) -> it.state().status() != Status.CLEARED)
+            .thenComparing(it -> it.alarm().text().isPresent())
+            .thenComparing(it -> it.alarm().at());
     Entry first = BinaryOperator.maxBy(weight).apply(other, next);
     Entry second = BinaryOperator.minBy(weight).apply(next, other);
-    entries.put(key, second.alert().phase() == Phase.CLEARED ? first : merged(first, second));
-    // The other report still has to get its all-clear.
-    ProblemKey subject = second.report().subject();
-    if (second.report().text().isPresent() && second.alert().phase() != Phase.CLEARED) {
-      entries.putIfAbsent(subject, new Entry(subject, second.alert(), second.report()));
+    entries.put(key, second.state().status() == Status.CLEARED ? first : merged(first, second));
+    // The other alarm still has to get its all-clear.
+    ProblemKey subject = second.alarm().subject();
+    if (second.alarm().text().isPresent() && second.state().status() != Status.CLEARED) {
+      entries.putIfAbsent(subject, new Entry(subject, second.state(), second.alarm()));
     }
   }
 
   private static Entry merged(Entry first, Entry second) {
-    Alert one = first.alert();
-    Alert other = second.alert();
-    Alert both =
-        new Alert(
-            other.phase() == Phase.FIRING ? Phase.FIRING : one.phase(),
+    KeyState one = first.state();
+    KeyState other = second.state();
+    KeyState both =
+        new KeyState(
+            other.status() == Status.FIRING ? Status.FIRING : one.status(),
             one.severity().compareTo(other.severity()) < 0 ? other.severity() : one.severity(),
             one.symptoms().plus(other.symptoms()),
             one.since(),
             one.seen(),
             one.relapsed());
-    return new Entry(first.key(), both, first.report());
+    return new Entry(first.key(), both, first.alarm());
   }
 
   private static ProblemKey keyOf(String place) {
@@ -293,8 +294,9 @@ final class OldStateFile {
   /** The all-clears belong to the places, so the key of a reason owes none. */
   private Reason reason(String key, Reported old) {
     ProblemKey reason = ProblemKey.of(Kind.REASON, key);
-    Alert alert = new Alert(Phase.FIRING, Severity.ERROR, Symptoms.NONE, old.at(), old.at(), false);
-    entries.put(reason, new Entry(reason, alert, new Report(reason, old.at(), Optional.empty())));
+    KeyState firing =
+        new KeyState(Status.FIRING, Severity.ERROR, Symptoms.NONE, old.at(), old.at(), false);
+    entries.put(reason, new Entry(reason, firing, new Alarm(reason, old.at(), Optional.empty())));
     Set<Scope> scopes =
         old.details().stream()
             .map(REPORTED_IN::matcher)

@@ -40,6 +40,10 @@ final class ProblemMemory implements AutoCloseable {
    */
   private static final int VERSION = 2;
 
+  /** The components of {@link Memory} that have another name in the file. */
+  private static final Map<String, String> NAMES_IN_FILE =
+      Map.of("entries", "alerts", "state", "alert", "status", "phase", "alarm", "report");
+
   private static final Duration LOCK_TIMEOUT = Duration.ofMinutes(1);
 
   /** The content of the file. */
@@ -52,13 +56,14 @@ final class ProblemMemory implements AutoCloseable {
 
   record WithoutAlarms(
       Optional<Instant> checked,
-      List<Entry> alerts,
+      List<Entry> entries,
       Map<String, Failure> failures,
       Map<String, Reason> reasons) {}
 
   private final Invocation call;
   private final Path file;
   private final FileChannel lock;
+  private final JsonText.Records json = new JsonText.Records(NAMES_IN_FILE);
 
   private ProblemMemory(Invocation call, Path file, FileChannel lock) {
     this.call = call;
@@ -150,7 +155,7 @@ final class ProblemMemory implements AutoCloseable {
   Function<Health, Memory> read(Instant now) {
     try {
       String text = new StateFile(file).read();
-      int version = JsonText.read(text, Versioned.class).version();
+      int version = json.read(text, Versioned.class).version();
       if (version == OldStateFile.VERSION) {
         OldStateFile old = new OldStateFile(text);
         return verdict -> old.toMemory(verdict, now);
@@ -162,12 +167,12 @@ final class ProblemMemory implements AutoCloseable {
     }
   }
 
-  private static Memory memoryIn(String text) {
+  private Memory memoryIn(String text) {
     try {
-      return JsonText.read(text, Saved.class).memory();
+      return json.read(text, Saved.class).memory();
     } catch (IllegalArgumentException noAlarms) {
-      WithoutAlarms old = JsonText.read(text, SavedWithoutAlarms.class).memory();
-      return Memory.withAlarmsOfKeys(old.checked(), old.alerts(), old.failures(), old.reasons());
+      WithoutAlarms old = json.read(text, SavedWithoutAlarms.class).memory();
+      return Memory.withAlarmsOfKeys(old.checked(), old.entries(), old.failures(), old.reasons());
     }
   }
 
@@ -177,7 +182,7 @@ final class ProblemMemory implements AutoCloseable {
    * @throws CommandException if the file cannot be written; the next check then reports them again
    */
   void save(Memory memory) {
-    String text = JsonText.write(new Saved(VERSION, memory));
+    String text = json.write(new Saved(VERSION, memory));
     try {
       new StateFile(file).write(text, call.messages()::warnOfLostAccess);
     } catch (CommandException e) {

@@ -1,6 +1,6 @@
 package io.agentsync.cli.live;
 
-import io.agentsync.cli.live.NewProblems.Notice;
+import io.agentsync.cli.live.NewProblems.Notification;
 import io.agentsync.cli.monitor.PollResult;
 import io.agentsync.cli.text.ScopeOption;
 import io.agentsync.internal.alert.CheckResult;
@@ -37,7 +37,7 @@ public final class CauseNotifier {
   private static final Duration LONGEST_PAUSE = Duration.ofMinutes(10);
 
   /** A problem for which the command has yet to succeed, and the pause after its next failure. */
-  private record Pending(Notice notice, Instant noticed, Instant due, Duration pause) {}
+  private record Pending(Notification notification, Instant noticed, Instant due, Duration pause) {}
 
   private final Deque<Pending> pending = new ArrayDeque<>();
   private final String command;
@@ -72,15 +72,15 @@ public final class CauseNotifier {
     send(problems.failed(failure.problem(), failure.at()), failure.at());
   }
 
-  private void send(List<Notice> news, Instant now) {
-    pending.removeIf(it -> !problems.lasts(it.notice(), it.noticed(), now));
+  private void send(List<Notification> news, Instant now) {
+    pending.removeIf(it -> !problems.lasts(it.notification(), it.noticed(), now));
     news.forEach(it -> pending.add(new Pending(it, now, now, FIRST_PAUSE)));
     for (int left = pending.size(); left > 0; left--) {
       Pending next = pending.remove();
       if (next.due().isAfter(now)) {
         pending.add(next);
       } else {
-        run(next.notice()).ifPresent(failure -> retryLater(next, failure, now));
+        run(next.notification()).ifPresent(failure -> retryLater(next, failure, now));
       }
     }
   }
@@ -90,11 +90,12 @@ public final class CauseNotifier {
         "%s. It will be tried again in %s, unless the problem is over."
             .formatted(failure, Durations.format(failed.pause())));
     Duration longer = Collections.min(List.of(failed.pause().multipliedBy(2), LONGEST_PAUSE));
-    pending.add(new Pending(failed.notice(), failed.noticed(), now.plus(failed.pause()), longer));
+    pending.add(
+        new Pending(failed.notification(), failed.noticed(), now.plus(failed.pause()), longer));
   }
 
   /** Runs the command, and returns how it has failed, if it has. */
-  private Optional<String> run(Notice found) {
+  private Optional<String> run(Notification found) {
     ProcessBuilder shell =
         new ProcessBuilder(
             SHELL.running(SHELL == UserShell.POSIX ? "exec >&2; " + command : command));

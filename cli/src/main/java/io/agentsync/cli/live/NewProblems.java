@@ -2,8 +2,9 @@ package io.agentsync.cli.live;
 
 import io.agentsync.admin.HealthCheck;
 import io.agentsync.cli.stats.HealthRow;
+import io.agentsync.cli.stats.IncidentErrors;
 import io.agentsync.internal.alert.Changes;
-import io.agentsync.internal.alert.Changes.Alarm;
+import io.agentsync.internal.alert.Changes.News;
 import io.agentsync.internal.alert.Changes.Standing;
 import io.agentsync.internal.alert.CheckResult;
 import io.agentsync.internal.alert.Memory;
@@ -28,7 +29,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * Runs the health check for the monitor, and picks out the problems that are new. Unlike {@code
@@ -43,7 +43,7 @@ final class NewProblems {
    * @param keys identify the problem while it lasts; empty for a failure that the store no longer
    *     shows
    */
-  record Notice(
+  record Notification(
       Scope scope,
       String message,
       Optional<CauseKind> kind,
@@ -52,36 +52,36 @@ final class NewProblems {
       String remedy,
       Set<ProblemKey> keys) {}
 
-  private static final int MOST_ERRORS = 3;
-
   private Memory memory = Memory.EMPTY;
 
   /** Takes the verdict of one poll, and returns what no earlier call has returned. */
-  List<Notice> check(CheckResult check) {
+  List<Notification> check(CheckResult check) {
     ShownNames names = ShownNames.of(check.found().points());
     Tracker tracker = new Tracker(memory, Pace.MONITOR, check.now());
     // The monitor sends neither all-clears nor counted repeats, which need these words.
     Changes changes = tracker.compare(check, any -> new Memory.Words("", ""));
     memory = tracker.memory();
-    List<Notice> notices = new ArrayList<>();
-    for (Alarm alarm : changes.alarms()) {
-      if (alarm.standing() != Standing.FORGOTTEN) {
-        notices.add(of(alarm.incident(), check.found(), names, alarm.keys(), check.now()));
+    List<Notification> notifications = new ArrayList<>();
+    for (News news : changes.news()) {
+      if (news.standing() != Standing.FORGOTTEN) {
+        notifications.add(of(news.incident(), check.found(), names, news.keys(), check.now()));
       }
     }
-    changes.unreadable().forEach(it -> notices.add(of(it, ProblemKey.of(Kind.PATH, it.path()))));
-    return notices;
+    changes
+        .unreadable()
+        .forEach(it -> notifications.add(of(it, ProblemKey.of(Kind.PATH, it.path()))));
+    return notifications;
   }
 
   /** Returns whether a problem is still there. A failure that is gone is news for a day. */
-  boolean lasts(Notice notice, Instant noticed, Instant now) {
-    return notice.keys().isEmpty()
+  boolean lasts(Notification notification, Instant noticed, Instant now) {
+    return notification.keys().isEmpty()
         ? noticed.plus(HealthCheck.FORGET_AFTER).isAfter(now)
-        : memory.hasLasting(notice.keys());
+        : memory.hasLasting(notification.keys());
   }
 
   /** Notes that the store could not be read at all, and returns that problem if it is new. */
-  List<Notice> failed(Problem problem, Instant now) {
+  List<Notification> failed(Problem problem, Instant now) {
     // The place and the reason can change from one attempt to the next.
     ProblemKey store = ProblemKey.of(Kind.UNREADABLE_STORE, "");
     Tracker tracker = new Tracker(memory, Pace.MONITOR, now);
@@ -90,29 +90,22 @@ final class NewProblems {
     return isNew ? List.of(of(problem, store)) : List.of();
   }
 
-  private static Notice of(Problem problem, ProblemKey key) {
+  private static Notification of(Problem problem, ProblemKey key) {
     String message = problem.path() + ": " + problem.reason();
-    return new Notice(Scope.NONE, message, Optional.empty(), Set.of(), Set.of(), "", Set.of(key));
+    return new Notification(
+        Scope.NONE, message, Optional.empty(), Set.of(), Set.of(), "", Set.of(key));
   }
 
-  private static String errors(Incident incident) {
-    return incident.errors().values().stream()
-        .distinct()
-        .limit(MOST_ERRORS)
-        .map("; "::concat)
-        .collect(Collectors.joining());
-  }
-
-  private static Notice of(
+  private static Notification of(
       Incident incident, Survey survey, ShownNames names, Set<ProblemKey> keys, Instant now) {
     Explanation found = incident.problem().explanation().orElse(null);
     if (found == null) {
       return withoutCause(incident, survey, names, keys, now);
     }
     Cause cause = found.cause();
-    return new Notice(
+    return new Notification(
         found.scope(),
-        names.show(found.words().message()) + errors(incident),
+        names.show(found.words().message()) + IncidentErrors.of(incident, names),
         Optional.of(cause.kind()),
         cause.agents(),
         cause.syncIds(),
@@ -120,13 +113,15 @@ final class NewProblems {
         keys);
   }
 
-  private static Notice withoutCause(
+  private static Notification withoutCause(
       Incident incident, Survey found, ShownNames names, Set<ProblemKey> keys, Instant now) {
     HealthProblem problem = incident.problem();
-    String message = HealthRow.of(problem, now).sentence(names) + errors(incident);
+    String message =
+        HealthRow.of(problem, now).sentence(names) + IncidentErrors.of(incident, names);
     if (problem.kind() != HealthProblem.Kind.AGENT) {
       Set<String> ids = problem.kind() == HealthProblem.Kind.STORE ? Set.of() : problem.ids();
-      return new Notice(incident.run(), message, Optional.empty(), problem.agents(), ids, "", keys);
+      return new Notification(
+          incident.run(), message, Optional.empty(), problem.agents(), ids, "", keys);
     }
     Optional<CauseKind> kind =
         problem.type() != HealthProblem.Type.STUCK && !problem.isQuiet()
@@ -135,7 +130,8 @@ final class NewProblems {
                 .findFirst()
                 .map(NewProblems::kind)
             : Optional.of(CauseKind.SILENT);
-    return new Notice(incident.run(), message, kind, Set.of(problem.id()), Set.of(), "", keys);
+    return new Notification(
+        incident.run(), message, kind, Set.of(problem.id()), Set.of(), "", keys);
   }
 
   private static CauseKind kind(AgentTrouble agent) {

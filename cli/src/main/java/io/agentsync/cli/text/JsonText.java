@@ -20,6 +20,7 @@ import tools.jackson.core.exc.StreamReadException;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
@@ -136,20 +137,52 @@ public final class JsonText {
     }
   }
 
-  /**
-   * Parses what {@link #write} has made of a record.
-   *
-   * @throws IllegalArgumentException if it is damaged
-   */
-  public static <T> T read(String text, Class<T> type) {
-    try {
-      return JsonMapper.shared()
-          .readerFor(type)
-          .with(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
-          .with(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
-          .readValue(text);
-    } catch (JacksonException e) {
-      throw new IllegalArgumentException(e.getOriginalMessage(), e);
+  /** Converts records to JSON and back, for a file that the tool keeps. */
+  public static final class Records {
+
+    private final JsonMapper mapper;
+
+    /** Creates a converter that gives some components another name in JSON. */
+    public Records(Map<String, String> renamed) {
+      this.mapper = JsonMapper.builder().propertyNamingStrategy(new Renaming(renamed)).build();
+    }
+
+    /** Writes a record, with escapes for the characters that could drive a terminal. */
+    public String write(Record value) {
+      return TextEscaper.text(mapper.writeValueAsString(value));
+    }
+
+    /**
+     * Parses what {@link #write} has made of a record.
+     *
+     * @throws IllegalArgumentException if it is damaged
+     */
+    public <T> T read(String text, Class<T> type) {
+      try {
+        return mapper
+            .readerFor(type)
+            .with(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
+            .with(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
+            .readValue(text);
+      } catch (JacksonException e) {
+        throw new IllegalArgumentException(e.getOriginalMessage(), e);
+      }
+    }
+  }
+
+  private static final class Renaming extends PropertyNamingStrategies.NamingBase {
+
+    private static final long serialVersionUID = 1L;
+
+    private final transient Map<String, String> renamed;
+
+    Renaming(Map<String, String> renamed) {
+      this.renamed = renamed;
+    }
+
+    @Override
+    protected String translate(String name) {
+      return renamed.getOrDefault(name, name);
     }
   }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.admin.HealthCheck;
 import io.agentsync.admin.Reports;
-import io.agentsync.cli.live.NewProblems.Notice;
+import io.agentsync.cli.live.NewProblems.Notification;
 import io.agentsync.internal.alert.ProblemKey;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.CauseKind;
@@ -47,7 +47,7 @@ class NewProblemsTest {
     store.close();
   }
 
-  private List<Notice> poll() {
+  private List<Notification> poll() {
     Reports reports = store.admin().reports().inOnePass();
     Survey found = reports.surveyWithAgents().forPeople();
     Health verdict = reports.health().verdict(HealthCheck.usual(now), found);
@@ -81,7 +81,7 @@ class NewProblemsTest {
     String message = "agent w (job j): reported status ERROR: no key";
     assertThat(poll())
         .containsExactly(
-            new Notice(
+            new Notification(
                 JOB,
                 message,
                 Optional.of(CauseKind.FAILED),
@@ -97,7 +97,7 @@ class NewProblemsTest {
     fail(JOB, "w");
     poll();
     fail(Scope.ofJob("k"), "w");
-    assertThat(poll()).extracting(Notice::scope).containsExactly(Scope.ofJob("k"));
+    assertThat(poll()).extracting(Notification::scope).containsExactly(Scope.ofJob("k"));
   }
 
   @Test
@@ -105,7 +105,7 @@ class NewProblemsTest {
     poll();
     timeOut("p");
     complete("p");
-    assertThat(poll()).extracting(Notice::syncIds).containsExactly(Set.of("p"));
+    assertThat(poll()).extracting(Notification::syncIds).containsExactly(Set.of("p"));
     assertThat(poll()).isEmpty();
   }
 

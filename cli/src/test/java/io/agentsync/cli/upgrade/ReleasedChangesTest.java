@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -88,6 +89,22 @@ class ReleasedChangesTest {
     checkAfter("1s", "2s");
 
     assertThat(mailsAbout("open|relapsed|blocked|awaited|expired|monday")).isEmpty();
+  }
+
+  /** After a rollback, the release has to find its fields, whatever the code now calls them. */
+  @Test
+  void theSavedFileKeepsTheFieldsOfItsVersion() throws IOException {
+    Path file = directory.resolve(stateFile(store.toString()));
+    String released = Files.readString(file);
+    assumeTrue(released.contains("\"version\":2"), "an earlier format is converted");
+
+    checkAfter("1s");
+
+    assertThat(fieldsOf(Files.readString(file))).containsAll(fieldsOf(released));
+  }
+
+  private static List<String> fieldsOf(String json) {
+    return Pattern.compile("\"(\\w+)\":").matcher(json).results().map(it -> it.group(1)).toList();
   }
 
   @ParameterizedTest

@@ -13,7 +13,7 @@ import java.util.Set;
  * @param complete whether the whole store could be read
  */
 public record Changes(
-    List<Alarm> alarms,
+    List<News> news,
     List<Memory.Reason> repeats,
     List<Problem> unreadable,
     List<AllClear> allClears,
@@ -29,17 +29,17 @@ public record Changes(
   }
 
   /**
-   * An incident to report.
+   * An incident that gets a line. If it counts, that line opens an alarm, or makes one worse.
    *
    * @param worse whether it was reported as a warning before
    * @param repeats how many others with its reason it stands for
    * @param keys the keys that make it up, if it counts
    */
-  public record Alarm(
+  public record News(
       Incident incident, Standing standing, boolean worse, long repeats, Set<ProblemKey> keys) {
 
-    Alarm withRepeats(long count) {
-      return new Alarm(incident, standing, worse, count, keys);
+    News withRepeats(long count) {
+      return new News(incident, standing, worse, count, keys);
     }
   }
 

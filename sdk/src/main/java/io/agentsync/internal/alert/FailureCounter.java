@@ -99,7 +99,7 @@ final class FailureCounter {
   Map<String, Failure> finish(boolean complete) {
     before.forEach(
         (mark, it) -> {
-          if (!complete && !Alert.hasPassed(Fates.LONGEST_HIDDEN, it.seen(), now)) {
+          if (!complete && !KeyState.hasPassed(Fates.LONGEST_HIDDEN, it.seen(), now)) {
             current.putIfAbsent(mark, it);
           }
         });

@@ -1,7 +1,7 @@
 package io.agentsync.internal.alert;
 
+import io.agentsync.internal.alert.Memory.Alarm;
 import io.agentsync.internal.alert.Memory.Entry;
-import io.agentsync.internal.alert.Memory.Report;
 import io.agentsync.internal.alert.Observation.Absent;
 import io.agentsync.internal.alert.ProblemKey.Kind;
 import io.agentsync.model.GatherStatus;
@@ -58,7 +58,7 @@ final class Fates {
    *
    * @param unreadable the parts of the store that the check could not read
    */
-  Fates(CheckResult check, List<Entry> absent, List<Report> alarms, Set<Problem> unreadable) {
+  Fates(CheckResult check, List<Entry> absent, List<Alarm> alarms, Set<Problem> unreadable) {
     this.now = check.now();
     this.unreadable = unreadable;
     check.verdict().forgotten().forEach(it -> recovered.add(it.run()));
@@ -82,8 +82,8 @@ final class Fates {
     Set<ProblemKey> asked = new HashSet<>();
     alarms.forEach(it -> asked.add(it.subject()));
     absent.stream()
-        .filter(it -> it.alert().open())
-        .forEach(it -> asked.addAll(List.of(it.key(), it.report().subject())));
+        .filter(it -> it.state().open())
+        .forEach(it -> asked.addAll(List.of(it.key(), it.alarm().subject())));
     succeeded =
         check
             .succeeded()
@@ -117,9 +117,9 @@ final class Fates {
    * @param covered whether a key that is present has an alarm about the same subject
    */
   Absent observe(Entry entry, boolean covered) {
-    Instant seen = entry.alert().seen();
-    Fate own = of(entry.key(), seen, entry.report().at());
-    Fate subject = of(entry.report().subject(), seen, entry.report().at());
+    Instant seen = entry.state().seen();
+    Fate own = of(entry.key(), seen, entry.alarm().at());
+    Fate subject = of(entry.alarm().subject(), seen, entry.alarm().at());
     // A failed wait may stay for days, and must not hide the next problem of its agent.
     boolean freeToEnd = covered && entry.key().kind() == Kind.AGENT;
     if (own == Fate.PENDING
@@ -128,7 +128,7 @@ final class Fates {
         || (subject == Fate.BROKEN && !freeToEnd)) {
       return Absent.UNKNOWN;
     }
-    boolean crashed = entry.alert().symptoms().conditions().contains(Condition.CRASHED);
+    boolean crashed = entry.state().symptoms().conditions().contains(Condition.CRASHED);
     if (subject == Fate.FINE || (own == Fate.FINE && crashed)) {
       return Absent.FIXED;
     }
@@ -136,7 +136,7 @@ final class Fates {
   }
 
   /** Returns what has become of the subject of an alarm whose keys ended in earlier checks. */
-  Absent observe(Report alarm) {
+  Absent observe(Alarm alarm) {
     return switch (of(alarm.subject(), alarm.at(), alarm.at())) {
       case PENDING, BROKEN -> Absent.UNKNOWN;
       case FINE -> Absent.FIXED;
@@ -145,7 +145,7 @@ final class Fates {
   }
 
   private Absent gone(Instant seen) {
-    return unreadable.isEmpty() || Alert.hasPassed(LONGEST_HIDDEN, seen, now)
+    return unreadable.isEmpty() || KeyState.hasPassed(LONGEST_HIDDEN, seen, now)
         ? Absent.REMOVED
         : Absent.UNKNOWN;
   }

@@ -97,7 +97,7 @@ final class Limiter {
   }
 
   private boolean isDue(Reason reason) {
-    return Alert.hasPassed(interval, reason.at(), now);
+    return KeyState.hasPassed(interval, reason.at(), now);
   }
 
   Map<String, Reason> state() {

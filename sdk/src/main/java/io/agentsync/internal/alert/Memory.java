@@ -13,7 +13,8 @@ import java.util.Set;
 
 /**
  * What one check passes on to the next. The state file of {@code stats --changes} is this record as
- * JSON, so the names of all components and constants in it are part of a file format.
+ * JSON, so its constants and components are part of a file format. To rename a component, give the
+ * tool's {@code ProblemMemory} the name that it has in the file.
  *
  * @param checked where the next check begins to look for failures; empty if no check has been able
  *     to read the store
@@ -23,7 +24,7 @@ import java.util.Set;
  */
 public record Memory(
     Optional<Instant> checked,
-    List<Entry> alerts,
+    List<Entry> entries,
     Map<String, Failure> failures,
     Map<String, Reason> reasons,
     List<OpenAlarm> alarms) {
@@ -34,36 +35,36 @@ public record Memory(
   /** Returns the memory of a release that kept an alarm only with the keys that it covered. */
   public static Memory withAlarmsOfKeys(
       Optional<Instant> checked,
-      List<Entry> alerts,
+      List<Entry> entries,
       Map<String, Failure> failures,
       Map<String, Reason> reasons) {
     Map<ProblemKey, List<Entry>> bySubject = new LinkedHashMap<>();
-    alerts.stream()
-        .filter(it -> it.alert().open() && it.report().text().isPresent())
-        .sorted(Comparator.comparing(it -> it.report().at()))
+    entries.stream()
+        .filter(it -> it.state().open() && it.alarm().text().isPresent())
+        .sorted(Comparator.comparing(it -> it.alarm().at()))
         .forEach(
             it ->
-                bySubject.computeIfAbsent(it.report().subject(), any -> new ArrayList<>()).add(it));
+                bySubject.computeIfAbsent(it.alarm().subject(), any -> new ArrayList<>()).add(it));
     List<OpenAlarm> alarms = new ArrayList<>();
     for (List<Entry> covered : bySubject.values()) {
-      Report latest = covered.get(covered.size() - 1).report();
+      Alarm latest = covered.get(covered.size() - 1).alarm();
       alarms.add(new OpenAlarm(latest, covered.stream().map(Entry::key).toList(), List.of(), 0));
     }
-    return new Memory(checked, alerts, failures, reasons, alarms);
+    return new Memory(checked, entries, failures, reasons, alarms);
   }
 
   /** Returns whether any of some keys has neither ended nor paused. */
   public boolean hasLasting(Set<ProblemKey> keys) {
-    return alerts.stream()
+    return entries.stream()
         .anyMatch(
             it ->
                 keys.contains(it.key())
-                    && it.alert().open()
-                    && it.alert().phase() != Alert.Phase.PAUSED);
+                    && it.state().open()
+                    && it.state().status() != KeyState.Status.PAUSED);
   }
 
-  /** A key, its state, and the latest mail that covers it. */
-  public record Entry(ProblemKey key, Alert alert, Report report) {}
+  /** A key, its state, and the latest alarm that covers it. */
+  public record Entry(ProblemKey key, KeyState state, Alarm alarm) {}
 
   /**
    * An alarm that has been sent. Several keys may share one.
@@ -72,10 +73,10 @@ public record Memory(
    * @param text the words for its all-clear; empty if there has been no alarm, so none is owed
    * @param shared the reason or error that it has in common with other alarms
    */
-  public record Report(
+  public record Alarm(
       ProblemKey subject, Instant at, Optional<String> text, Optional<ProblemKey> shared) {
 
-    public Report(ProblemKey subject, Instant at, Optional<String> text) {
+    public Alarm(ProblemKey subject, Instant at, Optional<String> text) {
       this(subject, at, text, Optional.empty());
     }
   }
@@ -88,7 +89,7 @@ public record Memory(
    * @param earlier how many earlier alarms the all-clear ends as well
    */
   public record OpenAlarm(
-      Report report, List<ProblemKey> keys, List<ProblemKey> blamed, long earlier) {}
+      Alarm alarm, List<ProblemKey> keys, List<ProblemKey> blamed, long earlier) {}
 
   /**
    * A failure that has been counted, or a problem that may turn into one.

@@ -21,7 +21,7 @@ import java.util.Set;
 public final class NewCauses {
   private static final Present PRESENT = new Present(Severity.ERROR, Symptoms.NONE);
 
-  private final Map<ProblemKey, Alert> alerts = new HashMap<>();
+  private final Map<ProblemKey, KeyState> states = new HashMap<>();
 
   /** When each failed wait had failed, as of its last report. */
   private final Map<ProblemKey, Instant> failures = new HashMap<>();
@@ -29,7 +29,7 @@ public final class NewCauses {
   /** Takes all causes found by one poll, and returns the new ones. */
   public List<Explanation> among(List<Explanation> causes, Instant now) {
     List<Explanation> found = new ArrayList<>();
-    Set<ProblemKey> absent = new HashSet<>(alerts.keySet());
+    Set<ProblemKey> absent = new HashSet<>(states.keySet());
     // Agents that have different reasons can be several causes of one problem.
     Set<ProblemKey> reported = new HashSet<>();
     for (Explanation each : causes.stream().filter(it -> it.cause().urgent()).toList()) {
@@ -48,14 +48,14 @@ public final class NewCauses {
       }
     }
     absent.forEach(it -> observe(it, Absent.FIXED, now));
-    failures.keySet().retainAll(alerts.keySet());
+    failures.keySet().retainAll(states.keySet());
     return found;
   }
 
   private boolean observe(ProblemKey key, Observation observation, Instant now) {
-    Alert.Step step = Alert.next(alerts.remove(key), observation, now, Pace.MONITOR.delays());
-    step.state().ifPresent(it -> alerts.put(key, it));
-    return step.notice().isPresent();
+    KeyState.Step step = KeyState.next(states.remove(key), observation, now, Pace.MONITOR.delays());
+    step.state().ifPresent(it -> states.put(key, it));
+    return step.change().isPresent();
   }
 
   private boolean hasFailedAgain(ProblemKey key, Cause cause) {

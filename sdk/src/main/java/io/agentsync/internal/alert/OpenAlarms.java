@@ -1,8 +1,8 @@
 package io.agentsync.internal.alert;
 
 import io.agentsync.internal.alert.Changes.AllClear;
+import io.agentsync.internal.alert.Memory.Alarm;
 import io.agentsync.internal.alert.Memory.OpenAlarm;
-import io.agentsync.internal.alert.Memory.Report;
 import io.agentsync.internal.alert.Observation.Absent;
 import io.agentsync.internal.alert.ProblemKey.Kind;
 import java.util.ArrayList;
@@ -44,7 +44,7 @@ final class OpenAlarms {
   }
 
   private static final class Open {
-    Report report;
+    Alarm alarm;
     final Set<ProblemKey> keys = new LinkedHashSet<>();
     final Set<ProblemKey> blamed = new LinkedHashSet<>();
     long earlier;
@@ -52,8 +52,8 @@ final class OpenAlarms {
     /** Whether it stands for a problem that this check has found. */
     boolean needed;
 
-    Open(Report report, long earlier) {
-      this.report = report;
+    Open(Alarm alarm, long earlier) {
+      this.alarm = alarm;
       this.earlier = earlier;
     }
   }
@@ -66,41 +66,41 @@ final class OpenAlarms {
 
   OpenAlarms(List<OpenAlarm> before) {
     for (OpenAlarm each : before) {
-      Open alarm = new Open(each.report(), each.earlier());
-      alarms.put(each.report().subject(), alarm);
-      alarm.blamed.addAll(each.blamed());
-      hold(alarm, each.keys());
-      hold(alarm, each.report().shared().stream().toList());
+      Open open = new Open(each.alarm(), each.earlier());
+      alarms.put(each.alarm().subject(), open);
+      open.blamed.addAll(each.blamed());
+      hold(open, each.keys());
+      hold(open, each.alarm().shared().stream().toList());
     }
   }
 
   /** Returns the words of the latest open alarm that has a key. */
-  Optional<Report> covering(ProblemKey key) {
-    return Optional.ofNullable(byKey.get(key)).map(it -> it.report);
+  Optional<Alarm> covering(ProblemKey key) {
+    return Optional.ofNullable(byKey.get(key)).map(it -> it.alarm);
   }
 
   /**
    * Takes a problem that counts, and returns what to say about it. That is {@code NEW} unless an
    * open alarm has its subject, one of its keys, an agent that it blames, or its reason.
    */
-  Line admit(Line wanted, Report report, Set<ProblemKey> keys, List<ProblemKey> blamed) {
-    Open same = alarms.get(report.subject());
+  Line admit(Line wanted, Alarm alarm, Set<ProblemKey> keys, List<ProblemKey> blamed) {
+    Open same = alarms.get(alarm.subject());
     Open related = same != null ? same : latestWith(Stream.concat(keys.stream(), blamed.stream()));
-    Open cover = related != null ? related : latestWith(report.shared().stream());
+    Open cover = related != null ? related : latestWith(alarm.shared().stream());
     if (wanted == Line.NEW || cover == null) {
-      raise(report, keys).blamed.addAll(blamed);
+      raise(alarm, keys).blamed.addAll(blamed);
       return Line.NEW;
     }
     cover.needed = true;
     if (wanted == Line.WORSE && same != null) {
-      same.report = report;
+      same.alarm = alarm;
     }
     if (related != null) {
       // An agent that no mail has named may still need an alarm of its own.
       boolean named = wanted == Line.WORSE;
       hold(
           related,
-          Stream.concat(keys.stream(), report.shared().stream())
+          Stream.concat(keys.stream(), alarm.shared().stream())
               .filter(it -> !byKey.containsKey(it) && (named || it.kind() != Kind.AGENT))
               .toList());
     }
@@ -111,23 +111,23 @@ final class OpenAlarms {
     return keys.flatMap(it -> Stream.ofNullable(byKey.get(it))).findFirst().orElse(null);
   }
 
-  private Open raise(Report report, Set<ProblemKey> keys) {
-    Open alarm = new Open(report, 0);
-    Open replaced = alarms.remove(report.subject());
-    alarms.put(report.subject(), alarm);
+  private Open raise(Alarm alarm, Set<ProblemKey> keys) {
+    Open open = new Open(alarm, 0);
+    Open replaced = alarms.remove(alarm.subject());
+    alarms.put(alarm.subject(), open);
     if (replaced != null) {
-      alarm.earlier = replaced.earlier + 1;
-      hold(alarm, replaced.keys);
+      open.earlier = replaced.earlier + 1;
+      hold(open, replaced.keys);
     }
-    alarm.needed = true;
-    hold(alarm, keys);
-    hold(alarm, report.shared().stream().toList());
-    return alarm;
+    open.needed = true;
+    hold(open, keys);
+    hold(open, alarm.shared().stream().toList());
+    return open;
   }
 
-  private void hold(Open alarm, Collection<ProblemKey> keys) {
-    alarm.keys.addAll(keys);
-    keys.forEach(it -> byKey.put(it, alarm));
+  private void hold(Open open, Collection<ProblemKey> keys) {
+    open.keys.addAll(keys);
+    keys.forEach(it -> byKey.put(it, open));
   }
 
   /** Lets an agent's own alarm end before its key does, if a later alarm has taken that over. */
@@ -138,8 +138,8 @@ final class OpenAlarms {
     }
   }
 
-  List<Report> reports() {
-    return alarms.values().stream().map(it -> it.report).toList();
+  List<Alarm> all() {
+    return alarms.values().stream().map(it -> it.alarm).toList();
   }
 
   /**
@@ -148,22 +148,22 @@ final class OpenAlarms {
    *
    * @param fate says what has become of the subject of such an alarm
    */
-  List<AllClear> finish(Predicate<ProblemKey> isOpen, Function<Report, Absent> fate) {
+  List<AllClear> finish(Predicate<ProblemKey> isOpen, Function<Alarm, Absent> fate) {
     List<AllClear> allClears = new ArrayList<>();
-    for (Open alarm : List.copyOf(alarms.values())) {
-      Report report = alarm.report;
-      alarm.keys.removeIf(isOpen.negate());
+    for (Open open : List.copyOf(alarms.values())) {
+      Alarm alarm = open.alarm;
+      open.keys.removeIf(isOpen.negate());
       // The all-clear repeats whom the alarm has blamed, so it also waits for their next problems.
       boolean waits =
-          alarm.needed
-              || !alarm.keys.isEmpty()
-              || alarm.blamed.stream()
-                  .anyMatch(it -> !it.equals(report.subject()) && isOpen.test(it));
-      Absent end = waits ? Absent.UNKNOWN : fate.apply(report);
+          open.needed
+              || !open.keys.isEmpty()
+              || open.blamed.stream()
+                  .anyMatch(it -> !it.equals(alarm.subject()) && isOpen.test(it));
+      Absent end = waits ? Absent.UNKNOWN : fate.apply(alarm);
       if (end != Absent.UNKNOWN) {
-        alarms.remove(report.subject());
-        String text = report.text().orElseThrow();
-        allClears.add(new AllClear(report.subject(), text, end == Absent.FIXED, alarm.earlier));
+        alarms.remove(alarm.subject());
+        String text = alarm.text().orElseThrow();
+        allClears.add(new AllClear(alarm.subject(), text, end == Absent.FIXED, open.earlier));
       }
     }
     mergeOldest();
@@ -174,13 +174,13 @@ final class OpenAlarms {
   /** Alarms with the same keys end together, so one of them can count the older ones. */
   private void mergeOldest() {
     Map<Set<ProblemKey>, List<Open>> together = new HashMap<>();
-    for (Open alarm : List.copyOf(alarms.values())) {
-      List<Open> others = together.computeIfAbsent(alarm.keys, any -> new ArrayList<>());
-      others.add(alarm);
-      if (others.size() > MOST_NAMED && !alarm.keys.isEmpty()) {
+    for (Open open : List.copyOf(alarms.values())) {
+      List<Open> others = together.computeIfAbsent(open.keys, any -> new ArrayList<>());
+      others.add(open);
+      if (others.size() > MOST_NAMED && !open.keys.isEmpty()) {
         Open oldest = others.remove(0);
         others.get(0).earlier += oldest.earlier + 1;
-        alarms.remove(oldest.report.subject());
+        alarms.remove(oldest.alarm.subject());
       }
     }
   }
@@ -188,8 +188,7 @@ final class OpenAlarms {
   List<OpenAlarm> state() {
     return alarms.values().stream()
         .map(
-            it ->
-                new OpenAlarm(it.report, List.copyOf(it.keys), List.copyOf(it.blamed), it.earlier))
+            it -> new OpenAlarm(it.alarm, List.copyOf(it.keys), List.copyOf(it.blamed), it.earlier))
         .toList();
   }
 }

@@ -1,6 +1,6 @@
 package io.agentsync.internal.alert;
 
-import io.agentsync.internal.alert.Alert.Delays;
+import io.agentsync.internal.alert.KeyState.Delays;
 import io.agentsync.model.report.Explanation;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;

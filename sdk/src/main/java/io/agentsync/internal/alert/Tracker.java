@@ -1,12 +1,12 @@
 package io.agentsync.internal.alert;
 
-import io.agentsync.internal.alert.Alert.Notice;
-import io.agentsync.internal.alert.Alert.Phase;
-import io.agentsync.internal.alert.Changes.Alarm;
 import io.agentsync.internal.alert.Changes.AllClear;
+import io.agentsync.internal.alert.Changes.News;
 import io.agentsync.internal.alert.Changes.Standing;
 import io.agentsync.internal.alert.FailureCounter.Novelty;
-import io.agentsync.internal.alert.Memory.Report;
+import io.agentsync.internal.alert.KeyState.Change;
+import io.agentsync.internal.alert.KeyState.Status;
+import io.agentsync.internal.alert.Memory.Alarm;
 import io.agentsync.internal.alert.Memory.Words;
 import io.agentsync.internal.alert.Observation.Present;
 import io.agentsync.internal.alert.OpenAlarms.Line;
@@ -31,9 +31,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Compares one check with the earlier ones, and groups the notices of its keys into alarms.
+ * Compares one check with the earlier ones, and groups the changes of its keys into news.
  *
- * <p>A problem is <i>news</i> if one of its keys has a notice or, for an event, if that has been
+ * <p>A problem is <i>news</i> if one of its keys has a change or, for an event, if that has been
  * neither counted nor announced. News is reported unless a <i>shared key</i> shows that others have
  * been reported for the same thing. {@link OpenAlarms} has the last word: it holds nothing back
  * unless an open alarm covers it.
@@ -45,11 +45,11 @@ public final class Tracker {
   private final Memory before;
   private final Pace pace;
   private final Instant now;
-  private final Alerts alerts;
+  private final KeyStates states;
   private final FailureCounter failures;
   private final Limiter limiter;
   private final OpenAlarms open;
-  private final List<Alarm> alarms = new ArrayList<>();
+  private final List<News> news = new ArrayList<>();
   private Memory after;
 
   public Tracker(Memory before, Pace pace, Instant now) {
@@ -57,7 +57,7 @@ public final class Tracker {
     this.after = before;
     this.pace = pace;
     this.now = now;
-    this.alerts = new Alerts(before.alerts(), pace, now);
+    this.states = new KeyStates(before.entries(), pace, now);
     this.failures = new FailureCounter(before.failures(), now);
     this.limiter = new Limiter(before.reasons(), pace.repeatInterval(), now);
     this.open = new OpenAlarms(before.alarms());
@@ -73,7 +73,7 @@ public final class Tracker {
     boolean isNew = noteUnreadable(store, text);
     after =
         new Memory(
-            before.checked(), alerts.all(), before.failures(), before.reasons(), open.state());
+            before.checked(), states.all(), before.failures(), before.reasons(), open.state());
     return isNew;
   }
 
@@ -97,20 +97,20 @@ public final class Tracker {
     List<Problem> newlyUnreadable = new ArrayList<>(unreadable);
     newlyUnreadable.removeIf(
         it -> !noteUnreadable(ProblemKey.of(Kind.PATH, it.path()), it.path() + ": " + it.reason()));
-    alarms.replaceAll(it -> it.withRepeats(limiter.takeRepeatsOf(it.incident())));
+    news.replaceAll(it -> it.withRepeats(limiter.takeRepeatsOf(it.incident())));
     List<Memory.Reason> repeats = limiter.takeDueRepeats();
-    List<AllClear> allClears = alerts.finish(check, unreadable, open);
+    List<AllClear> allClears = states.finish(check, unreadable, open);
     // What could not be read may hold a failure, so the next check covers this period again.
     boolean again =
-        !complete && pace.catchesUp() && !Alert.hasPassed(Fates.LONGEST_HIDDEN, since, now);
+        !complete && pace.catchesUp() && !KeyState.hasPassed(Fates.LONGEST_HIDDEN, since, now);
     after =
         new Memory(
             Optional.of(again ? since : now),
-            alerts.all(),
+            states.all(),
             failures.finish(complete),
             limiter.state(),
             open.state());
-    return new Changes(alarms, repeats, newlyUnreadable, allClears, complete);
+    return new Changes(news, repeats, newlyUnreadable, allClears, complete);
   }
 
   private Stream<Incident> latestFirst(List<Incident> incidents) {
@@ -120,51 +120,51 @@ public final class Tracker {
 
   private void addCounting(Incident incident, Words words) {
     Map<ProblemKey, Present> keys = keysOf(incident);
-    Map<ProblemKey, Notice> notices = new LinkedHashMap<>();
-    keys.forEach((key, it) -> alerts.observe(key, it).ifPresent(its -> notices.put(key, its)));
-    boolean news = isNews(incident, notices);
-    Set<ProblemKey> changed = new LinkedHashSet<>(notices.keySet());
+    Map<ProblemKey, Change> changes = new LinkedHashMap<>();
+    keys.forEach((key, it) -> states.observe(key, it).ifPresent(its -> changes.put(key, its)));
+    boolean isNews = isNews(incident, changes);
+    Set<ProblemKey> changed = new LinkedHashSet<>(changes.keySet());
     ProblemKey shared = ProblemKey.sharedBy(incident).orElse(null);
     // The limiter is for other jobs. An agent that fails again in the same job follows its own key.
-    boolean limited = news && (incident.isEvent() || !limiter.wasReportedThere(incident));
-    if (shared != null && (limited || alerts.isOpen(shared))) {
-      boolean due = alerts.observe(shared, presence(incident)).isPresent();
+    boolean limited = isNews && (incident.isEvent() || !limiter.wasReportedThere(incident));
+    if (shared != null && (limited || states.isOpen(shared))) {
+      boolean due = states.observe(shared, presence(incident)).isPresent();
       changed.add(shared);
       if (shared.kind() == Kind.BLOCK_ERROR) {
-        news = due;
+        isNews = due;
       } else if (limited) {
-        news = limiter.admits(incident, words, due || open.covering(shared).isEmpty());
+        isNews = limiter.admits(incident, words, due || open.covering(shared).isEmpty());
       }
     }
-    Line wanted = !news ? Line.NONE : isWorse(incident, notices) ? Line.WORSE : Line.NEW;
-    Report report = reportOf(incident, words);
-    Line line = open.admit(wanted, report, keys.keySet(), blamed(incident).toList());
+    Line wanted = !isNews ? Line.NONE : isWorse(incident, changes) ? Line.WORSE : Line.NEW;
+    Alarm alarm = alarmOf(incident, words);
+    Line line = open.admit(wanted, alarm, keys.keySet(), blamed(incident).toList());
     if (line != Line.NONE) {
-      alarms.add(new Alarm(incident, Standing.COUNTS, line == Line.WORSE, 0, keys.keySet()));
+      news.add(new News(incident, Standing.COUNTS, line == Line.WORSE, 0, keys.keySet()));
       keys.keySet().stream().filter(this::hasReturned).forEach(changed::add);
-      changed.forEach(it -> alerts.cover(it, report));
+      changed.forEach(it -> states.cover(it, alarm));
     }
     Stream.concat(keys.keySet().stream(), Stream.ofNullable(shared))
-        .forEach(key -> open.covering(key).ifPresent(it -> alerts.coverIfNew(key, it)));
+        .forEach(key -> open.covering(key).ifPresent(it -> states.coverIfNew(key, it)));
   }
 
-  private boolean isNews(Incident incident, Map<ProblemKey, Notice> notices) {
+  private boolean isNews(Incident incident, Map<ProblemKey, Change> changes) {
     Novelty novelty = failures.note(incident);
     if (!incident.isEvent()) {
-      return !notices.isEmpty();
+      return !changes.isEmpty();
     }
     return novelty == Novelty.NEW
-        || (novelty == Novelty.ANNOUNCED && culprits(incident).anyMatch(notices::containsKey));
+        || (novelty == Novelty.ANNOUNCED && culprits(incident).anyMatch(changes::containsKey));
   }
 
-  private boolean isWorse(Incident incident, Map<ProblemKey, Notice> notices) {
+  private boolean isWorse(Incident incident, Map<ProblemKey, Change> changes) {
     return incident.isEvent()
         ? wasWarning(incident)
-        : !notices.isEmpty() && !notices.containsValue(Notice.NEW);
+        : !changes.isEmpty() && !changes.containsValue(Change.NEW);
   }
 
   private boolean hasReturned(ProblemKey key) {
-    return alerts.get(key).filter(it -> it.phase() == Phase.RETURNED).isPresent();
+    return states.get(key).filter(it -> it.status() == Status.RETURNED).isPresent();
   }
 
   /**
@@ -191,9 +191,9 @@ public final class Tracker {
 
   /** An agent that is missing from the retry of a failed wait has the same problem as before. */
   private boolean isKnownAtItsWait(Incident incident, Culprit agent) {
-    return alerts
+    return states
         .get(ProblemKey.subjectOf(incident))
-        .filter(it -> it.phase() == Phase.FIRING)
+        .filter(it -> it.status() == Status.FIRING)
         .filter(it -> it.severity().compareTo(incident.problem().severity()) >= 0)
         .filter(it -> it.symptoms().agents().contains(agent.name().id()))
         .isPresent();
@@ -201,7 +201,7 @@ public final class Tracker {
 
   /** Returns whether a failure's wait, or all of its agents, had been reported as less severe. */
   private boolean wasWarning(Incident failure) {
-    List<Optional<Alert>> agents = blamed(failure).map(this::openBefore).toList();
+    List<Optional<KeyState>> agents = blamed(failure).map(this::openBefore).toList();
     return Stream.concat(
             agents.contains(Optional.empty()) ? Stream.empty() : agents.stream(),
             Stream.of(openBefore(ProblemKey.subjectOf(failure))))
@@ -209,8 +209,8 @@ public final class Tracker {
         .anyMatch(it -> it.severity().compareTo(failure.problem().severity()) < 0);
   }
 
-  private Optional<Alert> openBefore(ProblemKey key) {
-    return alerts.previous(key).filter(Alert::open);
+  private Optional<KeyState> openBefore(ProblemKey key) {
+    return states.previous(key).filter(KeyState::open);
   }
 
   /**
@@ -223,34 +223,34 @@ public final class Tracker {
     }
     return vanished.culprits().isEmpty()
         || vanished.culprits().stream()
-            .map(it -> alerts.preview(ProblemKey.of(Kind.AGENT, it.name()), presence(vanished, it)))
-            .anyMatch(it -> it.notice().isPresent());
+            .map(it -> states.preview(ProblemKey.of(Kind.AGENT, it.name()), presence(vanished, it)))
+            .anyMatch(it -> it.change().isPresent());
   }
 
   /** A failure that no longer counts opens no alarm, but delays the all-clear of a relapse. */
   private void addPast(Incident failure, Standing standing, Words words) {
     ProblemKey reason = ProblemKey.of(Kind.REASON, failure.reason());
-    if (alerts.get(reason).filter(it -> it.open() && it.relapsed()).isPresent()) {
-      var unused = alerts.observe(reason, presence(failure));
+    if (states.get(reason).filter(it -> it.open() && it.relapsed()).isPresent()) {
+      var unused = states.observe(reason, presence(failure));
     }
     if (limiter.admits(failure, words, false)) {
-      alarms.add(new Alarm(failure, standing, wasWarning(failure), 0, Set.of()));
+      news.add(new News(failure, standing, wasWarning(failure), 0, Set.of()));
     }
   }
 
   /** Returns whether that is new. */
   private boolean noteUnreadable(ProblemKey key, String text) {
-    boolean news = alerts.observe(key, new Present(Severity.ERROR, Symptoms.NONE)).isPresent();
-    Report report = new Report(key, now, Optional.of(text));
-    if (open.admit(news ? Line.NEW : Line.NONE, report, Set.of(key), List.of()) == Line.NONE) {
+    boolean isNews = states.observe(key, new Present(Severity.ERROR, Symptoms.NONE)).isPresent();
+    Alarm alarm = new Alarm(key, now, Optional.of(text));
+    if (open.admit(isNews ? Line.NEW : Line.NONE, alarm, Set.of(key), List.of()) == Line.NONE) {
       return false;
     }
-    alerts.cover(key, report);
+    states.cover(key, alarm);
     return true;
   }
 
-  private Report reportOf(Incident incident, Words words) {
-    return new Report(
+  private Alarm alarmOf(Incident incident, Words words) {
+    return new Alarm(
         ProblemKey.subjectOf(incident),
         now,
         Optional.of(words.text()),

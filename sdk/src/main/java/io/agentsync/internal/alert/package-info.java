@@ -4,13 +4,15 @@
  * messages, and save the {@link io.agentsync.internal.alert.Memory}.
  *
  * <ol>
- *   <li>Each problem of a {@link io.agentsync.internal.alert.CheckResult} becomes one or more
- *       {@link io.agentsync.internal.alert.ProblemKey}s. For a key that the check no longer finds,
- *       {@code Fates} says whether it is fixed, removed or unknown.
- *   <li>{@link io.agentsync.internal.alert.Alert#next} moves each key through its states.
- *   <li>{@link io.agentsync.internal.alert.Tracker} groups the notices, one line for each problem.
- *   <li>{@code OpenAlarms} makes sure that each problem has an open alarm, and gives that alarm its
- *       all-clear when its last key has ended.
+ *   <li>Each problem of a {@link io.agentsync.internal.alert.CheckResult} has one or more
+ *       <i>keys</i> ({@link io.agentsync.internal.alert.ProblemKey}). For a key that the check no
+ *       longer finds, {@code Fates} says whether it is fixed, removed or unknown.
+ *   <li>{@link io.agentsync.internal.alert.KeyState#next} moves each key to its next <i>state</i>,
+ *       and says whether that is a <i>change</i>, such as new or worse.
+ *   <li>{@link io.agentsync.internal.alert.Tracker} turns the changes of a problem's keys into
+ *       <i>news</i>, which is one line of a mail, or one notification of the monitor.
+ *   <li>News about a problem that counts is an <i>alarm</i>. {@code OpenAlarms} makes sure that
+ *       each such problem has one, and gives it its <i>all-clear</i> when its last key has ended.
  * </ol>
  *
  * <p>A failure is also an event. {@code FailureCounter} counts each one once, and {@code Limiter}

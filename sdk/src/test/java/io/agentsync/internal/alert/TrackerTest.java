@@ -2,8 +2,8 @@ package io.agentsync.internal.alert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.agentsync.internal.alert.Changes.Alarm;
 import io.agentsync.internal.alert.Changes.AllClear;
+import io.agentsync.internal.alert.Changes.News;
 import io.agentsync.internal.alert.Changes.Standing;
 import io.agentsync.model.Severity;
 import io.agentsync.model.report.Health;
@@ -128,13 +128,13 @@ class TrackerTest {
     }
 
     private void receive(Changes changes) {
-      for (Alarm alarm : changes.alarms()) {
-        if (alarm.standing() == Standing.COUNTS) {
-          topics(alarm.incident()).forEach(it -> lastWordIsAlarm.put(it, true));
+      for (News news : changes.news()) {
+        if (news.standing() == Standing.COUNTS) {
+          topics(news.incident()).forEach(it -> lastWordIsAlarm.put(it, true));
         }
-        if (alarm.standing() == Standing.COUNTS && !alarm.worse()) {
+        if (news.standing() == Standing.COUNTS && !news.worse()) {
           owed++;
-          alarms.put(ProblemKey.subjectOf(alarm.incident()), alarm.incident());
+          alarms.put(ProblemKey.subjectOf(news.incident()), news.incident());
         }
       }
       for (AllClear end : changes.allClears()) {
@@ -143,7 +143,7 @@ class TrackerTest {
         assertThat(alarms).containsKey(end.subject());
         topics(alarms.remove(end.subject())).forEach(it -> lastWordIsAlarm.put(it, false));
       }
-      if (changes.alarms().size() + changes.repeats().size() + changes.allClears().size() > 0) {
+      if (changes.news().size() + changes.repeats().size() + changes.allClears().size() > 0) {
         mails++;
       }
     }

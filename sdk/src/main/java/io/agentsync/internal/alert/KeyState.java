@@ -11,15 +11,15 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of one key.
+ * The state of one {@link ProblemKey}.
  *
  * @param severity the worst since the problem began
- * @param since when the problem began or, in the phase {@code RETURNED}, came back
+ * @param since when the problem began or, with the status {@code RETURNED}, came back
  * @param seen when it was last present
  * @param relapsed whether it began soon after its previous end
  */
-public record Alert(
-    Phase phase,
+public record KeyState(
+    Status status,
     Severity severity,
     Symptoms symptoms,
     Instant since,
@@ -27,7 +27,8 @@ public record Alert(
     boolean relapsed) {
 
   /** Where a key stands between its alarm and its all-clear. */
-  public enum Phase {
+  public enum Status {
+    /** The problem is present, and has been reported. */
     FIRING,
     /** The problem is gone, but its all-clear is being held back. */
     PAUSED,
@@ -37,7 +38,8 @@ public record Alert(
     CLEARED
   }
 
-  enum Notice {
+  /** What has happened to a key that is worth reporting. */
+  enum Change {
     NEW,
     WORSE,
     RESOLVED,
@@ -54,13 +56,13 @@ public record Alert(
   public record Delays(Duration pause, Duration relapse, Duration lasting) {}
 
   /** The next state, which is empty if the key can be forgotten, and what to report. */
-  record Step(Optional<Alert> state, Optional<Notice> notice) {}
+  record Step(Optional<KeyState> state, Optional<Change> change) {}
 
   /**
    * Moves a key to its next state. The first matching row applies.
    *
    * <pre>
-   * State              Observation                          Next state        Notice
+   * Status             Observation                          Next status       Change
    * none               present                              FIRING            new
    * FIRING             present with a new symptom           FIRING            new
    * FIRING             present and more severe              FIRING            worse
@@ -80,7 +82,7 @@ public record Alert(
    *
    * The delay is "relapse" for a relapsed problem, and "pause" otherwise.
    */
-  static Step next(@Nullable Alert state, Observation observation, Instant now, Delays delays) {
+  static Step next(@Nullable KeyState state, Observation observation, Instant now, Delays delays) {
     if (observation instanceof Present present) {
       return state == null ? begin(present, false, now) : state.present(present, now, delays);
     }
@@ -90,8 +92,8 @@ public record Alert(
   }
 
   private static Step begin(Present found, boolean relapsed, Instant now) {
-    return new Alert(Phase.FIRING, found.severity(), found.symptoms(), now, now, relapsed)
-        .step(Notice.NEW);
+    return new KeyState(Status.FIRING, found.severity(), found.symptoms(), now, now, relapsed)
+        .step(Change.NEW);
   }
 
   private Step present(Present found, Instant now, Delays delays) {
@@ -99,38 +101,38 @@ public record Alert(
         found.symptoms().goBeyond(symptoms)
             || (found.downSince().isPresent() && symptoms.onlyHang());
     boolean worse = found.severity().compareTo(severity) > 0;
-    if (phase == Phase.FIRING) {
+    if (status == Status.FIRING) {
       Severity worst = worse ? found.severity() : severity;
-      return new Alert(phase, worst, symptoms.plus(found.symptoms()), since, now, relapsed)
-          .step(other ? Notice.NEW : worse ? Notice.WORSE : null);
+      return new KeyState(status, worst, symptoms.plus(found.symptoms()), since, now, relapsed)
+          .step(other ? Change.NEW : worse ? Change.WORSE : null);
     }
-    if (phase != Phase.RETURNED && hasPassed(delays.relapse(), seen, now)) {
+    if (status != Status.RETURNED && hasPassed(delays.relapse(), seen, now)) {
       return begin(found, false, now);
     }
     Instant back =
         Collections.min(
-            List.of(phase == Phase.RETURNED ? since : now, found.downSince().orElse(now)));
-    if (phase == Phase.CLEARED
+            List.of(status == Status.RETURNED ? since : now, found.downSince().orElse(now)));
+    if (status == Status.CLEARED
         || other
         || worse
         || found.symptoms().haveOtherConditionThan(symptoms)
         || hasPassed(delays.lasting(), back, now)) {
       return begin(found, true, now);
     }
-    return new Alert(Phase.RETURNED, severity, symptoms, back, now, relapsed).step(null);
+    return new KeyState(Status.RETURNED, severity, symptoms, back, now, relapsed).step(null);
   }
 
   private Step absent(Absent how, Instant now, Delays delays) {
-    if (phase == Phase.CLEARED && hasPassed(delays.relapse(), seen, now)) {
+    if (status == Status.CLEARED && hasPassed(delays.relapse(), seen, now)) {
       return new Step(Optional.empty(), Optional.empty());
     }
-    if (phase == Phase.CLEARED || how == Absent.UNKNOWN) {
+    if (status == Status.CLEARED || how == Absent.UNKNOWN) {
       return step(null);
     }
     if (!hasPassed(relapsed ? delays.relapse() : delays.pause(), seen, now)) {
-      return in(Phase.PAUSED).step(null);
+      return in(Status.PAUSED).step(null);
     }
-    return in(Phase.CLEARED).step(how == Absent.FIXED ? Notice.RESOLVED : Notice.NO_LONGER_COUNTS);
+    return in(Status.CLEARED).step(how == Absent.FIXED ? Change.RESOLVED : Change.NO_LONGER_COUNTS);
   }
 
   /** A clock that was set back must not delay anything for long. */
@@ -140,24 +142,24 @@ public record Alert(
 
   /** Returns whether the problem has not ended. */
   boolean open() {
-    return phase != Phase.CLEARED;
+    return status != Status.CLEARED;
   }
 
   /** Returns the state after an alarm has named this key, whichever key has caused that alarm. */
-  Alert reported() {
-    return phase == Phase.RETURNED ? in(Phase.FIRING) : this;
+  KeyState reported() {
+    return status == Status.RETURNED ? in(Status.FIRING) : this;
   }
 
   /** Forgets the problem's earlier forms. */
-  Alert with(Present found) {
-    return new Alert(phase, found.severity(), found.symptoms(), since, seen, relapsed);
+  KeyState with(Present found) {
+    return new KeyState(status, found.severity(), found.symptoms(), since, seen, relapsed);
   }
 
-  private Alert in(Phase next) {
-    return new Alert(next, severity, symptoms, since, seen, relapsed);
+  private KeyState in(Status next) {
+    return new KeyState(next, severity, symptoms, since, seen, relapsed);
   }
 
-  private Step step(@Nullable Notice notice) {
-    return new Step(Optional.of(this), Optional.ofNullable(notice));
+  private Step step(@Nullable Change change) {
+    return new Step(Optional.of(this), Optional.ofNullable(change));
   }
 }

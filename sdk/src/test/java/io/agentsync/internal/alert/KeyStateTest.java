@@ -19,9 +19,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * The transitions of one key. A row has its checks, each as a minute and an observation, and the
- * notice of each check.
+ * change of each check.
  */
-class AlertTest {
+class KeyStateTest {
   private static final ProblemKey AGENT = ProblemKey.of(ProblemKey.Kind.AGENT, "");
   private static final ProblemKey REASON = ProblemKey.of(ProblemKey.Kind.REASON, "HTTP 401");
 
@@ -52,8 +52,8 @@ class AlertTest {
           it returns in another form | 0 401, 1 FIXED, 2 401, 3 FIXED, 4 503            | NEW RESOLVED NEW - NEW
           the clock is set back      | 900 dead, 901 FIXED, 902 dead, 0 FIXED           | NEW RESOLVED NEW RESOLVED
           """)
-  void underCron(String name, String checks, String notices) {
-    assertThat(play(checks, Pace.CRON.delaysOf(AGENT))).as(name).isEqualTo(notices);
+  void underCron(String name, String checks, String changes) {
+    assertThat(play(checks, Pace.CRON.delaysOf(AGENT))).as(name).isEqualTo(changes);
   }
 
   @ParameterizedTest(name = "{0}")
@@ -65,8 +65,8 @@ class AlertTest {
           later repeats are not   | 0 dead, 1 FIXED, 2 dead, 3 FIXED, 4 dead, 99 dead | NEW RESOLVED NEW - - -
           it ends 12 hours later  | 0 dead, 1 FIXED, 2 dead, 721 FIXED, 722 FIXED     | NEW RESOLVED NEW - RESOLVED
           """)
-  void aReasonAfterItsAllClear(String name, String checks, String notices) {
-    assertThat(play(checks, Pace.CRON.delaysOf(REASON))).as(name).isEqualTo(notices);
+  void aReasonAfterItsAllClear(String name, String checks, String changes) {
+    assertThat(play(checks, Pace.CRON.delaysOf(REASON))).as(name).isEqualTo(changes);
   }
 
   @ParameterizedTest(name = "{0}")
@@ -78,21 +78,21 @@ class AlertTest {
           it then lasts a minute     | 0 dead, 0 FIXED, 0 dead, 1 dead | NEW - - NEW
           it is back after a minute  | 0 dead, 1 FIXED, 2 dead         | NEW RESOLVED NEW
           """)
-  void inTheMonitor(String name, String checks, String notices) {
-    assertThat(play(checks, Pace.MONITOR.delaysOf(AGENT))).as(name).isEqualTo(notices);
+  void inTheMonitor(String name, String checks, String changes) {
+    assertThat(play(checks, Pace.MONITOR.delaysOf(AGENT))).as(name).isEqualTo(changes);
   }
 
-  private static String play(String checks, Alert.Delays delays) {
-    Alert state = null;
-    List<String> notices = new ArrayList<>();
+  private static String play(String checks, KeyState.Delays delays) {
+    KeyState state = null;
+    List<String> changes = new ArrayList<>();
     for (String check : checks.split(", ", -1)) {
       String[] words = check.split(" ", -1);
       Instant now = Instant.EPOCH.plusSeconds(60 * Long.parseLong(words[0]));
-      Alert.Step step = Alert.next(state, observation(words[1], now), now, delays);
+      KeyState.Step step = KeyState.next(state, observation(words[1], now), now, delays);
       state = step.state().orElse(null);
-      notices.add(step.notice().map(Enum::name).orElse("-"));
+      changes.add(step.change().map(Enum::name).orElse("-"));
     }
-    return String.join(" ", notices);
+    return String.join(" ", changes);
   }
 
   private static Observation observation(String word, Instant now) {
