@@ -1,5 +1,6 @@
 package io.agentsync.cli.digest;
 
+import io.agentsync.internal.machine.SecondJvm;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.BufferedReader;
@@ -86,20 +87,7 @@ public final class HashingProcess {
   }
 
   private static Process start() throws IOException {
-    ProcessBuilder java =
-        new ProcessBuilder(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-XX:-PrintWarnings",
-            "-XX:+IgnoreUnrecognizedVMOptions",
-            "-XX:+UseSerialGC",
-            "-XX:-UsePerfData",
-            "-Xmx32m",
-            HashingProcess.class.getName());
-    // Their options could select a second garbage collector, or a port that is in use.
-    List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS")
-        .forEach(java.environment()::remove);
-    java.environment().put("CLASSPATH", System.getProperty("java.class.path", ""));
-    return java.redirectError(ProcessBuilder.Redirect.DISCARD).start();
+    return SecondJvm.of(List.of("-XX:-UsePerfData", "-Xmx32m"), HashingProcess.class).start();
   }
 
   /** A name such as {@code /dev/stdin} means another file in each process. */

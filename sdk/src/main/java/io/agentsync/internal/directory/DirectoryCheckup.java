@@ -1,6 +1,7 @@
 package io.agentsync.internal.directory;
 
 import io.agentsync.internal.machine.FileSemantics;
+import io.agentsync.internal.machine.SecondJvm;
 import io.agentsync.internal.machine.Volumes;
 import io.agentsync.internal.machine.WakeUps;
 import io.agentsync.model.Check;
@@ -406,25 +407,14 @@ final class DirectoryCheckup {
 
   private static String resultOfOtherProcess(TemporaryDirectory directory) throws IOException {
     Path result = directory.file("result");
-    ProcessBuilder other =
-        new ProcessBuilder(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-XX:-PrintWarnings",
-            "-XX:+IgnoreUnrecognizedVMOptions",
-            "-XX:TieredStopAtLevel=1",
-            "-XX:+UseSerialGC",
-            "-Xshare:auto",
-            OtherProcess.class.getName(),
-            directory.file("lock").toString(),
-            result.toString());
-    // Their options could select a second garbage collector, or a port that is in use.
-    List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS")
-        .forEach(other.environment()::remove);
-    other.environment().put("CLASSPATH", System.getProperty("java.class.path", ""));
-    other
-        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-        .redirectError(ProcessBuilder.Redirect.DISCARD);
-    Process started = other.start();
+    Process started =
+        SecondJvm.of(
+                List.of("-XX:TieredStopAtLevel=1", "-Xshare:auto"),
+                OtherProcess.class,
+                directory.file("lock").toString(),
+                result.toString())
+            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+            .start();
     try {
       boolean ended = started.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS);
       return ended && Files.exists(result) ? Files.readString(result) : "";
