@@ -46,13 +46,53 @@ class SourcesTest {
             .stream()
             .map(SourcesTest::className)
             .collect(Collectors.toSet());
+    List<String> members = readingPath().stream().map(Member::name).toList();
     List<String> named =
         Page.of("ARCHITECTURE.md").spans().stream()
             .filter(span -> span.matches("([a-z]+\\.)*([A-Z][a-z]+)+"))
             .map(span -> span.substring(span.lastIndexOf('.') + 1))
-            .filter(name -> !name.equals("ArchitectureTest"))
+            .filter(name -> !name.equals("ArchitectureTest") && !members.contains(name))
             .toList();
     assertThat(named).isNotEmpty().isSubsetOf(known);
+  }
+
+  @Test
+  void theReadingPathNamesMembersThatExist() throws IOException {
+    List<Member> members = readingPath();
+    assertThat(members).isNotEmpty();
+    for (Member each : members) {
+      Pattern declaration = Pattern.compile("(?m)^  \\w.* " + each.name() + "[(< ]");
+      assertThat(declaration.matcher(Files.readString(each.source())).find())
+          .as("%s", each)
+          .isTrue();
+    }
+  }
+
+  private record Member(Path source, String name) {}
+
+  /** Returns what the column "Read" names, each with the file that its row links to. */
+  private static List<Member> readingPath() throws IOException {
+    return Pattern.compile("(?m)^\\| \\[`\\w+`]\\((\\S+\\.java)\\) \\| ([^|]+)")
+        .matcher(Files.readString(Page.ROOT.resolve("ARCHITECTURE.md")))
+        .results()
+        .flatMap(
+            row ->
+                Pattern.compile("`(\\w+)`")
+                    .matcher(row.group(2))
+                    .results()
+                    .map(it -> new Member(Page.ROOT.resolve(row.group(1)), it.group(1))))
+        .toList();
+  }
+
+  @Test
+  void theArchitectureListsEveryInternalPackage() throws IOException {
+    try (Stream<Path> entries =
+        Files.list(Page.ROOT.resolve("sdk/src/main/java/io/agentsync/internal"))) {
+      List<String> packages = entries.map(it -> it.getFileName().toString()).toList();
+      List<String> rows = Files.readAllLines(Page.ROOT.resolve("ARCHITECTURE.md"));
+      assertThat(packages)
+          .allMatch(name -> rows.stream().anyMatch(it -> it.matches("\\| [^|]*`" + name + "`.*")));
+    }
   }
 
   @Test

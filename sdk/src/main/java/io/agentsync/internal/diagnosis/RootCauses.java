@@ -285,7 +285,11 @@ public final class RootCauses {
         ready.now());
   }
 
-  /** Returns the roots of the wait at a sync point, the worst first. */
+  /**
+   * Returns the roots of one wait, the worst first. After severity, one that stands by itself beats
+   * a consequence, a definite one beats a mere delay, a likely hang beats work, and then more
+   * blocked agents beat fewer.
+   */
   private Stream<Root> rootsAt(String syncId, boolean ending) {
     return knownRoots.computeIfAbsent(ending, this::roots).stream()
         .filter(root -> root.where().syncIds().contains(syncId))
@@ -335,6 +339,7 @@ public final class RootCauses {
     return Math.max(1, each.toSeconds()) * cause.waiting();
   }
 
+  /** Returns the roots of all waits; {@code ending} means that the wait fails at this moment. */
   private List<Root> roots(boolean ending) {
     // After the end, the journal itself shows the failed workers.
     List<Root> roots = new ArrayList<>(ending ? List.of() : new OtherRoots(points).failedWorkers());
@@ -478,6 +483,7 @@ public final class RootCauses {
         .flatMap(agent -> loops.firstPassedTogether(agent, point(root.where().syncId())));
   }
 
+  /** Explains a cycle of waits: by a misspelled ID, a team that is out of step, or a deadlock. */
   private Root circle(WaitRoot blocker) {
     List<Facts> blocked = blocker.syncIds().stream().map(this::point).toList();
     Proof proof =

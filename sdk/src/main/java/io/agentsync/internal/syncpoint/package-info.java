@@ -17,6 +17,9 @@
  * every interleaving of several processes. Rule numbers such as J-7 refer to {@code
  * docs/internals/rules.md} and the pages that it lists.
  *
+ * <p>{@code KeptGenerations} limits the memory of a long journal, and {@code OldOutcomes} finds the
+ * outcomes that late calls ask for.
+ *
  * <p>A {@code Gather} is one attempt. It leaves the limits on results to {@code ResultRoom}, what
  * comes after its end to {@code LateWork}, and redone workers and accepted failures to {@code
  * RerunMarks}. The attempts of a gather share their results through {@code Attempts}, so reading a
