@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The workers that fail most. */
+/**
+ * The workers that fail most. A worker has failed if it delivered a failure, was lost or missed the
+ * deadline, unless a retry succeeded within the attempt.
+ */
 record WorkerNumbers(List<AgentFigures.Task> tasks) {
 
   private static final int SHOWN = 5;

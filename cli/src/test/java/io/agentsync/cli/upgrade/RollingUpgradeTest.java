@@ -28,6 +28,11 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * A team stays in step while its members are upgraded one at a time from a released commit, whose
  * own jar the old members run.
+ *
+ * <p>The test builds that commit from the Git history, and keeps the jars in {@code
+ * target/released/COMMIT}. Without them, it is skipped in a shallow clone, or if git, tar or mvn is
+ * missing. Each build adds to the time of CI, so the small size uses only commits that {@code
+ * NamesakesTest} or {@code UpgradeStepsTest} builds too.
  */
 @Tag("needs-time")
 @Timeout(value = 20, unit = TimeUnit.MINUTES)

@@ -9,11 +9,17 @@ import io.agentsync.model.report.Incident.Condition;
 import io.agentsync.model.report.Incident.Culprit;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.text.Scope;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -80,6 +86,19 @@ class KeyStateTest {
           """)
   void inTheMonitor(String name, String checks, String changes) {
     assertThat(play(checks, Pace.MONITOR.delaysOf(AGENT))).as(name).isEqualTo(changes);
+  }
+
+  @Test
+  void theReferenceHasTheSameStatuses() throws IOException {
+    Stream<String> nextStates =
+        Files.readAllLines(Path.of("../docs/reference/health.md")).stream()
+            .dropWhile(it -> !it.endsWith("| Next state |"))
+            .skip(2)
+            .takeWhile(it -> it.startsWith("|"))
+            .map(it -> it.replaceAll(".*\\| (\\w+) \\|", "$1").toUpperCase(Locale.ROOT));
+
+    assertThat(nextStates.filter(it -> !it.equals("NONE")).map(KeyState.Status::valueOf))
+        .containsOnly(KeyState.Status.values());
   }
 
   private static String play(String checks, KeyState.Delays delays) {

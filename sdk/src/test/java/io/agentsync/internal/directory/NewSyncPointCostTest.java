@@ -18,7 +18,20 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Limits the system calls that name a path in the store when two agents in one process meet at a
- * new sync point. The design decisions say what each call protects.
+ * new sync point. Each check protects against something:
+ *
+ * <ul>
+ *   <li>The directory of a space, before a journal is opened or created: a symbolic link that leads
+ *       out of the store.
+ *   <li>The tombstone, before and after the first append: continuing from the wrong head, or in a
+ *       stale journal (J-7).
+ *   <li>The journal and tombstone of a gather with the same ID: one ID for both kinds (G-1).
+ *   <li>The owners of the settings, the store and the new file's directory: a file that the store's
+ *       owner cannot use.
+ *   <li>The settings file, after a journal is created: a journal in a store that has been deleted.
+ *   <li>The journal's identity, around each open, after each arrival and before the fsync: using a
+ *       journal that has been archived, replaced or deleted.
+ * </ul>
  */
 @Tag("needs-time")
 @Timeout(120)

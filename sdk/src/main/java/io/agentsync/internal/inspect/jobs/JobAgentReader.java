@@ -46,7 +46,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class JobAgentReader {
   /**
-   * All runs share one registry, so only this many agents are searched for one that no wait names.
+   * All runs share one registry, so an agent that no wait names is found only if its name contains
+   * the run, or is among this many of the shortest names.
    */
   private static final int MOST_SEARCHED = 50;
 

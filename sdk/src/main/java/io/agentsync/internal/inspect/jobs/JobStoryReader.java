@@ -43,7 +43,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Reads the story of one job or run. This class serves one report, and is not thread-safe. */
+/**
+ * Reads the story of one job or run. A run loses its sampled places when a cleanup removes its
+ * agents. This class serves one report, and is not thread-safe.
+ */
 public final class JobStoryReader {
   private final StoreView store;
   private final TimeSource time;

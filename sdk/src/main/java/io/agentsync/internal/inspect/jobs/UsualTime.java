@@ -37,9 +37,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Estimates how long a job usually takes, from a few jobs that have succeeded in one run, with the
- * same waits and between half and twice as many agents. It reads a bounded number of jobs, however
- * many there are.
+ * Estimates how long a job usually takes, as the median of a few jobs that have succeeded in one
+ * run, with the same waits and between half and twice as many agents. It reads a bounded number of
+ * jobs, however many there are.
  */
 record UsualTime(
     StoreView store, JobAgentReader registry, StoryWaits own, JobOutcome outcome, Moment now) {
