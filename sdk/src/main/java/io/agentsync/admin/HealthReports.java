@@ -196,7 +196,7 @@ public final class HealthReports {
    *
    * @param unreadable what the check could not read
    */
-  public CheckResult forAlerts(
+  public CheckResult checkResult(
       HealthCheck check,
       Survey found,
       Health verdict,

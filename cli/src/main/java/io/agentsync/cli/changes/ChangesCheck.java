@@ -113,7 +113,7 @@ public final class ChangesCheck {
     Survey found = diagnosis.toSurvey();
     Health verdict = pass.health().verdict(health, found);
     CheckResult check =
-        pass.health().forAlerts(health, found, verdict, diagnosis.roster().agents(), unreadable);
+        pass.health().checkResult(health, found, verdict, diagnosis.roster().agents(), unreadable);
     MailLines lines = new MailLines(check);
     Tracker tracker = new Tracker(saved.apply(verdict), Pace.CRON, health.now());
     Changes changes = tracker.compare(check, lines::words);

@@ -75,10 +75,16 @@ public final class StorePoller {
               it.check(
                   reports
                       .health()
-                      .forAlerts(check, survey, health, agents, survey.standstill().unreadable())));
+                      .checkResult(
+                          check, survey, health, agents, survey.standstill().unreadable())));
       boolean unused = survey.points().isEmpty() && agents.isEmpty() && health.healthy();
       return new PollResult.Snapshot(
-          now, survey, agents, progress, diagnosis, Optional.of(health).filter(any -> !unused));
+          now,
+          survey,
+          agents,
+          progress,
+          diagnosis,
+          unused ? Optional.empty() : Optional.of(health));
     } catch (StoreException e) {
       return new PollResult.Failure(time.now().wall(), new Problem(e.place(), e.reason()));
     } catch (AgentSyncException e) {

@@ -235,7 +235,7 @@ public final class CommandRun {
         new Thread(() -> registration.sendHeartbeats(process), "sync-diag-heartbeats");
     heartbeats.setDaemon(true);
     heartbeats.start();
-    Optional<String> watched = settings.gatherId().filter(any -> settings.stopWhenEnded());
+    Optional<String> watched = settings.stopWhenEnded() ? settings.gatherId() : Optional.empty();
     Optional<Stop> stop = job.isPresent() ? job.get().await(process, watched) : Optional.empty();
     process.waitFor();
     // No heartbeat may follow the record of the end.

@@ -54,7 +54,7 @@ class NewProblemsTest {
     return problems.check(
         reports
             .health()
-            .forAlerts(
+            .checkResult(
                 HealthCheck.usual(now),
                 found,
                 verdict,

@@ -28,7 +28,7 @@ public record KeyState(
 
   /** Where a key stands between its alarm and its all-clear. */
   public enum Status {
-    /** The problem is present, and has been reported. */
+    /** The problem is present. */
     FIRING,
     /** The problem is gone, but its all-clear is being held back. */
     PAUSED,

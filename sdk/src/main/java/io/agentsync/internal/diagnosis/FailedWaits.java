@@ -242,11 +242,9 @@ public final class FailedWaits {
   /** Explains a timeout from its journal alone, when there was no time to read anything else. */
   public static RootCause ofTimeout(
       String syncId, Scope scope, SyncPoint state, Generation failed) {
-    return state
-        .oldOutcomes()
-        .whole(failed.number() - 1)
-        .flatMap(
-            before -> LatecomerRules.inJournal(syncId, scope.run().isPresent(), before, failed))
+    Optional<Generation> before = state.oldOutcomes().whole(failed.number() - 1);
+    return before
+        .flatMap(it -> LatecomerRules.inJournal(syncId, scope.run().isPresent(), it, failed))
         .orElseGet(() -> RootCause.of(Busy.TOO_LATE, failed.missing()));
   }
 
@@ -259,12 +257,9 @@ public final class FailedWaits {
       Instant now,
       Audience audience) {
     Refusal refusal = Refusal.of(NameList.of(call.expected()), NameList.of(result.required()));
-    Set<String> missing =
-        state
-            .generation(result.generation())
-            .filter(Generation::open)
-            .map(Generation::missing)
-            .orElse(Set.of());
+    long number = result.generation();
+    Optional<Generation> open = state.generation(number).filter(Generation::open);
+    Set<String> missing = open.map(Generation::missing).orElse(Set.of());
     RootCause refused = RootCause.of(refusal, Set.of(call.agent()));
     RootCause root =
         missing.stream()
@@ -274,19 +269,14 @@ public final class FailedWaits {
             .map(it -> refused.hinting(Guess.Kind.TYPO_IN_OWN_NAME.about(it)))
             .orElse(refused);
     CauseText text = new CauseText(root, Severity.ERROR, scope, now, CauseText.Occasion.OPEN_WAIT);
-    long number = result.generation();
     TeamChange change = new TeamChange(call.syncId(), number, scope, state.boundSpec().isPresent());
     Advice advice =
-        state.generation(number).filter(Generation::open).isPresent()
+        open.isPresent()
             ? change.afterRefusal(text, refusal)
             : change.withoutOpenGeneration(
                 text,
                 refusal,
-                state
-                    .oldOutcomes()
-                    .ended(number)
-                    .filter(ended -> ended.outcome().success())
-                    .isPresent());
+                state.oldOutcomes().ended(number).filter(it -> it.outcome().success()).isPresent());
     Explanation own = ofCall(root, result, scope, now);
     return Explanation.of(own.cause(), own.words(), scope, List.of(advice), own.key()).to(audience);
   }

@@ -70,7 +70,7 @@ import java.util.stream.Stream;
  * reported together.
  *
  * <p>Live diagnoses, the warnings that waiting agents log and the cause that is stored with a
- * failed wait all come from here, so they agree with each other.
+ * failed wait all come from here, so they use the same rules.
  */
 public final class RootCauses {
 
@@ -134,7 +134,7 @@ public final class RootCauses {
         .toList();
   }
 
-  /** Returns the cause of a wait that fails at this moment. */
+  /** Returns the worst cause of a wait that fails at this moment, with a note on the others. */
   public Optional<RootCause> ofFailure(String syncId) {
     return OtherAgentsText.firstOf(
             rootsAt(syncId, true).map(root -> at(Timing.PASSED, root)).toList())

@@ -7,7 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Collects the generations in the archived journals of a sync point: {@link SyncPoint#recall}. */
+/**
+ * Collects the generations in the archived journals of a sync point: {@link OldOutcomes#recall}.
+ */
 public final class RemovedGenerations {
 
   private final Map<String, EndedGeneration> byNonce = new LinkedHashMap<>();

@@ -31,7 +31,8 @@ import org.jspecify.annotations.Nullable;
  * led to. The state is a list of generations, of which only the newest can be open. This class
  * decides which generation a record reaches, and {@link Generation} decides how that one ends.
  *
- * <p>All agents of a generation get the same outcome, without a coordinator, for three reasons:
+ * <p>All agents whose arrivals count in a generation get the same outcome, without a coordinator,
+ * for three reasons:
  *
  * <ol>
  *   <li>The journal puts the records of all processes into one order, which never changes.

@@ -482,7 +482,8 @@ public sealed interface SyncRecord
 
   /**
    * Announces how a generation ended, for readers of the journal's last lines. Decides nothing: the
-   * end was settled by an earlier record, and is durable by now (J-8).
+   * end was settled by an earlier record, and is durable by now (J-8). Processes that read the end
+   * at the same time may each write one.
    *
    * @param took from the first arrival to the end
    */

@@ -15,6 +15,7 @@ public sealed interface WaitProblem extends Reason {
     /** What is known about whether the agents are blocked in their waits. */
     enum Proof {
       ALL_BLOCKED,
+      /** The deadlock is possible, but not proven. */
       NONE,
       /** An agent is working on another thread, or has several waits without blocking. */
       MAY_CONTINUE

@@ -135,7 +135,7 @@ public final class AbsentAgents {
     // What has held up an earlier wait of the agent does not say what other agents are doing now.
     boolean passing = own.reason() instanceof RunningAgent || own.reason() instanceof Cycle;
     Absence found =
-        reasonInThisRun(agent, passing && !ending ? agent.failure().orElse(own) : own, ending);
+        inContext(agent, passing && !ending ? agent.failure().orElse(own) : own, ending);
     // A cause that lies with other agents was refined when their wait failed.
     if (isAbout(agent, found)) {
       found = refined(agent, found, ending);
@@ -188,7 +188,8 @@ public final class AbsentAgents {
             (guessed ? it.hinting(Guess.Kind.PASSED_ON.about(agent.id())) : it).withFailures(note));
   }
 
-  private Absence reasonInThisRun(MissingAgent agent, Absence own, boolean ending) {
+  /** Plays down a harmless absence, or explains it by a failed wait or by earlier generations. */
+  private Absence inContext(MissingAgent agent, Absence own, boolean ending) {
     if (!ending && harmless.includes(agent, own)) {
       return new Absence(own.cause(), Severity.INFO);
     }

@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 /**
  * Decides which records of an agent still describe the present, and which belong to an earlier run
  * in the same store. The order of the records decides where it can. A run without a name has no
- * recorded start, so two lengths of time cover the rest.
+ * recorded start, so {@link #SAME_RUN} and {@link #REACTION} estimate the rest.
  */
 public final class Present {
 

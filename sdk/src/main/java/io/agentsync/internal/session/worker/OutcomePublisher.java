@@ -34,7 +34,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Publishes the outcome of a generation. It makes the end durable, appends the {@code ended}
  * record, notifies other processes and completes the local futures, in that order. The order
- * ensures that no agent acts on an outcome that could still be lost (W-2).
+ * ensures that no agent acts on an outcome that a power failure could undo (W-2). A store whose
+ * durability is {@code PROCESS} instead of the default skips the fsync, and gives that up.
  *
  * <p>A process that reads {@code ended} knows that the end is already durable, and skips the fsync.
  */
@@ -181,8 +182,8 @@ final class OutcomePublisher {
   }
 
   /**
-   * If a record of this process has ended a generation, notifies its sessions. So exactly one
-   * process notifies, even if another one reads the end sooner and announces it.
+   * If a record of this process has ended a generation, notifies its sessions. So at most one
+   * process notifies, even if another one reads the end sooner. If it has died, the others poll.
    */
   private void notifyIfOwn(Generation generation) {
     if (ids.isOwn(generation.end().orElseThrow().op())) {
