@@ -108,8 +108,8 @@ public sealed interface SyncRecord
   }
 
   /**
-   * Says that an agent has arrived. The first arrival opens the generation, and its {@code op}
-   * becomes the nonce (J-2).
+   * Says that an agent has arrived. Unless the generation was declared, the first arrival opens it,
+   * and its {@code op} becomes the nonce (J-2).
    *
    * @param view what the agent expects of the generation
    * @param timeout a timeout shorter than the spec's, if the agent asked for one
@@ -482,8 +482,8 @@ public sealed interface SyncRecord
 
   /**
    * Announces how a generation ended, for readers of the journal's last lines. Decides nothing: the
-   * end was settled by an earlier record, and is durable by now (J-8). Processes that read the end
-   * at the same time may each write one.
+   * end was settled by an earlier record, and is as durable as the store promises (J-8). Processes
+   * that read the end at the same time may each write one.
    *
    * @param took from the first arrival to the end
    */

@@ -94,9 +94,9 @@ public final class Present {
   }
 
   /**
-   * Returns whether a wait that has ended still says where the agent is. It does not once the agent
-   * has been restarted, is waiting again, has met a waiting agent, or has failed for another
-   * reason.
+   * Returns whether a wait that has ended still says where the agent is. It does not after {@link
+   * #SAME_RUN}, or once the agent has been restarted, is waiting again, has met a waiting agent, or
+   * has failed for another reason.
    */
   boolean includes(Generation ended) {
     Instant end = ended.end().orElseThrow().due();
