@@ -163,7 +163,9 @@ public final class AgentSynchronizer implements AutoCloseable {
    * as a request, use {@link #job(String)}.
    *
    * <p>A view does not have to be closed. Closing it withdraws only its own waits and agents.
-   * Closing the synchronizer that was built closes all views, including those made from a view.
+   * Closing the synchronizer that was built closes all views, including those made from a view. Two
+   * views of the same run are interchangeable: an agent continues in the second where it stopped in
+   * the first.
    *
    * @throws InvalidRequestException if the name is not {@linkplain Names valid}
    */

@@ -3,7 +3,6 @@ package io.agentsync.cli.changes;
 import io.agentsync.admin.HealthCheck;
 import io.agentsync.cli.stats.AgentAlarms;
 import io.agentsync.cli.stats.HealthRow;
-import io.agentsync.cli.stats.IncidentErrors;
 import io.agentsync.cli.text.ScopeOption;
 import io.agentsync.cli.text.TimeText;
 import io.agentsync.internal.alert.Changes.AllClear;
@@ -83,7 +82,7 @@ final class MailLines {
         };
     return (news.worse() ? "Worse: " : "New: ")
         + HealthRow.of(problem, check.now()).sentence(names)
-        + IncidentErrors.of(news.incident(), names)
+        + HealthRow.errors(news.incident(), names)
         + past
         + (news.repeats() > 0
             ? " (the latest of %d with this reason)".formatted(news.repeats() + 1)

@@ -2,7 +2,6 @@ package io.agentsync.cli.live;
 
 import io.agentsync.admin.HealthCheck;
 import io.agentsync.cli.stats.HealthRow;
-import io.agentsync.cli.stats.IncidentErrors;
 import io.agentsync.internal.alert.Changes;
 import io.agentsync.internal.alert.Changes.News;
 import io.agentsync.internal.alert.Changes.Standing;
@@ -105,7 +104,7 @@ final class NewProblems {
     Cause cause = found.cause();
     return new Notification(
         found.scope(),
-        names.show(found.words().message()) + IncidentErrors.of(incident, names),
+        names.show(found.words().message()) + HealthRow.errors(incident, names),
         Optional.of(cause.kind()),
         cause.agents(),
         cause.syncIds(),
@@ -116,8 +115,7 @@ final class NewProblems {
   private static Notification withoutCause(
       Incident incident, Survey found, ShownNames names, Set<ProblemKey> keys, Instant now) {
     HealthProblem problem = incident.problem();
-    String message =
-        HealthRow.of(problem, now).sentence(names) + IncidentErrors.of(incident, names);
+    String message = HealthRow.of(problem, now).sentence(names) + HealthRow.errors(incident, names);
     if (problem.kind() != HealthProblem.Kind.AGENT) {
       Set<String> ids = problem.kind() == HealthProblem.Kind.STORE ? Set.of() : problem.ids();
       return new Notification(

@@ -132,12 +132,7 @@ final class TortureGatherer {
     // A large one takes up to three appends (G-17).
     int large = 270_000 + random.nextInt(1_000_000);
     int length =
-        oneIn(3)
-                && job.view(process.synchronizer(Optional.empty()))
-                        .admin()
-                        .localAgents()
-                        .largestResult()
-                    > large
+        oneIn(3) && largestResult(job.view(process.synchronizer(Optional.empty()))) > large
             ? large
             : random.nextInt(oneIn(10) ? 100_000 : 100);
     String padding = "x".repeat(length);
@@ -213,5 +208,9 @@ final class TortureGatherer {
 
   private boolean oneIn(int chances) {
     return random.nextInt(chances) == 0;
+  }
+
+  private static int largestResult(AgentSynchronizer sync) {
+    return sync.admin().localAgents().largestResult();
   }
 }

@@ -74,7 +74,7 @@ final class OpenAlarms {
     }
   }
 
-  /** Returns the words of the latest open alarm that has a key. */
+  /** Returns the latest open alarm that has a key. */
   Optional<Alarm> covering(ProblemKey key) {
     return Optional.ofNullable(byKey.get(key)).map(it -> it.alarm);
   }

@@ -33,10 +33,10 @@ import java.util.stream.Stream;
 /**
  * Compares one check with the earlier ones, and groups the changes of its keys into news.
  *
- * <p>A problem is <i>news</i> if one of its keys has a change or, for an event, if that has been
- * neither counted nor announced. News is reported unless a <i>shared key</i> shows that others have
- * been reported for the same thing. {@link OpenAlarms} has the last word: it holds nothing back
- * unless an open alarm covers it.
+ * <p>A problem is new if one of its keys has changed, and an event if it has been neither counted
+ * nor announced. Either becomes news, unless a <i>shared key</i> shows that others have been
+ * reported for the same thing. {@link OpenAlarms} has the last word: it holds nothing back unless
+ * an open alarm covers it.
  */
 public final class Tracker {
   /** How far the first check looks back for failures of jobs and runs. */
@@ -122,21 +122,21 @@ public final class Tracker {
     Map<ProblemKey, Present> keys = keysOf(incident);
     Map<ProblemKey, Change> changes = new LinkedHashMap<>();
     keys.forEach((key, it) -> states.observe(key, it).ifPresent(its -> changes.put(key, its)));
-    boolean isNews = isNews(incident, changes);
+    boolean report = isNew(incident, changes);
     Set<ProblemKey> changed = new LinkedHashSet<>(changes.keySet());
     ProblemKey shared = ProblemKey.sharedBy(incident).orElse(null);
     // The limiter is for other jobs. An agent that fails again in the same job follows its own key.
-    boolean limited = isNews && (incident.isEvent() || !limiter.wasReportedThere(incident));
+    boolean limited = report && (incident.isEvent() || !limiter.wasReportedThere(incident));
     if (shared != null && (limited || states.isOpen(shared))) {
       boolean due = states.observe(shared, presence(incident)).isPresent();
       changed.add(shared);
       if (shared.kind() == Kind.BLOCK_ERROR) {
-        isNews = due;
+        report = due;
       } else if (limited) {
-        isNews = limiter.admits(incident, words, due || open.covering(shared).isEmpty());
+        report = limiter.admits(incident, words, due || open.covering(shared).isEmpty());
       }
     }
-    Line wanted = !isNews ? Line.NONE : isWorse(incident, changes) ? Line.WORSE : Line.NEW;
+    Line wanted = !report ? Line.NONE : isWorse(incident, changes) ? Line.WORSE : Line.NEW;
     Alarm alarm = alarmOf(incident, words);
     Line line = open.admit(wanted, alarm, keys.keySet(), blamed(incident).toList());
     if (line != Line.NONE) {
@@ -148,7 +148,7 @@ public final class Tracker {
         .forEach(key -> open.covering(key).ifPresent(it -> states.coverIfNew(key, it)));
   }
 
-  private boolean isNews(Incident incident, Map<ProblemKey, Change> changes) {
+  private boolean isNew(Incident incident, Map<ProblemKey, Change> changes) {
     Novelty novelty = failures.note(incident);
     if (!incident.isEvent()) {
       return !changes.isEmpty();
@@ -240,9 +240,9 @@ public final class Tracker {
 
   /** Returns whether that is new. */
   private boolean noteUnreadable(ProblemKey key, String text) {
-    boolean isNews = states.observe(key, new Present(Severity.ERROR, Symptoms.NONE)).isPresent();
+    boolean report = states.observe(key, new Present(Severity.ERROR, Symptoms.NONE)).isPresent();
     Alarm alarm = new Alarm(key, now, Optional.of(text));
-    if (open.admit(isNews ? Line.NEW : Line.NONE, alarm, Set.of(key), List.of()) == Line.NONE) {
+    if (open.admit(report ? Line.NEW : Line.NONE, alarm, Set.of(key), List.of()) == Line.NONE) {
       return false;
     }
     states.cover(key, alarm);

@@ -286,9 +286,9 @@ public final class RootCauses {
   }
 
   /**
-   * Returns the roots of one wait, the worst first. After severity, one that stands by itself beats
-   * a consequence, a definite one beats a mere delay, a likely hang beats work, and then more
-   * blocked agents beat fewer.
+   * Returns the roots of one wait, the worst first. They are ranked by severity. Ties go to a cause
+   * over its consequence, then to a definite cause over a delay, then to the likelier hang, and
+   * then to the cause that blocks more agents.
    */
   private Stream<Root> rootsAt(String syncId, boolean ending) {
     return knownRoots.computeIfAbsent(ending, this::roots).stream()

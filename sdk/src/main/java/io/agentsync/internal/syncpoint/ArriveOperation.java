@@ -50,15 +50,11 @@ public record ArriveOperation(JoinRequest request, Operation<SyncResult> join)
     if (result.outcome() == SyncOutcome.MISMATCH) {
       throw new RefusedArrival(request, result);
     }
+    OldOutcomes old = point.oldOutcomes();
     Generation ended =
         point
             .generation(result.generation())
-            .or(
-                () ->
-                    point
-                        .oldOutcomes()
-                        .ended(result.generation())
-                        .flatMap(point.oldOutcomes()::whole))
+            .or(() -> old.ended(result.generation()).flatMap(old::whole))
             .orElseThrow();
     return new Step.Done<>(SyncStatuses.status(request.syncId(), ended, now));
   }

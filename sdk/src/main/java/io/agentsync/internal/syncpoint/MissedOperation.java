@@ -31,31 +31,26 @@ public record MissedOperation(String agent, long arrival, Moment registered)
         generation > 0
             ? Optional.of(generation)
             : point.open().filter(it -> it.arrived().contains(agent)).map(Generation::number);
+    OldOutcomes old = point.oldOutcomes();
     return arrival.filter(
         number ->
             number > 1
-                && point
-                    .oldOutcomes()
-                    .ended(number - 1)
-                    .filter(it -> it.arrived().contains(agent))
-                    .isEmpty());
+                && old.ended(number - 1).filter(it -> it.arrived().contains(agent)).isEmpty());
   }
 
   @Override
   public Step<List<Long>> next(SyncPoint point, Moment now, String freshOp) {
+    OldOutcomes old = point.oldOutcomes();
     List<EndedGeneration> earlier =
-        point.oldOutcomes().endedAfter(0).stream().filter(it -> it.number() < arrival).toList();
+        old.endedAfter(0).stream().filter(it -> it.number() < arrival).toList();
     long previous =
         earlier.stream()
             .filter(it -> it.arrived().contains(agent))
             .mapToLong(EndedGeneration::number)
             .max()
             .orElse(0);
-    if (point
-        .oldOutcomes()
-        .lacks(
-            head ->
-                head.after() > previous && head.at().map(this::isSinceRegistration).orElse(true))) {
+    if (old.lacks(
+        head -> head.after() > previous && head.at().map(this::isSinceRegistration).orElse(true))) {
       return new Step.Recall<>(this);
     }
     return new Step.Done<>(

@@ -316,7 +316,7 @@ public final class SyncPoint implements JournalState<SyncRecord> {
     return generations;
   }
 
-  /** Returns the generations that have ended, including those of earlier journals. */
+  /** Returns the outcomes that a late call can look up, even in earlier journals. */
   public OldOutcomes oldOutcomes() {
     return oldOutcomes;
   }

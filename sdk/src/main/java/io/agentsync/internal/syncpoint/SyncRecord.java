@@ -14,9 +14,9 @@ import java.util.Set;
 
 /**
  * One record of a sync point's journal. A record states a fact, and its effect depends on its place
- * in the journal: {@link SyncPoint} has a method for each kind. The kinds come in the order in
- * which a generation meets them. A barrier at which all goes well has a {@link Head}, an {@link
- * Arrive} for each agent, and an {@link Ended}.
+ * in the journal: {@link SyncPoint} has a method for each kind in this file. The kinds come in the
+ * order in which a generation meets them. A barrier at which all goes well has a {@link Head}, an
+ * {@link Arrive} for each agent, and an {@link Ended}.
  *
  * <p>These components mean the same in every record:
  *

@@ -26,7 +26,7 @@ final class CrashLoopRules {
   /** An exit may be intended, so it takes more of them to make a pattern. */
   private static final int FEWEST_EXITS = 3;
 
-  /** An agent has recovered after 30 seconds, and this many times its longest earlier attempt. */
+  /** To recover, an agent must run for 30 s, and this many times as long as any earlier attempt. */
   private static final int RECOVERY_FACTOR = 3;
 
   private CrashLoopRules() {}

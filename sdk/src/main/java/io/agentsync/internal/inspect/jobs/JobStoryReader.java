@@ -44,8 +44,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Reads the story of one job or run. A run loses its sampled places when a cleanup removes its
- * agents. This class serves one report, and is not thread-safe.
+ * Reads the story of one job or run. Once a cleanup has removed a run's agents, their samples are
+ * missing from it. This class serves one report, and is not thread-safe.
  */
 public final class JobStoryReader {
   private final StoreView store;

@@ -34,8 +34,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Publishes the outcome of a generation. It makes the end durable, appends the {@code ended}
  * record, notifies other processes and completes the local futures, in that order. The order
- * ensures that no agent acts on an outcome that a power failure could undo (W-2). A store whose
- * durability is {@code PROCESS} instead of the default skips the fsync, and gives that up.
+ * ensures that no agent acts on an outcome that a power failure could undo (W-2). With the
+ * durability {@code PROCESS}, there is no fsync, so an outcome survives only the crash of a
+ * process.
  *
  * <p>A process that reads {@code ended} knows that the end is already durable, and skips the fsync.
  */

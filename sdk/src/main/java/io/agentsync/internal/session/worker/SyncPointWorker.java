@@ -50,9 +50,9 @@ import org.jspecify.annotations.Nullable;
  * </ol>
  *
  * <p>Futures are completed after the lock is released, so user code never runs under it. {@link
- * Notifications} triggers the next turn, and {@link Turns} chooses its thread: on one machine, a
- * caller's or the listening one. With a server, it is a pool's, so that a slow read holds up no
- * other wait, and {@link CallLimits} ends calls on time even if a turn is slow.
+ * Notifications} triggers the next turn, and {@link Turns} chooses its thread. On one machine, that
+ * is a caller's thread or the listening thread. With a server, it is a pool thread, so that a slow
+ * read holds up no other wait, and {@link CallLimits} ends calls on time even if a turn is slow.
  *
  * <p>A notification is only a hint, so a worker at which an agent is waiting also takes a turn once
  * a second (W-1). If the last agent is killed right after its append, the others therefore still
