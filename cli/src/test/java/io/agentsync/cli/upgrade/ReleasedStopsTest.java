@@ -49,7 +49,8 @@ class ReleasedStopsTest {
     for (JsonNode alarm : tool.run("stats", "--check", "--json").json().path("unhealthy")) {
       facts.add("alarm for " + alarm.path("id").asString());
     }
-    for (JsonNode job : tool.run("jobs", "--json").json().path("jobs")) {
+    // A store on a server goes by the server's clock, on which the recording keeps getting older.
+    for (JsonNode job : tool.run("jobs", "--since=36500d", "--json").json().path("jobs")) {
       facts.add(job.path("job").asString() + " is " + job.path("outcome").asString());
     }
 
