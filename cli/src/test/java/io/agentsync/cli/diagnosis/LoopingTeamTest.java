@@ -165,6 +165,18 @@ class LoopingTeamTest {
             "deadlock: bob is waiting at collect again, possibly after a restart: the rest of the team has passed that sync point, and is waiting for it at process");
   }
 
+  @Test
+  void aRestartIsNamed_althoughThePartnerStartedWhileTheAgentWasWaiting() throws Exception {
+    Member bob = start("bob", 1);
+    awaitArrival("bob");
+    start("ann", FOREVER);
+    bob.hanging.await();
+    bob.stop();
+    start("bob", FOREVER);
+
+    assertThat(cause(CauseKind.DEADLOCK).message()).contains("possibly after a restart");
+  }
+
   @ParameterizedTest
   @ValueSource(ints = {1, 7, 8})
   void followingTheAdviceAfterARestartLetsTheTeamPassTenMoreRounds(int waits) throws Exception {

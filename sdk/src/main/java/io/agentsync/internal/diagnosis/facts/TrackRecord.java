@@ -103,11 +103,17 @@ public record TrackRecord(
    * @param looping whether any one session of the agent has passed twice in a row
    * @param withPayload whether the agent has brought a payload, this time or earlier
    */
-  public record Pass(Instant at, Optional<String> session, boolean looping, boolean withPayload) {
+  public record Pass(
+      Instant at,
+      Instant completed,
+      Optional<String> session,
+      boolean looping,
+      boolean withPayload) {
 
     private Pass after(Pass earlier) {
       return new Pass(
           at,
+          completed,
           session,
           earlier.looping || (session.isPresent() && session.equals(earlier.session)),
           withPayload || earlier.withPayload);
@@ -214,10 +220,11 @@ public record TrackRecord(
     Map<String, Pass> latest = new HashMap<>();
     for (Generation generation : point.generations()) {
       if (generation.completed()) {
+        Instant end = generation.end().orElseThrow().at().wall();
         for (Arrive claim : generation.claims()) {
           latest.merge(
               claim.agent(),
-              new Pass(claim.at().wall(), claim.session(), false, claim.hasPayload()),
+              new Pass(claim.at().wall(), end, claim.session(), false, claim.hasPayload()),
               (earlier, next) -> next.after(earlier));
         }
         generation.arrived().forEach(agent -> passes.merge(agent, 1, Integer::sum));

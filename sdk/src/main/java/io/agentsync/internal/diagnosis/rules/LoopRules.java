@@ -184,8 +184,7 @@ public record LoopRules(LastSeenIndex lastSeenIndex, Instant horizon) {
     if (cycle.isEmpty() || cycle.stream().anyMatch(it -> it.gather().isPresent())) {
       return Optional.empty();
     }
-    Facts first = cycle.get(0);
-    boolean inRun = first.scope().run().isPresent();
+    boolean inRun = cycle.get(0).scope().run().isPresent();
     List<Facts> phases = cycle.stream().filter(Facts::isPhase).toList();
     for (Facts point : cycle) {
       List<String> back =
@@ -207,7 +206,7 @@ public record LoopRules(LastSeenIndex lastSeenIndex, Instant horizon) {
         cycle.stream()
             .allMatch(at -> agents.stream().anyMatch(it -> isSameProcess(it, List.of(at))));
     return (inRun || passedByThem) && isLoop(cycle)
-        ? Optional.of(new OutOfStep(proof, NameList.EMPTY, first.status().syncId(), false))
+        ? Optional.of(new OutOfStep(proof, NameList.EMPTY, cycle.get(0).status().syncId(), false))
         : Optional.empty();
   }
 
@@ -229,7 +228,7 @@ public record LoopRules(LastSeenIndex lastSeenIndex, Instant horizon) {
 
   /** Returns whether any agent has kept running since a restarted one last passed a sync point. */
   private boolean hasRunOn(Set<String> agents, String restarted, List<Facts> cycle) {
-    Instant passed = lastPass(restarted, cycle).orElseThrow().at();
+    Instant passed = lastPass(restarted, cycle).orElseThrow().completed();
     return agents.stream()
         .anyMatch(
             it ->
@@ -256,9 +255,7 @@ public record LoopRules(LastSeenIndex lastSeenIndex, Instant horizon) {
         .noneMatch(met::isBefore);
   }
 
-  /**
-   * After only a few rounds, the program may be about to end, so a first repair is worth trying.
-   */
+  /** After only a few rounds, the program may be about to end, so a repair is worth trying. */
   private boolean isLoop(List<Facts> cycle) {
     long rounds = cycle.stream().mapToLong(it -> usage(it).completed()).min().orElse(0);
     return rounds >= LOOP || (rounds > 0 && cycle.stream().anyMatch(this::hasRelapsed));
