@@ -64,6 +64,8 @@
     <agentsync.torture>short</agentsync.torture>
     <!-- A fixed seed keeps an old fault from blocking an unrelated change. -->
     <agentsync.seed>1</agentsync.seed>
+    <!-- The home directory that the tests and their processes see. -->
+    <test.home>${project.build.directory}${file.separator}test-home</test.home>
     <!-- Keeps the build's log readable; each test class's output is in target/surefire-reports. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
 
@@ -351,13 +353,39 @@
             <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Djava.awt.headless=true ${argLine}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <useModulePath>false</useModulePath>
-            <!-- The tests must not use the developer's store, job or run. -->
-            <excludedEnvironmentVariables>AGENT_SYNC_STORE,AGENT_SYNC_JOB,AGENT_SYNC_RUN,AGENT_SYNC_AGENT,AGENT_SYNC_SAMPLING</excludedEnvironmentVariables>
+            <!-- The tests must not use the developer's stores, caches or settings. TestHomeTest checks this. -->
+            <excludedEnvironmentVariables>
+              <name>AGENT_SYNC_AGENT</name>
+              <name>AGENT_SYNC_JOB</name>
+              <name>AGENT_SYNC_RESUMED</name>
+              <name>AGENT_SYNC_RUN</name>
+              <name>AGENT_SYNC_SAMPLING</name>
+              <name>AGENT_SYNC_STORE</name>
+              <name>AGENT_SYNC_ZOOKEEPER_CONFIG</name>
+              <name>CLASSPATH</name>
+              <name>CLAUDE_CONFIG_DIR</name>
+              <name>CLAUDE_PROJECT_DIR</name>
+              <name>CODEX_HOME</name>
+              <name>GEMINI_CLI_HOME</name>
+              <name>PGSERVICE</name>
+              <name>PGSERVICEFILE</name>
+              <name>SYNC_DIAG_JAVA_OPTS</name>
+              <name>XDG_CONFIG_HOME</name>
+              <name>XDG_DATA_HOME</name>
+            </excludedEnvironmentVariables>
             <environmentVariables>
+              <HOME>${test.home}</HOME>
+              <LOCALAPPDATA>${test.home}</LOCALAPPDATA>
+              <!-- A child JVM takes user.home from the user database, and would look there without these two. -->
+              <XDG_STATE_HOME>${test.home}/.local/state</XDG_STATE_HOME>
+              <PGPASSFILE>${test.home}/.pgpass</PGPASSFILE>
               <!-- Prevents sync-diag from creating a class archive in the background during tests. -->
               <XDG_CACHE_HOME>/dev/null</XDG_CACHE_HOME>
             </environmentVariables>
             <systemPropertyVariables>
+              <user.home>${test.home}</user.home>
+              <!-- Only for Maven, Git and npm, when they fetch something that a test needs. -->
+              <agentsync.developerHome>${user.home}</agentsync.developerHome>
               <agentsync.torture>${agentsync.torture}</agentsync.torture>
               <agentsync.seed>${agentsync.seed}</agentsync.seed>
             </systemPropertyVariables>

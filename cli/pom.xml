@@ -472,6 +472,8 @@
                           dir="${work}" output="${work}/training.log" failonerror="false">
                       <jvmarg line="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"/>
                       <jvmarg value="-XX:ArchiveClassesAtExit=${tool.archive}"/>
+                      <env key="XDG_STATE_HOME" value="${work}"/>
+                      <env key="XDG_CACHE_HOME" value="${work}"/>
                       <arg value="store"/>
                     </java>
                   </target>

@@ -86,7 +86,11 @@ class CausesAcrossVersionsTest {
   private Path compile(String commit, String classPath) throws Exception {
     String unpack =
         "git -C .. archive %s sdk/src/main/java/io | tar -x -C '%s'".formatted(commit, directory);
-    assumeTrue(new ProcessBuilder("sh", "-c", unpack).start().waitFor() == 0, "needs the history");
+    ProcessBuilder git = new ProcessBuilder("sh", "-c", unpack);
+    // Git may need the developer's settings to trust this checkout.
+    git.environment()
+        .compute("HOME", (name, home) -> System.getProperty("agentsync.developerHome", home));
+    assumeTrue(git.start().waitFor() == 0, "needs the history");
     Path classes = directory.resolve("classes");
     try (Stream<Path> files = Files.walk(directory.resolve("sdk"))) {
       Stream<String> options =

@@ -68,6 +68,7 @@ final class LiveProject implements BeforeEachCallback, AfterEachCallback {
     HOME=%1$s/home
     TMUX_TMPDIR=%1$s
     PATH=%1$s/bin:%2$s:/usr/local/bin:/usr/bin:/bin
+    XDG_STATE_HOME=%1$s/home/.local/state
     XDG_CACHE_HOME=/dev/null
     JAVA_HOME=%3$s
     SHELL=/bin/bash

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.testing.Checkout;
 import io.agentsync.cli.testing.Page;
+import io.agentsync.cli.testing.TestHome;
 import io.agentsync.cli.testing.TestStore;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.model.Moment;
@@ -127,8 +128,8 @@ class CrontabTest {
     // Cron would end a command at a percent sign.
     String wanted = "([0-9*/]+ ){5} sync-diag (" + String.join("|", subcommands) + ") [^%]+";
     List<String> crontab = Page.of("docs/monitoring.md").blocks("crontab").get(0).lines();
-    List<String> environment =
-        new ArrayList<>(List.of("env", "-i", "HOME=" + directory, "LOGNAME=agents", "LANG=C"));
+    List<String> environment = new ArrayList<>(List.of("env", "-i", "LOGNAME=agents", "LANG=C"));
+    environment.addAll(TestHome.assignments(directory));
     crontab.stream()
         .filter(line -> line.matches("[A-Z_]+=.*"))
         .map(line -> line.replace(INSTALLED, installed.toString()))

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.agentsync.cli.testing.McpProcess;
+import io.agentsync.cli.testing.TestHome;
 import io.agentsync.cli.testing.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -104,7 +105,8 @@ class McpProcessesTest {
   @Test
   void theInspectorUsesTheServerInBothErasOfTheProtocol() throws Exception {
     List<String> install =
-        new ArrayList<>(List.of("npm", "install", "--offline", "--prefix", directory.toString()));
+        new ArrayList<>(List.of("env", "HOME=" + TestHome.OF_DEVELOPER, "npm", "install"));
+    install.addAll(List.of("--offline", "--prefix", directory.toString()));
     install.addAll(CLIENTS);
     assumeTrue(runs(install), "needs npm, with these packages in its cache: " + CLIENTS);
     Path modules = directory.resolve("node_modules");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.cli.testing.Checkout;
 import io.agentsync.cli.testing.LocalPostgres;
+import io.agentsync.cli.testing.TestHome;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.cli.testing.Tool.Ran;
 import io.agentsync.internal.machine.ProcessProbe;
@@ -219,6 +220,7 @@ class FanoutProcessesTest {
     Files.writeString(directory.resolve(file), script + " -- ./work {}\n");
     ProcessBuilder builder =
         new ProcessBuilder("setsid", "sh", file, "env", "--default-signal=INT,HUP", "-i");
+    builder.command().addAll(TestHome.assignments(directory));
     builder.command().add("JAVA_HOME=" + System.getProperty("java.home"));
     builder.command().add("SYNC_DIAG_JAVA_OPTS=" + javaOptions);
     // A killed tool leaves its pipes behind.

@@ -163,7 +163,9 @@ class LauncherTest {
         "LANG=de JDK_JAVA_OPTIONS=-Da=b _JAVA_OPTIONS=\"-XX:+UseG1GC  -Da='b *'\""
       })
   void aCommandOfExecHasTheEnvironmentOfItsCaller(String variables) throws Exception {
-    String started = "env -i JAVA_HOME=\"$JAVA_HOME\" %s ".formatted(variables);
+    String started =
+        "env -i JAVA_HOME=\"$JAVA_HOME\" SYNC_DIAG_JAVA_OPTS=-Duser.home=/dev/null %s "
+            .formatted(variables);
     String inherited = run(started + "\"$tool\" --store \"$store\" exec a env");
     String own = run(started + "bash -c 'exec env'");
     assertThat(inherited.lines().filter(line -> !line.startsWith("AGENT_SYNC_")))

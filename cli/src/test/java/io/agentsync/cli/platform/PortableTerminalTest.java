@@ -112,8 +112,7 @@ class PortableTerminalTest {
         directory.resolve("script"),
         """
         export AGENT_SYNC_TEST_PLATFORM=portable AGENT_SYNC_STORE=$PWD/store PAGER=cat
-        # Without a cache directory, the launcher does not create a class archive.
-        unset NO_COLOR HOME XDG_CACHE_HOME
+        unset NO_COLOR
         without_launcher() { "$JAVA_HOME/bin/java" -jar cli/target/sync-diag.jar "$@"; }
         export -f without_launcher
         trap : INT

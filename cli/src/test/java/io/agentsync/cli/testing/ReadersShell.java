@@ -39,11 +39,10 @@ public final class ReadersShell implements AutoCloseable {
     Path javaHome = Path.of(System.getProperty("java.home"));
     Map<String, String> environment = builder.environment();
     environment.clear();
-    environment.put("HOME", home.toString());
+    environment.putAll(TestHome.variables(home));
     environment.put("JAVA_HOME", javaHome.toString());
     environment.put("SYNC_DIAG_JAVA_OPTS", javaOptions);
     environment.put("LANG", "C.UTF-8");
-    environment.put("XDG_CACHE_HOME", "/dev/null");
     environment.put(
         "PATH",
         "%s:%s:%s"

@@ -80,6 +80,7 @@ public final class ReleasedBuild {
             .directory(directory.toFile())
             .redirectErrorStream(true)
             .redirectOutput(log.toFile());
+    builder.environment().put("HOME", TestHome.OF_DEVELOPER);
     builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
     // The build ends before the C2 compiler would pay off.
     builder.environment().merge("MAVEN_OPTS", "-XX:TieredStopAtLevel=1", (a, b) -> a + " " + b);

@@ -158,6 +158,7 @@ public record Tool(
         new ArrayList<>(
             List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                TestHome.JAVA_OPTION,
                 "-XX:TieredStopAtLevel=1",
                 "-XX:CompileThresholdScaling=2",
                 "-XX:+UseSerialGC"));

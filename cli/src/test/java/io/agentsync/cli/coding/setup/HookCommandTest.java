@@ -86,7 +86,7 @@ class HookCommandTest {
 
   private String run(String command) throws Exception {
     ProcessBuilder builder = new ProcessBuilder("sh", "-c", command).directory(root.toFile());
-    builder.environment().keySet().retainAll(Set.of("PATH"));
+    builder.environment().keySet().retainAll(Set.of("PATH", "XDG_STATE_HOME"));
     Process shell = builder.redirectErrorStream(true).start();
     String output = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertThat(shell.waitFor()).as(output).isZero();
