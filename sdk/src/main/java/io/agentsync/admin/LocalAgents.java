@@ -88,7 +88,7 @@ public final class LocalAgents {
 
   /**
    * Runs code that waits at a sync point, and reports each new urgent cause of that wait to a
-   * listener.
+   * listener. A warning about the arrival itself (SP-26) comes as a cause that is over.
    *
    * @param listener called on a library thread, which it must not block
    */

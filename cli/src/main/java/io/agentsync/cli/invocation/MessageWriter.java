@@ -76,13 +76,16 @@ public final class MessageWriter {
     Consumer<Explanation> print =
         found -> {
           List<Text> summary = found.summary();
-          printTrouble(
-              List.of(
-                  Text.format("still waiting at %s: %s", syncId, summary.get(0)), summary.get(1)));
+          if (found.cause().over()) {
+            printTrouble(List.of(Text.of("warning: ", summary.get(0)), summary.get(1)));
+          } else if (!options.quiet) {
+            printTrouble(
+                List.of(
+                    Text.format("still waiting at %s: %s", syncId, summary.get(0)),
+                    summary.get(1)));
+          }
         };
-    return options.quiet
-        ? waiting.get()
-        : synchronizer.admin().localAgents().tellingCauses(syncId, print, waiting);
+    return synchronizer.admin().localAgents().tellingCauses(syncId, print, waiting);
   }
 
   /** Returns whether to print progress. */

@@ -1,22 +1,29 @@
 package io.agentsync.internal.barrier;
 
+import io.agentsync.internal.diagnosis.text.DeadArrivals;
 import io.agentsync.internal.follow.KeptRounds;
 import io.agentsync.internal.session.ArrivalLog.Call;
+import io.agentsync.internal.session.watch.RestartEvidence;
 import io.agentsync.internal.synchronizer.ScopeContext;
 import io.agentsync.internal.syncpoint.DeclareOperation;
 import io.agentsync.internal.syncpoint.Gather;
+import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.PhaseCall;
 import io.agentsync.internal.syncpoint.Spec;
 import io.agentsync.internal.syncpoint.WithdrawOperation;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
+import io.agentsync.journal.JournalStore.Life;
 import io.agentsync.model.Arguments;
 import io.agentsync.model.Names;
+import io.agentsync.model.SpecConflictException;
 import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.UnknownSyncPointException;
+import io.agentsync.model.text.Text;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -38,13 +45,33 @@ public final class Barriers {
     JournalName point = context.point(syncId);
     Spec spec = specs.declared(requiredAgents, options, context.settings().timeout());
     boolean given = options.timeout().isPresent();
-    return context
-        .session()
-        .run(
-            point,
-            new DeclareOperation(
-                syncId, point.space().in(context.location()), spec, given, Optional.empty()))
-        .inRun(context.run());
+    DeclareOperation declare =
+        new DeclareOperation(
+            syncId, point.space().in(context.location()), spec, given, Optional.empty());
+    try {
+      return context.session().run(point, declare).inRun(context.run());
+    } catch (SpecConflictException conflict) {
+      throw context.run().isPresent()
+          ? conflict
+          : context
+              .session()
+              .findInMemory(
+                  point, state -> state.open().flatMap(it -> withDeadArrivals(declare, it)))
+              .orElse(conflict);
+    }
+  }
+
+  /** Returns the conflict with a generation in which dead agents have arrived (SP-26). */
+  private Optional<SpecConflictException> withDeadArrivals(
+      DeclareOperation declare, Generation open) {
+    RestartEvidence evidence = new RestartEvidence(context.store(), open.claims());
+    Set<String> agents = open.died(session -> evidence.lifeOf(session) == Life.DEAD);
+    if (agents.isEmpty()) {
+      return Optional.empty();
+    }
+    DeadArrivals dead = new DeadArrivals(declare.syncId(), open.number(), agents);
+    Text repair = context.audience().text(List.of(dead.repair(false)));
+    return Optional.of(declare.conflictWith(open.spec(), "\n" + dead.fact() + ". " + repair));
   }
 
   public CompletableFuture<SyncResult> joinAsDeclared(

@@ -23,6 +23,7 @@ import io.agentsync.internal.syncpoint.SyncRecord.Mismatch;
 import io.agentsync.internal.syncpoint.SyncRecord.Removed;
 import io.agentsync.internal.syncpoint.SyncRecord.Timeout;
 import io.agentsync.internal.syncpoint.SyncRecord.Withdraw;
+import io.agentsync.internal.syncpoint.WithdrawalReason;
 import io.agentsync.model.ArrivalStatus;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.InvalidRequestException;
@@ -191,6 +192,7 @@ public final class SyncRecordCodec {
               in.id("nonce"),
               in.id("claim"),
               in.agent("agent"),
+              withdrawalReason(in),
               in.moment());
       case "excuse" ->
           new Excuse(
@@ -309,6 +311,14 @@ public final class SyncRecordCodec {
     return Boolean.TRUE.equals(in.find("script")) ? Caller.SCRIPT : Caller.UNKNOWN;
   }
 
+  /** Earlier versions skip this field, so a bad value must not make the withdrawal invalid. */
+  private static Optional<WithdrawalReason> withdrawalReason(FieldReader in)
+      throws DamagedRecordException {
+    return in.find("because") instanceof Map<?, ?> fields && "restart".equals(fields.get("kind"))
+        ? Optional.of(WithdrawalReason.RESTART)
+        : Optional.empty();
+  }
+
   private static void writeRare(FieldWriter out, SyncRecord record) {
     if (record instanceof Declare it) {
       out.put("kind", "declare").put("op", it.op()).put("generation", it.generation());
@@ -319,7 +329,11 @@ public final class SyncRecordCodec {
       out.at(it.at());
     } else if (record instanceof Withdraw it) {
       begin(out, "withdraw", it.op(), it.generation(), it.nonce());
-      out.put("claim", it.claim()).put("agent", it.agent()).at(it.at());
+      out.put("claim", it.claim()).put("agent", it.agent());
+      if (it.isAfterRestart()) {
+        out.begin("because").put("kind", "restart").end();
+      }
+      out.at(it.at());
     } else if (record instanceof Excuse it) {
       begin(out, "excuse", it.op(), it.generation(), it.nonce());
       out.put("agent", it.agent()).put("actor", it.actor()).put("reason", it.reason()).at(it.at());

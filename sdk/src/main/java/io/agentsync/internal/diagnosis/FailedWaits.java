@@ -14,6 +14,7 @@ import io.agentsync.internal.diagnosis.reason.WaitProblem.Outage;
 import io.agentsync.internal.diagnosis.rules.LatecomerRules;
 import io.agentsync.internal.diagnosis.rules.UnknownAgentRules;
 import io.agentsync.internal.diagnosis.text.CauseText;
+import io.agentsync.internal.diagnosis.text.DeadArrivals;
 import io.agentsync.internal.diagnosis.text.OtherAgentsText;
 import io.agentsync.internal.diagnosis.text.Remedies;
 import io.agentsync.internal.diagnosis.text.TeamChange;
@@ -32,7 +33,6 @@ import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.Action;
 import io.agentsync.model.report.Advice;
-import io.agentsync.model.report.Audience;
 import io.agentsync.model.report.CauseWords;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.text.Scope;
@@ -254,13 +254,19 @@ public final class FailedWaits {
       SyncResult result,
       SyncPoint state,
       Scope scope,
-      Instant now,
-      Audience audience) {
+      Optional<DeadArrivals> dead,
+      Instant now) {
     Refusal refusal = Refusal.of(NameList.of(call.expected()), NameList.of(result.required()));
     long number = result.generation();
     Optional<Generation> open = state.generation(number).filter(Generation::open);
     Set<String> missing = open.map(Generation::missing).orElse(Set.of());
     RootCause refused = RootCause.of(refusal, Set.of(call.agent()));
+    if (dead.isPresent() && open.isPresent()) {
+      Explanation own = ofCall(refused.guessing(dead.get().guess()), result, scope, now);
+      Advice advice =
+          dead.get().repair(state.boundSpec().isPresent()).after(TeamChange.agreeOn(refusal));
+      return Explanation.of(own.cause(), own.words(), scope, List.of(advice), own.key());
+    }
     RootCause root =
         missing.stream()
             .filter(it -> !result.required().contains(call.agent()) && call.expected().contains(it))
@@ -278,7 +284,7 @@ public final class FailedWaits {
                 refusal,
                 state.oldOutcomes().ended(number).filter(it -> it.outcome().success()).isPresent());
     Explanation own = ofCall(root, result, scope, now);
-    return Explanation.of(own.cause(), own.words(), scope, List.of(advice), own.key()).to(audience);
+    return Explanation.of(own.cause(), own.words(), scope, List.of(advice), own.key());
   }
 
   /** Returns the cause for a call that began after its job was canceled (JOB-5). */

@@ -128,7 +128,8 @@ public final class SignsOfLifeReader {
     announced.remove(session);
   }
 
-  private Life life(String session) {
+  /** Probes a session, unless it has been fetched. */
+  public Life life(String session) {
     return fetched.containsKey(session)
         ? fetched.get(session).map(SessionInfo::life).orElse(Life.UNKNOWN)
         : store.probe(session);

@@ -191,6 +191,9 @@ record RecordExplainer(SyncPoint point) {
           ? effect("stopped waiting; the gather stays open")
           : ignored("this lead was not waiting");
     }
+    if (arrived && record.isAfterRestart()) {
+      return effect("withdrawn, because its process had died and the team was restarted");
+    }
     if (arrived) {
       return effect(
           generation

@@ -184,7 +184,9 @@ public final class StatisticsCollector {
 
     private void count(Reading<SyncPoint> reading) {
       for (Generation generation : reading.state().generations()) {
-        if (nonces.add(generation.nonce())) {
+        // The next generation takes the place of one that a restart has ended (SP-26).
+        boolean replaced = generation.isSuperseded() && !generation.open();
+        if (!replaced && nonces.add(generation.nonce())) {
           CountedGeneration counted =
               CountedGeneration.of(wait, generation, jobs.standingOf(name, generation));
           if (generation.asPhase().filter(PhaseAttempt::isRetry).isPresent()

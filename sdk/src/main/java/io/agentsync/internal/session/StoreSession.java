@@ -121,18 +121,17 @@ public final class StoreSession {
       Moment began,
       SessionLimits limits,
       WaitExplainer explainer) {
-    Session signOfLife;
+    Moment start = began;
     if (time instanceof StoreClock shared) {
       shared.calibrate();
-      signOfLife = store.openSession(shared.upperBound(began));
+      start = shared.upperBound(began);
       this.clock = new SessionClock(shared);
       this.delivered = new DeliveredOutcomes(began, shared);
     } else {
-      signOfLife = store.openSession(began);
       this.clock = null;
       this.delivered = new DeliveredOutcomes(began);
     }
-    this.context = SessionContext.of(store, signOfLife, time, ticker, limits);
+    this.context = SessionContext.of(store, store.openSession(start), time, ticker, limits);
 
     ConcurrentMap<JournalName, SyncPointWorker> inUse = new ConcurrentHashMap<>();
     this.jobs =
@@ -173,7 +172,8 @@ public final class StoreSession {
             ? null
             : new ClockInquiries(context, clock, notifications, agents.held()::reserveSlot);
     Monitors monitors =
-        new Monitors(context, lives, deadlocks, inquiries, explainer, causeListeners, inUse::size);
+        new Monitors(
+            context, start, lives, deadlocks, inquiries, explainer, causeListeners, inUse::size);
     this.workers = new SyncPointWorkers(context, inUse, mode, monitors, jobs, notifications);
     this.answers = new CleanupAnswers(context, this::releaseUnused, agents.held()::reserveSlot);
     notifications.listenFor(NamesInUse.QUESTION, answers::planAnswer);

@@ -47,9 +47,11 @@ public final class Barrier extends Generation {
   private final PhaseAttempt attempt;
   private final Map<String, Moment> withdrawals = new HashMap<>();
   private final Map<String, ArrivalFate> notCounted = new HashMap<>();
+  private final Map<String, Arrive> supersededArrivals = new HashMap<>();
   private @Nullable Map<String, Object> finalPayloads;
   private Set<String> lostAgents = Set.of();
   private boolean deserted;
+  private boolean superseded;
 
   /** Creates the generation that comes next at a sync point. */
   Barrier(SyncPoint point, String nonce, Spec spec, boolean declared, Moment openedAt) {
@@ -78,6 +80,7 @@ public final class Barrier extends Generation {
       notCounted.put(record.op(), ArrivalFate.MISMATCHED);
       note(mismatchOf(record, view));
     } else if (claims.add(record)) {
+      superseded = false;
       attempt.note(record, view);
       deadlines.arrived(record);
       applyRule(record.op(), record.at(), Optional.empty());
@@ -108,7 +111,13 @@ public final class Barrier extends Generation {
     if (withdrawn == null) {
       return;
     }
-    withdrawals.put(withdrawn.agent(), record.at());
+    if (record.isAfterRestart()) {
+      superseded = true;
+      supersededArrivals.put(withdrawn.op(), withdrawn);
+    } else {
+      superseded = false;
+      withdrawals.put(withdrawn.agent(), record.at());
+    }
     if (!claims.empty()) {
       applyRule(record.op(), record.at(), Optional.empty());
       return;
@@ -116,7 +125,8 @@ public final class Barrier extends Generation {
     deadlines.allWithdrawn();
     if (!declared) {
       deserted = true;
-      Optional<String> reason = Optional.of("everyone withdrew");
+      Optional<String> reason =
+          Optional.of(superseded ? "the team was restarted" : "everyone withdrew");
       end = new End(SyncOutcome.ABORTED, reason, Optional.empty(), record.op(), record.at());
     }
   }
@@ -326,6 +336,21 @@ public final class Barrier extends Generation {
   /** Returns whether it has ended because all its arrivals were withdrawn (SP-6). */
   public boolean withdrawn() {
     return deserted;
+  }
+
+  @Override
+  public boolean isSuperseded() {
+    return superseded && (open() || deserted);
+  }
+
+  /** Returns how many arrivals a new start has withdrawn. */
+  public int supersededArrivals() {
+    return supersededArrivals.size();
+  }
+
+  /** Returns the arrival with an operation ID, if a new start has withdrawn it (SP-26). */
+  public Optional<Arrive> superseded(String op) {
+    return Optional.ofNullable(supersededArrivals.get(op));
   }
 
   /** Returns the agents without which it has succeeded or failed. */

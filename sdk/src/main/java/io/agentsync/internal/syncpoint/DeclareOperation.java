@@ -29,7 +29,7 @@ public record DeclareOperation(
     Optional<Generation> open = point.open();
     if (open.isPresent()) {
       if (!sameAs(open.get().spec())) {
-        throw new SpecConflictException(syncId, store, words(open.get().spec()), words(spec));
+        throw conflictWith(open.get().spec(), "");
       }
       return new Step.Done<>(SyncStatuses.status(syncId, open.get(), now));
     }
@@ -41,6 +41,11 @@ public record DeclareOperation(
   @Override
   public DeclareOperation restarted() {
     return new DeclareOperation(syncId, store, spec, timeoutGiven, Optional.empty());
+  }
+
+  /** Returns the error for an open generation with another spec, followed by more lines. */
+  public SpecConflictException conflictWith(Spec open, String more) {
+    return new SpecConflictException(syncId, store, words(open) + more, words(spec));
   }
 
   private boolean sameAs(Spec open) {

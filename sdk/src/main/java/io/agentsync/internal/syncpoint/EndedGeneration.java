@@ -15,6 +15,7 @@ import java.util.Set;
  * @param arrived the agents that had arrived, sorted
  * @param claims the times of the last arrivals, by session; only if the clock of the session cannot
  *     be compared with {@code endedAt}
+ * @param superseded whether a new start of the team has ended it
  */
 public record EndedGeneration(
     long number,
@@ -23,7 +24,8 @@ public record EndedGeneration(
     SyncOutcome outcome,
     Moment endedAt,
     Set<String> arrived,
-    Map<String, Moment> claims) {
+    Map<String, Moment> claims,
+    boolean superseded) {
 
   static EndedGeneration of(Generation generation) {
     End end = generation.end().orElseThrow();
@@ -40,7 +42,8 @@ public record EndedGeneration(
         end.outcome(),
         end.at(),
         generation.arrived(),
-        Map.copyOf(elsewhere));
+        Map.copyOf(elsewhere),
+        generation.isSuperseded());
   }
 
   boolean completed() {

@@ -150,6 +150,18 @@ public abstract sealed class Generation permits Barrier, Gather {
     return claims.inOrder();
   }
 
+  public boolean counts(Arrive arrival) {
+    return claims.holds(arrival.op());
+  }
+
+  /**
+   * Returns whether a new start of the team has withdrawn the arrivals, or has begun to (SP-26).
+   * Such an end is not a failed wait.
+   */
+  public boolean isSuperseded() {
+    return false;
+  }
+
   /** Returns the session of an agent's latest arrival. */
   public Optional<String> sessionOf(String agent) {
     return claims.latestOf(agent).flatMap(Arrive::session);

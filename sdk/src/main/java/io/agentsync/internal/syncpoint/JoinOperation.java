@@ -37,6 +37,11 @@ public interface JoinOperation extends WaitingOperation<SyncResult> {
     return this;
   }
 
+  private static boolean isSuperseded(Arrive arrival, SyncPoint point) {
+    return point.generation(arrival.generation()).orElse(null) instanceof Barrier barrier
+        && barrier.superseded(arrival.op()).isPresent();
+  }
+
   /**
    * Decides which generation the call is for: one that has ended, the open one, or the next one.
    * Then arrives there, or returns immediately.
@@ -195,6 +200,10 @@ public interface JoinOperation extends WaitingOperation<SyncResult> {
     @Override
     public Step<SyncResult> next(SyncPoint point, Moment now, String freshOp) {
       Generation generation = point.generation(arrival.generation()).orElseThrow();
+      if (isSuperseded(arrival, point)) {
+        // This process was only cut off, and a new start of its team took it for dead (SP-26).
+        return new FindGeneration(request).next(point, now, freshOp);
+      }
       return generation.open()
           ? new Step.Wait<>(this)
           : new Step.Done<>(SyncResults.of(request, generation, false, missed));
@@ -256,6 +265,9 @@ public interface JoinOperation extends WaitingOperation<SyncResult> {
     public Step<SyncResult> next(SyncPoint point, Moment now, String freshOp) {
       long number = arrival.generation();
       Optional<Generation> generation = point.generation(number);
+      if (isSuperseded(arrival, point)) {
+        return new Step.Done<>(SyncResults.superseded(request, generation.orElseThrow()));
+      }
       return switch (point.fate(arrival.op(), number)) {
         case COUNTED -> {
           Generation own = generation.orElseThrow();

@@ -240,9 +240,34 @@ public sealed interface SyncRecord
    *
    * @param nonce the generation's nonce, or {@code claim} if the writer has not seen it open
    * @param claim the {@code op} of the arrival
+   * @param because empty if the caller has given up
    */
-  record Withdraw(String op, long generation, String nonce, String claim, String agent, Moment at)
+  record Withdraw(
+      String op,
+      long generation,
+      String nonce,
+      String claim,
+      String agent,
+      Optional<WithdrawalReason> because,
+      Moment at)
       implements SyncRecord {
+
+    /** Creates the record of a caller that gives up. */
+    public Withdraw(
+        String op, long generation, String nonce, String claim, String agent, Moment at) {
+      this(op, generation, nonce, claim, agent, Optional.empty(), at);
+    }
+
+    /** Withdraws an arrival that an earlier start of the team has left (SP-26). */
+    public static Withdraw afterRestart(Generation open, Arrive dead, String op, Moment at) {
+      Optional<WithdrawalReason> because = Optional.of(WithdrawalReason.RESTART);
+      return new Withdraw(op, open.number(), open.nonce(), dead.op(), dead.agent(), because, at);
+    }
+
+    public boolean isAfterRestart() {
+      return because.orElse(null) instanceof WithdrawalReason.Restart;
+    }
+
     @Override
     public void applyTo(SyncPoint point) {
       point.withdraw(this);

@@ -36,8 +36,12 @@ final class SyncResults {
       JoinRequest request, Generation ended, boolean late, List<EndedGeneration> missed) {
     End end = ended.end().orElseThrow();
     Optional<String> reason = end.reason();
-    if (!missed.isEmpty()) {
-      String mention = missed.stream().map(SyncResults::mention).collect(Collectors.joining("; "));
+    if (!missed.isEmpty() && !missed.stream().allMatch(EndedGeneration::superseded)) {
+      String mention =
+          missed.stream()
+              .filter(it -> !it.superseded())
+              .map(SyncResults::mention)
+              .collect(Collectors.joining("; "));
       reason = Optional.of(reason.map(said -> said + "; " + mention).orElse(mention));
     }
     return result(request.syncId(), ended, end.outcome(), late, reason, end.actor());
@@ -59,8 +63,20 @@ final class SyncResults {
 
   /** Returns the result of a call that gave up while that generation was open, or none was. */
   static SyncResult withdrawn(JoinRequest request, long number, Optional<Generation> generation) {
+    return withdrawn(request, number, generation, request.agent() + " gave up");
+  }
+
+  /** Returns the result of a call that was cut off while its team was restarted (SP-26). */
+  static SyncResult superseded(JoinRequest request, Generation generation) {
+    String reason =
+        "the team was restarted while %s was cut off from the store".formatted(request.agent());
+    return withdrawn(request, generation.number(), Optional.of(generation), reason);
+  }
+
+  private static SyncResult withdrawn(
+      JoinRequest request, long number, Optional<Generation> generation, String why) {
     SyncOutcome outcome = SyncOutcome.WITHDRAWN;
-    Optional<String> reason = Optional.of(request.agent() + " gave up");
+    Optional<String> reason = Optional.of(why);
     return generation
         .map(open -> result(request.syncId(), open, outcome, false, reason, Optional.empty()))
         .orElseGet(() -> withoutArrivals(request, number, outcome, request.expected(), reason));

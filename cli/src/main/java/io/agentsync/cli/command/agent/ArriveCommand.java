@@ -68,10 +68,11 @@ public final class ArriveCommand extends Subcommand<ExitCode> {
     Duration timeout = options.timeout().orElse(AgentSynchronizer.DEFAULT_TIMEOUT);
     Supplier<Duration> rest = () -> timeout.minusNanos(System.nanoTime() - began);
     try (AgentSynchronizer synchronizer = call.store().openOrCreate()) {
+      Supplier<SyncStatus> arrive = () -> synchronizer.arrive(id, agent, arrival.others, options);
       SyncStatus status =
           call.store()
               .arrive(
-                  synchronizer, id, () -> synchronizer.arrive(id, agent, arrival.others, options));
+                  synchronizer, id, () -> call.messages().tellingCauses(synchronizer, id, arrive));
       if (status.open()) {
         return printOpen(
             synchronizer,

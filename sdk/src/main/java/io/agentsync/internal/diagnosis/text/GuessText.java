@@ -10,6 +10,7 @@ import io.agentsync.model.report.Advice;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Text;
 import java.time.Duration;
+import java.util.List;
 
 /**
  * Words every guess. The other classes word only facts, and this one adds the guess after them,
@@ -48,6 +49,7 @@ record GuessText(CauseText text, Wording facts) {
       case WRONG_RUN -> inMessage(", possibly by mistake");
       case DEADLOCK -> inMessage(" (possible deadlock)");
       case RESTARTED -> inMessage(", possibly after a restart");
+      case EARLIER_START -> earlierStart(Text.agents(List.of(guess.about()), guess.figure()));
       case MEETING_IN_PHASE ->
           inEvidence(
               "; a restart may have made only some of them repeat a meeting during the phase %s",
@@ -65,6 +67,19 @@ record GuessText(CauseText text, Wording facts) {
           inPool(
               guess.about().isEmpty() ? "a pool" : Text.of("the pool ", Text.quote(guess.about())));
     };
+  }
+
+  private Wording earlierStart(Text dead) {
+    Wording hinted =
+        inEvidence(
+            "; the arrival of %s still %s although its process %s died, and may be from an earlier start",
+            dead, text.over() ? "counted" : "counts", text.over() ? "had" : "has");
+    String step =
+        DeadArrivals.IF_RESTARTED
+            + "the wait had the old team and deadline, so start all agents again";
+    return facts.advice().text().isEmpty()
+        ? hinted.with(Advice.manual(step))
+        : hinted.after(step + ". Otherwise:");
   }
 
   private Wording behind(Text script, long generation) {

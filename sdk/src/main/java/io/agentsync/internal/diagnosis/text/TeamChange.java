@@ -33,7 +33,12 @@ import java.util.List;
 public record TeamChange(String syncId, long generation, Scope scope, boolean declared) {
 
   private static final String SAME = "Give every agent the same %s.";
-  private static final String DECLARE = "declare %s again with createSyncPoint";
+  static final String DECLARE = "declare %s again with createSyncPoint";
+
+  /** Returns the sentence that holds for every refusal. */
+  public static String agreeOn(Refusal refusal) {
+    return SAME.formatted(EarlierWaitText.disputedSetting(refusal));
+  }
 
   /** Returns the advice for agents that the open generation has refused. */
   public Advice afterRefusal(CauseText cause, Refusal refusal) {

@@ -4,6 +4,7 @@ import io.agentsync.internal.evidence.WaitExplainer;
 import io.agentsync.internal.session.context.ClockInquiries;
 import io.agentsync.internal.session.context.SessionContext;
 import io.agentsync.journal.JournalName;
+import io.agentsync.model.Moment;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -18,9 +19,11 @@ public final class Monitors {
   private final WaitExplainer explainer;
   private final CauseListeners listeners;
   private final IntSupplier pointsInUse;
+  private final Moment began;
 
   public Monitors(
       SessionContext context,
+      Moment began,
       AgentLives lives,
       DeadlockScanner deadlocks,
       @Nullable ClockInquiries inquiries,
@@ -28,6 +31,7 @@ public final class Monitors {
       CauseListeners listeners,
       IntSupplier pointsInUse) {
     this.context = context;
+    this.began = began;
     this.lives = lives;
     this.deadlocks = deadlocks;
     this.inquiries = inquiries;
@@ -40,6 +44,7 @@ public final class Monitors {
     return new WaitCauses(
         context,
         point,
+        new RestartMonitor(context.store(), point, began),
         explainer,
         listeners,
         pointsInUse,

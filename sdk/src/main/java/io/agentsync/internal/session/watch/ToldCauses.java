@@ -25,6 +25,10 @@ public final class ToldCauses {
     return point.equals(other);
   }
 
+  void tell(Explanation once) {
+    listener.accept(once);
+  }
+
   synchronized void accept(List<Explanation> causes, boolean gather) {
     for (Explanation found : causes) {
       if (gather ? noteInGather(found.cause()) : !told.contains(found.key())) {

@@ -8,6 +8,7 @@ import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.reason.Style;
 import io.agentsync.internal.diagnosis.rules.Interruptions;
 import io.agentsync.internal.diagnosis.rules.JournalCauses;
+import io.agentsync.internal.diagnosis.text.DeadArrivals;
 import io.agentsync.internal.evidence.WaitExplainer;
 import io.agentsync.internal.evidence.WaitExplainer.Answer;
 import io.agentsync.internal.evidence.WaitExplainer.Wait;
@@ -115,6 +116,7 @@ public final class WaitCauses {
   private final SessionContext context;
   private final JournalName point;
   private final JournalStore store;
+  private final RestartMonitor restarts;
   private final WaitExplainer explainer;
   private final CauseListeners listeners;
   private final IntSupplier pointsInUse;
@@ -127,6 +129,10 @@ public final class WaitCauses {
   private @Nullable CompletableFuture<Answer> beforeDeadline;
   private CompletableFuture<?> news = NO_QUESTION;
   private @Nullable Answer lastAwaited;
+
+  /** The dead arrivals that this process has last warned of, by the nonce of their generation. */
+  private Map<String, DeadArrivals> warnedOf = Map.of();
+
   private final GatherPace pace = new GatherPace();
   private boolean replayLogged;
   private volatile @Nullable Answer newest;
@@ -135,6 +141,7 @@ public final class WaitCauses {
   WaitCauses(
       SessionContext context,
       JournalName point,
+      RestartMonitor restarts,
       WaitExplainer explainer,
       CauseListeners listeners,
       IntSupplier pointsInUse,
@@ -143,11 +150,40 @@ public final class WaitCauses {
     this.context = context;
     this.point = SyncSpaces.syncPoint(point);
     this.store = context.store();
+    this.restarts = restarts;
     this.explainer = explainer;
     this.listeners = listeners;
     this.pointsInUse = pointsInUse;
     this.isOwnWorker = isOwnWorker;
     this.spareNanos = spareNanos;
+  }
+
+  public RestartMonitor restarts() {
+    return restarts;
+  }
+
+  /** Warns once if a call has met dead arrivals that may be from an earlier start (SP-26). */
+  public void warnOfDeadArrivals(JoinRequest call, SyncPoint state, long number) {
+    Generation generation = state.generation(number).orElse(null);
+    if (generation == null || warnedOf.containsKey(generation.nonce())) {
+      return;
+    }
+    DeadArrivals dead = restarts.metBy(call, state, number).orElse(null);
+    if (dead == null) {
+      return;
+    }
+    warnedOf = Map.of(generation.nonce(), dead);
+    if (generation.open() || generation.completed()) {
+      Explanation warning = dead.warning(call.agent(), generation.open()).to(audience());
+      LOG.warn("{}", Text.join(" ", warning.summary()));
+      listeners.at(point).forEach(each -> each.tell(warning));
+    }
+  }
+
+  /** Adds to the cause of a timeout that its deadline may belong to an earlier start. */
+  private Optional<RootCause> withDeadArrivals(Optional<RootCause> cause, Generation generation) {
+    DeadArrivals dead = warnedOf.get(generation.nonce());
+    return dead == null ? cause : cause.map(it -> it.guessing(dead.guess()));
   }
 
   /** Notes that a generation is open, and how much time it has left. */
@@ -232,7 +268,9 @@ public final class WaitCauses {
   Optional<RootCause> ofDeadline(Generation open, Instant deadline, Moment now) {
     Optional<Duration> pause = pauseAt(deadline);
     Optional<RootCause> found =
-        open instanceof Gather gather ? ofGather(gather, deadline) : ofBarrier(open, deadline);
+        open instanceof Gather gather
+            ? ofGather(gather, deadline)
+            : withDeadArrivals(ofBarrier(open, deadline), open);
     if (pause.isEmpty()) {
       return found;
     }
@@ -372,6 +410,9 @@ public final class WaitCauses {
    */
   public SyncResult explain(
       SyncResult result, @Nullable JoinRequest call, SyncPoint state, Moment now) {
+    if (call != null && result.outcome().ofGeneration()) {
+      warnOfDeadArrivals(call, state, result.generation());
+    }
     Generation generation = state.generation(result.generation()).orElse(null);
     if (result.outcome() == SyncOutcome.COMPLETED
         && !result.late()
@@ -419,7 +460,9 @@ public final class WaitCauses {
     Function<RootCause, Explanation> ofCall =
         facts -> FailedWaits.ofCall(facts, result, scope, now.wall());
     if (call != null && result.outcome() == SyncOutcome.MISMATCH) {
-      return Optional.of(FailedWaits.ofRefusal(call, result, state, scope, now.wall(), audience()));
+      Optional<DeadArrivals> dead = restarts.metBy(call, state, result.generation());
+      return Optional.of(
+          FailedWaits.ofRefusal(call, result, state, scope, dead, now.wall()).to(audience()));
     }
     Generation ended = state.oldOutcomes().whole(result.generation()).orElse(null);
     if (ended == null || !result.outcome().ofGeneration()) {
@@ -444,6 +487,9 @@ public final class WaitCauses {
       cause =
           ofEnd(ended, end.due(), any -> true)
               .or(() -> Optional.of(FailedWaits.ofTimeout(point.id(), scope, state, ended)));
+    }
+    if (end.outcome() == SyncOutcome.TIMED_OUT) {
+      cause = withDeadArrivals(cause, ended);
     }
     Optional<Duration> pause =
         call != null && end.outcome() == SyncOutcome.TIMED_OUT

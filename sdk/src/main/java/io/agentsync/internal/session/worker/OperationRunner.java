@@ -4,11 +4,13 @@ import io.agentsync.internal.follow.JournalFollower;
 import io.agentsync.internal.session.context.OperationIds;
 import io.agentsync.internal.session.watch.LocalOperations;
 import io.agentsync.internal.session.watch.WaitCauses;
+import io.agentsync.internal.syncpoint.ArriveOperation;
 import io.agentsync.internal.syncpoint.CanceledCalls;
 import io.agentsync.internal.syncpoint.DeliverOperation;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.JoinOperation;
+import io.agentsync.internal.syncpoint.JoinRequest;
 import io.agentsync.internal.syncpoint.LeadOperation;
 import io.agentsync.internal.syncpoint.Operation;
 import io.agentsync.internal.syncpoint.Operation.Step;
@@ -24,6 +26,7 @@ import io.agentsync.model.Moment;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.StoreUnreachableException;
 import io.agentsync.model.SyncResult;
+import io.agentsync.model.SyncStatus;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -164,16 +167,21 @@ final class OperationRunner implements LocalOperations {
     submitted.remove(0);
   }
 
-  private void giveUp(PendingOperation<?> operation) {
+  void giveUp(PendingOperation<?> operation) {
+    activate(operation);
+    if (active.contains(operation)) {
+      operation.giveUp();
+    }
+  }
+
+  /** Lets a waiting operation take its next step, even if its generation is still open. */
+  void activate(PendingOperation<?> operation) {
     List<PendingOperation<?>> others = waitingFor(operation.waitsFor());
     if (others.contains(operation)) {
       active.add(operation);
       others.remove(operation);
       waiting.remove(operation.waitsFor(), List.of());
-    } else if (!active.contains(operation)) {
-      return;
     }
-    operation.giveUp();
   }
 
   boolean isEmpty() {
@@ -193,6 +201,21 @@ final class OperationRunner implements LocalOperations {
   @Override
   public boolean anyReading() {
     return waiting.containsKey(0L);
+  }
+
+  /** Returns the calls that have yet to choose their generation. */
+  List<JoinRequest> newCalls() {
+    List<JoinRequest> calls = new ArrayList<>();
+    for (PendingOperation<?> pending : active) {
+      Operation<?> call =
+          pending.operation() instanceof ArriveOperation arrive
+              ? arrive.join()
+              : pending.operation();
+      if (call instanceof JoinOperation.FindGeneration find) {
+        calls.add(find.request());
+      }
+    }
+    return calls;
   }
 
   /** Returns the active and the waiting operations. */
@@ -359,6 +382,9 @@ final class OperationRunner implements LocalOperations {
         complete(operation, done.result(), point, now);
       } else {
         operation.waitAt(step);
+        if (operation.operation() instanceof JoinOperation.AwaitOutcome arrived) {
+          causes.warnOfDeadArrivals(arrived.request(), point, arrived.waitsFor());
+        }
         waiting.putIfAbsent(operation.waitsFor(), new ArrayList<>());
         waitingFor(operation.waitsFor()).add(operation);
         failFastUsed |= operation.failFast();
@@ -384,6 +410,9 @@ final class OperationRunner implements LocalOperations {
     Object explained = value;
     if (value instanceof SyncResult result && operation.operation() instanceof JoinOperation join) {
       explained = causes.explain(result, join.request(), journal.state(), now);
+    } else if (value instanceof SyncStatus status
+        && operation.operation() instanceof ArriveOperation arrive) {
+      causes.warnOfDeadArrivals(arrive.request(), point, status.generation());
     } else if (value instanceof Optional<?> seen
         && seen.orElse(null) instanceof SyncResult result) {
       explained = Optional.of(causes.explain(result, null, journal.state(), now));

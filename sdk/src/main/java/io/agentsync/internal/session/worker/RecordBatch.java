@@ -13,7 +13,7 @@ final class RecordBatch {
   static final RecordBatch NONE = new RecordBatch(0);
 
   /** Bounds the size of one append when very many agents in this process arrive together. */
-  private static final int MOST_RECORDS = 512;
+  static final int MOST_RECORDS = 512;
 
   private final List<SyncRecord> records = new ArrayList<>();
   private final List<PendingOperation<?>> writers = new ArrayList<>();

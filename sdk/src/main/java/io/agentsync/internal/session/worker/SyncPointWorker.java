@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  * <em>turn</em> on behalf of all of them ({@link #work}):
  *
  * <ol>
- *   <li>It reads the journal.
+ *   <li>It reads the journal, and withdraws what an earlier start has left ({@link FreshStart}).
  *   <li>It ends the open generation if {@link GenerationMonitor} says so, for example at the
  *       deadline.
  *   <li>It has {@link OutcomePublisher} make any outcome durable and notify other processes.
@@ -85,6 +85,7 @@ public final class SyncPointWorker {
   private final OperationRunner operations;
   private final GenerationMonitor monitor;
   private final JobGate job;
+  private final FreshStart freshStart;
   private final OperationIds ids;
   private final OutcomePublisher outcomes;
   private final JournalRotation rotation;
@@ -152,6 +153,7 @@ public final class SyncPointWorker {
     this.operations =
         new OperationRunner(
             journal, outcomes, rotation, past, causes, ids, sharedIds, results, job);
+    this.freshStart = new FreshStart(context, journal, operations, causes.restarts());
     this.outage = new StoreOutage(journal, operations, monitor.deadlines());
     this.now = time.now();
   }
@@ -407,6 +409,10 @@ public final class SyncPointWorker {
           now = time.now();
         }
         moveToNextJournal();
+        if (freshStart.isDue()) {
+          freshStart.withdrawLeftovers();
+          now = time.now();
+        }
         endGenerationIfDue();
         settleOutcomes();
         if (operations.anyActive()) {
@@ -459,7 +465,8 @@ public final class SyncPointWorker {
         || checkCurrent
         || !operations.anyActive()
         || !journal.inUse()
-        || rotation.isDue()) {
+        || rotation.isDue()
+        || freshStart.isDue()) {
       return RecordBatch.NONE;
     }
     Moment start = time.now();
@@ -535,6 +542,7 @@ public final class SyncPointWorker {
         rotation.replace(e);
       }
     }
+    freshStart.resumeCutOff();
     operations.resumeEnded();
   }
 

@@ -47,6 +47,7 @@ class GenerationMonitorTest {
       new Monitors(
           SessionContext.of(
               store, store.openSession(time.now()), time, Ticker.SYSTEM, SessionLimits.standard()),
+          time.now(),
           new AgentLives(store, time, Ticker.SYSTEM),
           scanner,
           null,
