@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.SyncJob;
 import io.agentsync.internal.session.PrintedWarnings;
+import io.agentsync.model.SyncOptions;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -43,6 +45,13 @@ class ReplayLogTest {
                       .fanOut("g", List.of(UUID.randomUUID()), String.class, (me, id) -> "a")
                       .await());
         }
+        for (String draft : List.of("first", "second", "third")) {
+          AgentSynchronizer retried = sync.job("retried").synchronizer();
+          retried.beginAnew("a");
+          retried.joinOrCreateSyncPoint("p", "a", Set.of("a")).get();
+          arrive(sync.job("rewritten"), draft);
+          arrive(sync.job("polled"), "same");
+        }
         SyncJob loop = sync.job("loop");
         loop.resume(
             lead ->
@@ -53,6 +62,11 @@ class ReplayLogTest {
         change(sync.job("renamed"), Renamed.class, new Renamed("new", 2));
         change(sync.job("extended"), Extended.class, new Extended("new", 2, "web"));
       }
+    }
+
+    private static void arrive(SyncJob job, String payload) {
+      job.synchronizer()
+          .arrive("p", "a", Set.of("a"), SyncOptions.builder().after(0).payload(payload).build());
     }
 
     private static <T> void change(SyncJob job, Class<T> type, T value) throws Exception {
@@ -80,6 +94,21 @@ class ReplayLogTest {
   @Test
   void aJobThatIsOnlyReplayedIsSilent() {
     assertThat(warningsAbout("replayed")).isEmpty();
+  }
+
+  @Test
+  void aReplayedFutureIsWarnedOnce() {
+    assertThat(warningsAbout("retried")).singleElement().asString().contains("new job ID");
+  }
+
+  @Test
+  void anArrivalThatLosesItsPayloadIsWarnedOnce() {
+    assertThat(warningsAbout("rewritten")).singleElement().asString().contains("was not sent");
+  }
+
+  @Test
+  void anArrivalThatIsOnlyRepeatedIsSilent() {
+    assertThat(warningsAbout("polled")).isEmpty();
   }
 
   @Test

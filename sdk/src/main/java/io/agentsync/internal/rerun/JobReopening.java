@@ -43,6 +43,7 @@ import io.agentsync.model.report.ReopenReport.Effect;
 import io.agentsync.model.report.ReopenReport.Item;
 import io.agentsync.model.report.Reopened;
 import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.ReplayPhrases;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.TeamPhrases;
 import java.time.Instant;
@@ -261,8 +262,8 @@ public record JobReopening(
     }
     if (SyncSpaces.isUsed(store, SyncSpaces.syncPoint(wanted))) {
       throw new InvalidRequestException(
-          "\"%s\" in %s is a sync point, and only a gather or step can get a new attempt. To retry it, restart its agents."
-              .formatted(wanted.id(), place));
+          "\"%s\" in %s is a sync point, and only a gather or step can get a new attempt. %s. With the same ID, they replay the waits that have completed, with the old payloads, and retry only the others."
+              .formatted(wanted.id(), place, ReplayPhrases.howToRepeat(Scope.ofJob(job))));
     }
     String known =
         all.isEmpty()

@@ -93,7 +93,7 @@ public record JoinRequest(
   }
 
   /** Compares values, because a retry may write the fields of a map in another order. */
-  private boolean hasPayloadOf(Arrive other) {
+  boolean hasPayloadOf(Arrive other) {
     return payload.equals(other.payload())
         || payload.map(StoredPayload::parse).equals(other.payload().map(StoredPayload::parse));
   }

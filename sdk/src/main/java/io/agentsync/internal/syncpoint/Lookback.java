@@ -36,6 +36,14 @@ public interface Lookback {
     return false;
   }
 
+  /**
+   * Returns whether the call may be asking for the outcome of an arrival that its session made at
+   * that moment. A call that names its generation or round always may.
+   */
+  default boolean mayReturnTo(Moment arrived) {
+    return true;
+  }
+
   /** Returns the lookback that applies, given what is known of the sync point. */
   default Lookback in(SyncPoint point) {
     return this;

@@ -31,6 +31,11 @@ public record SinceAgentBegan(Moment began, long received, boolean inRun, Option
   }
 
   @Override
+  public boolean mayReturnTo(Moment arrived) {
+    return began.until(arrived).filter(it -> it.compareTo(Duration.ZERO) > 0).isPresent();
+  }
+
+  @Override
   public boolean needsHistory(Head head) {
     return head.after() > received && (inRun || head.at().filter(this::beganAfter).isEmpty());
   }

@@ -44,6 +44,11 @@ public record UnlessRestarted(Received last, Lookback usual, Lookback restarted)
   }
 
   @Override
+  public boolean mayReturnTo(Moment arrived) {
+    return usual.mayReturnTo(arrived);
+  }
+
+  @Override
   public Lookback asOf(Moment now) {
     return new UnlessRestarted(last, usual.asOf(now), restarted.asOf(now));
   }

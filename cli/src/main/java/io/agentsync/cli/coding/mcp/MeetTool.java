@@ -3,6 +3,7 @@ package io.agentsync.cli.coding.mcp;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.coding.mcp.MeetTask.State;
 import io.agentsync.cli.coding.mcp.answer.MeetAnswer;
+import io.agentsync.cli.render.ReplayedArrival;
 import io.agentsync.model.Cause;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.StoreException;
@@ -108,6 +109,12 @@ final class MeetTool {
         return new ToolAnswer("task", task.json(working(point, diagnose(point).causes())));
       }
       MeetAnswer answer = answer(point, agent, awaitNews(point, agent, maxWait, call.progress()));
+      if (!point.open() && answer.result().isPresent()) {
+        notes +=
+            ReplayedArrival.warning(answer.scope(), agent, options.build(), answer.result().get())
+                .map(warning -> warning + " ")
+                .orElse("");
+      }
       return complete(agent, notes, answer);
     } catch (WhichGenerationException e) {
       boolean awaited =

@@ -7,9 +7,11 @@ import io.agentsync.cli.invocation.GenerationId;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.Subcommand;
 import io.agentsync.cli.render.CauseLines;
+import io.agentsync.cli.render.ReplayedArrival;
 import io.agentsync.cli.render.SyncReport;
 import io.agentsync.cli.text.TimeText;
 import io.agentsync.model.SyncOptions;
+import io.agentsync.model.SyncResult;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.WhichGenerationException;
 import io.agentsync.model.text.Text;
@@ -79,7 +81,8 @@ public final class ArriveCommand extends Subcommand<ExitCode> {
             SyncReport.arrived(synchronizer.location(), call.scope(), agent, status),
             rest);
       }
-      ExitCode code = printOutcome(synchronizer, agent, new GenerationId(id, status.generation()));
+      ExitCode code =
+          printOutcome(synchronizer, agent, options, new GenerationId(id, status.generation()));
       arrival.noteIfAlone(call, agent, status.required());
       return code;
     } catch (WhichGenerationException e) {
@@ -117,15 +120,18 @@ public final class ArriveCommand extends Subcommand<ExitCode> {
     return ExitCode.DONE;
   }
 
-  private ExitCode printOutcome(AgentSynchronizer synchronizer, String agent, GenerationId ended) {
+  private ExitCode printOutcome(
+      AgentSynchronizer synchronizer, String agent, SyncOptions options, GenerationId ended) {
+    SyncResult result =
+        WaitCommand.await(synchronizer, ended, TIME_TO_READ)
+            .orElseThrow(() -> WaitCommand.interrupted(ended));
     SyncReport outcome =
-        SyncReport.of(
-            synchronizer.location(),
-            call.scope(),
-            Optional.of(agent),
-            WaitCommand.await(synchronizer, ended, TIME_TO_READ)
-                .orElseThrow(() -> WaitCommand.interrupted(ended)));
+        SyncReport.of(synchronizer.location(), call.scope(), Optional.of(agent), result);
     ExitCode code = call.printOutcome(TimelyRead.withRound(call, synchronizer, outcome));
+    if (call.resumedSince().isEmpty()) {
+      ReplayedArrival.warning(call.scope(), agent, options, result)
+          .ifPresent(warning -> call.messages().printTrouble(List.of(warning)));
+    }
     if (call.forPeople() && !call.quiet() && !outcome.canceled()) {
       call.answers().printLine("To arrive at the next generation, use --after " + outcome.after());
     }

@@ -29,6 +29,24 @@ class MeetPayloadsTest {
     assertThat(TestClient.text(meet(payload))).contains("a: " + payload);
   }
 
+  private String meetInJob(String payload) {
+    return TestClient.text(meet(payload + ",\"job\":\"j\",\"after\":0"));
+  }
+
+  @Test
+  void aReplayInAJobSaysThatTheNewPayloadWasNotSent() {
+    meetInJob("1");
+
+    assertThat(meetInJob("2")).contains("the new payload was not sent", "new job ID", "a: 1");
+  }
+
+  @Test
+  void aRepeatedCallInAJobOnlyGetsItsOutcome() {
+    meetInJob("[19.90,1e3]");
+
+    assertThat(meetInJob("[19.90,1e3]")).startsWith("Outcome of p#1: COMPLETED");
+  }
+
   @Test
   void nullMeansNoPayload_andTheAnswerSaysSo() {
     JsonNode result = meet("null");

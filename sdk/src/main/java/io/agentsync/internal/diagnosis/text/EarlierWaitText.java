@@ -11,6 +11,7 @@ import io.agentsync.internal.diagnosis.reason.EarlierWait.Withdrew;
 import io.agentsync.internal.diagnosis.reason.Style;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.report.Advice;
+import io.agentsync.model.text.ReplayPhrases;
 import io.agentsync.model.text.Text;
 import java.util.ArrayList;
 import java.util.List;
@@ -106,20 +107,22 @@ record EarlierWaitText(CauseText text) {
           evidence,
           text.inGather()
               ? GatherWarnings.afterReplay(text.scope(), reason.syncId())
-              : inLoop() + ". For new work, use a new job ID");
+              : afterBarrierReplay());
     }
     return new Wording(
         "run %s is being reused".formatted(name),
         evidence,
-        text.inGather()
-            ? GatherWarnings.NEW_ID
-            : (text.cause().style() == Style.JAVA ? "Unless" : inLoop() + ". Otherwise, unless")
-                + " this is a restart, give each start a new run name, such as one that includes the date");
+        text.inGather() ? GatherWarnings.NEW_ID : afterBarrierReplay());
+  }
+
+  private String afterBarrierReplay() {
+    return "This is expected after a restart. %s. %s"
+        .formatted(ReplayPhrases.howToRepeat(text.scope()), inLoop());
   }
 
   private String inLoop() {
     return text.cause().style() == Style.JAVA
-        ? "In a loop, put the round into the ID"
+        ? "In a loop, put the round into the ID of each sync point"
         : "In a loop, a script needs --round or the phases subcommand";
   }
 

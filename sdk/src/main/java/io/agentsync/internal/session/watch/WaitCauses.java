@@ -22,6 +22,7 @@ import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.JoinRequest;
 import io.agentsync.internal.syncpoint.PhaseAttempt;
 import io.agentsync.internal.syncpoint.RefusedArrival;
+import io.agentsync.internal.syncpoint.Replays;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.internal.thread.Threads;
@@ -37,6 +38,7 @@ import io.agentsync.model.SyncResult;
 import io.agentsync.model.report.Audience;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.ShownNames;
+import io.agentsync.model.text.ReplayPhrases;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.Text;
 import java.time.Duration;
@@ -104,12 +106,6 @@ public final class WaitCauses {
 
   /** Keeps an outdated answer from being stored as the cause of a failure. */
   private static final Duration FRESH = Duration.ofSeconds(5);
-
-  /**
-   * Keeps an agent that returns for its outcome after a non-blocking arrival from being reported as
-   * reusing a run.
-   */
-  private static final Duration TIME_TO_COLLECT = Duration.ofMinutes(10);
 
   private static final CompletableFuture<?> NO_QUESTION = CompletableFuture.completedFuture(true);
 
@@ -448,6 +444,23 @@ public final class WaitCauses {
     return result.withCause(cause);
   }
 
+  /**
+   * Warns if an arrival that does not wait has replayed a generation. Such a call names its
+   * generation, and is safe to repeat (SP-18), so only a new payload shows that it is new work.
+   */
+  public void warnOfReplay(JoinRequest call, long generation, SyncPoint state) {
+    Scope scope = SyncSpaces.scopeOf(point.space());
+    if (scope.run().isEmpty() || replayLogged || listeners.expectsReplays(scope)) {
+      return;
+    }
+    Generation ended = state.oldOutcomes().whole(generation).orElse(null);
+    if (ended != null && ended.completed() && Replays.losesPayload(call, ended)) {
+      replayLogged = true;
+      LOG.warn(
+          "{}", ReplayPhrases.ofLostPayload(scope, call.agent(), point.id() + "#" + generation));
+    }
+  }
+
   /** Returns the error of an arrival that was refused, with the advice. */
   public AgentSyncException explain(RefusedArrival refusal, SyncPoint state, Moment now) {
     Cause cause = causeOf(refusal.result(), refusal.request(), state, now).orElseThrow().cause();
@@ -473,9 +486,7 @@ public final class WaitCauses {
         && result.success()
         && result.late()
         && scope.run().isPresent()
-        && result.arrived().contains(call.agent())
-        && !call.lookback().namesLatest(state)
-        && !collects(call.agent(), ended, now)) {
+        && Replays.isReplay(call, ended, state, now)) {
       return Optional.of(
               RootCause.of(new RunReused(point.id(), Optional.of(end.due())), Set.of(call.agent()))
                   .with(Style.of(call.caller())))
@@ -502,12 +513,5 @@ public final class WaitCauses {
                 call == null || result.late()
                     ? Optional.empty()
                     : AgentCopies.in(ended, store).map(ofCall));
-  }
-
-  /** Returns whether an agent has arrived without waiting, and now comes for the outcome. */
-  private static boolean collects(String agent, Generation ended, Moment now) {
-    return ended.end().orElseThrow().due().plus(TIME_TO_COLLECT).isAfter(now.wall())
-        && ended.claims().stream()
-            .anyMatch(claim -> claim.agent().equals(agent) && !claim.blocking());
   }
 }

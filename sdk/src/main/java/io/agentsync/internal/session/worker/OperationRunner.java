@@ -416,6 +416,9 @@ final class OperationRunner implements LocalOperations {
     } else if (value instanceof Optional<?> seen
         && seen.orElse(null) instanceof SyncResult result) {
       explained = Optional.of(causes.explain(result, null, journal.state(), now));
+    } else if (value instanceof SyncStatus status
+        && operation.operation() instanceof ArriveOperation arrive) {
+      causes.warnOfReplay(arrive.request(), status.generation(), journal.state());
     }
     outcomes.complete(operation, (T) explained);
     results.completed(operation, journal.state());
