@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @NeedsProc
 @Timeout(120)
 @ParameterizedClass
-@ValueSource(strings = {"79f93d73", "604e2605"})
+@ValueSource(strings = {"79f93d73", "604e2605", "dc945abc"})
 class ReleasedChangesTest {
 
   private static final String RECORDED_STORE = "/srv/changes/store";
