@@ -376,9 +376,10 @@
             <environmentVariables>
               <HOME>${test.home}</HOME>
               <LOCALAPPDATA>${test.home}</LOCALAPPDATA>
-              <!-- A child JVM takes user.home from the user database, and would look there without these two. -->
+              <!-- A child JVM takes user.home from the user database, and would look there without these three. -->
               <XDG_STATE_HOME>${test.home}/.local/state</XDG_STATE_HOME>
               <PGPASSFILE>${test.home}/.pgpass</PGPASSFILE>
+              <PGSSLCERTMODE>disable</PGSSLCERTMODE>
               <!-- Prevents sync-diag from creating a class archive in the background during tests. -->
               <XDG_CACHE_HOME>/dev/null</XDG_CACHE_HOME>
             </environmentVariables>

@@ -25,6 +25,7 @@ public final class TestHome {
         "HOME", home.toString(),
         "XDG_STATE_HOME", home.resolve(".local/state").toString(),
         "XDG_CACHE_HOME", "/dev/null",
+        "PGSSLCERTMODE", "disable",
         "PGPASSFILE", home.resolve(".pgpass").toString());
   }
 
