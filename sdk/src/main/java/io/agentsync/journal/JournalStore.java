@@ -547,7 +547,9 @@ public interface JournalStore extends AutoCloseable {
      *
      * <p>In some engines, a session can expire while its process is still running. Such an engine
      * opens a new session before it writes anything else, and copies the notes to it. From then on,
-     * this method returns the new ID, and the expired session remains {@link Life#DEAD}.
+     * this method returns the new ID, and the expired session remains {@link Life#DEAD}. Both
+     * sessions must have the same {@link SessionInfo#holder} and {@link SessionInfo#began}, because
+     * that is how other processes tell a reconnection from a restart.
      */
     String id();
 
@@ -602,7 +604,7 @@ public interface JournalStore extends AutoCloseable {
       Life life) {}
 
   /**
-   * Identifies the process behind a session, for display.
+   * Identifies the process behind a session.
    *
    * @param pid the process ID, which is meaningful only on that host
    * @param host the name of the host on which the process runs

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,13 +69,18 @@ public final class RestartEvidence implements RestartRule.Evidence {
         : life;
   }
 
-  /** The session that replaces an expired one has the same process and start. */
   private boolean hasReconnected(String session) {
+    return withReplacements(session).anyMatch(it -> it.life() != Life.DEAD);
+  }
+
+  /** On a server, the session that replaces an expired one has the same process and start. */
+  private Stream<SessionInfo> withReplacements(String session) {
     SessionInfo old = sessions().get(session);
-    return old != null
-        && sessions().values().stream()
-            .filter(it -> it.life() != Life.DEAD)
-            .anyMatch(it -> it.holder().equals(old.holder()) && it.began().equals(old.began()));
+    if (old == null || store.onOneMachine()) {
+      return Stream.ofNullable(old);
+    }
+    return sessions().values().stream()
+        .filter(it -> it.holder().equals(old.holder()) && it.began().equals(old.began()));
   }
 
   @Override
@@ -84,7 +90,7 @@ public final class RestartEvidence implements RestartRule.Evidence {
 
   /** Returns whether a session has recorded its end, which a killed process cannot do. */
   boolean hasEndedProperly(String session) {
-    return Optional.ofNullable(sessions().get(session)).flatMap(SessionInfo::ended).isPresent();
+    return withReplacements(session).anyMatch(it -> it.ended().isPresent());
   }
 
   private Map<String, SessionInfo> sessions() {
