@@ -76,6 +76,9 @@ public final class Machines implements AutoCloseable {
     /** The number of times that a sync point's history was listed. */
     public final AtomicInteger historyReads = new AtomicInteger();
 
+    /** The number of requests about sessions. */
+    public final AtomicInteger sessionReads = new AtomicInteger();
+
     public volatile boolean revealsTime = true;
     public volatile boolean clockIsReachable = true;
 
@@ -142,6 +145,8 @@ public final class Machines implements AutoCloseable {
       public Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
         if (method.getName().equals("history")) {
           historyReads.incrementAndGet();
+        } else if (List.of("probe", "sessions", "readSessions").contains(method.getName())) {
+          sessionReads.incrementAndGet();
         }
         try {
           return switch (method.getName()) {

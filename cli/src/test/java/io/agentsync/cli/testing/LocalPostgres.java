@@ -12,21 +12,35 @@ public final class LocalPostgres {
     void at(String location) throws Exception;
   }
 
-  private LocalPostgres() {}
+  private final Process server;
+  private final String said;
 
-  public static void run(Use test) throws Exception {
-    Process server =
+  /** Starts a server that several tests can share. The caller has to {@link #stop} it. */
+  public LocalPostgres() throws Exception {
+    server =
         new ProcessBuilder("../scripts/postgresql", "" + ZooKeeperToolTest.unused())
             .redirectErrorStream(true)
             .start();
+    said = server.inputReader().readLine();
+  }
+
+  public static void run(Use test) throws Exception {
+    LocalPostgres server = new LocalPostgres();
     try {
-      String said = server.inputReader().readLine();
-      assumeFalse(said.contains("Cannot find initdb"), said);
-      assertThat(said).contains("is listening");
-      test.at(said.substring(said.indexOf("postgresql://")));
+      test.at(server.location());
     } finally {
-      server.destroy();
-      server.waitFor();
+      server.stop();
     }
+  }
+
+  public String location() {
+    assumeFalse(said.contains("Cannot find initdb"), said);
+    assertThat(said).contains("is listening");
+    return said.substring(said.indexOf("postgresql://"));
+  }
+
+  public void stop() throws InterruptedException {
+    server.destroy();
+    server.waitFor();
   }
 }

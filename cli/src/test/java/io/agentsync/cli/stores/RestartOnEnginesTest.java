@@ -1,0 +1,264 @@
+package io.agentsync.cli.stores;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.agentsync.AgentSynchronizer;
+import io.agentsync.cli.testing.LocalEnsemble;
+import io.agentsync.cli.testing.LocalPostgres;
+import io.agentsync.cli.testing.Tool;
+import io.agentsync.journal.Engines;
+import io.agentsync.journal.JournalStore;
+import io.agentsync.journal.JournalStore.Life;
+import io.agentsync.journal.JournalStore.SessionInfo;
+import io.agentsync.model.Durability;
+import io.agentsync.model.SyncOptions;
+import io.agentsync.model.SyncOutcome;
+import io.agentsync.model.SyncResult;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.Future;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Restarts of a team on each engine, with processes that are killed or cut off. */
+@Tag("needs-time")
+@Timeout(120)
+class RestartOnEnginesTest {
+
+  private static final Set<String> TEAM = Set.of("a", "b", "c");
+
+  @Nested
+  class InADirectory extends OnAnyEngine {
+    @TempDir Path directory;
+
+    @Override
+    String newLocation(Duration sessionTimeout) {
+      return directory.resolve("store").toString();
+    }
+  }
+
+  @Nested
+  class OnPostgres extends OnAServer {
+    private static LocalPostgres server;
+
+    @BeforeAll
+    static void startServer() throws Exception {
+      server = new LocalPostgres();
+    }
+
+    @AfterAll
+    static void stopServer() throws InterruptedException {
+      server.stop();
+    }
+
+    @Override
+    String newLocation(Duration sessionTimeout) {
+      String schema = "s" + UUID.randomUUID().toString().replace("-", "");
+      return "%s?schema=%s&session-timeout=%ds"
+          .formatted(server.location(), schema, sessionTimeout.toSeconds());
+    }
+  }
+
+  @Nested
+  class OnZooKeeper extends OnAServer {
+    @Override
+    String newLocation(Duration sessionTimeout) {
+      return LocalEnsemble.freshLocation(sessionTimeout);
+    }
+  }
+
+  abstract static class OnAnyEngine {
+    private final Deque<AutoCloseable> opened = new ArrayDeque<>();
+    String location;
+
+    /** The same store, for sessions whose expiry a test waits for. */
+    String expiring;
+
+    JournalStore store;
+
+    abstract String newLocation(Duration sessionTimeout);
+
+    @BeforeEach
+    void openStore() {
+      location = newLocation(Duration.ofSeconds(30));
+      expiring = location.replace("session-timeout=30s", "session-timeout=3s");
+      store = closeLater(Engines.open(location, Durability.POWER));
+    }
+
+    @AfterEach
+    void closeAll() throws Exception {
+      for (AutoCloseable each : opened) {
+        each.close();
+      }
+    }
+
+    @Test
+    void sp26_aKilledAndRestartedTeamStartsAfresh() throws Exception {
+      kill(startWaiting(expiring, "old", "a", "b", "c"));
+      AgentSynchronizer restarted = closeLater(register(location, "a", "b", "c"));
+
+      Future<SyncResult> first = arrive(restarted, "new", "b", "c", "a");
+
+      assertThat(first.get().payloads()).isEqualTo(Map.of("a", "new", "b", "new", "c", "new"));
+    }
+
+    @Test
+    void sp26_aSurvivorMeetsAKilledArrival_althoughTheOthersWereRestarted() throws Exception {
+      AgentSynchronizer survivor = closeLater(register(location, "c"));
+      kill(startWaiting(expiring, "old", "a", "b"));
+      startWaiting(location, "new", "b", "a");
+
+      Future<SyncResult> last = arrive(survivor, "old", "c");
+
+      assertThat(last.get().payloads()).isEqualTo(Map.of("a", "old", "b", "new", "c", "old"));
+    }
+
+    /** Starts a process that registers agents, and returns when the first of them has arrived. */
+    private Process startWaiting(String where, String payload, String... agents)
+        throws IOException {
+      List<String> command = new ArrayList<>(Tool.java(Program.class.getName()));
+      command.addAll(List.of(where, payload, String.join(",", agents)));
+      Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+      opened.push(() -> process.destroyForcibly().waitFor());
+      List<String> output = new ArrayList<>();
+      boolean arrived = process.inputReader().lines().peek(output::add).anyMatch("arrived"::equals);
+      assertThat(arrived).as("%s", output).isTrue();
+      return process;
+    }
+
+    private void kill(Process process) throws InterruptedException {
+      process.destroyForcibly().waitFor();
+      awaitDeath(process.pid());
+    }
+
+    void awaitDeath(long pid) throws InterruptedException {
+      await(() -> livesOf(pid).stream().allMatch(it -> it == Life.DEAD));
+    }
+
+    List<Life> livesOf(long pid) {
+      return store.sessions().stream()
+          .filter(it -> it.holder().orElseThrow().pid() == pid)
+          .map(SessionInfo::life)
+          .toList();
+    }
+
+    <T extends AutoCloseable> T closeLater(T resource) {
+      opened.push(resource);
+      return resource;
+    }
+  }
+
+  abstract static class OnAServer extends OnAnyEngine {
+    private static final long OWN_PID = ProcessHandle.current().pid();
+    private Relay link;
+
+    /** Its name is taken, so only the sessions show that it is alive. */
+    @Test
+    void sp26_theArrivalOfAWaiterThatHasReconnectedCounts() throws Exception {
+      Future<SyncResult> waiting = waitUntilExpired();
+      AgentSynchronizer restarted = closeLater(register(location, "a", "b", "c"));
+      link.heal();
+      await(() -> livesOf(OWN_PID).stream().filter(it -> it == Life.ALIVE).count() == 2);
+
+      Future<SyncResult> other = arrive(restarted, "new", "b", "c");
+
+      assertThat(waiting.get().outcome()).isEqualTo(SyncOutcome.COMPLETED);
+      assertThat(other.get().generation()).isEqualTo(1);
+    }
+
+    @Test
+    void sp26_aWaiterThatWasCutOffArrivesAgain() throws Exception {
+      Future<SyncResult> waiting = waitUntilExpired();
+      AgentSynchronizer restarted = closeLater(register(location, "b", "c"));
+      Future<SyncResult> other = arrive(restarted, "new", "b", "c");
+
+      link.heal();
+
+      assertThat(waiting.get().generation()).isEqualTo(2);
+      assertThat(other.get().payloads()).isEqualTo(Map.of("a", "old", "b", "new", "c", "new"));
+    }
+
+    @Test
+    void sp26_aWaiterThatWasCutOffAndReplacedIsWithdrawn() throws Exception {
+      Future<SyncResult> waiting = waitUntilExpired();
+      AgentSynchronizer restarted = closeLater(register(location, "a", "b", "c"));
+      Future<SyncResult> other = arrive(restarted, "new", "b", "c");
+
+      link.heal();
+
+      assertThat(waiting.get().outcome()).isEqualTo(SyncOutcome.WITHDRAWN);
+      assertThat(other).isNotDone();
+    }
+
+    /** Cuts off a session with the agents a and b while a is waiting, and returns that wait. */
+    private Future<SyncResult> waitUntilExpired() throws Exception {
+      link = closeLater(new Relay(expiring));
+      Future<SyncResult> waiting =
+          arrive(closeLater(register(link.location(), "a", "b")), "old", "a");
+      link.cut();
+      awaitDeath(OWN_PID);
+      return waiting;
+    }
+  }
+
+  /** Takes a store, a payload and agents. It ends when its input is closed. */
+  public static final class Program {
+    private Program() {}
+
+    public static void main(String[] args) throws Exception {
+      String[] agents = args[2].split(",", -1);
+      Future<SyncResult> waiting = arrive(register(args[0], agents), args[1], agents[0]);
+      System.out.println("arrived");
+      System.in.readAllBytes();
+      waiting.cancel(false);
+    }
+  }
+
+  private static AgentSynchronizer register(String location, String... agents) {
+    AgentSynchronizer sync = AgentSynchronizer.open(location);
+    for (String agent : agents) {
+      sync.registry().registerAgent(agent, "worker", List.of());
+    }
+    return sync;
+  }
+
+  /** Lets agents arrive one after the other, and returns the first one's wait. */
+  private static Future<SyncResult> arrive(AgentSynchronizer sync, String payload, String... agents)
+      throws InterruptedException {
+    SyncOptions options =
+        SyncOptions.builder().timeout(Duration.ofMinutes(1)).waitForLost().payload(payload).build();
+    List<Future<SyncResult>> waits = new ArrayList<>();
+    for (String agent : agents) {
+      Future<SyncResult> waiting = sync.joinOrCreateSyncPoint("p", agent, TEAM, options);
+      await(
+          () ->
+              waiting.isDone()
+                  || sync.listActiveSyncPoints().stream()
+                      .anyMatch(it -> it.arrived().contains(agent)));
+      waits.add(waiting);
+    }
+    return waits.get(0);
+  }
+
+  private static void await(BooleanSupplier condition) throws InterruptedException {
+    while (!condition.getAsBoolean()) {
+      Thread.sleep(50);
+    }
+  }
+}
