@@ -94,9 +94,7 @@ public final class RestartRule {
     evidence.prefetch(callers);
     evidence.prefetch(team);
     List<String> newcomers =
-        callers.stream()
-            .filter(it -> isRegistered(it) && !hasSurvived(it, this::followsArrivals))
-            .toList();
+        callers.stream().filter(it -> isRegistered(it) && !isSurvivor(it)).toList();
     boolean proven =
         !newcomers.isEmpty()
             && !hasSurvivor()
@@ -153,12 +151,31 @@ public final class RestartRule {
 
   /** An unregistered member is known only by its arrival in the previous generation. */
   private boolean hasSurvivor() {
-    return team.stream().anyMatch(it -> hasSurvived(it, this::followsArrivals))
+    return team.stream().anyMatch(this::isSurvivor)
         || previousArrivals.stream()
             .filter(it -> team.contains(it.agent()))
             .filter(it -> !isReplaced(it, began, evidence))
             .flatMap(it -> it.session().stream())
             .anyMatch(it -> evidence.lifeOf(it) == Life.ALIVE);
+  }
+
+  private boolean isSurvivor(String agent) {
+    return hasSurvived(agent, this::followsArrivals) || hasOldCommand(agent);
+  }
+
+  /**
+   * A command may run several programs in turn, and only the first shows a handover. The later ones
+   * are still warned, because the command may be a loop that restarts them.
+   */
+  private boolean hasOldCommand(String agent) {
+    return evidence.registrationsOf(agent).stream()
+        .filter(it -> it.last().session().isEmpty())
+        .reduce((earlier, later) -> later)
+        .filter(it -> it.end().flatMap(Change::registration).isPresent())
+        .map(RegistrationPeriod::last)
+        .filter(it -> !it.profile().isDetached() && !followsArrivals(it.since()))
+        .filter(it -> evidence.lifeOf(it) == Life.ALIVE)
+        .isPresent();
   }
 
   /**
