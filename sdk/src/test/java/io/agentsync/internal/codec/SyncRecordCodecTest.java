@@ -20,6 +20,7 @@ import io.agentsync.internal.syncpoint.SyncRecord.Mismatch;
 import io.agentsync.internal.syncpoint.SyncRecord.Removed;
 import io.agentsync.internal.syncpoint.SyncRecord.Timeout;
 import io.agentsync.internal.syncpoint.SyncRecord.Withdraw;
+import io.agentsync.internal.syncpoint.WithdrawalReason;
 import io.agentsync.model.ArrivalStatus;
 import io.agentsync.model.Domain;
 import io.agentsync.model.Moment;
@@ -60,6 +61,7 @@ class SyncRecordCodecTest {
             new ExpectedSpec(Optional.empty(), Optional.of("n")),
             Optional.of(Duration.ofMillis(7))),
         new Withdraw("o", 1, "n", "c", "a", AT),
+        new Withdraw("o", 1, "n", "c", "a", Optional.of(WithdrawalReason.RESTART), AT),
         new Timeout("o", 1, "n", "spec:c", Optional.empty(), AT),
         new Force(
             "o", 1, "n", "ops", Optional.of("wéll \u202e"), Optional.empty(), Optional.empty(), AT),
@@ -118,6 +120,17 @@ class SyncRecordCodecTest {
         .doesNotContain("\n")
         .startsWith("{\"kind\":");
     assertThat(SyncRecordCodec.decode(bytes)).isEqualTo(record);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"null", "7", "\"restart\"", "[]", "{}", "{\"kind\":7}", "{\"kind\":\"dance\"}"})
+  void sp26_aWithdrawalWithAnUnknownReasonStillCounts(String because) throws Exception {
+    Withdraw plain = new Withdraw("o", 1, "n", "c", "a", AT);
+    String json = new String(SyncRecordCodec.encode(plain), StandardCharsets.UTF_8);
+    String extended = json.substring(0, json.length() - 1) + ",\"because\":" + because + "}";
+
+    assertThat(SyncRecordCodec.decode(extended.getBytes(StandardCharsets.UTF_8))).isEqualTo(plain);
   }
 
   @ParameterizedTest
