@@ -108,6 +108,11 @@ final class RecordSequence {
         && arrive.generation() == generation;
   }
 
+  @Override
+  public String toString() {
+    return last == null ? "" : before + System.lineSeparator() + Ops.words(last.landed());
+  }
+
   private void takeIn(SyncPoint point) {
     if (before != null && last != null) {
       before.takeIn(point);
