@@ -52,8 +52,7 @@ public record DeadArrivals(String syncId, long generation, Set<String> agents) {
             : Advice.manual(
                 IF_RESTARTED
                     + "this wait has ended too early, with the old payloads, so stop all agents and start them again.");
-    Text evidence =
-        Text.format("this process of %s started after that arrival", Text.agent(caller));
+    Text evidence = Text.format("%s's process started later", Text.agent(caller));
     CauseWords words = new CauseWords(fact(), evidence, List.of());
     return Explanation.of(
         words.toCause(

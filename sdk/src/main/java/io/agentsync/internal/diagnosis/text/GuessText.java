@@ -76,10 +76,12 @@ record GuessText(CauseText text, Wording facts) {
             dead, text.over() ? "counted" : "counts", text.over() ? "had" : "has");
     String step =
         DeadArrivals.IF_RESTARTED
-            + "the wait had the old team and deadline, so start all agents again";
-    return facts.advice().text().isEmpty()
-        ? hinted.with(Advice.manual(step))
-        : hinted.after(step + ". Otherwise:");
+            + "that wait belonged to the earlier start, so start all agents again. Otherwise";
+    // The reason's own advice may rest on the guess that this one has replaced.
+    return facts.advice().text().isEmpty() || text.cause().reason().traits().guess().isPresent()
+        ? hinted.with(
+            Advice.manual(Text.format("%s, check why %s did not arrive", step, text.agents())))
+        : hinted.after(step + ":");
   }
 
   private Wording behind(Text script, long generation) {

@@ -7,6 +7,7 @@ import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
+import io.agentsync.journal.JournalStore.Life;
 import io.agentsync.model.Moment;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.StoreUnreachableException;
@@ -26,13 +27,13 @@ import org.slf4j.LoggerFactory;
 public final class RestartMonitor {
 
   /** A generation as it was before this process arrived, which others may do at the same time. */
-  private record Inspection(String nonce, RestartRule rule, RestartEvidence evidence) {}
+  private record Inspection(
+      String nonce, boolean open, RestartRule rule, RestartEvidence evidence) {}
 
   private final JournalStore store;
   private final JournalName name;
   private final Moment began;
   private @Nullable Inspection last;
-  private boolean warned;
 
   RestartMonitor(JournalStore store, JournalName name, Moment began) {
     this.store = store;
@@ -63,7 +64,7 @@ public final class RestartMonitor {
     } catch (StoreUnreachableException e) {
       throw e;
     } catch (StoreException e) {
-      warnOfUnreadable(e);
+      noteUnreadable(e);
       return List.of();
     }
   }
@@ -71,7 +72,7 @@ public final class RestartMonitor {
   private Inspection inspect(SyncPoint point, Barrier generation) {
     RestartEvidence evidence = new RestartEvidence(store, generation.claims());
     RestartRule rule = new RestartRule(point, generation, began, evidence);
-    last = new Inspection(generation.nonce(), rule, evidence);
+    last = new Inspection(generation.nonce(), generation.open(), rule, evidence);
     return last;
   }
 
@@ -89,21 +90,33 @@ public final class RestartMonitor {
           last != null && last.nonce().equals(generation.nonce())
               ? last
               : inspect(point, generation);
-      for (Arrive arrival : seen.rule().toWarnOf(call.agent())) {
+      for (Arrive arrival : toWarnOf(call, seen, generation)) {
         // A late call also finds the agents that have passed, and have finished since.
         boolean finished =
-            !generation.open() && seen.evidence().hasEndedProperly(arrival.session().orElseThrow());
+            !seen.open() && seen.evidence().hasEndedProperly(arrival.session().orElseThrow());
         if (generation.counts(arrival) && !finished) {
           dead.add(arrival.agent());
         }
       }
     } catch (StoreException e) {
       // The outcome must not be lost for the sake of a warning.
-      warnOfUnreadable(e);
+      noteUnreadable(e);
     }
     return dead.isEmpty()
         ? Optional.empty()
         : Optional.of(new DeadArrivals(name.id(), number, dead));
+  }
+
+  /** Without the registry, nothing shows that the caller has survived the dead agents. */
+  private static List<Arrive> toWarnOf(JoinRequest call, Inspection seen, Barrier generation) {
+    try {
+      return seen.rule().toWarnOf(call.agent());
+    } catch (StoreUnreachableException e) {
+      throw e;
+    } catch (StoreException e) {
+      Set<String> died = generation.died(it -> seen.evidence().lifeOf(it) == Life.DEAD);
+      return generation.claims().stream().filter(it -> died.contains(it.agent())).toList();
+    }
   }
 
   /** Returns whether another process has taken the name of an agent that was only cut off. */
@@ -111,14 +124,8 @@ public final class RestartMonitor {
     return RestartRule.isReplaced(own, began, new RestartEvidence(store, List.of()));
   }
 
-  private void warnOfUnreadable(StoreException e) {
-    if (!warned) {
-      LoggerFactory.getLogger(RestartMonitor.class)
-          .warn(
-              "The arrivals at {} count, although there is no way to check whether they are from an earlier start: {}",
-              name.id(),
-              e.getMessage());
-    }
-    warned = true;
+  private void noteUnreadable(StoreException e) {
+    LoggerFactory.getLogger(RestartMonitor.class)
+        .debug("The arrivals at {} could not be checked for a restart.", name.id(), e);
   }
 }

@@ -264,11 +264,9 @@ public final class WaitCauses {
   Optional<RootCause> ofDeadline(Generation open, Instant deadline, Moment now) {
     Optional<Duration> pause = pauseAt(deadline);
     Optional<RootCause> found =
-        open instanceof Gather gather
-            ? ofGather(gather, deadline)
-            : withDeadArrivals(ofBarrier(open, deadline), open);
+        open instanceof Gather gather ? ofGather(gather, deadline) : ofBarrier(open, deadline);
     if (pause.isEmpty()) {
-      return found;
+      return withDeadArrivals(found, open);
     }
     Set<String> own =
         open.claims().stream()
