@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What callers are told about the arrival of ann, who was killed while she was waiting. */
-@Timeout(120)
+@Timeout(60)
 @Tag("needs-time")
 class DeadArrivalsTest {
 
@@ -38,10 +38,7 @@ class DeadArrivalsTest {
             .redirectOutput(Redirect.DISCARD)
             .start();
     try {
-      while (!run("list --format json")
-          .out()
-          .replaceAll("\\s", "")
-          .contains("\"arrived\":[\"ann\"]")) {
+      while (!run("list").out().contains(" 1/")) {
         assertThat(ann.isAlive()).isTrue();
         Thread.sleep(50);
       }

@@ -410,14 +410,13 @@ final class OperationRunner implements LocalOperations {
     Object explained = value;
     if (value instanceof SyncResult result && operation.operation() instanceof JoinOperation join) {
       explained = causes.explain(result, join.request(), journal.state(), now);
-    } else if (value instanceof SyncStatus status
-        && operation.operation() instanceof ArriveOperation arrive) {
-      causes.warnOfDeadArrivals(arrive.request(), point, status.generation());
+
     } else if (value instanceof Optional<?> seen
         && seen.orElse(null) instanceof SyncResult result) {
       explained = Optional.of(causes.explain(result, null, journal.state(), now));
     } else if (value instanceof SyncStatus status
         && operation.operation() instanceof ArriveOperation arrive) {
+      causes.warnOfDeadArrivals(arrive.request(), point, status.generation());
       causes.warnOfReplay(arrive.request(), status.generation(), journal.state());
     }
     outcomes.complete(operation, (T) explained);
