@@ -1,5 +1,6 @@
 package io.agentsync.cli.diagnosis;
 
+import io.agentsync.cli.diagnosis.Ledger.Entry;
 import io.agentsync.cli.diagnosis.PlayedAgent.Call;
 import io.agentsync.cli.diagnosis.PlayedAgent.End;
 import io.agentsync.cli.diagnosis.RandomProgram.Style;
@@ -27,6 +28,7 @@ import io.agentsync.model.CauseKind;
 import io.agentsync.model.Severity;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.text.Text;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -86,7 +88,8 @@ final class ClaimCheck {
         }
       }
     }
-    if (present.stream().anyMatch(it -> isDeadlocked(it.name)) && !mayEndInBackground()) {
+    if (present.stream().anyMatch(it -> isDeadlocked(it.name) && needEveryone(heldUpBy(it.name)))
+        && !mayEndInBackground()) {
       require(shown.stream().anyMatch(this::isDeadlockAlarm), "a deadlock is hidden", shown);
     }
     for (Root root : healthy ? shown : List.<Root>of()) {
@@ -104,8 +107,15 @@ final class ClaimCheck {
       Optional<PlayedAgent> last = onRecord(agent);
       Predicate<Predicate<PlayedAgent>> has = truth -> last.filter(truth).isPresent();
       boolean isTrue = true;
-      if (isFailure(reason) || reason instanceof DiedWaiting) {
-        isTrue = has.test(it -> it.end == End.FAILED || it.end == End.KILLED);
+      if (reason instanceof CrashLoop loop && loop.restarted().isPresent()) {
+        isTrue =
+            played.stream().filter(it -> it.name.equals(agent) && it.hasRecordedFailure()).count()
+                >= loop.crashes();
+      } else if (isFailure(reason) || reason instanceof DiedWaiting) {
+        isTrue =
+            has.test(
+                it ->
+                    it.end == End.FAILED || it.end == End.KILLED || mayBeItsKilledPredecessor(it));
       } else if (reason instanceof Left left) {
         boolean neverCame = left.how() == Left.How.EARLY;
         String syncId =
@@ -114,7 +124,10 @@ final class ClaimCheck {
                 .map(Wait::syncId)
                 .findFirst()
                 .orElse("");
-        isTrue = has.test(it -> it.finished && !(neverCame && it.passed.contains(syncId)));
+        isTrue =
+            has.test(
+                it ->
+                    (it.finished || it.end == End.STOPPED) && !(neverCame && it.hasPassed(syncId)));
       } else if (reason instanceof NeverSeen) {
         isTrue = last.isEmpty();
       } else if (reason instanceof TimeoutTooShort) {
@@ -129,9 +142,9 @@ final class ClaimCheck {
                 || heldUpBy(agent).stream().anyMatch(this::isDeadlocked);
       } else if (reason.work().lastProcess() != LastProcess.UNKNOWN) {
         boolean running = reason.work().lastProcess() == LastProcess.RUNNING;
-        // A late call leaves no record, so the claim may be about an earlier process.
+        // A late or refused call leaves no arrival, so the claim may be about an earlier process.
         isTrue =
-            wasLate(agent)
+            calledWithoutArriving(agent)
                 || lastCall(agent).filter(it -> it.client().ended != running).isPresent();
       }
       require(isTrue, "false about " + agent + ": " + reason.getClass().getSimpleName(), cause);
@@ -143,10 +156,30 @@ final class ClaimCheck {
     if (reason instanceof OutOfStep it) {
       // The team may have passed a sync point with the arrival of a killed run, and so without it.
       require(
-          it.restarted().known().stream().allMatch(this::wasLate),
+          it.restarted().known().stream().allMatch(this::wasStoodInFor),
           "no agent was restarted alone",
           cause);
     }
+  }
+
+  /**
+   * A death has no time, and a finished {@code sync} deletes its session. So for 30 seconds, the
+   * calls of an unregistered script look like those of a killed agent of that name, after a
+   * cleanup.
+   */
+  private boolean mayBeItsKilledPredecessor(PlayedAgent agent) {
+    if (agent.script.style() != Style.SCRIPT || agent.main.call != null) {
+      return false;
+    }
+    Instant lastArrival =
+        agent.entries.stream()
+            .filter(Entry::hasArrived)
+            .reduce((earlier, later) -> later)
+            .orElseThrow()
+            .arrived;
+    return played.stream()
+        .filter(it -> it.name.equals(agent.name) && it.script.style().isRegistered())
+        .anyMatch(it -> it.end == End.KILLED && lastArrival.isBefore(it.endedAt.plusSeconds(30)));
   }
 
   private static boolean isFailure(Reason reason) {
@@ -176,8 +209,19 @@ final class ClaimCheck {
         .anyMatch(it -> own.contains(it.thread()));
   }
 
-  private boolean wasLate(String agent) {
-    return onRecord(agent).filter(it -> it.wasLate).isPresent();
+  private boolean calledWithoutArriving(String agent) {
+    return onRecord(agent).filter(PlayedAgent::hasCalledWithoutArriving).isPresent();
+  }
+
+  private boolean wasStoodInFor(String agent) {
+    return played.stream()
+        .anyMatch(
+            it ->
+                it.results()
+                    .anyMatch(
+                        result ->
+                            result.outcome().success()
+                                && result.payloads().getOrDefault(agent, it.start) < it.start));
   }
 
   private Optional<Call> lastCall(String agent) {
@@ -202,6 +246,14 @@ final class ClaimCheck {
     return cause.kind() == CauseKind.DEADLOCK
         && present.stream()
             .anyMatch(it -> it.script.style() == Style.PLAIN && it.background.call != null);
+  }
+
+  /** A wait with {@code atLeast} may succeed at its deadline. */
+  private boolean needEveryone(Set<String> agents) {
+    return present.stream()
+        .filter(it -> agents.contains(it.name))
+        .flatMap(it -> Stream.ofNullable(it.main.call))
+        .allMatch(it -> it.barrier().atLeast().isEmpty());
   }
 
   private boolean isDeadlocked(String agent) {

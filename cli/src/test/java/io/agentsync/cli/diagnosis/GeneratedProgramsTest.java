@@ -2,15 +2,19 @@ package io.agentsync.cli.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.cli.diagnosis.RandomProgram.Cut;
 import io.agentsync.cli.diagnosis.RandomProgram.Fault;
+import io.agentsync.cli.diagnosis.RandomProgram.Style;
 import io.agentsync.cli.testing.TestSize;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -20,10 +24,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Plays random programs whose truth is known, and has {@link ClaimCheck} compare the diagnosis with
- * it. To repeat one program, pass its seed, and {@code -Dagentsync.programs=1}.
+ * Plays random programs whose truth is known. {@link ClaimCheck} compares the diagnosis with that
+ * truth, and {@link OutcomeCheck} the outcomes. To repeat one program, pass its seed, and {@code
+ * -Dagentsync.programs=1}.
  */
 @Tag("needs-time")
 @DisabledOnOs(OS.WINDOWS)
@@ -35,13 +42,16 @@ class GeneratedProgramsTest {
 
   @TempDir Path directory;
 
+  private final Set<ProgramPlayer> players = ConcurrentHashMap.newKeySet();
+
   @Test
-  void theDiagnosisSaysOnlyWhatIsTrue_andHidesNoFailureOrDeadlock() throws Exception {
+  void theDiagnosisIsTrueAndHidesNothing_andEachStartHasTheOutcomesOfAnEmptyStore()
+      throws Exception {
     List<Callable<Optional<String>>> plays = new ArrayList<>();
     LongStream.range(0, PROGRAMS).forEach(i -> plays.add(() -> violation(TestSize.SEED + i)));
     ExecutorService threads = Executors.newFixedThreadPool(3);
     List<String> violations = new ArrayList<>();
-    try {
+    try (LogTap unused = new LogTap(line -> players.forEach(it -> it.readLogLine(line)))) {
       for (Future<Optional<String>> play : threads.invokeAll(plays)) {
         play.get().ifPresent(violations::add);
       }
@@ -57,23 +67,39 @@ class GeneratedProgramsTest {
   void theProgramsOfCiHaveEveryFault_afterAnEarlierRun() {
     assertThat(
             LongStream.rangeClosed(1, PROGRAMS_IN_CI)
-                .mapToObj(seed -> RandomProgram.runs(random(seed)))
+                .mapToObj(seed -> RandomProgram.runs(random(seed), ""))
                 .filter(runs -> runs.size() > 1)
                 .map(runs -> runs.get(runs.size() - 1).fault()))
         .contains(Fault.values());
   }
 
+  @ParameterizedTest
+  @EnumSource
+  void theProgramsOfCiAreCutShortInEveryWay(Style style) {
+    assertThat(
+            LongStream.rangeClosed(1, PROGRAMS_IN_CI)
+                .boxed()
+                .flatMap(seed -> RandomProgram.runs(random(seed), "").stream())
+                .filter(run -> run.scripts().values().stream().anyMatch(it -> it.style() == style))
+                .flatMap(run -> run.cut().map(Cut::kind).stream()))
+        .contains(Cut.Kind.values());
+  }
+
   private Optional<String> violation(long seed) throws Exception {
     Random random = random(seed);
     try (ProgramPlayer player = new ProgramPlayer(directory.resolve("s" + seed), random)) {
+      players.add(player);
       try {
-        for (RandomProgram run : RandomProgram.runs(random)) {
+        for (RandomProgram run :
+            RandomProgram.runs(random, "_%04d".formatted(Math.floorMod(seed, 10_000)))) {
           player.play(run);
         }
         return Optional.empty();
       } catch (AssertionError e) {
         Throwable cause = e.getCause() == null ? e : e.getCause();
         return Optional.of("%n%nSeed %d: %s%s".formatted(seed, cause, player.log()));
+      } finally {
+        players.remove(player);
       }
     }
   }

@@ -3,6 +3,8 @@ package io.agentsync.cli.diagnosis;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.SynchronizedAgent;
 import io.agentsync.SynchronizedAgentRegistry;
+import io.agentsync.cli.diagnosis.Ledger.Entry;
+import io.agentsync.cli.diagnosis.Ledger.Result;
 import io.agentsync.cli.diagnosis.RandomProgram.Act;
 import io.agentsync.cli.diagnosis.RandomProgram.Meet;
 import io.agentsync.cli.diagnosis.RandomProgram.Script;
@@ -12,23 +14,26 @@ import io.agentsync.cli.testing.SwitchedEngine;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Durability;
+import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.SyncFailedException;
+import io.agentsync.model.SyncOptions;
 import io.agentsync.model.TimeSource;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +47,8 @@ final class PlayedAgent {
     NONE,
     RETURNED,
     FAILED,
+    /** It was interrupted or, under {@code executeAll}, has only passed on a failed wait. */
+    STOPPED,
     KILLED
   }
 
@@ -72,6 +79,11 @@ final class PlayedAgent {
       return synchronizer;
     }
 
+    void kill() {
+      killed.set(true);
+      SwitchedEngine.markKilled(location);
+    }
+
     synchronized void end() {
       if (synchronizer != null) {
         synchronizer.close();
@@ -81,7 +93,11 @@ final class PlayedAgent {
   }
 
   /** An arrival, with the process and the thread that have made it. */
-  record Call(String syncId, Client client, Thread thread) {}
+  record Call(Meet barrier, Client client, Thread thread) {
+    String syncId() {
+      return barrier.syncId();
+    }
+  }
 
   /** One thread of the agent. */
   static final class Lane {
@@ -91,11 +107,22 @@ final class PlayedAgent {
     volatile boolean busy;
     volatile @Nullable Call call;
 
-    /** Ends the current step, and returns the next one when the test allows it. */
-    private Step next() throws InterruptedException {
+    /**
+     * Ends the current step, and returns the next one when the test allows it.
+     *
+     * @param deaf whether an interrupt takes effect only then
+     */
+    private Step next(BooleanSupplier deaf) throws InterruptedException {
       thread = Thread.currentThread();
       busy = false;
-      turn.acquire();
+      try {
+        turn.acquire();
+      } catch (InterruptedException e) {
+        if (deaf.getAsBoolean()) {
+          turn.acquire();
+        }
+        throw e;
+      }
       return steps.remove();
     }
 
@@ -112,16 +139,23 @@ final class PlayedAgent {
 
   final String name;
   final Script script;
+
+  /** The number of the program's start, which is the payload of each arrival. */
+  final int start;
+
   final Lane main = new Lane();
   final Lane background = new Lane();
-  final Set<String> passed = ConcurrentHashMap.newKeySet();
+  final List<Entry> entries = new CopyOnWriteArrayList<>();
   final List<Call> calls = new CopyOnWriteArrayList<>();
   volatile End end = End.NONE;
   volatile boolean started;
   volatile boolean finished;
+  volatile boolean cleaningUp;
+  volatile Instant startedAt = Instant.MAX;
+  volatile Instant endedAt = Instant.MAX;
 
-  /** Whether a call has received the outcome of a generation that had already ended. */
-  volatile boolean wasLate;
+  /** Whether the test has ended the agent, which then skips its cleanup. */
+  private volatile boolean cutShort;
 
   volatile @Nullable Throwable unexpected;
 
@@ -129,8 +163,12 @@ final class PlayedAgent {
   private final Client process;
 
   private final Supplier<Client> newProcess;
+  private final Ledger ledger;
 
-  PlayedAgent(String name, Script script, Client process, Supplier<Client> newProcess) {
+  PlayedAgent(
+      String name, Script script, Client process, Supplier<Client> newProcess, Ledger ledger) {
+    this.ledger = ledger;
+    this.start = ledger.start();
     this.name = name;
     this.script = script;
     this.process = process;
@@ -147,12 +185,43 @@ final class PlayedAgent {
   }
 
   boolean isSampled() {
-    return script.style() == Style.EXECUTE && script.sampled();
+    return script.style().isJava() && script.style().isRegistered() && script.sampled();
+  }
+
+  boolean hasCalledWithoutArriving() {
+    return !entries.stream().allMatch(Entry::hasArrived);
+  }
+
+  Stream<Result> results() {
+    return entries.stream().flatMap(it -> Stream.ofNullable(it.result));
+  }
+
+  /**
+   * Returns whether the agent has arrived at a sync point and passed it. A late call does not
+   * arrive.
+   */
+  boolean hasPassed(String syncId) {
+    return entries.stream()
+        .filter(it -> it.barrier.syncId().equals(syncId))
+        .flatMap(it -> Stream.ofNullable(it.result))
+        .anyMatch(it -> it.outcome().success() && !it.late());
+  }
+
+  boolean isInGroup() {
+    return script.style() == Style.EXECUTE_ALL;
+  }
+
+  /** Returns whether the agent had registered by then, and had not been deregistered. */
+  boolean isRegisteredAt(Instant time) {
+    return script.style().isRegistered()
+        && !startedAt.isAfter(time)
+        && !(end == End.STOPPED && endedAt.isBefore(time));
   }
 
   /** Returns whether the store shows that this execution exists. */
   boolean isOnRecord() {
-    return started && (script.style().isRegistered() || !calls.isEmpty());
+    return started
+        && (script.style().isRegistered() || entries.stream().anyMatch(Entry::hasArrived));
   }
 
   /** Returns whether the store shows that this execution has failed or died. */
@@ -160,33 +229,94 @@ final class PlayedAgent {
     // A script's exit code is recorded only after its cleanup.
     return script.style().isRegistered()
         && (end == End.FAILED || end == End.KILLED)
-        && (finished || script.style() == Style.EXECUTE);
+        && (finished || script.style().isJava());
   }
 
   void start(Executor threads) {
-    started = true;
-    main.steps.remove();
-    main.busy = true;
-    threads.execute(this::live);
+    begin();
+    threads.execute(this::liveAlone);
   }
 
-  private void live() {
+  /** Returns the agent for a call of {@code executeAll} that is about to begin. */
+  SynchronizedAgent startInGroup() {
+    begin();
+    return new Subclass() {
+      @Override
+      public Map<String, Object> execute() throws Exception {
+        try {
+          return super.execute();
+        } catch (Exception | AssertionError e) {
+          noteIfUnexpected(e);
+          throw e;
+        } finally {
+          finish();
+        }
+      }
+    };
+  }
+
+  private void begin() {
+    started = true;
+    startedAt = ledger.now();
+    main.steps.remove();
+    main.busy = true;
+  }
+
+  private void liveAlone() {
     try {
       switch (script.style()) {
         case EXECUTE -> new Subclass().execute();
         case EXEC -> underExec();
         case PLAIN, SCRIPT -> runAndCleanUp();
+        case EXECUTE_ALL -> throw new AssertionError(name + " was started without its group");
       }
-    } catch (Thrown | SyncFailedException e) {
-      end = End.FAILED;
     } catch (Exception | AssertionError e) {
-      unexpected = end == End.KILLED ? null : e;
+      noteIfUnexpected(e);
     } finally {
-      // As if the program had a shutdownNow for its other thread.
-      interruptAndAwait(background);
-      finished = true;
-      main.busy = false;
+      finish();
     }
+  }
+
+  private void noteIfUnexpected(Throwable thrown) {
+    boolean stop = thrown instanceof InterruptedException && (cutShort || isInGroup());
+    if (!(thrown instanceof Thrown
+        || thrown instanceof SyncFailedException
+        || stop
+        || end == End.KILLED)) {
+      unexpected = thrown;
+    }
+  }
+
+  private void finish() {
+    // As if the program had a shutdownNow for its other thread.
+    interruptAndAwait(background);
+    finished = true;
+    main.busy = false;
+  }
+
+  /** The first end counts, unless a kill follows. */
+  private synchronized void endAs(End how) {
+    if (end == End.NONE) {
+      endedAt = ledger.now();
+      end = how;
+    } else if (how == End.KILLED && end != End.STOPPED) {
+      end = how;
+    }
+  }
+
+  /** Notes the end that an exception means, and returns what the agent throws. */
+  private Exception endWith(Exception thrown) {
+    boolean passedOn =
+        isInGroup()
+            && thrown instanceof SyncFailedException wait
+            && wait.result().outcome().ofGeneration();
+    endAs(passedOn || thrown instanceof InterruptedException ? End.STOPPED : End.FAILED);
+    return cutShort && end == End.FAILED ? new Thrown() : thrown;
+  }
+
+  /** {@code executeAll} interrupts in real time, which must not move an agent out of turn. */
+  private Step nextStep() throws InterruptedException {
+    return main.next(() -> !cutShort);
   }
 
   private void underExec() throws Exception {
@@ -199,6 +329,8 @@ final class PlayedAgent {
       command.destroyForcibly().onExit().join();
       if (end == End.FAILED) {
         registry.updateAgentStatus(name, AgentStatus.ERROR, "exit code 1");
+      } else if (end == End.STOPPED) {
+        process.synchronizer().admin().localAgents().recordStop(name, 143, ErrorDetail.NONE);
       } else if (end == End.RETURNED) {
         registry.deregisterAgent(name);
       }
@@ -213,7 +345,7 @@ final class PlayedAgent {
     }
   }
 
-  private final class Subclass extends SynchronizedAgent {
+  private class Subclass extends SynchronizedAgent {
     Subclass() {
       super(PlayedAgent.this.name, process.synchronizer());
     }
@@ -238,32 +370,31 @@ final class PlayedAgent {
   private void run() throws Exception {
     script.background().forEach(this::startInBackground);
     try {
-      for (Step step = main.next(); step != Act.RETURN; step = main.next()) {
+      for (Step step = nextStep(); step != Act.RETURN; step = nextStep()) {
         if (step == Act.THROW) {
           throw new Thrown();
         } else if (step instanceof Meet barrier) {
           meet(barrier, main);
         }
       }
-    } catch (Thrown | SyncFailedException e) {
-      end = End.FAILED;
-      throw e;
+    } catch (Exception e) {
+      throw endWith(e);
     }
   }
 
   private void cleanUp() throws Exception {
     interruptAndAwait(background);
+    cleaningUp = true;
     main.steps.clear();
-    for (Meet barrier : end == End.KILLED ? List.<Meet>of() : script.cleanup()) {
+    for (Meet barrier : cutShort ? List.<Meet>of() : script.cleanup()) {
       main.steps.add(barrier);
       try {
-        meet((Meet) main.next(), main);
-      } catch (SyncFailedException | Thrown e) {
-        end = End.FAILED;
-        throw e;
+        meet((Meet) nextStep(), main);
+      } catch (Exception e) {
+        throw endWith(e);
       }
     }
-    end = end == End.NONE ? End.RETURNED : end;
+    endAs(End.RETURNED);
   }
 
   private void startInBackground(Meet barrier) {
@@ -272,7 +403,7 @@ final class PlayedAgent {
         new Thread(
             () -> {
               try {
-                meet((Meet) background.next(), background);
+                meet((Meet) background.next(() -> false), background);
               } catch (Exception e) {
                 // The program does not need the outcome.
               } finally {
@@ -287,53 +418,73 @@ final class PlayedAgent {
 
   private void meet(Meet barrier, Lane lane) throws Exception {
     Client client = script.style().isJava() ? process : newProcess.get();
-    Call call = new Call(barrier.syncId(), client, Thread.currentThread());
+    Call call = new Call(barrier, client, Thread.currentThread());
     calls.add(call);
+    Entry entry = ledger.arrive(this, barrier);
+    entries.add(entry);
     lane.call = call;
     try {
-      if (script.style().isJava() ? meetInJava(barrier) : meetInScript(barrier, client)) {
-        passed.add(barrier.syncId());
+      if (script.style().isJava()) {
+        meetInJava(barrier, entry);
+      } else {
+        meetInScript(barrier, client, entry);
       }
     } finally {
+      entry.leave(ledger.now(), client.killed.get());
       lane.call = null;
     }
   }
 
-  private boolean meetInJava(Meet barrier) throws Exception {
+  private void meetInJava(Meet barrier, Entry entry) throws Exception {
+    SyncOptions.Builder options = SyncOptions.builder().timeout(barrier.timeout()).payload(start);
+    barrier.atLeast().ifPresent(options::atLeast);
     var result =
         process
             .synchronizer()
-            .joinOrCreateSyncPoint(barrier.syncId(), name, barrier.team(), barrier.timeout())
+            .joinOrCreateSyncPoint(barrier.syncId(), name, barrier.team(), options.build())
             .get();
-    if (result.late()) {
-      wasLate = true;
+    entry.result = Result.of(result);
+    if (!barrier.optional()) {
+      result.orThrow();
     }
-    return (barrier.optional() ? result : result.orThrow()).success();
   }
 
-  private boolean meetInScript(Meet barrier, Client client) throws Exception {
+  private void meetInScript(Meet barrier, Client client, Entry entry) throws Exception {
     List<String> words = new ArrayList<>(List.of("sync", barrier.syncId(), "--agent", name));
     words.addAll(List.of("--with", String.join(",", barrier.team())));
     words.addAll(List.of("--timeout", barrier.timeout().toSeconds() + "s"));
+    words.addAll(List.of("--payload", String.valueOf(start), "-o", "json"));
+    barrier.atLeast().ifPresent(it -> words.addAll(List.of("--at-least", it.toString())));
     Tool tool = Tool.in(Map.of("AGENT_SYNC_STORE", client.location)).by(client.time);
     Tool.Ran ran = tool.run(words.toArray(String[]::new));
     client.end();
-    if (end == End.KILLED) {
+    ran.err().lines().forEach(ledger::readLogLine);
+    if (Thread.interrupted() || cutShort) {
       throw new InterruptedException();
     } else if (ran.code() > 1) {
       throw new AssertionError(ran);
-    } else if (ran.code() == 1 && !barrier.optional()) {
+    }
+    entry.result = Result.of(ran.json());
+    if (ran.code() == 1 && !barrier.optional()) {
       throw new Thrown();
     }
-    return ran.code() == 0;
   }
 
-  /** Kills the agent's processes, wherever it is. */
-  void kill() {
-    end = End.KILLED;
-    process.killed.set(true);
-    Optional.ofNullable(main.call).ifPresent(it -> it.client().killed.set(true));
-    main.busy = true;
+  /** Decides how the agent ends at its next interrupt, wherever it is. */
+  void doom(End how) {
+    cutShort = true;
+    endAs(how);
+    if (how == End.KILLED) {
+      process.kill();
+      Optional.ofNullable(main.call).ifPresent(it -> it.client().kill());
+    }
+  }
+
+  boolean isDoomed() {
+    return cutShort && !finished;
+  }
+
+  void interrupt() {
     Optional.ofNullable(main.thread).ifPresent(Thread::interrupt);
   }
 

@@ -2,10 +2,13 @@ package io.agentsync.cli.diagnosis;
 
 import io.agentsync.cli.diagnosis.PlayedAgent.Call;
 import io.agentsync.cli.diagnosis.PlayedAgent.Client;
+import io.agentsync.cli.diagnosis.PlayedAgent.End;
 import io.agentsync.cli.diagnosis.PlayedAgent.Lane;
 import io.agentsync.cli.diagnosis.RandomProgram.Act;
+import io.agentsync.cli.diagnosis.RandomProgram.Cut;
 import io.agentsync.cli.diagnosis.RandomProgram.Fault;
 import io.agentsync.cli.diagnosis.RandomProgram.Step;
+import io.agentsync.cli.diagnosis.RandomProgram.Style;
 import io.agentsync.cli.testing.QuickStore;
 import io.agentsync.cli.testing.SwitchedEngine;
 import io.agentsync.internal.evidence.Diagnoser;
@@ -31,18 +34,23 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Plays the runs of a {@link RandomProgram} in one store, one step at a time and in a random order,
- * and has {@link ClaimCheck} judge the diagnosis after each step.
+ * and has {@link ClaimCheck} judge the diagnosis after each step, and {@link OutcomeCheck} the
+ * {@link Ledger} after each run.
  */
 final class ProgramPlayer implements AutoCloseable {
 
@@ -53,10 +61,14 @@ final class ProgramPlayer implements AutoCloseable {
   /** Longer than an agent may take to start, and than a wait takes to lose one. */
   private static final Duration PAUSE = Duration.ofSeconds(40);
 
+  private static final Duration STEP = Duration.ofMillis(100);
+
   private final Path directory;
   private final Random random;
   private final ManualTime time = new ManualTime();
   private final JournalStore store;
+  private final Ledger ledger = new Ledger(time);
+  private final Map<String, OutcomeCheck> outcomes = new HashMap<>();
 
   /** It reuses the thread of an agent that has ended. */
   private final ExecutorService pool = Executors.newCachedThreadPool();
@@ -69,6 +81,11 @@ final class ProgramPlayer implements AutoCloseable {
   private final Set<PlayedAgent> dieInNextWait = new HashSet<>();
   private final List<String> log = new ArrayList<>();
   private List<PlayedAgent> agents = List.of();
+  private PlayedGroup group = new PlayedGroup(List.of());
+
+  /** The first deadline of a waiting call, as of the last check. */
+  private Instant nextDeadline = Instant.MAX;
+
   private boolean allHealthy = true;
   private boolean hasTimedOut;
 
@@ -84,37 +101,71 @@ final class ProgramPlayer implements AutoCloseable {
     return String.join("; ", log);
   }
 
+  /** Takes a line that any program of this JVM has logged. */
+  void readLogLine(String line) {
+    ledger.readLogLine(line);
+  }
+
   void play(RandomProgram program) throws Exception {
     log.add("%nRUN with %s, one process: %s".formatted(program.fault(), program.oneProcess()));
     allHealthy &= program.fault() == Fault.NONE;
     hasTimedOut = false;
+    ledger.beginStart();
+    agents = cast(program);
+    group = new PlayedGroup(agents);
+    played.addAll(agents);
+    int stepsToPause = random.nextInt(12);
+    while (!agents.stream().allMatch(it -> it.finished)) {
+      List<Runnable> moves = moves(program.fault());
+      Optional<Cut> cut = program.cut();
+      if (!nextDeadline.isAfter(ledger.now().plus(STEP))) {
+        // A step would race with that deadline.
+        pass(STEP);
+      } else if (cut.isPresent() && (moves.isEmpty() || stepsTaken() >= cut.get().afterSteps())) {
+        step(() -> cutShort(cut.get().kind()));
+      } else if (moves.isEmpty()) {
+        pass(PAUSE);
+        passNextDeadline();
+      } else if (stepsToPause-- == 0) {
+        pass(PAUSE);
+      } else {
+        step(RandomProgram.pick(moves, random));
+      }
+    }
+    until(this::isSettled);
+    for (String syncId : ledger.syncIds()) {
+      outcomes.computeIfAbsent(syncId, id -> new OutcomeCheck(id, ledger, played)).checkStart();
+    }
+    Duration pause = RandomProgram.pick(BETWEEN_RUNS, random);
+    log.add(pause.toSeconds() + "s pass");
+    time.advance(pause);
+  }
+
+  private List<PlayedAgent> cast(RandomProgram program) {
     Client shared = newProcess();
     List<PlayedAgent> team = new ArrayList<>();
     program
         .scripts()
         .forEach(
             (name, script) -> {
-              boolean shares = program.oneProcess() && script.style().isJava();
+              boolean shares =
+                  script.style() == Style.EXECUTE_ALL
+                      || (program.oneProcess() && script.style().isJava());
               team.add(
-                  new PlayedAgent(name, script, shares ? shared : newProcess(), this::newProcess));
+                  new PlayedAgent(
+                      name, script, shares ? shared : newProcess(), this::newProcess, ledger));
             });
-    agents = team;
-    played.addAll(team);
-    int stepsToPause = random.nextInt(12);
-    while (!agents.stream().allMatch(it -> it.finished)) {
-      List<Runnable> moves = moves(program.fault());
-      if (moves.isEmpty()) {
-        pass(PAUSE);
-        passNextDeadline();
-      } else if (stepsToPause-- == 0) {
-        pass(PAUSE);
-      } else {
-        time.advance(Duration.ofMillis(100));
-        RandomProgram.pick(moves, random).run();
-        settleAndCheck();
-      }
-    }
-    time.advance(RandomProgram.pick(BETWEEN_RUNS, random));
+    return team;
+  }
+
+  private int stepsTaken() {
+    return agents.stream().filter(it -> it.started).mapToInt(it -> 1 + it.calls.size()).sum();
+  }
+
+  private void step(Runnable move) throws Exception {
+    ledger.advance(STEP);
+    move.run();
+    settleAndCheck();
   }
 
   private Client newProcess() {
@@ -149,7 +200,9 @@ final class ProgramPlayer implements AutoCloseable {
   private void take(PlayedAgent agent, Lane lane, boolean inTurn) {
     Step step = lane.steps.element();
     log.add("%s (%s) %s".formatted(agent.name, agent.script.style(), step));
-    if (step == Act.START) {
+    if (step == Act.START && agent.isInGroup()) {
+      group.start();
+    } else if (step == Act.START) {
       agent.start(inTurn ? oneThread : pool);
     } else if (step == Act.DIE) {
       kill(agent);
@@ -163,27 +216,58 @@ final class ProgramPlayer implements AutoCloseable {
   }
 
   private void kill(PlayedAgent agent) {
-    log.add(agent.name + " is killed");
-    dieInNextWait.remove(agent);
-    agent.kill();
+    end(agents.stream().filter(it -> it.process() == agent.process()).toList(), any -> End.KILLED);
   }
 
   private void killAll() {
-    agents.stream().filter(it -> !it.started).forEach(it -> it.finished = true);
-    agents.stream().filter(it -> !it.finished).forEach(this::kill);
+    cutShort(Cut.Kind.KILL);
+  }
+
+  private void cutShort(Cut.Kind kind) {
+    allHealthy = false;
+    end(
+        agents,
+        any ->
+            switch (kind) {
+              case KILL -> End.KILLED;
+              case STOP -> End.STOPPED;
+              case MIXED ->
+                  RandomProgram.pick(List.of(End.KILLED, End.STOPPED, End.FAILED), random);
+            });
+  }
+
+  /** Ends the agents together, so that none of them can react to the end of another. */
+  private void end(List<PlayedAgent> victims, Function<Client, End> how) {
+    victims.forEach(dieInNextWait::remove);
+    victims.stream().filter(it -> !it.started).forEach(it -> it.finished = true);
+    List<PlayedAgent> running = victims.stream().filter(it -> !it.finished).toList();
+    Map<Client, End> ends = new HashMap<>();
+    for (PlayedAgent agent : running) {
+      End end = ends.computeIfAbsent(agent.process(), how);
+      log.add(agent.name + " is " + end);
+      agent.doom(end);
+    }
+    Predicate<PlayedAgent> throughCaller =
+        it -> it.isInGroup() && ends.get(it.process()) == End.STOPPED;
+    running.stream().filter(throughCaller.negate()).forEach(PlayedAgent::interrupt);
+    if (running.stream().anyMatch(throughCaller)) {
+      group.interrupt();
+    }
   }
 
   private void passNextDeadline() throws Exception {
-    if (!waitingCalls().isEmpty()) {
-      Instant next =
-          read().stream()
-              .filter(it -> waitingCalls().stream().anyMatch(call -> isAt(call, it)))
-              .flatMap(it -> it.status().deadline().stream())
-              .min(Comparator.naturalOrder())
-              .orElse(time.now().wall());
-      pass(Duration.between(time.now().wall(), next).plusMillis(1));
+    if (nextDeadline.isBefore(Instant.MAX)) {
+      pass(Duration.between(ledger.now(), nextDeadline).plusMillis(1));
     }
     hasTimedOut = true;
+  }
+
+  private static Instant firstDeadline(List<Call> waiting, List<Subject> points) {
+    return points.stream()
+        .filter(it -> waiting.stream().anyMatch(call -> isAt(call, it)))
+        .flatMap(it -> it.status().deadline().stream())
+        .min(Comparator.naturalOrder())
+        .orElse(Instant.MAX);
   }
 
   private static boolean isAt(Call call, Subject point) {
@@ -192,9 +276,9 @@ final class ProgramPlayer implements AutoCloseable {
 
   private void pass(Duration pause) throws Exception {
     log.add(pause.toSeconds() + "s pass");
-    time.advance(pause);
+    ledger.advance(pause);
     for (PlayedAgent agent : agents) {
-      if (agent.started && !agent.finished && agent.script.style().isRegistered()) {
+      if (!agent.finished && agent.isRegisteredAt(ledger.now())) {
         agent.process().synchronizer().registry().heartbeat(agent.name);
       }
     }
@@ -210,7 +294,9 @@ final class ProgramPlayer implements AutoCloseable {
           }
           List<Call> waiting = waitingCalls();
           agents.stream().filter(PlayedAgent::isSampled).forEach(this::sample);
-          List<String> faults = check();
+          List<Subject> points = read();
+          nextDeadline = firstDeadline(waiting, points);
+          List<String> faults = check(points);
           if (!isSettled() || !waiting.equals(waitingCalls())) {
             return false;
           } else if (!faults.isEmpty()) {
@@ -250,9 +336,8 @@ final class ProgramPlayer implements AutoCloseable {
                     .write(AgentJournals.of(agent.name), it.registeredAt(), sample));
   }
 
-  private List<String> check() {
+  private List<String> check(List<Subject> points) {
     StoreView view = StoreView.of(store);
-    List<Subject> points = read();
     Diagnoser diagnoser =
         new Diagnoser(points, new Registries(view, time).in(POINTS), id -> List.of(), time.now());
     return new ClaimCheck(played, agents, points, allHealthy).faultsOf(diagnoser.ofOpenWaits());
@@ -265,6 +350,8 @@ final class ProgramPlayer implements AutoCloseable {
     for (PlayedAgent agent : agents) {
       if (agent.unexpected != null) {
         throw new AssertionError(agent.name + " has ended unexpectedly", agent.unexpected);
+      } else if (agent.isDoomed()) {
+        return false;
       }
       for (Lane lane : agent.lanes()) {
         Call call = lane.call;
@@ -272,6 +359,9 @@ final class ProgramPlayer implements AutoCloseable {
           return false;
         }
       }
+    }
+    if (!group.isSettled()) {
+      return false;
     }
     for (PlayedAgent agent : agents) {
       if (agents.stream()

@@ -5,21 +5,26 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 /**
  * An ordinary program of a few agents, with one fault or none.
  *
  * @param scripts what each agent does
  * @param oneProcess whether the Java agents are threads of one process
+ * @param cut what ends the program from outside, if anything does
  */
-record RandomProgram(Map<String, Script> scripts, boolean oneProcess, Fault fault) {
+record RandomProgram(
+    Map<String, Script> scripts, boolean oneProcess, Fault fault, Optional<Cut> cut) {
 
-  static final Duration TIMEOUT = Duration.ofMinutes(3);
-
+  private static final List<Duration> TIMEOUTS =
+      List.of(Duration.ofMinutes(1), Duration.ofMinutes(3), Duration.ofMinutes(10));
   private static final List<String> AGENTS = List.of("ann", "bob", "carol", "dave");
   private static final List<String> BARRIERS = List.of("loaded", "computed", "reviewed");
 
@@ -28,17 +33,19 @@ record RandomProgram(Map<String, Script> scripts, boolean oneProcess, Fault faul
     /** It calls {@code syncWithAgents} without {@code execute}. */
     PLAIN,
     EXECUTE,
+    /** One call of {@code Agents.executeAll} runs all agents that have this style. */
+    EXECUTE_ALL,
     /** Each of its waits is a call of {@code sync-diag sync}. */
     SCRIPT,
     /** The same under {@code exec}. */
     EXEC;
 
     boolean isJava() {
-      return this == PLAIN || this == EXECUTE;
+      return this != SCRIPT && this != EXEC;
     }
 
     boolean isRegistered() {
-      return this == EXECUTE || this == EXEC;
+      return this != PLAIN && this != SCRIPT;
     }
   }
 
@@ -61,12 +68,33 @@ record RandomProgram(Map<String, Script> scripts, boolean oneProcess, Fault faul
     ONE_THREAD
   }
 
+  /**
+   * Ends all processes after a number of starts and arrivals, or earlier if the program is stuck.
+   */
+  record Cut(Kind kind, int afterSteps) {
+    enum Kind {
+      KILL,
+      STOP,
+      /** Each process is killed, is stopped or fails. */
+      MIXED
+    }
+  }
+
   /** One step of an agent. */
   sealed interface Step {}
 
-  record Meet(String syncId, Set<String> team, boolean optional) implements Step {
-    Duration timeout() {
-      return optional ? Duration.ofSeconds(2) : TIMEOUT;
+  record Meet(
+      String syncId,
+      Set<String> team,
+      Duration timeout,
+      Optional<Integer> atLeast,
+      boolean optional)
+      implements Step {
+    @Override
+    public String toString() {
+      return "meets %s at %s within %ds%s"
+          .formatted(
+              team, syncId, timeout.toSeconds(), atLeast.map(it -> ", at least " + it).orElse(""));
     }
   }
 
@@ -89,60 +117,111 @@ record RandomProgram(Map<String, Script> scripts, boolean oneProcess, Fault faul
   record Script(
       Style style, List<Step> steps, List<Meet> background, List<Meet> cleanup, boolean sampled) {}
 
-  /** The barriers of a program, which all its runs share. */
-  record Plan(List<String> agents, List<Meet> barriers, List<Meet> background, List<Meet> cleanup) {
+  /**
+   * What all versions of a program share.
+   *
+   * @param suffix the end of its barriers' IDs, which tells its log lines from other programs'
+   */
+  private record Outline(
+      String suffix, int barriers, boolean background, boolean cleanup, boolean atLeast) {}
 
-    static Plan of(Random random) {
-      List<String> agents = AGENTS.subList(0, 2 + random.nextInt(3));
+  /** One version of a program, with its own team, timeout and order of barriers. */
+  private record Plan(
+      List<String> agents,
+      List<Meet> barriers,
+      List<Meet> background,
+      List<Meet> cleanup,
+      String suffix) {
+
+    static Plan of(Outline outline, Random random) {
+      List<String> agents = shuffled(AGENTS, random).subList(0, 2 + random.nextInt(3));
+      Duration timeout = pick(TIMEOUTS, random);
+      BiFunction<String, List<String>, Meet> barrier =
+          (id, team) ->
+              new Meet(
+                  id + outline.suffix(),
+                  new TreeSet<>(team),
+                  timeout,
+                  outline.atLeast() && team.size() > 2 ? Optional.of(2) : Optional.empty(),
+                  false);
       List<Meet> round = new ArrayList<>();
-      for (String id : BARRIERS.subList(0, 1 + random.nextInt(3))) {
-        List<String> team = new ArrayList<>(agents);
-        Collections.shuffle(team, random);
-        boolean subset = !round.isEmpty() && team.size() > 2 && random.nextInt(3) == 0;
-        round.add(new Meet(id, new TreeSet<>(team.subList(subset ? 1 : 0, team.size())), false));
+      for (String id : shuffled(BARRIERS.subList(0, outline.barriers()), random)) {
+        boolean subset = !round.isEmpty() && agents.size() > 2 && random.nextInt(3) == 0;
+        round.add(
+            barrier.apply(id, shuffled(agents, random).subList(subset ? 1 : 0, agents.size())));
       }
       int rounds = random.nextInt(3) == 0 ? 2 + random.nextInt(2) : 1;
       return new Plan(
           agents,
           Collections.nCopies(rounds, round).stream().flatMap(List::stream).toList(),
-          sometimes("saved", agents, random),
-          sometimes("finalize", agents, random));
+          outline.background() ? List.of(barrier.apply("saved", agents)) : List.of(),
+          outline.cleanup() ? List.of(barrier.apply("finalize", agents)) : List.of(),
+          outline.suffix());
     }
 
-    private static List<Meet> sometimes(String id, List<String> team, Random random) {
-      return random.nextInt(4) == 0 ? List.of(new Meet(id, new TreeSet<>(team), false)) : List.of();
+    Meet withOptionalPartner(String agent) {
+      return new Meet(
+          "warm" + suffix, Set.of(agent, "cache"), Duration.ofSeconds(2), Optional.empty(), true);
     }
   }
 
   /** Returns the runs that one store sees: a program, after none or some earlier runs of it. */
-  static List<RandomProgram> runs(Random random) {
-    Plan plan = Plan.of(random);
-    Map<String, Style> styles = styles(plan, random);
+  static List<RandomProgram> runs(Random random, String suffix) {
+    Outline outline =
+        new Outline(
+            suffix,
+            1 + random.nextInt(3),
+            random.nextInt(4) == 0,
+            random.nextInt(4) == 0,
+            random.nextInt(4) == 0);
+    Plan plan = Plan.of(outline, random);
+    Map<String, Style> styles = styles(outline, random);
+    boolean cutShort = random.nextBoolean();
     List<RandomProgram> runs = new ArrayList<>();
-    for (int earlier = pick(List.of(0, 1, 1, 1, 3), random); earlier > 0; earlier--) {
-      boolean healthy = earlier > 1 || random.nextBoolean();
-      runs.add(of(plan, random.nextInt(4) == 0 ? styles(plan, random) : styles, healthy, random));
+    for (int earlier = pick(cutShort ? List.of(1, 1, 2) : List.of(0, 1, 1, 1, 3), random);
+        earlier > 0;
+        earlier--) {
+      RandomProgram run =
+          of(
+              random.nextInt(cutShort ? 2 : 6) == 0 ? Plan.of(outline, random) : plan,
+              random.nextInt(4) == 0 ? styles(outline, random) : styles,
+              earlier > 1 || random.nextBoolean(),
+              random);
+      runs.add(cutShort ? run.cutShort(random) : run);
     }
     runs.add(of(plan, styles, random.nextInt(4) == 0, random));
     return runs;
   }
 
-  private static Map<String, Style> styles(Plan plan, Random random) {
+  private RandomProgram cutShort(Random random) {
+    int steps =
+        scripts.values().stream()
+            .mapToInt(it -> it.steps().size() - 1 + it.background().size() + it.cleanup().size())
+            .sum();
+    Cut.Kind kind = random.nextBoolean() ? Cut.Kind.KILL : pick(List.of(Cut.Kind.values()), random);
+    return new RandomProgram(
+        scripts, oneProcess, fault, Optional.of(new Cut(kind, 1 + random.nextInt(steps))));
+  }
+
+  private static Map<String, Style> styles(Outline outline, Random random) {
     // A script has no second thread.
     List<Style> possible =
-        plan.background().isEmpty() ? List.of(Style.values()) : List.of(Style.PLAIN, Style.EXECUTE);
+        Stream.of(Style.values()).filter(it -> it.isJava() || !outline.background()).toList();
     List<Style> used = random.nextInt(3) == 0 ? possible : List.of(pick(possible, random));
     Map<String, Style> styles = new TreeMap<>();
-    plan.agents().forEach(agent -> styles.put(agent, pick(used, random)));
+    AGENTS.forEach(agent -> styles.put(agent, pick(used, random)));
     return styles;
   }
 
   private static RandomProgram of(
-      Plan plan, Map<String, Style> styles, boolean healthy, Random random) {
+      Plan plan, Map<String, Style> allStyles, boolean healthy, Random random) {
+    Map<String, Style> styles = new TreeMap<>(allStyles);
+    styles.keySet().retainAll(plan.agents());
     List<Fault> faults = new ArrayList<>(List.of(Fault.values()));
     faults.remove(Fault.NONE);
     faults.addAll(List.of(Fault.THROWS, Fault.WRONG_ORDER, Fault.WRONG_ORDER));
-    if (!styles.values().stream().allMatch(Style::isJava)) {
+    if (!styles.values().stream().allMatch(Style::isJava)
+        || styles.containsValue(Style.EXECUTE_ALL)) {
       faults.remove(Fault.ONE_THREAD);
     }
     if (plan.barriers().stream().distinct().count() < 2) {
@@ -156,7 +235,7 @@ record RandomProgram(Map<String, Script> scripts, boolean oneProcess, Fault faul
           List<Step> steps = new ArrayList<>(List.of(Act.START));
           plan.barriers().stream().filter(it -> it.team().contains(agent)).forEach(steps::add);
           if (agent.equals(culprit)) {
-            inject(fault, agent, steps, random);
+            inject(fault, style, plan.withOptionalPartner(agent), steps, random);
           }
           steps.add(Act.RETURN);
           scripts.put(
@@ -168,22 +247,32 @@ record RandomProgram(Map<String, Script> scripts, boolean oneProcess, Fault faul
     }
     boolean killed = fault == Fault.KILLED || fault == Fault.KILLED_WHILE_WAITING;
     return new RandomProgram(
-        scripts, fault == Fault.ONE_THREAD || (!killed && random.nextBoolean()), fault);
+        scripts,
+        fault == Fault.ONE_THREAD || (!killed && random.nextBoolean()),
+        fault,
+        Optional.empty());
   }
 
-  private static void inject(Fault fault, String agent, List<Step> steps, Random random) {
+  private static void inject(
+      Fault fault, Style style, Meet optional, List<Step> steps, Random random) {
     int at = 1 + random.nextInt(steps.size() - 1);
     switch (fault) {
-      case LATE -> steps.add(at - random.nextInt(2), Act.AWAIT_A_TIMEOUT);
+      case LATE ->
+          steps.add(style == Style.EXECUTE_ALL ? at : at - random.nextInt(2), Act.AWAIT_A_TIMEOUT);
       case THROWS -> steps.add(at, Act.THROW);
-      case TOLERATES_AND_THROWS ->
-          steps.addAll(at, List.of(new Meet("warm", Set.of(agent, "cache"), true), Act.THROW));
+      case TOLERATES_AND_THROWS -> steps.addAll(at, List.of(optional, Act.THROW));
       case KILLED -> steps.add(at, Act.DIE);
       case KILLED_WHILE_WAITING, ALL_KILLED -> steps.add(at, Act.DIE_IN_NEXT_WAIT);
       case LEAVES -> steps.add(at, Act.RETURN);
       case WRONG_ORDER -> Collections.swap(steps, at, at == 1 ? steps.size() - 1 : at - 1);
       case NONE, NEVER_STARTED, ONE_THREAD -> {}
     }
+  }
+
+  private static List<String> shuffled(List<String> names, Random random) {
+    List<String> copy = new ArrayList<>(names);
+    Collections.shuffle(copy, random);
+    return copy;
   }
 
   static <T> T pick(List<T> among, Random random) {

@@ -44,6 +44,7 @@ public final class SwitchedEngine implements JournalEngine {
 
   private static final Map<String, Session> SESSIONS = new ConcurrentHashMap<>();
   private static final Map<String, PromptedNotifier> NOTIFIERS = new ConcurrentHashMap<>();
+  private static final Set<String> KILLED = ConcurrentHashMap.newKeySet();
   private static final AtomicLong BEATS = new AtomicLong();
 
   private record Client(Path directory, BooleanSupplier cutOff, BooleanSupplier diskFull) {}
@@ -58,6 +59,18 @@ public final class SwitchedEngine implements JournalEngine {
     String location = "switched://" + UUID.randomUUID();
     CLIENTS.put(location, new Client(directory, cutOff, diskFull));
     return location;
+  }
+
+  /** Makes a client's session end as after {@code kill -9}, whenever the client is closed. */
+  public static void markKilled(String location) {
+    KILLED.add(location);
+  }
+
+  /** Releases a session's lock, and neither records its end nor deletes its files. */
+  private static void abandon(Session session) throws ReflectiveOperationException {
+    Method end = session.getClass().getDeclaredMethod("end", Runnable.class);
+    end.setAccessible(true);
+    end.invoke(session, (Runnable) () -> {});
   }
 
   /** Writes the heartbeat of a client's only agent. */
@@ -126,6 +139,12 @@ public final class SwitchedEngine implements JournalEngine {
       Object target, Method method, Object @Nullable [] arguments, String location, Client client)
       throws Throwable {
     if (isHeartbeat(method, arguments)) {
+      return null;
+    }
+    if (target instanceof Session session
+        && KILLED.contains(location)
+        && Set.of("end", "close").contains(method.getName())) {
+      abandon(session);
       return null;
     }
     if (WRITES.contains(method.getName())

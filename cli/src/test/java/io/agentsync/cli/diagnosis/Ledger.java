@@ -1,0 +1,152 @@
+package io.agentsync.cli.diagnosis;
+
+import io.agentsync.cli.diagnosis.RandomProgram.Meet;
+import io.agentsync.model.ManualTime;
+import io.agentsync.model.SyncOutcome;
+import io.agentsync.model.SyncResult;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * What the agents of a program's latest start have done and seen, kept outside the store. The clock
+ * advances before each step, so the times also give the order.
+ */
+final class Ledger {
+
+  /**
+   * What a call has returned.
+   *
+   * @param payloads the number of the start from which each agent has arrived
+   */
+  record Result(SyncOutcome outcome, Map<String, Integer> payloads, boolean late) {
+
+    static Result of(SyncResult result) {
+      Map<String, Integer> payloads = new TreeMap<>();
+      result.payloads().forEach((agent, start) -> payloads.put(agent, ((Number) start).intValue()));
+      return new Result(result.outcome(), payloads, result.late());
+    }
+
+    static Result of(JsonNode json) {
+      Map<String, Integer> payloads = new TreeMap<>();
+      json.get("payloads").forEachEntry((agent, start) -> payloads.put(agent, start.asInt()));
+      return new Result(
+          SyncOutcome.valueOf(json.get("outcome").asString()),
+          payloads,
+          json.get("late").asBoolean());
+    }
+  }
+
+  /** One call at a barrier. It has no result if it was interrupted or killed. */
+  static final class Entry {
+    final PlayedAgent agent;
+    final Meet barrier;
+    final Instant arrived;
+    volatile Instant left = Instant.MAX;
+    volatile @Nullable Result result;
+    volatile boolean killed;
+
+    private Entry(PlayedAgent agent, Meet barrier, Instant arrived) {
+      this.agent = agent;
+      this.barrier = barrier;
+      this.arrived = arrived;
+    }
+
+    void leave(Instant now, boolean byKill) {
+      killed = byKill;
+      left = now;
+    }
+
+    boolean isDeadAt(Instant time) {
+      return killed && !left.isAfter(time);
+    }
+
+    /** A late or refused call leaves no arrival. */
+    boolean hasArrived() {
+      Result known = result;
+      return known == null || !(known.late() || known.outcome() == SyncOutcome.MISMATCH);
+    }
+
+    boolean got(SyncOutcome outcome) {
+      Result known = result;
+      return known != null && known.outcome() == outcome;
+    }
+
+    @Override
+    public String toString() {
+      return "%s (%s) of start %d %s, from %s to %s, and gets %s"
+          .formatted(agent.name, agent.script.style(), agent.start, barrier, arrived, left, result);
+    }
+  }
+
+  private final ManualTime time;
+  private final List<Instant> moments = new ArrayList<>();
+  private final List<Entry> entries = new CopyOnWriteArrayList<>();
+  private final List<String> warnings = new CopyOnWriteArrayList<>();
+  private int start;
+
+  Ledger(ManualTime time) {
+    this.time = time;
+  }
+
+  void beginStart() {
+    start++;
+    moments.clear();
+    entries.clear();
+    warnings.clear();
+  }
+
+  int start() {
+    return start;
+  }
+
+  Instant now() {
+    return time.now().wall();
+  }
+
+  void advance(Duration pause) {
+    time.advance(pause);
+    moments.add(now());
+  }
+
+  /** Returns each time that the clock has shown. */
+  List<Instant> moments() {
+    return moments;
+  }
+
+  Entry arrive(PlayedAgent agent, Meet barrier) {
+    Entry entry = new Entry(agent, barrier, now());
+    entries.add(entry);
+    return entry;
+  }
+
+  List<String> syncIds() {
+    return entries.stream().map(it -> it.barrier.syncId()).distinct().toList();
+  }
+
+  List<Entry> callsAt(String syncId) {
+    return entries.stream().filter(it -> it.barrier.syncId().equals(syncId)).toList();
+  }
+
+  void readLogLine(String line) {
+    if (line.contains("If you restarted the whole team")) {
+      warnings.add(line);
+    }
+  }
+
+  /**
+   * Returns the warnings that a killed agent's arrival still counts. A line about several sync
+   * points only repeats such a warning in a cause.
+   */
+  List<String> warningsAt(String syncId) {
+    return warnings.stream()
+        .filter(it -> syncIds().stream().filter(it::contains).toList().equals(List.of(syncId)))
+        .toList();
+  }
+}

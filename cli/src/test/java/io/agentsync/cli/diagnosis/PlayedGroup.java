@@ -1,0 +1,63 @@
+package io.agentsync.cli.diagnosis;
+
+import io.agentsync.Agents;
+import io.agentsync.SynchronizedAgent;
+import io.agentsync.cli.diagnosis.PlayedAgent.Call;
+import io.agentsync.cli.diagnosis.PlayedAgent.End;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
+
+/** The call of {@link Agents#executeAll} for those agents of one run that have its style. */
+final class PlayedGroup {
+
+  private final List<PlayedAgent> members;
+  private final List<SynchronizedAgent> executed = new ArrayList<>();
+  private final Thread caller = new Thread(new FutureTask<>(() -> Agents.executeAll(executed)));
+
+  PlayedGroup(List<PlayedAgent> agents) {
+    members = agents.stream().filter(PlayedAgent::isInGroup).toList();
+  }
+
+  void start() {
+    members.forEach(it -> executed.add(it.startInGroup()));
+    caller.start();
+  }
+
+  void interrupt() {
+    caller.interrupt();
+  }
+
+  /**
+   * Returns false while the call is about to return, or to end a wait, which it does in real time.
+   */
+  boolean isSettled() {
+    if (members.stream().allMatch(it -> it.finished)) {
+      return !caller.isAlive();
+    }
+    return members.stream().noneMatch(PlayedGroup::hasThrown)
+        || members.stream().noneMatch(this::hasHopelessWait);
+  }
+
+  private boolean hasHopelessWait(PlayedAgent waiter) {
+    return waiter.lanes().stream()
+        .flatMap(it -> Stream.ofNullable(it.call))
+        .anyMatch(it -> isHopeless(it, waiter));
+  }
+
+  private boolean isHopeless(Call call, PlayedAgent waiter) {
+    Set<String> team = call.barrier().team();
+    long gone =
+        members.stream()
+            .filter(it -> team.contains(it.name))
+            .filter(it -> it.finished || (hasThrown(it) && !waiter.cleaningUp))
+            .count();
+    return team.size() - gone < call.barrier().atLeast().orElse(team.size());
+  }
+
+  private static boolean hasThrown(PlayedAgent member) {
+    return member.end == End.FAILED || member.end == End.STOPPED;
+  }
+}
