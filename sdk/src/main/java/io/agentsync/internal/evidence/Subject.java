@@ -146,6 +146,9 @@ public record Subject(
                             Optional.of(gather),
                             Map.of())));
       }
+      if (generation instanceof Barrier barrier) {
+        barrier.supersededArrivals().forEach(it -> see.accept(it.agent(), it.at()));
+      }
       generation
           .missing()
           .forEach(agent -> generation.left(agent).ifPresent(at -> see.accept(agent, at)));

@@ -343,9 +343,9 @@ public final class Barrier extends Generation {
     return superseded && (open() || deserted);
   }
 
-  /** Returns how many arrivals a new start has withdrawn. */
-  public int supersededArrivals() {
-    return supersededArrivals.size();
+  /** Returns the arrivals that a new start has withdrawn. */
+  public Collection<Arrive> supersededArrivals() {
+    return Collections.unmodifiableCollection(supersededArrivals.values());
   }
 
   /** Returns the arrival with an operation ID, if a new start has withdrawn it (SP-26). */

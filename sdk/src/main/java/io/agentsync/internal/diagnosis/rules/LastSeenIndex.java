@@ -4,6 +4,7 @@ import io.agentsync.internal.diagnosis.facts.Facts;
 import io.agentsync.internal.diagnosis.facts.Spellings;
 import io.agentsync.internal.diagnosis.reason.LastSign;
 import io.agentsync.internal.diagnosis.reason.RootCause;
+import io.agentsync.internal.syncpoint.Barrier;
 import io.agentsync.internal.syncpoint.Caller;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Gather;
@@ -241,6 +242,11 @@ public final class LastSeenIndex {
 
     boolean isWithdrawalOf(String agent) {
       return generation.filter(it -> !it.waiting().contains(agent)).isPresent();
+    }
+
+    /** Returns whether a new start has withdrawn it, so the agent has not given up (SP-26). */
+    boolean isSupersededFor(String agent) {
+      return generation.filter(it -> it instanceof Barrier && !it.hasSeen(agent)).isPresent();
     }
 
     boolean isWaitOf(String agent, Instant horizon) {

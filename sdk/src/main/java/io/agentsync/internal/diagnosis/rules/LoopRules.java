@@ -17,7 +17,6 @@ import io.agentsync.internal.diagnosis.rules.LastSeenIndex.LastSeen;
 import io.agentsync.internal.syncpoint.Caller;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Generation;
-import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Severity;
@@ -279,9 +278,7 @@ public record LoopRules(LastSeenIndex lastSeenIndex, Instant horizon) {
     Optional<String> session = lastPass(agent, cycle).flatMap(Pass::session);
     return session.isPresent()
         && lastSeenIndex.lastArrival(agent, horizon).flatMap(LastSeen::generation).stream()
-            .flatMap(it -> it.claims().stream())
-            .filter(claim -> claim.agent().equals(agent))
-            .map(Arrive::session)
+            .map(it -> it.sessionOf(agent))
             .anyMatch(session::equals);
   }
 

@@ -151,6 +151,7 @@ record MissingAgent(
   /** Returns the agent's last wait, if that has failed and still says where the agent is. */
   Optional<LastSeen> lastFailure() {
     return lastWait()
+        .filter(seen -> !seen.isSupersededFor(id))
         .filter(seen -> seen.endBy(horizon).filter(end -> !end.outcome().success()).isPresent())
         .filter(seen -> present().includes(seen.generation().orElseThrow()));
   }

@@ -67,10 +67,10 @@ final class FreshStart {
   void resumeCutOff() {
     for (Generation generation : journal.state().generations()) {
       if (generation instanceof Barrier barrier
-          && barrier.supersededArrivals() > 0
-          && barrier.supersededArrivals() != handled.getOrDefault(barrier, 0)) {
+          && !barrier.supersededArrivals().isEmpty()
+          && barrier.supersededArrivals().size() != handled.getOrDefault(barrier, 0)) {
         operations.all().forEach(call -> resumeIfSuperseded(call, barrier));
-        handled.put(barrier, barrier.supersededArrivals());
+        handled.put(barrier, barrier.supersededArrivals().size());
       }
     }
   }
