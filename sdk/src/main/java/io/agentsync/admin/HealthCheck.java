@@ -155,8 +155,12 @@ public record HealthCheck(
     for (Explanation each :
         leftBehind.others(Explanation.stillRelevant(found.explanations(), found.points()))) {
       Severity severity = severity(each);
-      // In a job, only the members of a team are expected to restart after a clean stop.
       WaitStatus wait = waits.get(new ScopedName(each.cause().syncId(), each.scope()));
+      if (wait != null && wait.status().open() && each.hasWithdrawnFrom(wait)) {
+        // A declared generation is ready again, so only the agent has a problem.
+        continue;
+      }
+      // In a job, only the members of a team are expected to restart after a clean stop.
       boolean justStopped =
           hasJustStopped(each.stoppedAt())
               && (!each.scope().isJob() || (wait != null && wait.phase().isPresent()));

@@ -71,7 +71,13 @@ final class Incidents {
     waits.stream()
         .filter(it -> endedAt.isEmpty() && isDeserted(it, problem))
         .forEach(it -> blamed.addAll(it.status().missing()));
-    return new Incident(problem, problem.scope(), marks, blamed, endedAt, errors, culprits);
+    boolean withdrawn =
+        problem
+            .explanation()
+            .filter(it -> waits.stream().allMatch(it::hasWithdrawnFrom))
+            .isPresent();
+    return new Incident(
+        problem, problem.scope(), marks, blamed, endedAt, errors, culprits, withdrawn);
   }
 
   /** A failed attempt at a phase keeps its culprits, which may have been reported elsewhere. */

@@ -181,14 +181,19 @@ final class ChangeDetector {
     }
     Set<String> withdrawn = difference(old.arrived(), current.arrived());
     if (!withdrawn.isEmpty()) {
-      Text words = Text.format("%s withdrew (%s)", names(withdrawn), ModelFields.arrivals(current));
+      Text why = failedCall(wait).map(it -> Text.of(": ", it)).orElse(Text.EMPTY);
+      Text words =
+          Text.format("%s withdrew (%s)%s", names(withdrawn), ModelFields.arrivals(current), why);
       add(Kind.WITHDREW, wait, withdrawn, words);
     }
   }
 
   private void found(WaitStatus wait) {
     SyncStatus point = wait.status();
-    Text missing = point.open() ? missing(", waiting for ", wait) : Text.EMPTY;
+    Text missing =
+        Text.of(
+            point.open() ? missing(", waiting for ", wait) : Text.EMPTY,
+            failedCall(wait).map(it -> Text.of(": ", it)).orElse(Text.EMPTY));
     String state = SyncPointMark.of(wait, at).word(point);
     add(
         Kind.FOUND,
@@ -256,8 +261,16 @@ final class ChangeDetector {
             point.startedAt().isPresent() ? " after " + TimeText.length(point.waited()) : "",
             deserted ? "" : missing(" without ", wait),
             point.actor().map(actor -> Text.of(", by ", Text.agent(actor))).orElse(Text.EMPTY),
-            reason.map(it -> Text.of(": ", it)).orElse(Text.EMPTY));
+            failedCall(wait).or(() -> reason).map(it -> Text.of(": ", it)).orElse(Text.EMPTY));
     add(Kind.ENDED, wait, Set.of(), Text.of(words, unseen(wait, unseen)));
+  }
+
+  /** Returns why {@code executeAll} has ended a wait, which its reason does not say. */
+  private Optional<Text> failedCall(WaitStatus wait) {
+    return after.survey().explanations().stream()
+        .filter(it -> it.hasWithdrawnFrom(wait) && after.survey().points().contains(wait))
+        .findFirst()
+        .map(it -> it.words().message());
   }
 
   private void add(Kind kind, WaitStatus wait, Set<String> agents, CharSequence words) {

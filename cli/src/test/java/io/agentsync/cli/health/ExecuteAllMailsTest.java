@@ -34,6 +34,9 @@ class ExecuteAllMailsTest {
 
   private static final Set<String> TEAM = Set.of("alice", "bob", "carol");
 
+  private static final Map<String, String> DRAFTS =
+      Map.of("", "drafted", "nightly", "edited", "monday", "checked");
+
   @TempDir private Path directory;
 
   /** Bob is the one who fails, once the others are waiting for him. */
@@ -55,7 +58,9 @@ class ExecuteAllMailsTest {
     @Override
     protected Map<String, Object> run() throws Exception {
       if (!fails) {
-        return Map.of("met", meet("drafted", TEAM).orThrow().success());
+        // The same failure at the same ID is mailed only once for all jobs and runs.
+        String id = DRAFTS.get(sync.admin().scope().run().orElse(""));
+        return Map.of("met", meet(id, TEAM).orThrow().success());
       }
       while (sync.listActiveSyncPoints().stream()
           .noneMatch(it -> it.open() && it.arrived().size() == 2)) {

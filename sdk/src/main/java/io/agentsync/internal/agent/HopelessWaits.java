@@ -5,8 +5,6 @@ import io.agentsync.internal.agent.GroupFailures.Kind;
 import io.agentsync.internal.agent.GroupMember.Stage;
 import io.agentsync.internal.diagnosis.FailedWaits;
 import io.agentsync.internal.diagnosis.reason.RootCause;
-import io.agentsync.internal.diagnosis.rules.FailedBlockRules;
-import io.agentsync.internal.registry.AgentFailure;
 import io.agentsync.internal.session.StoreSession;
 import io.agentsync.internal.session.SyncFuture;
 import io.agentsync.internal.synchronizer.ScopeContext;
@@ -32,12 +30,14 @@ import org.jspecify.annotations.Nullable;
 final class HopelessWaits {
 
   private final List<GroupMember> members;
+  private final WithdrawalReasons reasons;
 
   /** The agents that this class has withdrawn from each sync point. They did arrive there. */
   private final Map<JournalName, Set<String>> withdrawnAt = new ConcurrentHashMap<>();
 
   HopelessWaits(List<GroupMember> members) {
     this.members = members;
+    this.reasons = new WithdrawalReasons(members);
   }
 
   /**
@@ -53,6 +53,7 @@ final class HopelessWaits {
         continue;
       }
       for (SyncFuture wait : session.waitsOf(context.scope(), member.name)) {
+        reasons.attach(wait, failure);
         if ((member.hasThrown() && cleanupsAreLate)
             || wait.isHopelessWithout(goneFor(member, context, cleanupsAreLate))) {
           Set<String> withdrawn =
@@ -88,10 +89,15 @@ final class HopelessWaits {
     String reason = failure.agent() + " was stopped";
     Optional<Cause> cause = Optional.empty();
     if (failure.kind() != Kind.CONSEQUENCE) {
-      AgentFailure thrown = Failures.ofBlock(failure.thrown(), context.run());
+      reason =
+          failure.agent() + " threw " + Failures.ofBlock(failure.thrown(), context.run()).error();
+    }
+    if (failure.kind() == Kind.FAILED_WAIT) {
+      // The agent that has thrown may have been punctual.
+      cause = Failures.failedWait(failure.thrown()).flatMap(SyncResult::cause);
+    } else if (failure.kind() == Kind.OWN) {
       Instant now = context.time().now().wall();
-      RootCause root = FailedBlockRules.cause(failure.agent(), thrown, now, Optional.empty());
-      reason = failure.agent() + " threw " + thrown.error();
+      RootCause root = WithdrawalReasons.ofException(failure, context);
       cause =
           Optional.of(
               FailedWaits.ofCall(root, result, context.scope(), now)

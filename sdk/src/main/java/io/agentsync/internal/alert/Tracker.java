@@ -153,6 +153,10 @@ public final class Tracker {
     if (!incident.isEvent()) {
       return !changes.isEmpty();
     }
+    if (novelty == Novelty.NEW && incident.withdrawn() && !incident.culprits().isEmpty()) {
+      // A check may have found the failed agent before its teammates had arrived.
+      novelty = Novelty.ANNOUNCED;
+    }
     return novelty == Novelty.NEW
         || (novelty == Novelty.ANNOUNCED && culprits(incident).anyMatch(changes::containsKey));
   }

@@ -314,7 +314,13 @@ public final class SyncRecordCodec {
   /** Earlier versions skip this field, so a bad value must not make the withdrawal invalid. */
   private static Optional<WithdrawalReason> withdrawalReason(FieldReader in)
       throws DamagedRecordException {
-    return in.find("because") instanceof Map<?, ?> fields && "restart".equals(fields.get("kind"))
+    if (!(in.find("because") instanceof Map<?, ?> fields)) {
+      return Optional.empty();
+    }
+    if ("failure".equals(fields.get("kind"))) {
+      return CauseCodec.read(FieldReader.of(fields)).map(WithdrawalReason.Failure::new);
+    }
+    return "restart".equals(fields.get("kind"))
         ? Optional.of(WithdrawalReason.RESTART)
         : Optional.empty();
   }
@@ -332,6 +338,9 @@ public final class SyncRecordCodec {
       out.put("claim", it.claim()).put("agent", it.agent());
       if (it.isAfterRestart()) {
         out.begin("because").put("kind", "restart").end();
+      } else if (it.because().orElse(null) instanceof WithdrawalReason.Failure failure) {
+        CauseCodec.write(out.begin("because").put("kind", "failure"), Optional.of(failure.cause()))
+            .end();
       }
       out.at(it.at());
     } else if (record instanceof Excuse it) {

@@ -11,6 +11,7 @@ import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.Busy;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Canceled;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Outage;
+import io.agentsync.internal.diagnosis.rules.JournalCauses;
 import io.agentsync.internal.diagnosis.rules.LatecomerRules;
 import io.agentsync.internal.diagnosis.rules.UnknownAgentRules;
 import io.agentsync.internal.diagnosis.text.CauseText;
@@ -18,7 +19,9 @@ import io.agentsync.internal.diagnosis.text.DeadArrivals;
 import io.agentsync.internal.diagnosis.text.OtherAgentsText;
 import io.agentsync.internal.diagnosis.text.Remedies;
 import io.agentsync.internal.diagnosis.text.TeamChange;
+import io.agentsync.internal.syncpoint.Barrier;
 import io.agentsync.internal.syncpoint.End;
+import io.agentsync.internal.syncpoint.FailedCall;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.internal.syncpoint.Generation;
@@ -41,6 +44,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,6 +67,7 @@ public final class FailedWaits {
    * @param uncollected whether it is a gather whose outcome no lead has received (G-9)
    * @param nextAttempt what repeats it, if it is a gather in a job
    * @param renewed whether it is a gather whose lead was renewing the deadline (G-16)
+   * @param withdrawn whether {@code executeAll} has ended it
    */
   public record Failure(
       SyncStatus point,
@@ -72,7 +77,8 @@ public final class FailedWaits {
       CauseText.Occasion occasion,
       boolean uncollected,
       Action nextAttempt,
-      boolean renewed) {
+      boolean renewed,
+      boolean withdrawn) {
 
     public Failure {
       root = occasion == CauseText.Occasion.ENDED_BARRIER ? root : root.inGather(point.syncId());
@@ -82,7 +88,8 @@ public final class FailedWaits {
       RootCause all =
           OtherAgentsText.withAllFailures(
               root, same.stream().map(Failure::root).toList(), List.of());
-      return new Failure(point, scope, due, all, occasion, uncollected, nextAttempt, renewed);
+      return new Failure(
+          point, scope, due, all, occasion, uncollected, nextAttempt, renewed, withdrawn);
     }
 
     boolean gather() {
@@ -115,7 +122,8 @@ public final class FailedWaits {
                   GatherSnapshot.status(syncId, scope.run(), gather, end.at()),
                   gather.isInProgram())
               : new Action.Manual(),
-          ended.asGather().flatMap(Gather::eachWithin).isPresent());
+          ended.asGather().flatMap(Gather::eachWithin).isPresent(),
+          ended instanceof Barrier barrier && barrier.withdrawn());
     }
 
     /** Returns the cause as its agents get it: without the outcome, which they know. */
@@ -173,7 +181,14 @@ public final class FailedWaits {
   /** Returns the causes of failures for an observer, merging failures that share a cause. */
   public static List<Explanation> explain(List<Failure> failures) {
     Map<Object, List<Failure>> together = new LinkedHashMap<>();
-    for (Failure each : failures) {
+    Map<Object, Failure> origins = new HashMap<>();
+    for (Failure failure :
+        failures.stream().sorted(Comparator.comparing(Failure::withdrawn)).toList()) {
+      // A wait that executeAll has ended is part of the failure that has led to it.
+      Failure origin =
+          origins.computeIfAbsent(
+              List.of(failure.root().key(), failure.root().agents()), its -> failure);
+      Failure each = failure.withdrawn() ? origin : failure;
       together
           .computeIfAbsent(
               List.of(
@@ -184,7 +199,7 @@ public final class FailedWaits {
                   each.uncollected(),
                   each.nextAttempt()),
               its -> new ArrayList<>())
-          .add(each);
+          .add(failure);
     }
     return together.values().stream().map(FailedWaits::merged).toList();
   }
@@ -200,12 +215,17 @@ public final class FailedWaits {
       blocked.addAll(failure.point().arrived());
     }
     blocked.removeAll(first.agents());
-    String were = some(syncIds) + (syncIds.size() == 1 ? " was " : " were ");
+    Set<String> alike = new TreeSet<>();
+    same.stream()
+        .map(Failure::point)
+        .filter(it -> it.outcome().equals(point.outcome()))
+        .forEach(it -> alike.add(it.syncId()));
+    String were = some(alike) + (alike.size() == 1 ? " was " : " were ");
     String end =
         switch (point.outcome().orElseThrow()) {
-          case TIMED_OUT -> some(syncIds) + " timed out";
-          case AGENT_LOST -> some(syncIds) + " ended early";
-          default -> same.get(0).gather() ? some(syncIds) + " failed" : were + "aborted";
+          case TIMED_OUT -> some(alike) + " timed out";
+          case AGENT_LOST -> some(alike) + " ended early";
+          default -> same.get(0).gather() ? some(alike) + " failed" : were + "aborted";
         };
     List<Advice> remedies = new ArrayList<>(own.advice());
     if (same.get(0).occasion() != CauseText.Occasion.AWAITING_RERUN) {
@@ -237,6 +257,19 @@ public final class FailedWaits {
     return Explanation.of(cause, words, own.scope(), remedies, own.key() + syncIds)
         .withGist(own.gist())
         .withStop(own.stoppedAt());
+  }
+
+  /** Explains a declared generation that is ready again because {@code executeAll} has failed. */
+  public static Optional<Explanation> ofReadyAgain(String syncId, Scope scope, Generation ready) {
+    FailedCall call = ready.failedCall().orElse(null);
+    if (call == null || ready.state() != SyncState.READY) {
+      return Optional.empty();
+    }
+    RootCause root = JournalCauses.ofFailedCall(syncId, ready).orElseThrow();
+    Instant at = call.at().wall();
+    CauseText text =
+        new CauseText(root, Severity.ERROR, scope, at, CauseText.Occasion.ENDED_BARRIER);
+    return Optional.of(cause(text, root.agents(), call.agents(), syncId, Optional.of(at)));
   }
 
   /** Explains a timeout from its journal alone, when there was no time to read anything else. */

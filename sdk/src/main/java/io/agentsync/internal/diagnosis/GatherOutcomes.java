@@ -287,7 +287,8 @@ public record GatherOutcomes(GatherSnapshot gather, Scope scope, Audience audien
         Failure.ofAttempt(gather.reopened()),
         !gather.status().collected(),
         nextAttempt(),
-        gather.renewed());
+        gather.renewed(),
+        false);
   }
 
   private SyncStatus point() {

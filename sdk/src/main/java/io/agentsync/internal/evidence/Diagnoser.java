@@ -173,8 +173,23 @@ public final class Diagnoser {
         new ArrayList<>(AbandonedGathers.withoutAlarms(causes, abandoned, inProgram()));
     for (Subject subject : subjects) {
       all.addAll(lostLead(subject));
+      readyAgain(subject).filter(this::isStillFailed).ifPresent(all::add);
     }
     return all.isEmpty() ? all : AbandonedGathers.withoutAlarms(all, harmless(), inProgram());
+  }
+
+  private static Optional<Explanation> readyAgain(Subject subject) {
+    return subject
+        .newest()
+        .flatMap(it -> FailedWaits.ofReadyAgain(subject.name().id(), subject.scope(), it));
+  }
+
+  /** No cleanup removes a generation that is ready, so its failure lasts as long as its agent's. */
+  private boolean isStillFailed(Explanation failure) {
+    Instant at = failure.cause().since().orElseThrow();
+    return failure.cause().agents().stream()
+        .flatMap(it -> agents.agent(it).stream())
+        .anyMatch(it -> Facts.hasFailed(it) && !it.registeredAt().isAfter(at));
   }
 
   /** Finds the causes at the sync points that are open or damaged. */
@@ -274,6 +289,7 @@ public final class Diagnoser {
     // Failures with one cause are listed as one, but each has its own evidence.
     List<Explanation> own =
         new ArrayList<>(FailedWaits.explain(failure(subject.decisive()).stream().toList()));
+    readyAgain(subject).ifPresent(own::add);
     causes.stream().filter(it -> !it.cause().over()).forEach(own::add);
     WaitDiagnosis found =
         Diagnosis.of(

@@ -5,6 +5,7 @@ import static io.agentsync.internal.history.RecordExplainer.Explanation.ignored;
 import static io.agentsync.model.text.Phrases.time;
 
 import io.agentsync.internal.diagnosis.reason.StoredReasons;
+import io.agentsync.internal.diagnosis.text.CauseText;
 import io.agentsync.internal.syncpoint.CompletionRule;
 import io.agentsync.internal.syncpoint.Deadline;
 import io.agentsync.internal.syncpoint.Gather;
@@ -27,8 +28,11 @@ import io.agentsync.internal.syncpoint.SyncRecord.Mismatch;
 import io.agentsync.internal.syncpoint.SyncRecord.Removed;
 import io.agentsync.internal.syncpoint.SyncRecord.Timeout;
 import io.agentsync.internal.syncpoint.SyncRecord.Withdraw;
+import io.agentsync.internal.syncpoint.WithdrawalReason;
 import io.agentsync.model.ArrivalStatus;
+import io.agentsync.model.Severity;
 import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.Text;
 import java.util.Collection;
 import java.util.Optional;
@@ -193,6 +197,16 @@ record RecordExplainer(SyncPoint point) {
     }
     if (arrived && record.isAfterRestart()) {
       return effect("withdrawn, because its process had died and the team was restarted");
+    }
+    if (arrived && record.because().orElse(null) instanceof WithdrawalReason.Failure failure) {
+      CauseText cause =
+          new CauseText(
+              StoredReasons.read(failure.cause()),
+              Severity.ERROR,
+              Scope.NONE,
+              record.at().wall(),
+              CauseText.Occasion.ENDED_BARRIER);
+      return effect(Text.of("withdrawn by executeAll, because ", cause.message()));
     }
     if (arrived) {
       return effect(

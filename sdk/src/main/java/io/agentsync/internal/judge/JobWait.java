@@ -125,7 +125,11 @@ public record JobWait(
 
   private boolean isWithdrawn() {
     return generation
-        .filter(it -> it instanceof Barrier barrier && barrier.withdrawn())
+        .filter(
+            it ->
+                it instanceof Barrier barrier
+                    && barrier.withdrawn()
+                    && barrier.failedCall().isEmpty())
         .isPresent();
   }
 

@@ -10,6 +10,7 @@ import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.JoinOperation.FindGeneration;
 import io.agentsync.internal.syncpoint.JoinRequest;
 import io.agentsync.internal.syncpoint.SyncPoint;
+import io.agentsync.internal.syncpoint.WithdrawalReason;
 import io.agentsync.journal.JournalName;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Moment;
@@ -33,6 +34,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -71,6 +73,7 @@ public final class SyncFuture extends AwaitedFuture<SyncResult>
   private volatile @Nullable Runnable completion;
   private volatile @Nullable Runnable instead;
   private volatile @Nullable UnaryOperator<SyncResult> abandoned;
+  private volatile @Nullable LongFunction<Optional<WithdrawalReason>> reasons;
 
   /**
    * The only thread that waits in {@link Notifications#await}; null if this is not a blocking call.
@@ -217,6 +220,16 @@ public final class SyncFuture extends AwaitedFuture<SyncResult>
       abandoned = failure;
       beginWithdrawal();
     }
+  }
+
+  /** Sets the reason to record if the arrival is withdrawn, given the number of its generation. */
+  public void explainWithdrawal(LongFunction<Optional<WithdrawalReason>> reason) {
+    reasons = reason;
+  }
+
+  @Override
+  public Optional<WithdrawalReason> reasonToLeave(long generation) {
+    return Optional.ofNullable(reasons).flatMap(it -> it.apply(generation));
   }
 
   @Override

@@ -21,6 +21,7 @@ import io.agentsync.model.text.WaitKind;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -52,6 +53,7 @@ public final class Barrier extends Generation {
   private Set<String> lostAgents = Set.of();
   private boolean deserted;
   private boolean superseded;
+  private @Nullable FailedCall failedCall;
 
   /** Creates the generation that comes next at a sync point. */
   Barrier(SyncPoint point, String nonce, Spec spec, boolean declared, Moment openedAt) {
@@ -81,6 +83,9 @@ public final class Barrier extends Generation {
       note(mismatchOf(record, view));
     } else if (claims.add(record)) {
       superseded = false;
+      if (failedCall != null && failedCall.isRetriedBy(record.agent())) {
+        failedCall = null;
+      }
       attempt.note(record, view);
       deadlines.arrived(record);
       applyRule(record.op(), record.at(), Optional.empty());
@@ -111,15 +116,13 @@ public final class Barrier extends Generation {
     if (withdrawn == null) {
       return;
     }
-    if (record.isAfterRestart()) {
-      superseded = true;
-      supersededArrivals.put(withdrawn.op(), withdrawn);
-    } else {
-      superseded = false;
-      withdrawals.put(withdrawn.agent(), record.at());
-    }
+    noteReason(record, withdrawn);
     if (!claims.empty()) {
       applyRule(record.op(), record.at(), Optional.empty());
+      return;
+    }
+    if (!declared && failedCall != null) {
+      endWith(failedCall, record);
       return;
     }
     deadlines.allWithdrawn();
@@ -129,6 +132,43 @@ public final class Barrier extends Generation {
           Optional.of(superseded ? "the team was restarted" : "everyone withdrew");
       end = new End(SyncOutcome.ABORTED, reason, Optional.empty(), record.op(), record.at());
     }
+  }
+
+  private void noteReason(Withdraw record, Arrive withdrawn) {
+    superseded = record.isAfterRestart();
+    if (superseded) {
+      supersededArrivals.put(withdrawn.op(), withdrawn);
+      failedCall = null;
+      return;
+    }
+    withdrawals.put(withdrawn.agent(), record.at());
+    if (record.because().orElse(null) instanceof WithdrawalReason.Failure failure) {
+      if (failedCall == null || !failedCall.cause().equals(failure.cause())) {
+        failedCall = new FailedCall(failure.cause(), record.at());
+      }
+      failedCall.add(withdrawn);
+    }
+  }
+
+  /**
+   * Ends as any generation that everyone has left, but keeps the cause and the arrivals for
+   * reports. Their callers still find them withdrawn.
+   */
+  private void endWith(FailedCall call, Withdraw last) {
+    deserted = true;
+    finalPayloads = Map.of();
+    call.arrivals().stream()
+        .sorted(Comparator.comparing(it -> it.at().wall()))
+        .forEach(claims::add);
+    end =
+        new End(
+            SyncOutcome.ABORTED,
+            Optional.of("executeAll ended the wait after a failure"),
+            Optional.empty(),
+            last.op(),
+            last.at(),
+            Optional.of(call.cause()),
+            last.at().wall());
   }
 
   @Override
@@ -336,6 +376,11 @@ public final class Barrier extends Generation {
   /** Returns whether it has ended because all its arrivals were withdrawn (SP-6). */
   public boolean withdrawn() {
     return deserted;
+  }
+
+  @Override
+  public Optional<FailedCall> failedCall() {
+    return completed() ? Optional.empty() : Optional.ofNullable(failedCall);
   }
 
   @Override

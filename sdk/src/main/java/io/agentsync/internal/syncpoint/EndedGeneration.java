@@ -29,9 +29,11 @@ public record EndedGeneration(
 
   static EndedGeneration of(Generation generation) {
     End end = generation.end().orElseThrow();
+    // The arrivals that a failed call has left for reports must not decide any outcome.
+    boolean withdrawn = generation instanceof Barrier barrier && barrier.withdrawn();
     Map<String, Moment> elsewhere = new HashMap<>();
     for (Arrive arrival : generation.claims()) {
-      if (!arrival.at().comparableWith(end.at())) {
+      if (!withdrawn && !arrival.at().comparableWith(end.at())) {
         arrival.session().ifPresent(session -> elsewhere.put(session, arrival.at()));
       }
     }
@@ -41,7 +43,7 @@ public record EndedGeneration(
         generation.spec(),
         end.outcome(),
         end.at(),
-        generation.arrived(),
+        withdrawn ? Set.of() : generation.arrived(),
         Map.copyOf(elsewhere),
         generation.isSuperseded());
   }

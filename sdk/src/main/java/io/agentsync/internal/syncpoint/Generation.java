@@ -162,6 +162,14 @@ public abstract sealed class Generation permits Barrier, Gather {
     return false;
   }
 
+  /**
+   * Returns the failure for which agents have been withdrawn, unless they are back or it has
+   * completed.
+   */
+  public Optional<FailedCall> failedCall() {
+    return Optional.empty();
+  }
+
   /** Returns the session of an agent's latest arrival. */
   public Optional<String> sessionOf(String agent) {
     return claims.latestOf(agent).flatMap(Arrive::session);

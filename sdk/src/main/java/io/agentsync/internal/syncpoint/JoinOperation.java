@@ -258,8 +258,20 @@ public interface JoinOperation extends WaitingOperation<SyncResult> {
   }
 
   /** Withdraws the arrival of a call that was given up. If the end came first, returns that. */
-  record WithdrawArrival(JoinRequest request, Arrive arrival, List<EndedGeneration> missed)
+  record WithdrawArrival(
+      JoinRequest request,
+      Arrive arrival,
+      List<EndedGeneration> missed,
+      Optional<WithdrawalReason> because)
       implements JoinOperation {
+
+    WithdrawArrival(JoinRequest request, Arrive arrival, List<EndedGeneration> missed) {
+      this(request, arrival, missed, Optional.empty());
+    }
+
+    public WithdrawArrival with(Optional<WithdrawalReason> reason) {
+      return new WithdrawArrival(request, arrival, missed, reason);
+    }
 
     @Override
     public Step<SyncResult> next(SyncPoint point, Moment now, String freshOp) {
@@ -290,7 +302,9 @@ public interface JoinOperation extends WaitingOperation<SyncResult> {
 
     private Step<SyncResult> withdraw(String op, String nonce, Moment now) {
       return new Step.Append<>(
-          new Withdraw(op, arrival.generation(), nonce, arrival.op(), request.agent(), now), this);
+          new Withdraw(
+              op, arrival.generation(), nonce, arrival.op(), request.agent(), because, now),
+          this);
     }
   }
 

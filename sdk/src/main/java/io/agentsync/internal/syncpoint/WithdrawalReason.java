@@ -7,4 +7,7 @@ public sealed interface WithdrawalReason {
 
   /** The arrival's process is dead, and its team has been started again (SP-26). */
   record Restart() implements WithdrawalReason {}
+
+  /** {@code executeAll} has ended the wait after a failure. This decides no outcome (SP-21). */
+  record Failure(CauseFacts cause) implements WithdrawalReason {}
 }

@@ -3,11 +3,14 @@ package io.agentsync.model.report;
 import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Remedy;
+import io.agentsync.model.SyncOutcome;
+import io.agentsync.model.SyncStatus;
 import io.agentsync.model.text.CauseTraits;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.Text;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -161,6 +164,20 @@ public record Explanation(
   /** Returns whether the cause affects a wait. */
   public boolean concerns(WaitStatus point) {
     return scope.equals(point.scope()) && cause.concerns(point.status());
+  }
+
+  /**
+   * Returns whether {@code executeAll} has ended a wait because of this failure. Any other abort of
+   * a barrier has an actor, or is caused by an agent that has arrived.
+   */
+  public boolean hasWithdrawnFrom(WaitStatus wait) {
+    SyncStatus status = wait.status();
+    return isFailure()
+        && concerns(wait)
+        && wait.gather().isEmpty()
+        && status.outcome().orElse(SyncOutcome.ABORTED) == SyncOutcome.ABORTED
+        && status.actor().isEmpty()
+        && Collections.disjoint(status.arrived(), cause.agents());
   }
 
   public List<Action> actions() {

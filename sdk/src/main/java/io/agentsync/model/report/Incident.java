@@ -18,6 +18,8 @@ import java.util.TreeSet;
  * @param errors further errors by agent, which the problem's message does not show
  * @param culprits the agents that are causing it or, after a failure, whose problem is still the
  *     same
+ * @param withdrawn whether {@code executeAll} has ended its waits, which adds nothing to the
+ *     failure of its culprits
  */
 public record Incident(
     HealthProblem problem,
@@ -26,7 +28,19 @@ public record Incident(
     Set<String> blamed,
     Optional<Instant> endedAt,
     Map<String, String> errors,
-    List<Culprit> culprits) {
+    List<Culprit> culprits,
+    boolean withdrawn) {
+
+  public Incident(
+      HealthProblem problem,
+      Scope run,
+      Set<String> marks,
+      Set<String> blamed,
+      Optional<Instant> endedAt,
+      Map<String, String> errors,
+      List<Culprit> culprits) {
+    this(problem, run, marks, blamed, endedAt, errors, culprits, false);
+  }
 
   /**
    * An agent that is causing a problem. Unlike the words of the problem, this stays the same for as
@@ -68,7 +82,7 @@ public record Incident(
   }
 
   public Incident with(Map<String, String> moreErrors, List<Culprit> otherCulprits) {
-    return new Incident(problem, run, marks, blamed, endedAt, moreErrors, otherCulprits);
+    return new Incident(problem, run, marks, blamed, endedAt, moreErrors, otherCulprits, withdrawn);
   }
 
   /** Returns whether agents are standing still now, although none is known to have crashed. */

@@ -55,6 +55,7 @@ public final class AbsentAgents {
           EarlierWaitRules::refused,
           GatherRules::endedInEarlierAttempt,
           FailedBlockRules::threw,
+          EarlierWaitRules::endedByItsCall,
           LatecomerRules::waitedInTurn,
           EarlierWaitRules::cameEarlier,
           UnknownAgentRules::atOtherSpelling,

@@ -7,6 +7,7 @@ import io.agentsync.internal.diagnosis.reason.NameList;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.NeverSeen;
 import io.agentsync.internal.diagnosis.rules.LastSeenIndex.LastSeen;
 import io.agentsync.internal.syncpoint.End;
+import io.agentsync.internal.syncpoint.FailedCall;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.model.CauseKind;
@@ -33,6 +34,26 @@ final class EarlierWaitRules {
                 agent.warning(
                     Refusal.of(
                         NameList.of(each.expected()), NameList.of(agent.here().required()))));
+  }
+
+  /**
+   * Applies if {@code executeAll} has ended the agent's last wait because of another agent, which
+   * is still down.
+   */
+  static Optional<Absence> endedByItsCall(MissingAgent agent) {
+    FailedCall call =
+        agent.lastSeen().flatMap(LastSeen::generation).flatMap(Generation::failedCall).orElse(null);
+    if (call == null
+        || !call.agents().contains(agent.id())
+        || agent.present().hasRegisteredSince(call.at().wall())
+        || agent.failure().isPresent()) {
+      return Optional.empty();
+    }
+    return call.cause().agents().stream()
+        .map(agent::other)
+        .filter(it -> !it.present().hasRegisteredSince(call.at().wall()))
+        .flatMap(it -> it.failure().stream())
+        .findFirst();
   }
 
   /** Applies if the agent was in the previous generation, which the waiting agents missed. */

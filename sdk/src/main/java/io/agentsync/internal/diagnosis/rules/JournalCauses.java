@@ -17,6 +17,7 @@ import io.agentsync.internal.diagnosis.text.OtherAgentsText;
 import io.agentsync.internal.syncpoint.Barrier;
 import io.agentsync.internal.syncpoint.CauseFacts.Wait;
 import io.agentsync.internal.syncpoint.End;
+import io.agentsync.internal.syncpoint.FailedCall;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.internal.syncpoint.Generation;
@@ -63,7 +64,26 @@ public final class JournalCauses {
     if (generation instanceof Gather gather) {
       return of(GatherSnapshot.of(syncId, Optional.empty(), gather, end.at()));
     }
-    return stored(generation).or(() -> ofBarrier((Barrier) generation, end));
+    Barrier barrier = (Barrier) generation;
+    return barrier.withdrawn()
+        ? ofFailedCall(syncId, barrier)
+        : stored(barrier).or(() -> ofBarrier(barrier, end));
+  }
+
+  /** Returns why {@code executeAll} has withdrawn agents, with the wait that they were in. */
+  public static Optional<RootCause> ofFailedCall(String syncId, Generation generation) {
+    FailedCall call = generation.failedCall().orElse(null);
+    if (call == null) {
+      return Optional.empty();
+    }
+    RootCause cause = StoredReasons.read(call.cause());
+    Set<String> missing = new HashSet<>(generation.missing());
+    missing.removeAll(call.agents());
+    boolean known = cause.waits().stream().anyMatch(it -> it.syncId().equals(syncId));
+    return Optional.of(
+        known || missing.isEmpty()
+            ? cause
+            : cause.leadingTo(new Wait(syncId, call.agents(), missing)));
   }
 
   /** Returns the cause of a gather's end. The workers that made success impossible come first. */
@@ -108,7 +128,7 @@ public final class JournalCauses {
   }
 
   /** Returns the cause of a wait's end, if it lies with agents and so can explain a later wait. */
-  static Optional<RootCause> passedOn(String syncId, Generation ended) {
+  public static Optional<RootCause> passedOn(String syncId, Generation ended) {
     Optional<RootCause> cause = of(syncId, ended);
     return (ended instanceof Gather
             ? cause.map(it -> it.inGather(syncId))

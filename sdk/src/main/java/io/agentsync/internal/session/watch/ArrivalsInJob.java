@@ -68,6 +68,13 @@ final class ArrivalsInJob {
   }
 
   private void note(JournalName name, Generation generation) {
+    if (generation instanceof Barrier barrier && barrier.withdrawn()) {
+      barrier
+          .spec()
+          .required()
+          .forEach(agent -> barrier.left(agent).ifPresent(at -> see(agent, at)));
+      return;
+    }
     for (Arrive arrival : generation.claims()) {
       if (arrival.status() == ArrivalStatus.FAILED) {
         failed.merge(

@@ -9,6 +9,7 @@ import io.agentsync.internal.syncpoint.GatherRecord.Lead;
 import io.agentsync.internal.syncpoint.GatherRecord.Start;
 import io.agentsync.internal.syncpoint.JoinOperation;
 import io.agentsync.internal.syncpoint.JoinOperation.FindGeneration;
+import io.agentsync.internal.syncpoint.JoinOperation.WithdrawArrival;
 import io.agentsync.internal.syncpoint.LeadOperation;
 import io.agentsync.internal.syncpoint.Operation;
 import io.agentsync.internal.syncpoint.Operation.Step;
@@ -17,6 +18,7 @@ import io.agentsync.internal.syncpoint.Success;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
+import io.agentsync.internal.syncpoint.WithdrawalReason;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Moment;
 import java.time.Duration;
@@ -46,6 +48,11 @@ public final class PendingOperation<T> implements Runnable {
      * block.
      */
     default void arrived(List<Success> results) {}
+
+    /** Returns why an arrival is withdrawn. It is called during the worker's turn. */
+    default Optional<WithdrawalReason> reasonToLeave(long generation) {
+      return Optional.empty();
+    }
 
     /** Returns whether the {@link GroupCommit} should expect the caller back after a result. */
     default boolean mayReturn(T result) {
@@ -289,10 +296,14 @@ public final class PendingOperation<T> implements Runnable {
   }
 
   /** Continues with what is left to do after the caller has given up. */
+  @SuppressWarnings("unchecked") // An operation is replaced by one of its own type.
   void giveUp() {
     dropped = limit.isDropped();
     if (operation instanceof WaitingOperation<T> waiting) {
       operation = waiting.givenUp();
+    }
+    if (operation instanceof WithdrawArrival leaving) {
+      operation = (Operation<T>) leaving.with(sink.reasonToLeave(leaving.arrival().generation()));
     }
   }
 
