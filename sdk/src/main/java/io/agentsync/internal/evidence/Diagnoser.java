@@ -521,8 +521,7 @@ public final class Diagnoser {
   }
 
   private Predicate<String> outdated(Facts.Registry registry, Instant horizon) {
-    return agent ->
-        Present.isEndOutdated(agent, registry, () -> lastSeenIndex().lastArrival(agent, horizon));
+    return agent -> Present.isEndOutdated(agent, registry, this::lastSeenIndex, horizon);
   }
 
   private LastSeenIndex lastSeenIndex() {

@@ -46,7 +46,7 @@ public final class Barrier extends Generation {
   private final Spec spec;
   private final boolean declared;
   private final PhaseAttempt attempt;
-  private final Map<String, Moment> withdrawals = new HashMap<>();
+  private final Map<String, Withdrawal> withdrawals = new HashMap<>();
   private final Map<String, ArrivalFate> notCounted = new HashMap<>();
   private final Map<String, Arrive> supersededArrivals = new HashMap<>();
   private @Nullable Map<String, Object> finalPayloads;
@@ -141,7 +141,9 @@ public final class Barrier extends Generation {
       failedCall = null;
       return;
     }
-    withdrawals.put(withdrawn.agent(), record.at());
+    withdrawals.put(
+        withdrawn.agent(),
+        new Withdrawal(withdrawn.at(), withdrawn.session(), withdrawn.caller(), record.at()));
     if (record.because().orElse(null) instanceof WithdrawalReason.Failure failure) {
       if (failedCall == null || !failedCall.cause().equals(failure.cause())) {
         failedCall = new FailedCall(failure.cause(), record.at());
@@ -296,6 +298,13 @@ public final class Barrier extends Generation {
 
   @Override
   public Optional<Moment> left(String agent) {
+    return withdrawalOf(agent).map(Withdrawal::at);
+  }
+
+  /** What is kept of an arrival that its caller has taken back. */
+  public record Withdrawal(Moment arrived, Optional<String> session, Caller caller, Moment at) {}
+
+  public Optional<Withdrawal> withdrawalOf(String agent) {
     return Optional.ofNullable(withdrawals.get(agent));
   }
 

@@ -101,7 +101,9 @@ final class EarlierWaitRules {
         .lastFailure()
         .filter(seen -> !seen.syncId().equals(here.syncId()))
         .filter(seen -> agent.present().wasHeldUpUntil(seen.waitedUntil(), own))
-        .flatMap(LastSeen::causeOfEnd)
+        .flatMap(
+            seen ->
+                seen.causeOfEnd().filter(it -> !agent.present().isBackFrom(it, seen.waitedUntil())))
         // That an agent of this wait was missing there explains nothing, except in a deadlock.
         .filter(
             cause ->

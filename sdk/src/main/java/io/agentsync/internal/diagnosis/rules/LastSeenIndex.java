@@ -100,6 +100,26 @@ public final class LastSeenIndex {
     return upTo(agent, horizon).filter(it -> !it.isWithdrawalOf(agent)).findFirst();
   }
 
+  /** Returns the arrival that an agent has withdrawn as its last act, without its generation. */
+  Optional<LastSeen> withdrawnArrival(String agent, Instant horizon) {
+    LastSeen last = last(agent, horizon).filter(it -> it.isWithdrawalOf(agent)).orElse(null);
+    if (last == null || !(last.generation().orElseThrow() instanceof Barrier barrier)) {
+      return Optional.empty();
+    }
+    return barrier
+        .withdrawalOf(agent)
+        .map(
+            it ->
+                new LastSeen(
+                    last.syncId(),
+                    last.scope(),
+                    it.arrived(),
+                    it.caller(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Map.of(agent, it.session())));
+  }
+
   /**
    * Returns where an agent last waited. If it withdrew from one wait while it stayed in another
    * that ended later, that is the other wait.

@@ -11,6 +11,7 @@ import io.agentsync.internal.diagnosis.reason.Reason;
 import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.Busy;
 import io.agentsync.internal.diagnosis.reason.StoredReasons;
+import io.agentsync.internal.diagnosis.reason.Traits.Trait;
 import io.agentsync.internal.diagnosis.rules.LastSeenIndex.LastSeen;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.syncpoint.Caller;
@@ -53,9 +54,12 @@ public final class Present {
    * new registration has already replaced that end in the registry.
    */
   public static boolean isEndOutdated(
-      String agent, Facts.Registry registry, Supplier<Optional<LastSeen>> lastArrival) {
+      String agent, Facts.Registry registry, Supplier<LastSeenIndex> index, Instant horizon) {
     Optional<AgentInfo> held = registry.agent(agent);
-    LastSeen seen = held.map(Facts::hasFailed).orElse(true) ? lastArrival.get().orElse(null) : null;
+    LastSeen seen =
+        held.map(Facts::hasFailed).orElse(true)
+            ? lastArrival(agent, held, index.get(), horizon).orElse(null)
+            : null;
     Registration last = seen == null ? null : registry.registration(agent).orElse(null);
     if (seen == null || last == null) {
       return false;
@@ -91,6 +95,17 @@ public final class Present {
     boolean finished = session.isEmpty() || caller.hasEndedItsSession();
     return (running || finished || !isReaction(seen.at(), ended.get()))
         && registry.activity(agent).filter(it -> it.lastProgress().isBefore(seen.at())).isPresent();
+  }
+
+  /** A withdrawn arrival may leave no progress, so it counts only well after the last heartbeat. */
+  private static Optional<LastSeen> lastArrival(
+      String agent, Optional<AgentInfo> held, LastSeenIndex index, Instant horizon) {
+    return held.flatMap(
+            info ->
+                index
+                    .withdrawnArrival(agent, horizon)
+                    .filter(it -> it.at().isAfter(info.lastSeen().plus(REACTION))))
+        .or(() -> index.lastArrival(agent, horizon));
   }
 
   /**
@@ -199,6 +214,14 @@ public final class Present {
             || last.anyMatch(it -> it.at().isAfter(seen))
         ? earlier.because(new Busy(old.timing(), old.work().with(LastProcess.UNKNOWN)))
         : earlier;
+  }
+
+  /** Returns whether an earlier wait's cause says that an agent is down, which is at work again. */
+  boolean isBackFrom(RootCause cause, Instant failed) {
+    return cause.is(Trait.NOT_RUNNING)
+        && cause.agents().stream()
+            .map(agent::other)
+            .anyMatch(it -> it.startedAfter(failed) && it.isAtWork());
   }
 
   /** Returns whether none of the agents that a failed wait blames has come back. */
