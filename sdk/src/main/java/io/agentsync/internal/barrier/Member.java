@@ -161,7 +161,7 @@ public final class Member {
   private void warnOfRemoval(SyncResult result) {
     List<String> removed =
         result.excused().stream().filter(it -> !membership.team().contains(it)).toList();
-    if (!removed.isEmpty()) {
+    if (!removed.isEmpty() && waits.claim(List.of(result.syncId(), result.generation(), removed))) {
       LOG.warn(
           "Agent {} has passed {} without {}, which its list of the team lacks. If that list is wrong, restart the team with the right one.",
           waits.agent(),

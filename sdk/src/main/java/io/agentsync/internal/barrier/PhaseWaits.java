@@ -166,7 +166,17 @@ public final class PhaseWaits {
   }
 
   private Retries retriesAt(String place) {
-    return new Retries(agent, context.scope().inLog(place), context.timeForReaders());
+    return new Retries(agent, context.scope().inLog(place), context.timeForReaders(), this::claim);
+  }
+
+  /** Returns whether this member logs an event, for all members in this process that it affects. */
+  boolean claim(List<?> event) {
+    StoreSession session = context.handle().present().orElse(null);
+    return session == null
+        || session
+            .causeListeners()
+            .news()
+            .claim(agent, List.of(context.scope(), event), context.timeForReaders().now().wall());
   }
 
   private StoreSession session() {

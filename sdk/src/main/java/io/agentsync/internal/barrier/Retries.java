@@ -7,6 +7,8 @@ import io.agentsync.model.StoreException;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.text.LoggerNames;
 import java.time.Duration;
+import java.util.List;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,11 +22,14 @@ final class Retries {
   private final String agent;
   private final String place;
   private final TimeSource time;
+  private final Predicate<List<?>> claim;
+  private boolean logged;
   private long failures;
   private long attemptBegan;
   private long interval = SHORTEST_PAUSE.toNanos();
 
-  Retries(String agent, String place, TimeSource time) {
+  Retries(String agent, String place, TimeSource time, Predicate<List<?>> claim) {
+    this.claim = claim;
     this.time = time;
     this.attemptBegan = time.now().nanos();
     this.agent = agent;
@@ -48,7 +53,8 @@ final class Retries {
   }
 
   void after(String reason) throws InterruptedException {
-    if (Long.bitCount(++failures) == 1) {
+    if (Long.bitCount(++failures) == 1 && claim.test(List.of(place, failures))) {
+      logged = true;
       LOG.warn(
           "Agent {} keeps waiting at {}, after attempt {} failed: {}",
           agent,
@@ -63,7 +69,7 @@ final class Retries {
   }
 
   void succeeded() {
-    if (anyFailed()) {
+    if (logged && claim.test(List.of(place))) {
       LOG.info("Agent {} has passed {}.", agent, place);
     }
   }

@@ -63,12 +63,14 @@ final class RivalList {
       if (!waits.retrying(() -> isEstablished(failure.syncId()))) {
         return false;
       }
-      LOG.warn(
-          "Agent {} keeps waiting at {}, where another member has arrived with the list {}. Its own list is {}. Restart the members whose list is wrong.",
-          waits.agent(),
-          waits.context.scope().inLog(failure.syncId()),
-          shown(failure.required()),
-          shown(finder.list()));
+      if (waits.claim(List.of(failure.syncId(), failure.required(), finder.list()))) {
+        LOG.warn(
+            "Agent {} keeps waiting at {}, where another member has arrived with the list {}. Its own list is {}. Restart the members whose list is wrong.",
+            waits.agent(),
+            waits.context.scope().inLog(failure.syncId()),
+            shown(failure.required()),
+            shown(finder.list()));
+      }
     }
     refusedBy = failure.generation();
     awaitDecision(failure.syncId());
@@ -77,7 +79,7 @@ final class RivalList {
 
   /** Warns a member that is joining if its own list is such a rival. */
   void warnOfOwnList() {
-    if (Team.replacesSome(finder.list(), team())) {
+    if (Team.replacesSome(finder.list(), team()) && waits.claim(List.of(finder.list(), team()))) {
       LOG.warn(
           "Agent {} has the list {}, but its team has been {} so far. If that is a typo, restart it with the right list. Otherwise, restart the other members with the new one.",
           waits.agent(),

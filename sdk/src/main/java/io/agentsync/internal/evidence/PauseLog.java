@@ -32,6 +32,7 @@ final class PauseLog {
   private static final int MOST_REMEMBERED = 10_000;
 
   private final Set<List<Object>> logged = new LinkedHashSet<>();
+  private final SharedNews news = new SharedNews();
 
   /** Returns the time from which pauses are logged for a wait. */
   static Instant startFor(SyncStatus point, Instant now) {
@@ -44,7 +45,8 @@ final class PauseLog {
       return;
     }
     for (Explanation pause : causes.pauses(point.syncId())) {
-      if (logged.add(List.of(pause.scope(), point.syncId(), point.generation(), pause.key()))) {
+      if (logged.add(List.of(pause.scope(), point.syncId(), point.generation(), pause.key()))
+          && news.claimCause(point.syncId(), pause.key(), pause, now)) {
         LOG.info(
             "This process is still waiting at {}: {}",
             pause.scope().inLog(point.syncId()),

@@ -1,5 +1,6 @@
 package io.agentsync.internal.session.watch;
 
+import io.agentsync.internal.evidence.SharedNews;
 import io.agentsync.journal.JournalName;
 import io.agentsync.model.text.Scope;
 import java.util.List;
@@ -18,6 +19,7 @@ public final class CauseListeners {
   private final CopyOnWriteArrayList<ToldCauses> listeners = new CopyOnWriteArrayList<>();
   private final Set<Scope> resumed = ConcurrentHashMap.newKeySet();
   private final List<JournalName> muted = new CopyOnWriteArrayList<>();
+  private final SharedNews news = new SharedNews();
   private volatile @Nullable Supplier<String> storeDescription;
 
   /** Adds the listeners that are not here yet. */
@@ -54,6 +56,11 @@ public final class CauseListeners {
 
   boolean isMuted(JournalName point) {
     return muted.contains(point);
+  }
+
+  /** Returns what the session's waits have logged. */
+  public SharedNews news() {
+    return news;
   }
 
   public void describeStoreAs(Supplier<String> description) {

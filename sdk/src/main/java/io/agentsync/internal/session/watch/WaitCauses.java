@@ -207,7 +207,8 @@ public final class WaitCauses {
       pause = PAUSE;
     }
     if (due && news.isDone() && !isOnlyQueued(open) && pace.allows(open)) {
-      ToldCauses logged = log == null ? new ToldCauses(point, this::log) : log;
+      boolean gather = open instanceof Gather;
+      ToldCauses logged = log == null ? new ToldCauses(point, it -> log(it, gather)) : log;
       log = logged;
       names =
           ShownNames.of(
@@ -216,10 +217,7 @@ public final class WaitCauses {
       Wait wait = Wait.of(point, open);
       Answer last = newest;
       Set<String> told = last != null && last.about().equals(wait) ? last.keys() : Set.of();
-      news =
-          explainer
-              .askForNews(wait, told)
-              .thenAccept(answer -> tell(answer, logged, open instanceof Gather));
+      news = explainer.askForNews(wait, told).thenAccept(answer -> tell(answer, logged, gather));
     }
   }
 
@@ -238,8 +236,10 @@ public final class WaitCauses {
     }
   }
 
-  private void log(Explanation found) {
-    if (listeners.isMuted(point)) {
+  private void log(Explanation found, boolean gather) {
+    Instant now = context.time().now().wall();
+    if (listeners.isMuted(point)
+        || (!gather && !listeners.news().claimCause(point.id(), "waiting", found, now))) {
       return;
     }
     LOG.warn(
@@ -430,7 +430,8 @@ public final class WaitCauses {
         && cause.urgent()
         && !(replay && known)
         && !repeated
-        && !listeners.isMuted(point)) {
+        && !listeners.isMuted(point)
+        && claimEnd(call, result, state, found, now.wall())) {
       replayLogged |= replay;
       LOG.warn(
           "{} wait at {} ended with {}: {}",
@@ -440,6 +441,18 @@ public final class WaitCauses {
           ShownNames.of(found.scope(), Optional.empty()).show(Text.join(" ", found.summary())));
     }
     return result.withCause(cause);
+  }
+
+  /** Returns whether an agent logs how its wait has ended, for all whose waits have ended alike. */
+  private boolean claimEnd(
+      JoinRequest call, SyncResult result, SyncPoint state, Explanation found, Instant now) {
+    SyncOutcome outcome = result.outcome();
+    Optional<String> opening = state.generation(result.generation()).map(Generation::nonce);
+    List<?> end = List.of(point, result.generation(), opening, outcome, found.cause().kind());
+    boolean onlyHere =
+        result.success() || outcome == SyncOutcome.MISMATCH || outcome == SyncOutcome.ABORTED;
+    return listeners.news().claim(call.agent(), end, now)
+        && (onlyHere || listeners.news().claimCause(point.id(), outcome.name(), found, now));
   }
 
   /**
