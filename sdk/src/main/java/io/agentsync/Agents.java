@@ -22,24 +22,34 @@ import java.util.concurrent.Callable;
  * <p><b>The start.</b> All agents are validated, and then registered in the order of their names,
  * before any {@code setup} is called. If that fails for one of them, no {@code setup}, {@code run}
  * or {@code cleanup} is called. {@link SynchronizedAgent#waitForName} applies as usual. Each thread
- * is named after its agent, and has the caller's SLF4J MDC.
+ * is named after its agent, and has the caller's SLF4J MDC. An {@link InheritableThreadLocal} works
+ * too, but {@link SynchronizerBuilder#workerDecorator} does not apply.
  *
- * <p><b>Failures.</b> Either all agents succeed, or the call fails quickly. It never retries. When
- * an agent throws an exception:
+ * <p><b>Failures.</b> Either all agents succeed, or the call fails. It never retries. When an agent
+ * throws an exception:
  *
  * <ol>
  *   <li>The other agents' waits at sync points that cannot succeed without it end with {@link
  *       SyncOutcome#AGENT_LOST}, and with that exception as their cause. A wait in {@code cleanup}
  *       can still be completed by the failed agent's own {@code cleanup}, for three seconds.
  *   <li>After two seconds, the agents that are still running are interrupted, except in {@code
- *       cleanup}. The call waits for an agent that ignores this, and logs its name.
- *   <li>The call throws the first exception that is an agent's own, with the others suppressed.
+ *       cleanup}. Their waits at barriers and gathers are canceled, even in {@code join}. If an
+ *       agent ignores the interrupt, as in a socket read, the call logs its name and waits for it
+ *       without a time limit.
+ *   <li>The call throws the first exception that is an agent's own, with the others suppressed. The
+ *       log names that agent.
  * </ol>
  *
  * <p>An agent that was interrupted, or has only passed on a failed wait, counts as stopped and is
  * deregistered, so the health check reports only the failure itself. The waits are ended by
- * withdrawing their arrivals. Agents outside the call therefore keep waiting, as they do after
- * {@link SynchronizedAgent#execute}, and the next call starts afresh.
+ * withdrawing their arrivals, which records the failure for {@code sync-diag}. Agents outside the
+ * call keep waiting, as they do after {@link SynchronizedAgent#execute}, and the next call starts
+ * afresh.
+ *
+ * <p><b>Limits.</b> On SIGTERM, the JVM may halt before {@code cleanup} has run. An override of
+ * {@code execute} that catches the exception of {@code super.execute()} still fails the call, so
+ * retry inside {@code run}, or around the call. An override that runs {@code super.execute()} on
+ * another thread stalls its team: the other agents do not start until the override returns.
  */
 public final class Agents {
 

@@ -119,6 +119,7 @@ class ExecuteAllTest {
             any -> {
               System.out.println("request " + MDC.get("request"));
               new CompletableFuture<>().completeOnTimeout("", 5, TimeUnit.SECONDS).join();
+              System.out.println("deaf has ended");
             };
         Throwable thrown =
             catchThrowable(
@@ -428,6 +429,52 @@ class ExecuteAllTest {
     assertThat(registered()).isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource({"RUN, b", "RUN, outsider", "RUN, gather", "CLEANUP, b", "CLEANUP, outsider"})
+  void anInterruptOfTheCallerEndsAWaitInJoin(Stage stage, String awaited) {
+    Thread caller = Thread.currentThread();
+    Step join =
+        it -> {
+          CompletableFuture<?> wait =
+              awaited.equals("gather")
+                  ? it.gatherAsLead("g", String.class).from("c").awaitAsync()
+                  : it.syncWithAgents("p", Set.of("a", awaited));
+          caller.interrupt();
+          wait.join();
+        };
+
+    assertThatThrownBy(() -> Agents.executeAll(agent("a").in(stage, join), agent("b")))
+        .isInstanceOf(InterruptedException.class);
+    assertThat(registered()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aWaitThatBeginsAfterASwallowedInterruptEnds(Way way) {
+    Scripted deaf = agent("a").in(Stage.SETUP, swallowingAnInterrupt()).in(Stage.RUN, way.step);
+
+    assertThatThrownBy(() -> Agents.executeAll(deaf)).isInstanceOf(InterruptedException.class);
+  }
+
+  @Test
+  @Tag("needs-time")
+  void theCleanupOfAnAgentThatReturnsAfterItsInterruptDoesNotWaitLong() {
+    Scripted polite = agent("a").in(Stage.RUN, swallowingAnInterrupt()).in(Stage.CLEANUP, MEET);
+
+    assertThatThrownBy(() -> Agents.executeAll(polite)).isInstanceOf(InterruptedException.class);
+    assertThat(registered()).isEmpty();
+  }
+
+  @Test
+  @Tag("needs-time")
+  void aFailureEndsAWaitInJoinForAnAgentOutsideTheCall() {
+    Scripted joining =
+        agent("a").in(Stage.RUN, it -> it.syncWithAgents("p", Set.of("a", "c")).join());
+
+    assertThatThrownBy(() -> Agents.executeAll(joining, failing("b"))).isSameAs(failure);
+    assertThat(registered()).containsExactly("b ERROR");
+  }
+
   @Test
   void anOverrideOfExecuteIsCalled_evenIfItSkipsTheLifeCycle() throws Exception {
     Scripted cached =
@@ -443,12 +490,14 @@ class ExecuteAllTest {
 
   @Test
   @Tag("needs-time")
-  void theThreadsHaveTheCallersMdc_andAnAgentThatIgnoresItsInterruptIsLogged() throws Exception {
+  void theThreadsHaveTheCallersMdc_andAnAgentThatIgnoresItsInterruptIsLoggedAndAwaited()
+      throws Exception {
     assertThat(PrintedWarnings.outputOf(Program.class))
         .containsSubsequence(
             "request r1",
             "Agent deaf is still running",
             "no quota",
+            "deaf has ended",
             "threw java.lang.Exception: no quota");
   }
 
@@ -469,6 +518,14 @@ class ExecuteAllTest {
 
   private Scripted failing(String name) {
     return agent(name).in(Stage.RUN, throwing(failure));
+  }
+
+  private static Step swallowingAnInterrupt() {
+    Thread caller = Thread.currentThread();
+    return it -> {
+      caller.interrupt();
+      assertThatThrownBy(() -> SLEEP.take(it)).isInstanceOf(InterruptedException.class);
+    };
   }
 
   private static Step throwing(Exception thrown) {

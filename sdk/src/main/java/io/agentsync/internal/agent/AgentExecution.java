@@ -180,7 +180,7 @@ public final class AgentExecution {
       teammates.awaitTurnToRegister();
       held = registerWhenFree();
       stage = Stage.START;
-      teammates.awaitStart(context);
+      teammates.awaitStart(context, gathers);
       stage = Stage.SETUP;
       agent.setup();
       stage = Stage.RUN;

@@ -5,6 +5,7 @@ import io.agentsync.internal.lead.GatherOwner;
 import io.agentsync.internal.synchronizer.ScopeContext;
 import io.agentsync.internal.syncpoint.LeadOperation.Request;
 import io.agentsync.model.SyncResult;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -41,6 +42,10 @@ public final class AgentWaits implements GatherOwner {
   @Override
   public void collected(SyncResult result) {
     attempts.add(result);
+  }
+
+  List<CompletableFuture<?>> pending() {
+    return waiting.stream().filter(it -> !it.isDone()).toList();
   }
 
   /** Withdraws the waits, including any that begin later. */

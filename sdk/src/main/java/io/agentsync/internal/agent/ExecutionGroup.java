@@ -4,8 +4,6 @@ import io.agentsync.internal.agent.GroupFailures.Failure;
 import io.agentsync.internal.agent.GroupFailures.Kind;
 import io.agentsync.internal.agent.GroupMember.Stage;
 import io.agentsync.internal.thread.Threads;
-import io.agentsync.model.text.LoggerNames;
-import io.agentsync.model.text.Throwables;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,13 +15,12 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs one call of {@code Agents.executeAll}. Each agent has a {@link GroupMember}, and the calling
  * thread watches them. Once one has thrown, that thread ends the waits that have become hopeless,
- * and later interrupts the agents. All that it knows is in memory, so the store holds nothing that
- * could affect other processes or the next call.
+ * and later interrupts the agents. It decides from its own memory. The withdrawals record the
+ * failure for the diagnosis, but end no wait of another process or of the next call.
  */
 public final class ExecutionGroup {
 
@@ -39,6 +36,8 @@ public final class ExecutionGroup {
   private final List<GroupMember> members = new ArrayList<>();
   private final GroupFailures failures = new GroupFailures();
   private final HopelessWaits waits = new HopelessWaits(members);
+  private final InterruptedWaits interruptedWaits = new InterruptedWaits(members);
+  private final GroupLog log = new GroupLog(failures);
   private final GroupStart start;
   private final Semaphore changes = new Semaphore(0);
 
@@ -79,15 +78,17 @@ public final class ExecutionGroup {
     endWaitsFor(interrupt == null ? toEnd.toNanos() : 0, false);
     members.forEach(GroupMember::stop);
     endWaitsFor(TO_STOP.toNanos(), false);
-    members.stream().filter(GroupMember::isAtWork).forEach(this::warnOf);
+    log.report(members.stream().filter(GroupMember::isAtWork).map(it -> it.name).toList());
     endWaitsFor(Long.MAX_VALUE, true);
     members.forEach(it -> Threads.join(it.thread));
+    log.report(List.of());
   }
 
   private void endWaitsFor(long nanos, boolean cleanupsAreLate) {
     long began = System.nanoTime();
     while (!haveEnded() && System.nanoTime() - began < nanos) {
       failures.first().ifPresent(it -> waits.end(it, cleanupsAreLate));
+      interruptedWaits.cancel(System.nanoTime(), cleanupsAreLate);
       awaitChange(POLL.toNanos());
     }
   }
@@ -106,23 +107,6 @@ public final class ExecutionGroup {
 
   private boolean haveEnded() {
     return members.stream().allMatch(it -> it.stage() == Stage.ENDED);
-  }
-
-  private void warnOf(GroupMember member) {
-    String why =
-        failures
-            .first()
-            .filter(it -> it.kind() != Kind.CONSEQUENCE)
-            .map(
-                it ->
-                    " because %s failed with %s"
-                        .formatted(it.agent(), Throwables.withRoot(it.thrown())))
-            .orElse("");
-    LoggerFactory.getLogger(LoggerNames.AGENTS)
-        .warn(
-            "Agent {} is still running, so executeAll is waiting for it. It was interrupted{}.",
-            member.name,
-            why);
   }
 
   private Map<String, Map<String, Object>> results() throws Exception {

@@ -40,6 +40,10 @@ final class GroupFailures {
     all.replaceAll(it -> it.agent().equals(agent) ? new Failure(agent, thrown, it.kind()) : it);
   }
 
+  synchronized List<Failure> all() {
+    return List.copyOf(all);
+  }
+
   /** Returns the first failure of the most informative kind. */
   synchronized Optional<Failure> first() {
     return all.stream().min(Comparator.comparing(Failure::kind));

@@ -3,9 +3,13 @@ package io.agentsync.internal.agent;
 import io.agentsync.internal.agent.GroupFailures.Kind;
 import io.agentsync.internal.synchronizer.ScopeContext;
 import io.agentsync.internal.thread.LogContext;
+import io.agentsync.model.text.Throwables;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** One agent of an {@link ExecutionGroup}, with its thread. This class is thread-safe. */
@@ -31,8 +35,11 @@ final class GroupMember implements Teammates {
 
   private volatile Stage stage = Stage.STARTING;
   private volatile @Nullable ScopeContext context;
+  private volatile @Nullable AgentWaits gathers;
   private volatile @Nullable Map<String, Object> result;
   private volatile boolean told;
+  private volatile boolean interrupted;
+  private volatile boolean cleanupInterrupted;
   private volatile boolean thrown;
 
   GroupMember(
@@ -91,8 +98,10 @@ final class GroupMember implements Teammates {
   }
 
   @Override
-  public void awaitStart(ScopeContext registeredIn) throws InterruptedException {
+  public void awaitStart(ScopeContext registeredIn, AgentWaits ofAgent)
+      throws InterruptedException {
     context = registeredIn;
+    gathers = ofAgent;
     start.awaitAll(name);
     stage = Stage.RUNNING;
   }
@@ -107,7 +116,8 @@ final class GroupMember implements Teammates {
     if (starting && failure instanceof CancellationException && start.isCanceled()) {
       return true;
     }
-    Kind kind = failures.add(name, failure, stopped || told);
+    boolean canceled = interrupted && Throwables.root(failure) instanceof CancellationException;
+    Kind kind = failures.add(name, failure, stopped || told || canceled);
     start.cancel();
     onChange.run();
     return kind != Kind.OWN;
@@ -130,15 +140,35 @@ final class GroupMember implements Teammates {
   /** Interrupts the agent unless it is cleaning up. Whatever it throws then counts as a stop. */
   synchronized void stop() {
     if (isAtWork()) {
-      told = true;
-      thread.interrupt();
+      interrupt();
     }
   }
 
   /** Like {@link #stop}, but reaches a cleanup too. */
   synchronized void interrupt() {
-    told |= isAtWork();
+    interrupted = true;
+    if (isAtWork()) {
+      told = true;
+    } else {
+      cleanupInterrupted = true;
+    }
     thread.interrupt();
+  }
+
+  /**
+   * Returns the pending waits that an interrupt was meant to end, or that delay the cleanup after
+   * one.
+   */
+  List<CompletableFuture<?>> waitsAfterInterrupt(boolean cleanupsAreLate) {
+    ScopeContext place = context;
+    AgentWaits led = gathers;
+    boolean unwanted = told || cleanupInterrupted || (interrupted && cleanupsAreLate);
+    if (!unwanted || place == null || led == null || stage == Stage.ENDED) {
+      return List.of();
+    }
+    List<CompletableFuture<?>> waits = new ArrayList<>(led.pending());
+    place.handle().present().ifPresent(it -> waits.addAll(it.waitsOf(place.scope(), name)));
+    return waits;
   }
 
   boolean isAtWork() {

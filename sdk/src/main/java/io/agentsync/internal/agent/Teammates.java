@@ -12,7 +12,7 @@ interface Teammates {
   default void awaitTurnToRegister() throws InterruptedException {}
 
   /** Waits until all agents are registered. */
-  default void awaitStart(ScopeContext context) throws InterruptedException {}
+  default void awaitStart(ScopeContext context, AgentWaits gathers) throws InterruptedException {}
 
   /**
    * Reports an exception, and returns whether the agent counts as stopped instead of failed.
