@@ -105,9 +105,9 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
       WaitDiagnosis diagnosis =
           call.store()
               .ask(synchronizer, syncId, () -> synchronizer.admin().reports().diagnose(syncId));
-      SyncStatus latest = diagnosis.status();
+      SyncStatus latest = diagnosis.point().inNewestGeneration().status();
       Optional<Long> round = diagnosis.point().round();
-      boolean earlier = wanted.named() && wanted.generation() != latest.generation();
+      boolean earlier = wanted.named() && wanted.generation() != diagnosis.status().generation();
       if (earlier) {
         diagnosis = generation(synchronizer, latest, wanted.generation());
       }
@@ -130,7 +130,7 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
                   : Optional.of(synchronizer.admin().verdictOn(diagnosis, obstacle.get())));
       call.answers().print(report);
       report.unwritable().ifPresent(this::printUnwritable);
-      if (earlier) {
+      if (earlier && wanted.generation() != latest.generation()) {
         String noun = diagnosis.point().gather().isPresent() ? "attempt" : "generation";
         call.messages()
             .printNote(

@@ -117,10 +117,11 @@ final class ChangeDetector {
         (id, point) -> {
           WaitStatus known = old.get(id);
           if (known != null) {
-            compare(known, point);
+            compare(known.inNewestGeneration(), point.inNewestGeneration());
           } else if (healed.isEmpty()) {
-            setbacks(point, 1);
-            begun(point, 0);
+            WaitStatus newest = point.inNewestGeneration();
+            setbacks(newest, 1);
+            begun(newest, 0);
           } else {
             // It may have existed all the time, in the journal that was unreadable.
             found(point);

@@ -53,6 +53,26 @@ class EarlierGenerationTest {
   }
 
   @Test
+  void aFailureIsStillDiagnosedAfterADesertedGeneration() {
+    desertAfterAFailure();
+
+    assertThat(run("diagnose", "p", "-o", "plain").out()).contains("\tABORTED\t3\t", "UNHEALTHY");
+  }
+
+  @Test
+  void aDesertedGenerationIsStillTheLatest() {
+    desertAfterAFailure();
+
+    assertThat(run("diagnose", "p#5").err()).contains("the latest generation is 4");
+  }
+
+  private void desertAfterAFailure() {
+    run("abort", "p");
+    run("arrive", "p", "--agent", "a", "--with", "b", "--after", "3");
+    assertThat(run("withdraw", "p#4", "--agent", "a").code()).isZero();
+  }
+
+  @Test
   void aFutureGenerationIsUnknown() {
     Ran ran = run("diagnose", "p#4");
     assertThat(ran.err()).contains("p#4 does not exist", "the latest generation is 3");

@@ -17,6 +17,7 @@ import io.agentsync.cli.testing.Tool;
 import io.agentsync.cli.testing.Tool.Ran;
 import io.agentsync.cli.text.TextStyle;
 import io.agentsync.model.AgentStatus;
+import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncResult;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -203,6 +204,18 @@ class LoopingTeamScreensTest {
         .singleElement()
         .asString()
         .startsWith("COMPLETED");
+  }
+
+  @Test
+  void theMonitorDoesNotRepeatATimeoutWhenTheNextGenerationIsDeserted() {
+    store.timedOut("p");
+    store.synchronizer().arrive("p", "x", Set.of("x", "y"), SyncOptions.builder().build());
+    MonitorState state = monitor(poll());
+    store.synchronizer().withdraw("p", 2, "x");
+
+    assertThat(words(state.take(poll()).changes()))
+        .extracting(it -> it.split(" ", 2)[0])
+        .containsExactly("x", "ABORTED");
   }
 
   @Test

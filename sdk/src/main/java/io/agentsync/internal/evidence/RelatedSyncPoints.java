@@ -434,7 +434,7 @@ public final class RelatedSyncPoints {
       long length = reading.map(Reading::bytes).orElse(0L);
       bytes += length;
       cost += earlier.containsKey(name) ? READ + length / BYTES_PER_COST_UNIT : 0;
-      return reading.flatMap(read -> Subject.of(name, read, time.now()));
+      return reading.flatMap(read -> Subject.ofNewest(name, read, time.now()));
     } catch (StoreUnreachableException e) {
       // Otherwise the sync point would count as empty for as long as it stays the same.
       throw e;

@@ -45,13 +45,14 @@ import java.util.function.Predicate;
 /**
  * A sync point to diagnose, as its journal has it.
  *
- * @param status its newest generation, as users see it
+ * @param status its newest generation that counts, as users see it
  * @param newest the same as the journal has it; empty if none was opened
  * @param past what its earlier generations show
  * @param seen the last record of each agent there
  * @param problems the records that cannot be read
  * @param torn what is left of failed writes
  * @param setbacks see {@link WaitStatus#setbacks}
+ * @param deserted the last of the generations after {@code newest}, which do not count
  */
 public record Subject(
     JournalName name,
@@ -61,7 +62,8 @@ public record Subject(
     Map<String, LastSeen> seen,
     List<Problem> problems,
     List<Problem> torn,
-    List<SyncStatus> setbacks) {
+    List<SyncStatus> setbacks,
+    Optional<Generation> deserted) {
 
   private static final int MOST_SETBACKS = 10;
 
@@ -74,11 +76,35 @@ public record Subject(
       Map<String, LastSeen> seen,
       List<Problem> problems,
       List<Problem> torn) {
-    this(name, status, newest, past, seen, problems, torn, List.of());
+    this(name, status, newest, past, seen, problems, torn, List.of(), Optional.empty());
   }
 
-  /** Returns a sync point; empty if it was never opened, or was cleaned up. */
+  /**
+   * Returns a sync point as reports show it: a deserted generation does not replace the failure
+   * before it (SP-6). Empty if it was never opened, or was cleaned up.
+   */
   public static Optional<Subject> of(JournalName name, Reading<SyncPoint> reading, Moment now) {
+    Generation failed = reading.state().failureBeforeDesertion().orElse(null);
+    if (failed == null) {
+      return ofNewest(name, reading, now);
+    }
+    List<Generation> generations = reading.state().generations();
+    return Optional.of(
+        new Subject(
+            name,
+            SyncStatuses.status(name.id(), failed, now).inRun(name.space().run()),
+            Optional.of(failed),
+            TrackRecord.of(generations.subList(0, generations.indexOf(failed))).withRoundOf(failed),
+            seen(name, generations),
+            reading.problems(),
+            reading.torn(),
+            setbacks(name, generations, failed.number(), now),
+            reading.state().newest()));
+  }
+
+  /** Returns a sync point in its newest generation, even if that is deserted. */
+  public static Optional<Subject> ofNewest(
+      JournalName name, Reading<SyncPoint> reading, Moment now) {
     List<Generation> generations = reading.state().generations();
     return SyncStatuses.status(name.id(), reading.state(), now)
         .map(
@@ -92,7 +118,8 @@ public record Subject(
                     seen(name, generations),
                     reading.problems(),
                     reading.torn(),
-                    setbacks(name, generations, now)));
+                    setbacks(name, generations, status.generation(), now),
+                    Optional.empty()));
   }
 
   /** Returns one generation by itself, which need not be the newest. */
@@ -103,12 +130,13 @@ public record Subject(
   }
 
   private static List<SyncStatus> setbacks(
-      JournalName name, List<Generation> generations, Moment now) {
+      JournalName name, List<Generation> generations, long shown, Moment now) {
     List<SyncStatus> found = new ArrayList<>();
-    for (int i = generations.size() - 2; i >= 0 && found.size() < MOST_SETBACKS; i--) {
-      if (generations.get(i) instanceof Barrier earlier
-          && earlier.end().filter(end -> end.outcome() != SyncOutcome.COMPLETED).isPresent()) {
-        found.add(0, SyncStatuses.status(name.id(), earlier, now).inRun(name.space().run()));
+    for (int i = generations.size() - 1; i >= 0 && found.size() < MOST_SETBACKS; i--) {
+      if (generations.get(i) instanceof Barrier other
+          && other.number() != shown
+          && other.end().filter(end -> end.outcome() != SyncOutcome.COMPLETED).isPresent()) {
+        found.add(0, SyncStatuses.status(name.id(), other, now).inRun(name.space().run()));
       }
     }
     return List.copyOf(found);
@@ -169,7 +197,9 @@ public record Subject(
     return newest
         .filter(Generation::open)
         .map(open -> SyncStatuses.status(name.id(), open, now).inRun(name.space().run()))
-        .map(later -> new Subject(name, later, newest, past, seen, problems, torn, setbacks))
+        .map(
+            later ->
+                new Subject(name, later, newest, past, seen, problems, torn, setbacks, deserted))
         .orElse(this);
   }
 

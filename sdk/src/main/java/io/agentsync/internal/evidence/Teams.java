@@ -115,7 +115,7 @@ public final class Teams {
 
   /** Includes a phase at which only members of an earlier version have arrived so far. */
   private static Optional<PhaseStatus> statusOf(Subject subject) {
-    return subject.newest().orElse(null) instanceof Barrier barrier
+    return subject.deserted().or(subject::newest).orElse(null) instanceof Barrier barrier
         ? Optional.of(barrier.attempt().status())
         : Optional.empty();
   }

@@ -72,7 +72,7 @@ public final class StoreInspector {
 
   Subject subject(JournalName point) {
     Reading<SyncPoint> reading = reader.read(point).orElseThrow(() -> unknown(point));
-    return Subject.of(point, reading, time.now())
+    return Subject.ofNewest(point, reading, time.now())
         .orElseThrow(() -> unknown(point, reading.problems()));
   }
 
@@ -113,7 +113,7 @@ public final class StoreInspector {
       } else {
         batch
             .read(name)
-            .flatMap(it -> Subject.of(name, it, time.now()))
+            .flatMap(it -> Subject.ofNewest(name, it, time.now()))
             .map(this::statusOf)
             .ifPresent(found::add);
       }

@@ -301,6 +301,34 @@ public final class SyncPoint implements JournalState<SyncRecord> {
     return Optional.ofNullable(generations.newest());
   }
 
+  /** Returns the failure that still counts because all later generations were deserted (SP-6). */
+  public Optional<Generation> failureBeforeDesertion() {
+    if (newest().filter(SyncPoint::isDeserted).isEmpty()) {
+      return Optional.empty();
+    }
+    List<Generation> all = generations();
+    for (int i = all.size() - 2; i >= 0 && !all.get(i).completed(); i--) {
+      if (!isDeserted(all.get(i)) && !isLossAtPhase(all.get(i))) {
+        return Optional.of(all.get(i));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** A generation that everyone has left because of a failure is a failure itself. */
+  private static boolean isDeserted(Generation generation) {
+    return generation instanceof Barrier barrier
+        && barrier.withdrawn()
+        && barrier.end().flatMap(End::cause).isEmpty();
+  }
+
+  /** A healthy team loses members while it is being stopped, and a crash has its own alarm. */
+  private static boolean isLossAtPhase(Generation generation) {
+    return generation instanceof Barrier barrier
+        && barrier.asPhase().isPresent()
+        && !barrier.lostAgents().isEmpty();
+  }
+
   /** Returns the generations of this journal that are in memory as a whole, in order. */
   public List<Generation> generations() {
     return generations.whole();

@@ -7,6 +7,8 @@ import io.agentsync.model.text.GatherWords;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.WaitKind;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -20,7 +22,8 @@ import java.util.Set;
  * @param awaitsRerun whether it has been reopened, and no worker or lead has come since
  * @param stage present for a step or a fan-out
  * @param death present if the program has died at this stage; see {@link DeadPrograms}
- * @param setbacks the latest earlier generations of a barrier that did not complete, oldest first
+ * @param setbacks the latest other generations of a barrier that did not complete, oldest first.
+ *     Any that are newer than {@code status} were deserted (SP-6).
  * @param phase present if the barrier is a phase of a team
  * @param team that team, if the report has read the other phases too
  * @param sleeps the machine's sleep since the start of the wait, and since its last change
@@ -159,6 +162,31 @@ public record WaitStatus(
         stage,
         death,
         setbacks,
+        phase,
+        team,
+        sleeps);
+  }
+
+  /** Returns the wait in its newest generation, even if that is deserted (SP-6). */
+  public WaitStatus inNewestGeneration() {
+    if (setbacks.stream().allMatch(it -> it.generation() < status.generation())) {
+      return this;
+    }
+    List<SyncStatus> all = new ArrayList<>(setbacks);
+    all.add(status);
+    all.sort(Comparator.comparingLong(SyncStatus::generation));
+    SyncStatus newest = all.remove(all.size() - 1);
+    return new WaitStatus(
+        newest,
+        gather,
+        words,
+        scope,
+        standing,
+        awaitedRetries,
+        awaitsRerun,
+        stage,
+        death,
+        List.copyOf(all),
         phase,
         team,
         sleeps);
