@@ -164,6 +164,11 @@ final class RegistryCommand extends Subcommand<ExitCode> {
     if (past.size() > BusyStore.EXAMPLES) {
       unhealthy = unhealthy.stream().filter(it -> !past.contains(it.name())).toList();
     }
+    List<AgentEntry> together = unhealthy.stream().filter(AgentEntry::together).toList();
+    if (!together.isEmpty()) {
+      adviseOnTheirProgram(together);
+    }
+    unhealthy = unhealthy.stream().filter(it -> !it.together()).toList();
     List<AgentEntry> members =
         unhealthy.stream().filter(it -> Team.ofMember(it.name(), teams).isPresent()).toList();
     if (!members.isEmpty()) {
@@ -190,6 +195,16 @@ final class RegistryCommand extends Subcommand<ExitCode> {
                     call.command(Scope.NONE, "diagnose")));
       }
     }
+  }
+
+  /** An agent under {@code Agents.executeAll} cannot be restarted alone. */
+  private void adviseOnTheirProgram(List<AgentEntry> agents) {
+    ScopedName first = agents.get(0).name();
+    call.messages()
+        .printNote(
+            "Check %s, then run the program again. If an agent is no longer needed, deregister it:"
+                .formatted(Phrases.some(agents.stream().map(it -> it.name().label()).toList())));
+    call.messages().printNote(Text.of("  ", call.command(first.scope(), "deregister", first.id())));
   }
 
   /** Deregistering a member would not keep its team from waiting for it. */

@@ -89,7 +89,13 @@ public record RegistryReport(
         agents.stream()
             .map(
                 it ->
-                    new AgentEntry(it.info(), it.scope(), it.canceled(), it.scope(), it.stopped()))
+                    new AgentEntry(
+                        it.info(),
+                        it.scope(),
+                        it.canceled(),
+                        it.scope(),
+                        it.stopped(),
+                        it.together()))
             .toList(),
         progress,
         staleAfter,
@@ -111,7 +117,8 @@ public record RegistryReport(
                         it.scope(),
                         it.canceled(),
                         it.worksIn(),
-                        it.stopped()))
+                        it.stopped(),
+                        it.together()))
             .sorted(PROBLEMS_FIRST)
             .toList();
   }

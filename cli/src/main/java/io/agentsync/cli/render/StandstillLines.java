@@ -72,11 +72,16 @@ record StandstillLines(Standstill found, Instant now) {
     return agent.isDeadlocked()
         ? paragraph(
             style.paint(Tone.BAD, Text.of("!", words)),
-            "Restart it, and fix the order in which its threads take their locks.",
+            agent.together()
+                ? "Fix the order in which its threads take their locks, stop the process, and run the program again."
+                : "Restart it, and fix the order in which its threads take their locks.",
             style)
         : paragraph(
             style.plain(Text.of(SyncPointMark.SYNCING.symbol(style), words)),
-            "If it is stuck, remove what is blocking it, or restart it.",
+            "If it is stuck, remove what is blocking it, or "
+                + (agent.together()
+                    ? "stop the process and run the program again."
+                    : "restart it."),
             style);
   }
 

@@ -139,6 +139,26 @@ class AdviceTest {
   }
 
   @Test
+  void aDeadlockOfSyncPointsThatHaveNeverCompletedAsksToCheckTheId() {
+    run("arrive work_done --agent a --with b");
+    run("arrive work_complete --agent b --with a");
+
+    assertThat(tool.run("diagnose").out()).contains("use the same ID");
+  }
+
+  @Test
+  void aDeadlockWithASyncPointThatHasCompletedDoesNotAskToCheckTheId() {
+    run("arrive step --agent a --with b");
+    run("arrive step --agent b --with a");
+    run("arrive step --agent a --after 1");
+    run("arrive end --agent b --with a");
+
+    assertThat(tool.run("diagnose").out())
+        .contains("waiting for each other")
+        .doesNotContain("same ID");
+  }
+
+  @Test
   void countsThatLeaveOutArchivedGenerationsSaySo() {
     run("arrive step --agent a --with b");
     run("arrive step --agent b --with a");

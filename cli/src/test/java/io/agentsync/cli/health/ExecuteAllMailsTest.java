@@ -102,7 +102,11 @@ class ExecuteAllMailsTest {
                 it ->
                     assertThat(it.getSuppressed())
                         .hasSize(2)
-                        .allSatisfy(its -> assertThat(its).hasMessageContaining("bob has failed")));
+                        .allSatisfy(
+                            its ->
+                                assertThat(its)
+                                    .hasMessageContainingAll(
+                                        "bob has failed", "then run the program again")));
         assertThat(
                 cron.run("stats", "--check", "-q")
                     .err()

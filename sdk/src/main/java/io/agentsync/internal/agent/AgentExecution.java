@@ -242,7 +242,12 @@ public final class AgentExecution {
   private AgentLease register() {
     AgentLease held =
         new Leases(context)
-            .lease(agent.name(), agent.role(), agent.capabilities(), agent.metadata());
+            .lease(
+                agent.name(),
+                agent.role(),
+                agent.capabilities(),
+                agent.metadata(),
+                !teammates.equals(Teammates.NONE));
     lease = held;
     held.pinThread();
     held.activate();

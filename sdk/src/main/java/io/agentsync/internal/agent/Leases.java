@@ -17,11 +17,16 @@ import java.util.function.UnaryOperator;
 /** Registers the agents that this process runs. Closing the context ends their leases. */
 public record Leases(ScopeContext context) {
 
-  /** Registers an agent for one execution in this process. */
+  /** Registers an agent for one execution in this process, alone or together with others. */
   public AgentLease lease(
-      String agentId, String role, Set<String> capabilities, Map<String, String> metadata) {
+      String agentId,
+      String role,
+      Set<String> capabilities,
+      Map<String, String> metadata,
+      boolean together) {
     Profile profile =
-        profile(role, capabilities, metadata).assigned(Optional.of(Assignment.in(context.run())));
+        profile(role, capabilities, metadata)
+            .assigned(Optional.of(new Assignment(context.run(), Optional.empty(), together)));
     return context.session().lease(context.handle(), agentId, earlier -> profile);
   }
 

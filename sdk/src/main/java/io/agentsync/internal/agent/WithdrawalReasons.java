@@ -56,7 +56,8 @@ final class WithdrawalReasons {
   static RootCause ofException(Failure own, ScopeContext context) {
     AgentFailure thrown = Failures.ofBlock(own.thrown(), context.run());
     return FailedBlockRules.cause(
-        own.agent(), thrown, context.time().now().wall(), Optional.empty());
+            own.agent(), thrown, context.time().now().wall(), Optional.empty())
+        .togetherIf(own.agent()::equals);
   }
 
   private Optional<RootCause> causeOf(Failure failure) {

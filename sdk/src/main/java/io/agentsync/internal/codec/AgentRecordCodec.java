@@ -428,13 +428,18 @@ public final class AgentRecordCodec {
     FieldReader work = in.findObject("assignment");
     return work == null
         ? Optional.empty()
-        : Optional.of(new Assignment(work.optionalText("run"), work.optionalText("gather")));
+        : Optional.of(
+            new Assignment(
+                work.optionalText("run"),
+                work.optionalText("gather"),
+                work.optionalFlag("together")));
   }
 
   private static FieldWriter profile(FieldWriter out, Profile it) {
     if (it.assignment().isPresent()) {
       Assignment work = it.assignment().get();
-      out.begin("assignment").put("run", work.run()).put("gather", work.gather()).end();
+      out.begin("assignment").put("run", work.run()).put("gather", work.gather());
+      out.putIfTrue("together", work.together()).end();
     }
     return out.put("role", it.role())
         .put("capabilities", it.capabilities())

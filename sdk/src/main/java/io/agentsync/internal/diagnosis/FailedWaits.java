@@ -51,6 +51,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Turns the facts that were stored with the ends of generations into causes (SP-21). */
@@ -288,12 +289,13 @@ public final class FailedWaits {
       SyncPoint state,
       Scope scope,
       Optional<DeadArrivals> dead,
+      Predicate<String> isExecutedTogether,
       Instant now) {
     Refusal refusal = Refusal.of(NameList.of(call.expected()), NameList.of(result.required()));
     long number = result.generation();
     Optional<Generation> open = state.generation(number).filter(Generation::open);
     Set<String> missing = open.map(Generation::missing).orElse(Set.of());
-    RootCause refused = RootCause.of(refusal, Set.of(call.agent()));
+    RootCause refused = RootCause.of(refusal, Set.of(call.agent())).togetherIf(isExecutedTogether);
     if (dead.isPresent() && open.isPresent()) {
       Explanation own = ofCall(refused.guessing(dead.get().guess()), result, scope, now);
       Advice advice =

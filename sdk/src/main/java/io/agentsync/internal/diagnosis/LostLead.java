@@ -63,7 +63,10 @@ public record LostLead(
     List<RootCause> causes = new ArrayList<>();
     for (JobAgent agent : agents) {
       if (leads.isEmpty() || leads.contains(agent.name())) {
-        failureOf(agent).filter(any -> counts(agent)).ifPresent(causes::add);
+        failureOf(agent)
+            .filter(any -> counts(agent))
+            .map(it -> it.togetherIf(name -> agent.latest().last().isExecutedTogether()))
+            .ifPresent(causes::add);
       }
     }
     Set<String> others = new TreeSet<>(leads);

@@ -51,7 +51,9 @@ record OtherRoots(Map<String, Facts> points) {
               id -> others.addAll(Objects.requireNonNull(points.get(id)).status().arrived()));
           others.removeAll(places.keySet());
           String first = syncIds.iterator().next();
-          RootCause cause = RootCause.of(new DiedWaiting(NameList.of(syncIds)), Set.of(agent));
+          RootCause cause =
+              RootCause.of(new DiedWaiting(NameList.of(syncIds)), Set.of(agent))
+                  .togetherIf(Objects.requireNonNull(points.get(first))::isExecutedTogether);
           deaths.add(
               new Root(
                   RootCauses.where(Set.of(agent), others, syncIds, first),
@@ -121,7 +123,10 @@ record OtherRoots(Map<String, Facts> points) {
   private static Root root(RootCause cause, Facts point, Severity severity) {
     String id = point.status().syncId();
     Set<String> waiting = point.awaits() ? point.status().arrived() : Set.of();
-    return new Root(RootCauses.where(cause.agents(), waiting, Set.of(id), id), cause, severity);
+    return new Root(
+        RootCauses.where(cause.agents(), waiting, Set.of(id), id),
+        cause.togetherIf(point::isExecutedTogether),
+        severity);
   }
 
   private boolean isGather(String syncId) {

@@ -46,6 +46,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -417,7 +418,12 @@ public final class RootCauses {
               worst.cause().reason().cleanStop(), point(blocker.syncId()).now());
       together
           .computeIfAbsent(
-              List.of(worst.cause().key(), worst.severity(), blocker.syncIds(), justStopped),
+              List.of(
+                  worst.cause().key(),
+                  worst.cause().together(),
+                  worst.severity(),
+                  blocker.syncIds(),
+                  justStopped),
               its -> new ArrayList<>())
           .add(new Root(blocker, worst.cause(), worst.severity()));
     }
@@ -499,14 +505,25 @@ public final class RootCauses {
       if (two.isPresent()
           && !Stream.of(one, two.get()).allMatch(id -> point(id).past().usage().completed() > 0)) {
         RootCause cause = UnknownAgentRules.misspelt(blocker.agents(), status(one), two.get());
-        return new Root(blocker, cause.about(blocker.agents(), waits(blocker)), Severity.ERROR);
+        return ofCycle(blocker, cause, Severity.ERROR);
       }
     }
-    Reason reason = loops.outOfStep(blocker.agents(), blocked, proof).orElse(new Deadlock(proof));
-    return new Root(
+    boolean untried =
+        blocked.stream()
+            .filter(it -> !Collections.disjoint(blocker.agents(), it.status().arrived()))
+            .allMatch(it -> it.past().usage().completed() == 0);
+    Reason reason =
+        loops.outOfStep(blocker.agents(), blocked, proof).orElse(new Deadlock(proof, untried));
+    return ofCycle(
         blocker,
-        RootCause.of(reason, blocker.agents()).about(blocker.agents(), waits(blocker)),
+        RootCause.of(reason, blocker.agents()),
         proof == Proof.MAY_CONTINUE ? Severity.WARNING : Severity.ERROR);
+  }
+
+  private Root ofCycle(WaitRoot blocker, RootCause cause, Severity severity) {
+    RootCause whole = cause.about(blocker.agents(), waits(blocker));
+    return new Root(
+        blocker, whole.togetherIf(point(blocker.syncId())::isExecutedTogether), severity);
   }
 
   /** Returns the waits that a blocker leads to, the nearest first. */

@@ -164,7 +164,8 @@ public final class Registries {
                 scope,
                 canceled.test(scope),
                 scope.isJob() ? scope : Scope.ofRun(run),
-                hasStopped(name)));
+                hasStopped(name),
+                registration(name).filter(Registration::isExecutedTogether).isPresent()));
       }
       problems.addAll(survey.problems());
     }

@@ -8,8 +8,13 @@ import java.util.Optional;
  *
  * @param run empty if the agent works outside any run
  * @param gather the gather, if the agent was registered only to deliver to it
+ * @param together whether it runs under {@code Agents.executeAll}, and so cannot be restarted alone
  */
-public record Assignment(Optional<String> run, Optional<String> gather) {
+public record Assignment(Optional<String> run, Optional<String> gather, boolean together) {
+
+  public Assignment(Optional<String> run, Optional<String> gather) {
+    this(run, gather, false);
+  }
 
   /** Returns the assignment to any work in a run, or outside runs. */
   public static Assignment in(Optional<String> run) {

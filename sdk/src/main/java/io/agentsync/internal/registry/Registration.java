@@ -85,6 +85,11 @@ public record Registration(
     return profile.assignment().flatMap(Assignment::run);
   }
 
+  /** Returns whether the agent runs under {@code Agents.executeAll}. */
+  public boolean isExecutedTogether() {
+    return profile.assignment().filter(Assignment::together).isPresent();
+  }
+
   /** Returns the session whose files are the evidence of the agent's liveness. */
   public Optional<String> evidenceSession() {
     return session.or(() -> process.flatMap(AgentProcess::exec).map(AgentProcess.Exec::session));

@@ -114,7 +114,9 @@ public record CauseFacts(
     ABOUT,
     FIGURE,
     FAILURES,
-    STYLE
+    STYLE,
+    TOGETHER,
+    UNTRIED
   }
 
   /** The agents that wait at a sync point, and those that they wait for. */

@@ -10,11 +10,17 @@ import io.agentsync.model.text.Scope;
  * @param canceled whether that job was canceled
  * @param worksIn the job or run for which it was registered, or {@link Scope#NONE}
  * @param stopped whether it is a command that was stopped cleanly, although its status is ERROR
+ * @param together whether it runs under {@code Agents.executeAll}
  */
 public record AgentEntry(
-    AgentInfo info, Scope scope, boolean canceled, Scope worksIn, boolean stopped) {
+    AgentInfo info,
+    Scope scope,
+    boolean canceled,
+    Scope worksIn,
+    boolean stopped,
+    boolean together) {
   public AgentEntry(AgentInfo info, Scope scope, boolean canceled, Scope worksIn) {
-    this(info, scope, canceled, worksIn, false);
+    this(info, scope, canceled, worksIn, false, false);
   }
 
   public AgentEntry(AgentInfo info, Scope scope, boolean canceled) {

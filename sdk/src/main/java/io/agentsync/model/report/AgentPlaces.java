@@ -73,7 +73,12 @@ public final class AgentPlaces {
         selected.add(
             named
                 ? new AgentEntry(
-                    agent.info(), agent.scope(), agent.canceled(), place.scope(), agent.stopped())
+                    agent.info(),
+                    agent.scope(),
+                    agent.canceled(),
+                    place.scope(),
+                    agent.stopped(),
+                    agent.together())
                 : agent);
       }
     }

@@ -49,9 +49,14 @@ public record Standstill(
    * @param overdueSince when the announced time ended, {@linkplain Sleeps skipping the sleep};
    *     empty for a deadlock
    * @param message the words that follow its name
+   * @param together whether it runs under {@code Agents.executeAll}
    */
   public record StuckAgent(
-      ScopedName name, Scope worksIn, Optional<Instant> overdueSince, String message) {
+      ScopedName name,
+      Scope worksIn,
+      Optional<Instant> overdueSince,
+      String message,
+      boolean together) {
 
     public boolean isDeadlocked() {
       return overdueSince.isEmpty();

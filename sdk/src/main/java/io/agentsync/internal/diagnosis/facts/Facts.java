@@ -345,6 +345,15 @@ public record Facts(
     return agent(id).map(Facts::hasFailed).orElseGet(() -> end(id).departed().isPresent());
   }
 
+  /** Returns whether an agent runs under {@code Agents.executeAll} here, or did until it ended. */
+  public boolean isExecutedTogether(String id) {
+    return registry
+            .registration(id)
+            .filter(it -> it.isExecutedTogether() && it.run().equals(scope.run()))
+            .isPresent()
+        && (agent(id).isPresent() || end(id).departed().isPresent());
+  }
+
   /** Returns whether an agent without a registration is suspicious: the others have one. */
   public boolean shouldHaveStarted() {
     return status.waited().compareTo(STARTUP_GRACE) >= 0

@@ -153,7 +153,7 @@ record FactReader(CauseFacts facts) {
     }
     return has(Fact.POINT)
         ? new OutOfStep(proof, names(Fact.NAMES), text(Fact.POINT), has(Fact.STARTUP))
-        : new Deadlock(proof);
+        : new Deadlock(proof, has(Fact.UNTRIED));
   }
 
   /** Earlier versions wrote {@code serial} alone, from the times of the arrivals. */

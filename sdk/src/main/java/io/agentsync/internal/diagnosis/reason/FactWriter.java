@@ -198,7 +198,7 @@ record FactWriter(CauseFacts bare) {
 
   private CauseFacts problem(WaitProblem reason) {
     if (reason instanceof Deadlock it) {
-      return cycle(it);
+      return cycle(it).with(Fact.UNTRIED, ifTrue(it.untried()));
     } else if (reason instanceof OutOfStep it) {
       return cycle(it)
           .with(Fact.POINT, it.syncId())
@@ -228,7 +228,7 @@ record FactWriter(CauseFacts bare) {
     return bare.with(Fact.PROOF, StoredReasons.unless(Cycle.Proof.ALL_BLOCKED, reason.proof()));
   }
 
-  private static Optional<Boolean> ifTrue(boolean flag) {
+  static Optional<Boolean> ifTrue(boolean flag) {
     return flag ? Optional.of(true) : Optional.empty();
   }
 

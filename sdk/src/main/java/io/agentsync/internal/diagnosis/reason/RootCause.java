@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -34,6 +35,7 @@ import java.util.stream.Stream;
  * @param hint the guess that a rule has added, if the reason has none
  * @param failures the note on the missing agents' own failures, if the reason is something else
  * @param style how the agents that have to change are written
+ * @param together whether the agents run under {@code Agents.executeAll}
  */
 public record RootCause(
     Reason reason,
@@ -47,7 +49,8 @@ public record RootCause(
     Optional<String> firstPoint,
     Optional<Guess> hint,
     Optional<Text> failures,
-    Style style) {
+    Style style,
+    boolean together) {
 
   /** Says how many of the first waits are in another run, or outside any run. */
   public record ForeignWaits(long count, Optional<String> run) {}
@@ -70,7 +73,8 @@ public record RootCause(
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
-        Style.UNKNOWN);
+        Style.UNKNOWN,
+        false);
   }
 
   /** Merges the causes that share a reason, and keeps their order. */
@@ -78,7 +82,8 @@ public record RootCause(
     Map<Object, List<RootCause>> groups =
         causes.stream()
             .collect(
-                Collectors.groupingBy(RootCause::key, LinkedHashMap::new, Collectors.toList()));
+                Collectors.groupingBy(
+                    it -> List.of(it.key(), it.together), LinkedHashMap::new, Collectors.toList()));
     List<RootCause> merged = new ArrayList<>();
     for (List<RootCause> same : groups.values()) {
       Set<String> agents = new HashSet<>();
@@ -205,6 +210,12 @@ public record RootCause(
     return edit(it -> it.style = written);
   }
 
+  /** Notes that the agents run under {@code Agents.executeAll}, if each of them passes a test. */
+  public RootCause togetherIf(Predicate<String> isExecutedTogether) {
+    boolean all = !agents.isEmpty() && agents.stream().allMatch(isExecutedTogether);
+    return all ? edit(it -> it.together = true) : this;
+  }
+
   private RootCause edit(Consumer<Draft> change) {
     Draft it = new Draft();
     change.accept(it);
@@ -220,7 +231,8 @@ public record RootCause(
         it.firstPoint,
         it.hint,
         it.failures,
-        it.style);
+        it.style,
+        it.together);
   }
 
   private final class Draft {
@@ -235,5 +247,6 @@ public record RootCause(
     Optional<Guess> hint = hint();
     Optional<Text> failures = failures();
     Style style = style();
+    boolean together = together();
   }
 }

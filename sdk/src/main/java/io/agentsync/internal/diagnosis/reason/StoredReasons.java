@@ -52,6 +52,7 @@ public final class StoredReasons {
             .with(Fact.POOL, cause.hint().filter(any -> hint.isEmpty()).map(Guess::about))
             .with(Fact.RESTART, unless(AfterRestart.UNKNOWN, cause.afterRestart()))
             .with(Fact.STYLE, unless(Style.UNKNOWN, cause.style()))
+            .with(Fact.TOGETHER, FactWriter.ifTrue(cause.together()))
             .with(Fact.FIRST, cause.firstPoint())
             .with(Fact.GUESS, hint.map(it -> word(it.kind())))
             .with(Fact.ABOUT, hint.map(Guess::about).filter(it -> !it.isEmpty()))
@@ -90,7 +91,8 @@ public final class StoredReasons {
         facts.get(Fact.FIRST),
         in.hint(),
         facts.get(Fact.FAILURES).map(it -> MarkedText.read(it, Optional.empty())),
-        in.constant(Fact.STYLE, Style.values()).orElse(Style.UNKNOWN));
+        in.constant(Fact.STYLE, Style.values()).orElse(Style.UNKNOWN),
+        facts.get(Fact.TOGETHER).isPresent());
   }
 
   /** Returns the cause for the {@code abort} record of a wait whose job is canceled (JOB-5). */

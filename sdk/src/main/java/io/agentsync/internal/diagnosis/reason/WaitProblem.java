@@ -35,8 +35,12 @@ public sealed interface WaitProblem extends Reason {
             : Optional.of(Guess.Kind.DEADLOCK.about("")));
   }
 
-  /** Nothing shows how the cycle has come about. */
-  record Deadlock(Proof proof) implements Cycle {
+  /**
+   * Nothing shows how the cycle has come about.
+   *
+   * @param untried whether none of its sync points has ever completed
+   */
+  record Deadlock(Proof proof, boolean untried) implements Cycle {
     @Override
     public Traits traits() {
       return deadlock(this, Repairs.BREAK_DEADLOCK, Optional.empty());

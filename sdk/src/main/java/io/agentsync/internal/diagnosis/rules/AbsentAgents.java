@@ -142,7 +142,8 @@ public final class AbsentAgents {
       found = refined(agent, found, ending);
     }
     found = isAbout(agent, found) ? withHint(agent, found) : found.with(agent.present()::updated);
-    return GatherRules.labeled(agent, withOwnFailure(agent, found));
+    return GatherRules.labeled(agent, withOwnFailure(agent, found))
+        .with(it -> it.togetherIf(at::isExecutedTogether));
   }
 
   private static boolean isAbout(MissingAgent agent, Absence found) {

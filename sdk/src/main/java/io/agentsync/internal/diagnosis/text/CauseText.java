@@ -13,6 +13,7 @@ import io.agentsync.internal.diagnosis.reason.RunningAgent.CatchingUp;
 import io.agentsync.internal.diagnosis.reason.Style;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent;
 import io.agentsync.internal.diagnosis.reason.WaitProblem;
+import io.agentsync.internal.diagnosis.reason.WaitProblem.Deadlock;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.OutOfStep;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Paused;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.RepeatedPhase;
@@ -85,7 +86,8 @@ public record CauseText(
   }
 
   private Wording wording() {
-    Wording usual = wording(cause.reason());
+    Wording alone = wording(cause.reason());
+    Wording usual = cause.together() ? new ProgramAdvice(this).withoutRestart(alone) : alone;
     Wording facts = cause.failures().map(it -> usual.and(Text.of("; ", it))).orElse(usual);
     return cause.guess().map(new GuessText(this, facts)::with).orElse(facts);
   }
@@ -146,6 +148,9 @@ public record CauseText(
           ? Advice.runAgain(nextAttempt).after(first)
           : new Advice(SPENT, advice.action()).after(first);
     }
+    if (cause.together()) {
+      return new Advice(new ProgramAdvice(this).complete(step), advice.action());
+    }
     Text end = end();
     return step.isEmpty() ? advice : new Advice(Text.of(step, end), advice.action());
   }
@@ -185,7 +190,12 @@ public record CauseText(
     AfterRestart next = cause.afterRestart();
     Reason reason = cause.reason();
     Text other = Text.EMPTY;
-    if (reason instanceof OutOfStep it && it.beforePhases()) {
+    if (reason instanceof Deadlock it && it.untried() && !over()) {
+      other = Text.of(WaitProblemText.SAME_ID);
+    } else if (cause.together() && !(reason instanceof RepeatedPhase)) {
+      // The other alternatives are about restarting or dropping one agent.
+      return List.of();
+    } else if (reason instanceof OutOfStep it && it.beforePhases()) {
       other =
           Text.format(
               "To let a member restart alone, remove the wait at %s. The first phase waits for the whole team anyway.",
@@ -242,7 +252,7 @@ public record CauseText(
   /**
    * Returns whether a restart may help a running agent, and its own advice does not deal with that.
    */
-  private boolean mayBeHung() {
+  boolean mayBeHung() {
     Reason reason = cause.reason();
     boolean late =
         reason instanceof RunningAgent.Busy

@@ -97,7 +97,7 @@ public record EndedAgentText(CauseText text) {
   }
 
   /** A cause that was stored with another wait has lost its clue, but still names its workers. */
-  private boolean isRateLimited(Failed reason) {
+  boolean isRateLimited(Failed reason) {
     return reason.clue().rateLimited()
         || (text.inGather()
             && !text.one()

@@ -20,6 +20,12 @@ record LatecomerText(CauseText text, Latecomer reason) {
     return missed.outcome().success() ? afterSuccess(missed, late) : afterFailure(missed, late);
   }
 
+  /** Returns whether the missed generation has failed before its deadline. */
+  static boolean followsLoss(Latecomer reason) {
+    SyncOutcome outcome = reason.missed().outcome();
+    return !reason.inTurn() && !outcome.success() && outcome != SyncOutcome.TIMED_OUT;
+  }
+
   /** No timeout would be long enough. */
   private Wording inTurn(Text late) {
     return new Wording(

@@ -115,12 +115,19 @@ public final class Remedies {
     if (ended.isEmpty()) {
       return List.of();
     }
-    List<Advice> steps =
-        new ArrayList<>(
-            List.of(
-                Advice.manual(
-                    Text.format(
-                        "Also restart %s, which ended after a failed wait.", Text.agents(ended)))));
+    List<Advice> steps = new ArrayList<>();
+    List<String> alone = ended.stream().filter(it -> !point.isExecutedTogether(it)).toList();
+    if (!alone.isEmpty()) {
+      steps.add(
+          Advice.manual(
+              Text.format(
+                  "Also restart %s, which ended after a failed wait.", Text.agents(alone))));
+    }
+    if (alone.size() < ended.size()) {
+      steps.add(
+          Advice.manual(
+              "A failed wait has ended a call of Agents.executeAll, so run that program again."));
+    }
     if (!point.overdue()) {
       steps.addAll(
           without(

@@ -130,7 +130,7 @@ record RunningAgentText(CauseText text) {
             text.process(),
             " was stopped, for example by Ctrl-Z or by reading from the terminal in the background",
             text.lastAction()),
-        Text.format("Resume %s with fg or with %s", text.first(), command));
+        Text.format("Resume %s with fg, with %s, or in its debugger", text.first(), command));
   }
 
   private Wording needsPerson(NeedsPerson reason) {

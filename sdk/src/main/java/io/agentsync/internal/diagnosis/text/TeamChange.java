@@ -53,14 +53,16 @@ public record TeamChange(String syncId, long generation, Scope scope, boolean de
         || teams.team().known().contains(cause.firstName().toString())) {
       return abort(
           Text.format(
-              "%s If %s of %s has the right %s, restart only %s. Otherwise,",
+              "%s If %s of %s has the right %s, %s. Otherwise,",
               SAME.formatted(setting),
               cause.cause().afterRestart() == AfterRestart.REJOINS
                   ? "the current round"
                   : "generation " + generation,
               syncId,
               setting,
-              cause.agents()),
+              cause.cause().together()
+                  ? "run the program again"
+                  : Text.of("restart only ", cause.agents())),
           setting);
     }
     Text typo =

@@ -27,9 +27,13 @@ record WaitProblemText(CauseText text) {
   private static final String SAME_ORDER =
       "Make sure that all agents use these sync points in the same order and the same number of times";
 
+  static final String SAME_ID =
+      "If the agents should meet at one sync point, check that they all use the same ID.";
+
   Wording of(WaitProblem reason) {
     if (reason instanceof Deadlock it) {
-      return new Wording(waitingForEachOther(it), cycle(it), text.over() ? SAME_ORDER : "");
+      String advice = it.untried() ? SAME_ID + " " + SAME_ORDER : SAME_ORDER;
+      return new Wording(waitingForEachOther(it), cycle(it), text.over() ? advice : "");
     } else if (reason instanceof OutOfStep it) {
       return outOfStep(it);
     } else if (reason instanceof RepeatedPhase it) {
@@ -139,7 +143,8 @@ record WaitProblemText(CauseText text) {
             text.isOwnPause() ? "this" : text.agree("its", "their"),
             text.say("; still missing: %s", text.all(reason.missing()))),
         Text.format(
-            "Check what paused %s, and whether the missing agents were running", text.agents()));
+            "Check what paused %s, such as a debugger, and whether the missing agents were running",
+            text.agents()));
   }
 
   private Wording outage(Outage reason) {

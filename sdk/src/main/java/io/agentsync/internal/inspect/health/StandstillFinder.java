@@ -88,7 +88,14 @@ final class StandstillFinder {
     return activity
         .thread()
         .filter(it -> it.state() == ThreadEvidence.State.DEADLOCKED)
-        .map(it -> new StuckAgent(agent.name(), agent.worksIn(), Optional.empty(), it.describe()));
+        .map(
+            it ->
+                new StuckAgent(
+                    agent.name(),
+                    agent.worksIn(),
+                    Optional.empty(),
+                    it.describe(),
+                    agent.together()));
   }
 
   private Optional<StuckAgent> overdue(AgentEntry agent, AgentActivity activity) {
@@ -107,7 +114,8 @@ final class StandstillFinder {
                 CauseFacts.line(step.action()),
                 Phrases.since(end, now),
                 Silence.evidence(activity).map("; "::concat).orElse(""));
-    return Optional.of(new StuckAgent(agent.name(), agent.worksIn(), Optional.of(end), message));
+    return Optional.of(
+        new StuckAgent(agent.name(), agent.worksIn(), Optional.of(end), message, agent.together()));
   }
 
   /** An arrival ends a step, but a busy agent records it only at the sync point. */

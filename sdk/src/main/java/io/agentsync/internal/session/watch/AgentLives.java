@@ -82,6 +82,13 @@ public final class AgentLives {
             .equals(Optional.of(gather.id()));
   }
 
+  /** Returns whether this process is running an agent under {@code Agents.executeAll}. */
+  boolean executesTogether(String agent, JournalName point) {
+    return own.apply(AgentJournals.at(point, agent))
+        .filter(Registration::isExecutedTogether)
+        .isPresent();
+  }
+
   JournalStore store() {
     return store;
   }

@@ -11,6 +11,7 @@ import io.agentsync.internal.diagnosis.rules.JournalCauses;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.SignsOfLifeReader;
 import io.agentsync.internal.registry.Assignment;
+import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.session.context.OperationIds;
 import io.agentsync.internal.session.context.Ticker;
 import io.agentsync.internal.session.watch.AgentLives.AgentLife;
@@ -84,6 +85,12 @@ final class LostAgentMonitor {
       RootCause cause =
           FailedBlockRules.cause(agent, failed.thrown(), failed.at().wall(), failed.action());
       return new Loss(Lost.THREW + failed.thrown().error(), Optional.of(cause));
+    }
+
+    /** Notes in the cause how the agent was executed. */
+    Loss in(AgentLife life) {
+      boolean together = life.last().filter(Registration::isExecutedTogether).isPresent();
+      return new Loss(evidence, thrown.map(it -> it.togetherIf(agent -> together)));
     }
   }
 
@@ -370,7 +377,7 @@ final class LostAgentMonitor {
         failure = earlier.get().of(agent, life, grace, asOf);
       }
       if (failure.isPresent()) {
-        gone.put(agent, failure.get());
+        gone.put(agent, failure.get().in(life));
       } else if (((life.livedAfter() && !endedOtherWork(life))
               || start.isPresent()
               || (failFast && life.state() == AgentLife.State.DEAD))

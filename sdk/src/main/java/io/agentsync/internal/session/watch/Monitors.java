@@ -49,6 +49,7 @@ public final class Monitors {
         listeners,
         pointsInUse,
         worker -> lives.isOwnWorker(worker, point),
+        agent -> lives.executesTogether(agent, point),
         spareNanos);
   }
 

@@ -117,6 +117,7 @@ public final class WaitCauses {
   private final CauseListeners listeners;
   private final IntSupplier pointsInUse;
   private final Predicate<String> isOwnWorker;
+  private final Predicate<String> executesTogether;
   private final LongSupplier spareNanos;
   private @Nullable ToldCauses log;
   private String nonce = "";
@@ -142,6 +143,7 @@ public final class WaitCauses {
       CauseListeners listeners,
       IntSupplier pointsInUse,
       Predicate<String> isOwnWorker,
+      Predicate<String> executesTogether,
       LongSupplier spareNanos) {
     this.context = context;
     this.point = SyncSpaces.syncPoint(point);
@@ -151,6 +153,7 @@ public final class WaitCauses {
     this.listeners = listeners;
     this.pointsInUse = pointsInUse;
     this.isOwnWorker = isOwnWorker;
+    this.executesTogether = executesTogether;
     this.spareNanos = spareNanos;
   }
 
@@ -486,7 +489,8 @@ public final class WaitCauses {
     if (call != null && result.outcome() == SyncOutcome.MISMATCH) {
       Optional<DeadArrivals> dead = restarts.metBy(call, state, result.generation());
       return Optional.of(
-          FailedWaits.ofRefusal(call, result, state, scope, dead, now.wall()).to(audience()));
+          FailedWaits.ofRefusal(call, result, state, scope, dead, executesTogether, now.wall())
+              .to(audience()));
     }
     Generation ended = state.oldOutcomes().whole(result.generation()).orElse(null);
     if (ended == null || !result.outcome().ofGeneration()) {
@@ -518,6 +522,7 @@ public final class WaitCauses {
             ? pauseAt(end.due())
             : Optional.empty();
     return cause
+        .map(facts -> facts.togetherIf(executesTogether))
         .map(facts -> Failure.of(point.id(), scope, ended, facts).explanation(pause).to(audience()))
         .or(
             () ->

@@ -169,9 +169,9 @@ class StoredReasonsTest {
         new Latecomer(gone, TEAM, LATER, false),
         new Latecomer(gone, TEAM, LATER, true),
         new RunReused("p", THEN),
-        new Deadlock(Proof.ALL_BLOCKED),
-        new Deadlock(Proof.NONE),
-        new Deadlock(Proof.MAY_CONTINUE),
+        new Deadlock(Proof.ALL_BLOCKED, true),
+        new Deadlock(Proof.NONE, false),
+        new Deadlock(Proof.MAY_CONTINUE, false),
         new OutOfStep(Proof.ALL_BLOCKED, TEAM, "p", false),
         new OutOfStep(Proof.ALL_BLOCKED, TEAM, "p", true),
         new RepeatedPhase(Proof.ALL_BLOCKED, "p"),
@@ -217,6 +217,7 @@ class StoredReasonsTest {
             .fromRun(RUN)
             .withFailures(TEXT.map(Text::quote))
             .with(Style.SCRIPT)
+            .togetherIf("a"::equals)
             .withOthers(TEXT.map(Text::quote));
 
     assertThat(stored(cause)).isEqualTo(cause);
@@ -252,7 +253,7 @@ class StoredReasonsTest {
   /** An earlier version would word it as a certain one. */
   @Test
   void aPossibleDeadlockIsNotStoredWithTheKindOfADeadlock() {
-    RootCause cause = RootCause.of(new Deadlock(Proof.MAY_CONTINUE), Set.of("a", "b"));
+    RootCause cause = RootCause.of(new Deadlock(Proof.MAY_CONTINUE, false), Set.of("a", "b"));
 
     assertThat(StoredReasons.write(cause).kind()).isEqualTo(CauseKind.DEADLINE_PASSED);
   }
