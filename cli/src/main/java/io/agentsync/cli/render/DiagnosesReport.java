@@ -90,7 +90,9 @@ public record DiagnosesReport(
     ShortScopes scopes = ShortScopes.of(points, style);
     boolean manyRuns = new BusyStore(points).hasManyRuns();
     List<Explanation> sorted = sections.sorted();
-    lines.addAll(quiet.isEmpty() ? sections.allClear() : quiet.lines(most > 1, style));
+    Optional<Text> running = new StillRunning(diagnoses, progress).remark(sorted);
+    lines.addAll(
+        quiet.isEmpty() && running.isEmpty() ? sections.allClear() : quiet.lines(most > 1, style));
     int full = Math.min(most, sorted.size());
     for (Explanation cause : sorted.subList(0, full)) {
       lines.addAll(CauseLines.full(cause, scopes, new StackLines(progress, verbose), now, style));
@@ -129,7 +131,8 @@ public record DiagnosesReport(
       lines.add("");
     }
     Verdict verdict = Verdict.of(Explanation.causes(causes), diagnoses).counting(health);
-    String last = verdict.sentence() + alreadyOver(manyRuns);
+    Text remark = running.orElseGet(() -> Text.of(alreadyOver(manyRuns)));
+    String last = verdict.sentence() + style.names().show(remark);
     Tone tone = verdict.tone();
     boolean healthy = waitsAreHealthy();
     if (healthy && !unhealthyAgents.isEmpty() && !verdict.healthy()) {
