@@ -6,6 +6,7 @@ import io.agentsync.internal.inspect.health.FinishedAgents;
 import io.agentsync.internal.inspect.health.LaterSuccesses;
 import io.agentsync.internal.inspect.health.RequiredAgents;
 import io.agentsync.internal.inspect.health.VanishedFailures;
+import io.agentsync.internal.inspect.health.VanishedRuns;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.Journal;
@@ -16,6 +17,7 @@ import io.agentsync.model.StoreException;
 import io.agentsync.model.StoreSurvey;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.report.AgentEntry;
+import io.agentsync.model.report.AgentTrouble;
 import io.agentsync.model.report.Diagnoses;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.Health;
@@ -209,8 +211,19 @@ public final class HealthReports {
         found.agents().stream().filter(it -> !check.hasForgotten(it)).toList(),
         registered,
         unreadable,
-        (since, problems) -> vanishedSince(since, found.points(), problems),
+        (since, problems) -> allVanishedSince(since, found, problems),
         new FinishedAgents(jobs.get().view(), time)::among);
+  }
+
+  private List<Incident> allVanishedSince(
+      Instant since, Survey found, Collection<Problem> problems) {
+    List<Incident> all = new ArrayList<>(vanishedSince(since, found.points(), problems));
+    Set<String> waits = all.stream().flatMap(it -> it.marks().stream()).collect(Collectors.toSet());
+    for (AgentTrouble program :
+        new VanishedRuns(jobs.get(), time, since, problems).besides(found, waits)) {
+      all.add(Incidents.ofAgent(program, List.of()));
+    }
+    return all;
   }
 
   /**

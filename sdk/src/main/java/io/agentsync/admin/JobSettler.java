@@ -77,7 +77,7 @@ record JobSettler(TimeSource time, Audience audience) implements JobCache.Settle
             new SettledJob.Outline(summary, isFlawless(summary, found, counts.get())),
             new SettledJob.Waits(found.waits()),
             new SettledJob.Diagnosed(found.diagnoses()),
-            new SettledJob.Troubles(found.causes(), found.agents()),
+            new SettledJob.Troubles(found.causes(), found.agents(), found.lastFailedRuns()),
             new SettledJob.Counts(counts.get()),
             LaterSuccesses.in(job)));
   }

@@ -151,7 +151,8 @@ public final class StoreAdmin {
             List.of(),
             List.of(),
             List.of(wait),
-            Standstill.ofUnwritable(obstacle));
+            Standstill.ofUnwritable(obstacle),
+            Map.of());
     return HealthCheck.ofDiagnosis(time.now().wall()).judge(store.location(), alone, List.of());
   }
 

@@ -1,15 +1,21 @@
 package io.agentsync.reports;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.SyncJob;
+import io.agentsync.admin.HealthCheck;
 import io.agentsync.admin.Reports;
 import io.agentsync.admin.StoreAdmin;
+import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.Health;
+import io.agentsync.model.report.Incident;
 import io.agentsync.model.report.JobOutcome;
 import io.agentsync.model.report.JobSummary;
 import io.agentsync.model.text.Scope;
@@ -33,12 +39,15 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which jobs the reports read from a store that has enough of them to be cached. */
 @Tag("needs-time")
@@ -154,6 +163,77 @@ class JobCacheTest {
     pass.agents();
 
     assertThat(scans).isEqualTo(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aCachedJobShowsTheEarlierFailureOfItsProgram(boolean cleanedUp) throws Exception {
+    Instant since = jobs.time.now().wall();
+    failAndSucceed(0);
+    if (cleanedUp) {
+      jobs.outside().admin().cleanup(CleanupOptions.COMPLETED);
+      assertThat(directory.resolve("jobs/poll.jsonl")).doesNotExist();
+    }
+
+    assertThat(vanishedSince(since)).singleElement().asString().contains("no input");
+  }
+
+  @Test
+  void aRotationDoesNotHideTheEarlierFailureOfAProgram() throws Exception {
+    Instant since = jobs.time.now().wall();
+    failAndSucceed(1_000);
+    assertThat(jobs.store.archived(AgentJournals.in(Scope.ofJob("poll")))).isNotEmpty();
+
+    assertThat(vanishedSince(since)).singleElement().asString().contains("no input");
+  }
+
+  @Test
+  void aProgramThatFailedBeforeTheLastCheckIsNotReadAgain() throws Exception {
+    failAndSucceed(0);
+
+    assertThat(vanishedSince(jobs.time.now().wall())).isEmpty();
+    assertThat(read).isEmpty();
+  }
+
+  private void failAndSucceed(int reports) throws Exception {
+    try (AgentSynchronizer process = jobs.outside();
+        SyncJob job = process.job("poll")) {
+      assertThatThrownBy(
+              () ->
+                  job.resume(
+                      lead -> {
+                        throw new IOException("no input");
+                      }))
+          .hasMessage("no input");
+      jobs.time.advance(Duration.ofMinutes(1));
+      job.resume(
+          lead -> {
+            for (int i = 0; i < reports; i++) {
+              jobs.time.advance(Duration.ofSeconds(2));
+              lead.doing(i + " pages".repeat(30));
+            }
+            return "done";
+          });
+    }
+    jobs.time.advance(Duration.ofMinutes(1));
+    try (Stream<Path> files = Files.walk(directory.resolve("runs/poll"))) {
+      for (Path file : files.toList()) {
+        Files.setLastModifiedTime(file, LONG_AGO);
+      }
+    }
+  }
+
+  /** Runs a health check with a warm cache, and records only the reads of that check. */
+  private List<Incident> vanishedSince(Instant since) {
+    StoreAdmin admin = newProcess();
+    admin.survey();
+    read.clear();
+    Reports pass = admin.reports().inOnePass();
+    HealthCheck check = HealthCheck.usual(jobs.time.now().wall());
+    return pass.health()
+        .checkResult(check, pass.surveyWithAgents(), Health.HEALTHY, List.of(), List.of())
+        .vanished()
+        .apply(since, new ArrayList<>());
   }
 
   @Test

@@ -1,10 +1,8 @@
 package io.agentsync.cli.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.SyncJob;
 import io.agentsync.cli.testing.SituationMaker;
 import io.agentsync.cli.testing.SwitchedEngine;
 import io.agentsync.cli.testing.Tool;
@@ -274,31 +272,8 @@ final class Site implements AutoCloseable {
   }
 
   private void runJob(String id, String outcome) throws Exception {
-    String day = time.now().wall().toString();
-    try (SyncJob job = operator.job(id)) {
-      if (outcome.equals("succeeds")) {
-        job.resume(
-            lead -> job.step("fetch", day, String.class, Duration.ofHours(1), (me, it) -> it));
-        return;
-      }
-      assertThatThrownBy(
-              () ->
-                  job.resume(
-                      lead -> {
-                        if (outcome.equals("throws")) {
-                          throw new IllegalStateException("no input");
-                        }
-                        return job.step(
-                            "fetch",
-                            day,
-                            String.class,
-                            Duration.ofHours(1),
-                            (me, it) -> {
-                              throw new IOException("HTTP 503");
-                            });
-                      }))
-          .isInstanceOf(RuntimeException.class);
-    }
+    AtomicBoolean killed = new AtomicBoolean();
+    new SiteProgram(this, open(killed), killed, id).run(outcome);
   }
 
   /** Lets the running agents catch up with the clock, after it has been advanced. */

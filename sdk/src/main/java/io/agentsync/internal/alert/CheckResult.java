@@ -19,8 +19,8 @@ import java.util.function.Function;
  * The facts and the verdict of one health check.
  *
  * @param troubled the survey's agents, without the failures that are too old to count
- * @param vanished finds the failures since a time whose waits have been retried or cleaned up, and
- *     adds what it cannot read to a collection
+ * @param vanished finds the failures since a time whose waits or programs have been retried or
+ *     cleaned up, and adds what it cannot read to a collection
  * @param succeeded finds the agents whose latest run has finished cleanly, with the time at which
  *     that run began
  */

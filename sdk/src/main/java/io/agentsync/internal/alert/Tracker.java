@@ -225,10 +225,22 @@ public final class Tracker {
     if (before.checked().isEmpty() && !(pace.catchesUp() && vanished.run().run().isPresent())) {
       return false;
     }
+    if (vanished.problem().kind() == HealthProblem.Kind.AGENT) {
+      // A program does not fail its job itself if a wait answers for it.
+      return vanished.problem().fails().isPresent() && !wasFoundBefore(vanished);
+    }
     return vanished.culprits().isEmpty()
         || vanished.culprits().stream()
             .map(it -> states.preview(ProblemKey.of(Kind.AGENT, it.name()), presence(vanished, it)))
             .anyMatch(it -> it.change().isPresent());
+  }
+
+  /** The state file of an older release has no mark for a failed program that has run again. */
+  private boolean wasFoundBefore(Incident program) {
+    Instant seen =
+        states.previous(ProblemKey.subjectOf(program)).map(KeyState::seen).orElse(Instant.MIN);
+    return seen.isAfter(program.endedAt().orElseThrow())
+        && before.reasons().containsKey(program.reason());
   }
 
   /** A failure that no longer counts opens no alarm, but delays the all-clear of a relapse. */

@@ -117,6 +117,19 @@ public final class JobIndex {
     return moves;
   }
 
+  /**
+   * Returns the jobs that cleanups have moved to the history since a time, if the report covers the
+   * whole store.
+   */
+  public List<String> movedSince(Instant since) {
+    return covered.run().isPresent()
+        ? List.of()
+        : moves(damage -> {}).entrySet().stream()
+            .filter(it -> !it.getValue().isBefore(since))
+            .map(Map.Entry::getKey)
+            .toList();
+  }
+
   /** Returns whether a scope is a job that is no longer current. */
   public boolean isCleanedUp(Scope scope) {
     return scope

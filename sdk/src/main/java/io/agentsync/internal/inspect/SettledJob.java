@@ -34,7 +34,8 @@ public final class SettledJob {
   public record Diagnosed(List<WaitDiagnosis> waits) {}
 
   /** The part for both, whose causes are not yet worded for a reader. */
-  public record Troubles(List<Explanation> causes, List<AgentTrouble> agents) {}
+  public record Troubles(
+      List<Explanation> causes, List<AgentTrouble> agents, Map<String, Instant> lastFailedRuns) {}
 
   /** The part for the statistics. */
   public record Counts(List<CountedWait> waits) {}

@@ -5,7 +5,9 @@ import io.agentsync.model.Cause;
 import io.agentsync.model.Problem;
 import io.agentsync.model.StoreDiagnosis;
 import io.agentsync.model.SyncDiagnosis;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -14,6 +16,7 @@ import java.util.Optional;
  * @param explanations the causes, the worst first
  * @param agents the agents that have failed, died or stopped responding
  * @param roster all registered agents
+ * @param lastFailedRuns as in a {@link Survey}
  */
 public record Diagnoses(
     List<WaitDiagnosis> points,
@@ -21,7 +24,8 @@ public record Diagnoses(
     List<Problem> problems,
     List<AgentTrouble> agents,
     Roster roster,
-    Standstill standstill) {
+    Standstill standstill,
+    Map<String, Instant> lastFailedRuns) {
 
   public List<Cause> causes() {
     return Explanation.causes(explanations);
@@ -40,7 +44,8 @@ public record Diagnoses(
         problems,
         agents,
         points.stream().filter(WaitDiagnosis::hasFurtherWarning).toList(),
-        standstill);
+        standstill,
+        lastFailedRuns);
   }
 
   public StoreDiagnosis toStoreDiagnosis() {
@@ -57,6 +62,7 @@ public record Diagnoses(
         problems,
         new DeadPrograms(waits).inAgents(agents),
         roster,
-        standstill);
+        standstill,
+        lastFailedRuns);
   }
 }

@@ -5,7 +5,9 @@ import io.agentsync.model.Cause;
 import io.agentsync.model.Problem;
 import io.agentsync.model.StoreSurvey;
 import io.agentsync.model.SyncStatus;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -16,6 +18,7 @@ import java.util.stream.Stream;
  * @param agents the agents that are in trouble, if the survey has looked for them
  * @param withWarnings the diagnoses that have a warning besides their causes, if it has looked for
  *     those
+ * @param lastFailedRuns by job, the latest time at which a run of its program may have failed
  */
 public record Survey(
     Optional<String> run,
@@ -24,14 +27,15 @@ public record Survey(
     List<Problem> problems,
     List<AgentTrouble> agents,
     List<WaitDiagnosis> withWarnings,
-    Standstill standstill) {
+    Standstill standstill,
+    Map<String, Instant> lastFailedRuns) {
 
   public Survey(
       Optional<String> run,
       List<WaitStatus> points,
       List<Explanation> explanations,
       List<Problem> problems) {
-    this(run, points, explanations, problems, List.of(), List.of(), Standstill.NONE);
+    this(run, points, explanations, problems, List.of(), List.of(), Standstill.NONE, Map.of());
   }
 
   public List<Cause> causes() {
@@ -60,6 +64,7 @@ public record Survey(
         problems,
         new DeadPrograms(points).inAgents(agents),
         withWarnings.stream().map(it -> it.explanations().isEmpty() ? it : it.forPeople()).toList(),
-        standstill);
+        standstill,
+        lastFailedRuns);
   }
 }

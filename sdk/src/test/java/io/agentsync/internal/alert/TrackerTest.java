@@ -156,6 +156,44 @@ class TrackerTest {
   }
 
   @Test
+  void aReportedProgramIsNoRepeat_althoughAnOlderReleaseHasDroppedItsMark() {
+    Cron cron = new Cron();
+    Scope job = Scope.ofJob("poll");
+    HealthProblem threw =
+        new HealthProblem(
+            Kind.AGENT,
+            "program",
+            job,
+            Severity.ERROR,
+            Text.of("threw"),
+            HealthProblem.Type.AGENT_DOWN,
+            Set.of(),
+            Optional.empty(),
+            "no input",
+            Optional.of(job));
+    Incident failure =
+        new Incident(
+            threw,
+            job,
+            Set.of("program @1"),
+            Set.of("program"),
+            Optional.of(cron.now),
+            Map.of(),
+            List.of());
+    cron.counting.put("poll", failure);
+    cron.checkAfter(Duration.ofMinutes(1));
+    cron.counting.clear();
+    cron.checkAfter(Duration.ofMinutes(1));
+    int mailsOfRelease = cron.mails;
+
+    cron.vanished.add(failure);
+    cron.checkAfter(Duration.ofMinutes(1));
+    cron.checkAfter(Duration.ofHours(13));
+
+    assertThat(cron.mails).isEqualTo(mailsOfRelease);
+  }
+
+  @Test
   void theLastWordAboutAProblemThatCountsIsAnAlarm() {
     forEachStory(
         (seed, cron) -> {

@@ -268,7 +268,8 @@ final class AgentTools {
             found.problems(),
             found.agents(),
             found.roster(),
-            found.standstill());
+            found.standstill(),
+            found.lastFailedRuns());
     return text(
         "No sync point is open, and none has failed.",
         found.problems(),

@@ -2,7 +2,7 @@ package io.agentsync.internal.inspect.health;
 
 import io.agentsync.internal.diagnosis.EndingKind;
 import io.agentsync.internal.diagnosis.reason.StoredReasons;
-import io.agentsync.internal.judge.JobVerdict;
+import io.agentsync.internal.judge.JobWait;
 import io.agentsync.internal.judge.Program;
 import io.agentsync.internal.judge.ProgramText;
 import io.agentsync.internal.registry.AgentFailure;
@@ -28,11 +28,11 @@ import java.util.TreeMap;
 final class AgentTroubles {
   private AgentTroubles() {}
 
-  static AgentTrouble ofProgram(Program program, JobVerdict verdict, Concern concern) {
+  static AgentTrouble ofProgram(Program program, List<JobWait> waitsLeft, Concern concern) {
     JobAgent agent = program.agent();
-    ProgramText text = new ProgramText(program, verdict.leftBehind());
+    ProgramText text = new ProgramText(program, waitsLeft);
     Map<String, Long> leftBehind = new TreeMap<>();
-    verdict.leftBehind().forEach(it -> leftBehind.put(it.id(), it.status().decisiveGeneration()));
+    waitsLeft.forEach(it -> leftBehind.put(it.id(), it.status().decisiveGeneration()));
     return new AgentTrouble(
         agent.name(),
         agent.scope(),

@@ -28,6 +28,7 @@ import io.agentsync.model.report.Team;
 import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Scope;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -57,7 +58,8 @@ public final class StoreSurveyor {
       List<Explanation> causes,
       List<AgentTrouble> agents,
       List<Problem> problems,
-      Roster roster) {}
+      Roster roster,
+      Map<String, Instant> lastFailedRuns) {}
 
   /** Creates a surveyor that shares what an inspector remembers of the store. */
   public StoreSurveyor(TimeSource time, Audience audience, StoreInspector inspector) {
@@ -108,7 +110,8 @@ public final class StoreSurveyor {
         Stream.concat(pass.problems.stream(), damage.stream()).toList(),
         withAgents ? pass.troubledAgents() : List.of(),
         withWarnings,
-        withAgents ? pass.standstill(found) : Standstill.NONE);
+        withAgents ? pass.standstill(found) : Standstill.NONE,
+        pass.lastFailedRuns());
   }
 
   /** Spares a survey the diagnoses of the waits that have ended without anything unusual. */
@@ -142,7 +145,8 @@ public final class StoreSurveyor {
         pass.problems,
         pass.troubledAgents(),
         pass.examination.roster(),
-        pass.standstill(unsettled));
+        pass.standstill(unsettled),
+        pass.lastFailedRuns());
   }
 
   /** Surveys and diagnoses one job. */
@@ -161,7 +165,8 @@ public final class StoreSurveyor {
         pass.causes,
         pass.troubledAgents(),
         pass.problems,
-        pass.examination.roster());
+        pass.examination.roster(),
+        pass.lastFailedRuns());
   }
 
   private List<WaitStatus> describeEach(Examined read, List<Problem> problems) {
@@ -238,7 +243,7 @@ public final class StoreSurveyor {
         }
         SettledJob.Troubles troubles = job.troubles();
         causes.addAll(troubles.causes());
-        agents.addKnown(troubles.agents());
+        agents.addKnown(troubles);
         each.accept(job);
       }
     }
@@ -276,6 +281,10 @@ public final class StoreSurveyor {
                   .filter(it -> !Collections.disjoint(it.members(), names))
                   .forEach(teams::add));
       return teams;
+    }
+
+    Map<String, Instant> lastFailedRuns() {
+      return agents.lastFailedRuns();
     }
 
     List<AgentTrouble> troubledAgents() {

@@ -6,6 +6,7 @@ import io.agentsync.internal.inspect.ArchivedWaits;
 import io.agentsync.internal.inspect.Examination;
 import io.agentsync.internal.inspect.Examination.Examined;
 import io.agentsync.internal.inspect.JobIndex;
+import io.agentsync.internal.inspect.SettledJob;
 import io.agentsync.internal.inspect.cleanup.StoreCleanup;
 import io.agentsync.internal.judge.JobFacts;
 import io.agentsync.internal.judge.JobJudge;
@@ -49,6 +50,7 @@ final class TroubledAgents {
   private final Scope covered;
   private final JobIndex jobs;
   private final List<AgentTrouble> ofJobs = new ArrayList<>();
+  private final Map<String, Instant> lastFailedRuns = new HashMap<>();
 
   private final List<AgentTrouble> loops = new ArrayList<>();
 
@@ -76,6 +78,11 @@ final class TroubledAgents {
       }
       if (jobs.cancellation(scope).isEmpty()) {
         agents.stream().filter(TroubledAgents::isSupervised).forEach(this::noteLoop);
+        agents.stream()
+            .filter(it -> it.name().equals(Programs.AGENT))
+            .findFirst()
+            .flatMap(VanishedRuns::lastFailureOf)
+            .ifPresent(at -> lastFailedRuns.put(scope.id(), at));
       }
       return;
     }
@@ -87,8 +94,14 @@ final class TroubledAgents {
   }
 
   /** Takes the agents of a settled job. */
-  void addKnown(List<AgentTrouble> agents) {
-    ofJobs.addAll(agents);
+  void addKnown(SettledJob.Troubles job) {
+    ofJobs.addAll(job.agents());
+    lastFailedRuns.putAll(job.lastFailedRuns());
+  }
+
+  /** Returns what tells {@link VanishedRuns} which jobs to read. */
+  Map<String, Instant> lastFailedRuns() {
+    return lastFailedRuns;
   }
 
   private static List<JobAgent> troubled(List<JobAgent> agents) {
@@ -131,7 +144,7 @@ final class TroubledAgents {
     if (program != null) {
       ofJobs.add(
           AgentTroubles.ofProgram(
-              program, verdict, concerns.getOrDefault(Programs.AGENT, Concern.NONE)));
+              program, verdict.leftBehind(), concerns.getOrDefault(Programs.AGENT, Concern.NONE)));
     }
     troubled.stream()
         .filter(it -> program == null || !it.name().equals(Programs.AGENT))

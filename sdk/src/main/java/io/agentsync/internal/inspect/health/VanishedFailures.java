@@ -63,7 +63,7 @@ public final class VanishedFailures {
   /** Returns the failures, and adds what cannot be read to {@code problems}. */
   public List<Found> besides(List<WaitStatus> current, Collection<Problem> problems) {
     Map<JournalName, Long> shown = new HashMap<>();
-    List<String> moved = movedJobs();
+    List<String> moved = jobs.movedSince(since);
     jobs.include(moved);
     StoreView store = jobs.view().whole();
     Set<JournalName> names = removed(store, moved);
@@ -179,16 +179,6 @@ public final class VanishedFailures {
 
   private boolean isFlawless(Scope scope) {
     return jobs.settled(scope).filter(it -> it.outline().flawless()).isPresent();
-  }
-
-  /** Returns the jobs that cleanups have moved to the history recently. */
-  private List<String> movedJobs() {
-    return covered.run().isPresent()
-        ? List.of()
-        : jobs.moves(damage -> {}).entrySet().stream()
-            .filter(it -> !it.getValue().isBefore(since))
-            .map(Map.Entry::getKey)
-            .toList();
   }
 
   /** Returns the waits that cleanups have moved to the history recently. */

@@ -7,7 +7,7 @@
  *   <li>{@code StandstillFinder} finds the agents and teams that make no progress while nobody is
  *       waiting, and {@code RequiredAgents} the agents that should be running.
  *   <li>{@code LaterSuccesses} shows which failures are out of date, and {@code VanishedFailures}
- *       finds those that have come and gone between two checks.
+ *       and {@code VanishedRuns} find those that have come and gone between two checks.
  * </ul>
  */
 @NullMarked
