@@ -360,6 +360,8 @@ public final class RootCauses {
       if (point.awaits() && !explained.contains(id)) {
         // Some of the missing agents are enough, or no lead is waiting for them.
         missing.addAll(eachMissing(point.status()));
+      } else if (point.awaits() && point.gather().isEmpty()) {
+        missing.addAll(otherFailures(point, missing));
       }
       if (point.awaits() && point.unnamed() > 0) {
         WaitRoot nobody = where(Set.of(), point.status().arrived(), Set.of(id), id);
@@ -375,6 +377,18 @@ public final class RootCauses {
     roots.addAll(absentees(missing, ending));
     roots.addAll(unnamed);
     return roots;
+  }
+
+  /** A barrier that can do without a failed agent may be in a cycle, which must not hide it. */
+  private static List<WaitRoot> otherFailures(Facts point, List<WaitRoot> known) {
+    Set<String> named = new HashSet<>();
+    known.stream()
+        .filter(it -> it.syncIds().contains(point.status().syncId()))
+        .forEach(it -> named.addAll(it.agents()));
+    return point.status().missing().stream()
+        .filter(it -> !named.contains(it) && point.agent(it).filter(Facts::hasFailed).isPresent())
+        .map(it -> missingAt(point.status(), it))
+        .toList();
   }
 
   private WaitAnalysis analysis(UnaryOperator<WaitingAgents> view) {
@@ -395,9 +409,11 @@ public final class RootCauses {
   }
 
   private static List<WaitRoot> eachMissing(SyncStatus point) {
-    return point.missing().stream()
-        .map(agent -> where(Set.of(agent), point.arrived(), Set.of(point.syncId()), point.syncId()))
-        .toList();
+    return point.missing().stream().map(agent -> missingAt(point, agent)).toList();
+  }
+
+  private static WaitRoot missingAt(SyncStatus point, String agent) {
+    return where(Set.of(agent), point.arrived(), Set.of(point.syncId()), point.syncId());
   }
 
   /** Returns one root for all agents that hold up the same waits for the same reason. */

@@ -84,7 +84,16 @@ public final class LatecomerRules {
     return missedGeneration(agent)
         // The agents that were missing are not the reason for an abort.
         .filter(before -> before.end().orElseThrow().outcome() != SyncOutcome.ABORTED)
+        .filter(before -> !wereHeldUp(agent.here().arrived(), before))
         .map(before -> new Absence(late(gone, agent, before), own.severity()));
+  }
+
+  /** An agent that was waiting elsewhere when a generation failed has not started too late. */
+  private static boolean wereHeldUp(Set<String> late, Generation missed) {
+    return JournalCauses.stored(missed).stream()
+        .flatMap(it -> it.waits().stream())
+        .flatMap(it -> it.arrived().stream())
+        .anyMatch(late::contains);
   }
 
   /**
@@ -117,6 +126,7 @@ public final class LatecomerRules {
         allMissed(failed.arrived(), before)
             && before.arrived().containsAll(failed.missing())
             && end.outcome() != SyncOutcome.ABORTED
+            && !wereHeldUp(failed.arrived(), before)
             && !(before.completed() && inRun)
             && end.due().isAfter(began.minus(Present.SAME_RUN));
     return late

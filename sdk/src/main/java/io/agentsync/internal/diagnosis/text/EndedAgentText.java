@@ -20,6 +20,7 @@ import io.agentsync.internal.diagnosis.reason.LastSign;
 import io.agentsync.internal.diagnosis.reason.Style;
 import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.internal.syncpoint.ResultLimits.Limit;
+import io.agentsync.model.SyncFailedException;
 import io.agentsync.model.text.ExitCodes;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.RateLimits;
@@ -33,6 +34,8 @@ public record EndedAgentText(CauseText text) {
   /** Introduces an error line that need not be the reason for the end of the command. */
   public static final String PRINTED = "; standard error: ";
 
+  static final String FIX_THE_WAIT = "Fix the cause of that failed wait";
+
   private static final String DELIVER_A_PATH =
       "have the workers deliver a path or URL instead of the data";
 
@@ -41,6 +44,11 @@ public record EndedAgentText(CauseText text) {
       return died(it);
     } else if (reason instanceof CrashLoop it) {
       return crashLoop(it);
+    } else if (reason instanceof ReportedError it && isFromAWait(it)) {
+      return failed(
+          it,
+          "failed",
+          Text.of(FIX_THE_WAIT, " and restart ", text.toRestart("each agent that has ended")));
     } else if (reason instanceof Failed it) {
       return ownError(it);
     } else if (reason instanceof PassedOn it) {
@@ -82,6 +90,12 @@ public record EndedAgentText(CauseText text) {
                 : "Restarting has not helped. Check",
             mayLackMemory(reason.last()) ? "log and the memory use" : "log",
             text.agents()));
+  }
+
+  /** The exception of a barrier names its own cause, which need not lie with the agent. */
+  private boolean isFromAWait(ReportedError reason) {
+    return !text.inGather()
+        && reason.error().orElse("").contains(SyncFailedException.class.getName());
   }
 
   private Wording ownError(Failed reason) {

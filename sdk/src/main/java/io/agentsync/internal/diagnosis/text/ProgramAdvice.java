@@ -118,7 +118,7 @@ record ProgramAdvice(CauseText text) {
         || (reason instanceof Failed it && new EndedAgentText(text).isRateLimited(it))) {
       return Optional.empty();
     } else if (reason instanceof PassedOn) {
-      return step("Fix the cause of that failed wait");
+      return step(EndedAgentText.FIX_THE_WAIT);
     } else if (reason instanceof Failed
         || reason instanceof ArrivedFailed
         || reason instanceof AwaitingRetry
