@@ -18,19 +18,23 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.BiFunction;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Plays random programs whose truth is known. {@link ClaimCheck} compares the diagnosis with that
- * truth, and {@link OutcomeCheck} the outcomes. To repeat one program, pass its seed, and {@code
- * -Dagentsync.programs=1}.
+ * truth, {@link OutcomeCheck} the outcomes, and {@link FailureCheck} what a user sees after a
+ * failure. To repeat one program, pass its seed, and {@code -Dagentsync.programs=1}.
  */
 @Tag("needs-time")
 @DisabledOnOs(OS.WINDOWS)
@@ -48,7 +52,8 @@ class GeneratedProgramsTest {
   void theDiagnosisIsTrueAndHidesNothing_andEachStartHasTheOutcomesOfAnEmptyStore()
       throws Exception {
     List<Callable<Optional<String>>> plays = new ArrayList<>();
-    LongStream.range(0, PROGRAMS).forEach(i -> plays.add(() -> violation(TestSize.SEED + i)));
+    LongStream.range(0, PROGRAMS)
+        .forEach(i -> plays.add(() -> violation(TestSize.SEED + i, RandomProgram::runs)));
     ExecutorService threads = Executors.newFixedThreadPool(3);
     List<String> violations = new ArrayList<>();
     try (LogTap unused = new LogTap(line -> players.forEach(it -> it.readLogLine(line)))) {
@@ -60,6 +65,23 @@ class GeneratedProgramsTest {
     }
 
     assertThat(violations).isEmpty();
+  }
+
+  /** The small size is too small to meet each common fault in each style by chance. */
+  @ParameterizedTest
+  @MethodSource
+  void aCommonFaultIsExplained(Style style, Fault fault) throws Exception {
+    assertThat(
+            violation(
+                TestSize.SEED,
+                (random, suffix) ->
+                    List.of(RandomProgram.inOneStyle(style, fault, random, suffix))))
+        .isEmpty();
+  }
+
+  static Stream<Arguments> aCommonFaultIsExplained() {
+    return Stream.of(Style.values())
+        .flatMap(style -> Stream.of(Fault.THROWS, Fault.LATE).map(it -> Arguments.of(style, it)));
   }
 
   /** A change to the generator changes every program, and could leave CI without some fault. */
@@ -85,13 +107,14 @@ class GeneratedProgramsTest {
         .contains(Cut.Kind.values());
   }
 
-  private Optional<String> violation(long seed) throws Exception {
+  private Optional<String> violation(
+      long seed, BiFunction<Random, String, List<RandomProgram>> runs) throws Exception {
     Random random = random(seed);
     try (ProgramPlayer player = new ProgramPlayer(directory.resolve("s" + seed), random)) {
       players.add(player);
       try {
         for (RandomProgram run :
-            RandomProgram.runs(random, "_%04d".formatted(Math.floorMod(seed, 10_000)))) {
+            runs.apply(random, "_%04d".formatted(Math.floorMod(seed, 10_000)))) {
           player.play(run);
         }
         return Optional.empty();

@@ -147,12 +147,17 @@ final class PlayedAgent {
   final Lane background = new Lane();
   final List<Entry> entries = new CopyOnWriteArrayList<>();
   final List<Call> calls = new CopyOnWriteArrayList<>();
+  final List<WaitError> errors = new CopyOnWriteArrayList<>();
+  volatile boolean threwItself;
   volatile End end = End.NONE;
   volatile boolean started;
   volatile boolean finished;
   volatile boolean cleaningUp;
   volatile Instant startedAt = Instant.MAX;
   volatile Instant endedAt = Instant.MAX;
+
+  /** Whether a deadline has passed while the agent was between two steps, or had not started. */
+  boolean dawdled;
 
   /** Whether the test has ended the agent, which then skips its cleanup. */
   private volatile boolean cutShort;
@@ -372,6 +377,7 @@ final class PlayedAgent {
     try {
       for (Step step = nextStep(); step != Act.RETURN; step = nextStep()) {
         if (step == Act.THROW) {
+          threwItself = true;
           throw new Thrown();
         } else if (step instanceof Meet barrier) {
           meet(barrier, main);
@@ -429,6 +435,11 @@ final class PlayedAgent {
       } else {
         meetInScript(barrier, client, entry);
       }
+    } catch (SyncFailedException e) {
+      if (lane == main) {
+        errors.add(WaitError.of(entry, e));
+      }
+      throw e;
     } finally {
       entry.leave(ledger.now(), client.killed.get());
       lane.call = null;
@@ -466,6 +477,7 @@ final class PlayedAgent {
     }
     entry.result = Result.of(ran.json());
     if (ran.code() == 1 && !barrier.optional()) {
+      errors.add(WaitError.of(entry, ran.json()));
       throw new Thrown();
     }
   }

@@ -11,6 +11,7 @@ import io.agentsync.cli.diagnosis.RandomProgram.Step;
 import io.agentsync.cli.diagnosis.RandomProgram.Style;
 import io.agentsync.cli.testing.QuickStore;
 import io.agentsync.cli.testing.SwitchedEngine;
+import io.agentsync.cli.testing.Tool;
 import io.agentsync.internal.evidence.Diagnoser;
 import io.agentsync.internal.evidence.Registries;
 import io.agentsync.internal.evidence.RelatedSyncPoints;
@@ -49,8 +50,8 @@ import java.util.function.Predicate;
 
 /**
  * Plays the runs of a {@link RandomProgram} in one store, one step at a time and in a random order,
- * and has {@link ClaimCheck} judge the diagnosis after each step, and {@link OutcomeCheck} the
- * {@link Ledger} after each run.
+ * and has {@link ClaimCheck} judge the diagnosis after each step. After each run, {@link
+ * OutcomeCheck} judges the {@link Ledger}, and {@link FailureCheck} what the user is shown.
  */
 final class ProgramPlayer implements AutoCloseable {
 
@@ -107,7 +108,10 @@ final class ProgramPlayer implements AutoCloseable {
   }
 
   void play(RandomProgram program) throws Exception {
-    log.add("%nRUN with %s, one process: %s".formatted(program.fault(), program.oneProcess()));
+    log.add(
+        "%nRUN with %s of %s, one process: %s"
+            .formatted(program.fault(), program.culprit(), program.oneProcess()));
+    boolean firstFault = allHealthy;
     allHealthy &= program.fault() == Fault.NONE;
     hasTimedOut = false;
     ledger.beginStart();
@@ -135,6 +139,9 @@ final class ProgramPlayer implements AutoCloseable {
     until(this::isSettled);
     for (String syncId : ledger.syncIds()) {
       outcomes.computeIfAbsent(syncId, id -> new OutcomeCheck(id, ledger, played)).checkStart();
+    }
+    if (firstFault && program.cut().isEmpty()) {
+      new FailureCheck(program, agents, ledger, Tool.on(directory).by(time)).check();
     }
     Duration pause = RandomProgram.pick(BETWEEN_RUNS, random);
     log.add(pause.toSeconds() + "s pass");
@@ -276,6 +283,9 @@ final class ProgramPlayer implements AutoCloseable {
 
   private void pass(Duration pause) throws Exception {
     log.add(pause.toSeconds() + "s pass");
+    if (!nextDeadline.isAfter(ledger.now().plus(pause))) {
+      agents.forEach(it -> it.dawdled |= !it.finished && !it.main.busy);
+    }
     ledger.advance(pause);
     for (PlayedAgent agent : agents) {
       if (!agent.finished && agent.isRegisteredAt(ledger.now())) {
@@ -347,6 +357,7 @@ final class ProgramPlayer implements AutoCloseable {
    * Returns whether each thread is between two steps, has ended, or waits in an open generation.
    */
   private boolean isSettled() throws InterruptedException {
+    Map<Call, PlayedAgent> waiting = new HashMap<>();
     for (PlayedAgent agent : agents) {
       if (agent.unexpected != null) {
         throw new AssertionError(agent.name + " has ended unexpectedly", agent.unexpected);
@@ -355,12 +366,15 @@ final class ProgramPlayer implements AutoCloseable {
       }
       for (Lane lane : agent.lanes()) {
         Call call = lane.call;
-        if (lane.busy && (call == null || call.client().killed.get() || !isOpen(agent, call))) {
-          return false;
+        if (lane.busy) {
+          if (call == null || call.client().killed.get()) {
+            return false;
+          }
+          waiting.put(call, agent);
         }
       }
     }
-    if (!group.isSettled()) {
+    if (!areOpen(waiting) || !group.isSettled()) {
       return false;
     }
     for (PlayedAgent agent : agents) {
@@ -373,14 +387,23 @@ final class ProgramPlayer implements AutoCloseable {
     return true;
   }
 
-  private boolean isOpen(PlayedAgent agent, Call call) throws InterruptedException {
-    return SwitchedEngine.poll(call.client().location)
-        && read().stream()
-            .filter(it -> isAt(call, it))
-            .filter(it -> it.status().deadline().filter(time.now().wall()::isBefore).isPresent())
-            .flatMap(it -> it.newest().filter(Generation::open).stream())
-            .flatMap(it -> it.sessionOf(agent.name).stream())
-            .anyMatch(SwitchedEngine.sessionOf(call.client().location)::equals);
+  private boolean areOpen(Map<Call, PlayedAgent> waiting) throws InterruptedException {
+    for (Client client : waiting.keySet().stream().map(Call::client).distinct().toList()) {
+      if (!SwitchedEngine.poll(client.location)) {
+        return false;
+      }
+    }
+    List<Subject> points = waiting.isEmpty() ? List.of() : read();
+    return waiting.entrySet().stream().allMatch(it -> isOpen(it.getValue(), it.getKey(), points));
+  }
+
+  private boolean isOpen(PlayedAgent agent, Call call, List<Subject> points) {
+    return points.stream()
+        .filter(it -> isAt(call, it))
+        .filter(it -> it.status().deadline().filter(time.now().wall()::isBefore).isPresent())
+        .flatMap(it -> it.newest().filter(Generation::open).stream())
+        .flatMap(it -> it.sessionOf(agent.name).stream())
+        .anyMatch(SwitchedEngine.sessionOf(call.client().location)::equals);
   }
 
   private List<Call> waitingCalls() {

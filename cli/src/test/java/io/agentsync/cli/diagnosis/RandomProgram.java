@@ -18,10 +18,15 @@ import java.util.stream.Stream;
  *
  * @param scripts what each agent does
  * @param oneProcess whether the Java agents are threads of one process
+ * @param culprit the agent that has the fault
  * @param cut what ends the program from outside, if anything does
  */
 record RandomProgram(
-    Map<String, Script> scripts, boolean oneProcess, Fault fault, Optional<Cut> cut) {
+    Map<String, Script> scripts,
+    boolean oneProcess,
+    Fault fault,
+    String culprit,
+    Optional<Cut> cut) {
 
   private static final List<Duration> TIMEOUTS =
       List.of(Duration.ofMinutes(1), Duration.ofMinutes(3), Duration.ofMinutes(10));
@@ -193,6 +198,14 @@ record RandomProgram(
     return runs;
   }
 
+  /** Returns a program of one style, in which every barrier needs its whole team. */
+  static RandomProgram inOneStyle(Style style, Fault fault, Random random, String suffix) {
+    Plan plan = Plan.of(new Outline(suffix, 2, false, false, false), random);
+    Map<String, Style> styles = new TreeMap<>();
+    plan.agents().forEach(agent -> styles.put(agent, style));
+    return withFault(fault, plan, styles, random);
+  }
+
   private RandomProgram cutShort(Random random) {
     int steps =
         scripts.values().stream()
@@ -200,7 +213,7 @@ record RandomProgram(
             .sum();
     Cut.Kind kind = random.nextBoolean() ? Cut.Kind.KILL : pick(List.of(Cut.Kind.values()), random);
     return new RandomProgram(
-        scripts, oneProcess, fault, Optional.of(new Cut(kind, 1 + random.nextInt(steps))));
+        scripts, oneProcess, fault, culprit, Optional.of(new Cut(kind, 1 + random.nextInt(steps))));
   }
 
   private static Map<String, Style> styles(Outline outline, Random random) {
@@ -227,7 +240,11 @@ record RandomProgram(
     if (plan.barriers().stream().distinct().count() < 2) {
       faults.removeIf(Fault.WRONG_ORDER::equals);
     }
-    Fault fault = healthy ? Fault.NONE : pick(faults, random);
+    return withFault(healthy ? Fault.NONE : pick(faults, random), plan, styles, random);
+  }
+
+  private static RandomProgram withFault(
+      Fault fault, Plan plan, Map<String, Style> styles, Random random) {
     String culprit = pick(plan.agents(), random);
     Map<String, Script> scripts = new TreeMap<>();
     styles.forEach(
@@ -250,6 +267,7 @@ record RandomProgram(
         scripts,
         fault == Fault.ONE_THREAD || (!killed && random.nextBoolean()),
         fault,
+        culprit,
         Optional.empty());
   }
 
