@@ -6,6 +6,8 @@ import io.agentsync.cli.text.PlainLine;
 import io.agentsync.cli.text.TextStyle;
 import io.agentsync.model.report.RedoReport;
 import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Scope;
+import io.agentsync.model.text.Text;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -13,11 +15,15 @@ import java.util.List;
 public record RedoSummary(String store, RedoReport report) implements Report {
 
   private static final int MOST_NAMES = 10;
+  private static final int MOST_ARGUMENTS = 50;
 
   @Override
   public List<String> table(TextStyle style) {
     List<String> lines = new ArrayList<>(List.of(style.plain("Store: " + store)));
     lines.addAll(AdviceLines.of("", sentence(), style));
+    if (report.dryRun() && report.earlier() > 0 && !report.arguments().isEmpty()) {
+      lines.addAll(AdviceLines.of("", howToKeepEarlierResults(), style));
+    }
     return lines;
   }
 
@@ -25,18 +31,47 @@ public record RedoSummary(String store, RedoReport report) implements Report {
     if (report.workers().isEmpty()) {
       return "%s has no workers yet, so there is nothing to redo.".formatted(report.stage());
     }
+    return "%s%sLater stages follow if their input changes. %s"
+        .formatted(
+            repeated(),
+            lost(),
+            report.dryRun() ? "Nothing was changed." : "Now run the job again.");
+  }
+
+  private String repeated() {
     List<String> names = report.labels();
-    String what =
-        report.kept() == 0 && names.size() == 1
-            ? report.stage()
-            : "%s in %s".formatted(Phrases.first(names, MOST_NAMES), report.stage());
-    return "The next run of job %s %s repeat %s%s. Later stages follow if their input changes. %s"
+    boolean stageSaysAll =
+        names.isEmpty()
+            || (report.kept() == 0 && report.workers().size() == 1)
+            || (report.kept() == 0 && names.equals(List.of(report.stage())));
+    return "The next run of job %s %s repeat %s%s. "
         .formatted(
             report.job(),
             report.dryRun() ? "would" : "will",
-            what,
-            report.kept() == 0 ? "" : ", and keep " + Phrases.count(report.kept(), "other result"),
-            report.dryRun() ? "Nothing was changed." : "Now run the job again.");
+            stageSaysAll
+                ? report.stage()
+                : "%s in %s".formatted(Phrases.first(names, MOST_NAMES), report.stage()),
+            report.kept() == 0 ? "" : ", and keep " + Phrases.count(report.kept(), "other result"));
+  }
+
+  private String lost() {
+    if (report.earlier() == 0) {
+      return "";
+    }
+    return "The stage %s %s, including %d from earlier runs that the last run did not use. "
+        .formatted(
+            report.dryRun() ? "would lose" : "has lost",
+            Phrases.count(report.dropped(), "stored result"),
+            report.earlier());
+  }
+
+  private Text howToKeepEarlierResults() {
+    boolean few = report.arguments().size() <= MOST_ARGUMENTS;
+    List<String> words = new ArrayList<>(List.of("redo", report.stage()));
+    words.addAll(few ? report.arguments() : List.of("INPUT..."));
+    return Text.of(
+        "To redo only the inputs of the last run, name them: ",
+        Text.syncDiag(Scope.ofJob(report.job()), words.toArray(String[]::new)).withStore(store));
   }
 
   @Override

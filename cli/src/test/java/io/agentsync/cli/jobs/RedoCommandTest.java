@@ -167,6 +167,51 @@ class RedoCommandTest {
     }
   }
 
+  private void lines(String... inputs) {
+    byte[] text = String.join("\n", inputs).getBytes(StandardCharsets.UTF_8);
+    Tool.on(directory.resolve("store"))
+        .reading(
+            new ByteArrayInputStream(text),
+            "fanout",
+            "g",
+            "--job=j",
+            "sh",
+            "-c",
+            record("$1"),
+            "sh");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          redo g --dry-run | would lose 3 stored results, including 2 from earlier runs
+          redo g           | has lost 3 stored results, including 2 from earlier runs
+          redo g --json    | "wind"
+          redo g -o plain  | wind
+          redo g solar     | will repeat solar in g, and keep 2 other results. Later
+          """)
+  void job13_theResultsOfEarlierInputsAreCounted(String call, String said) {
+    lines("solar", "tides", "wind");
+    lines("solar");
+
+    assertThat(run(call).out()).contains(said);
+  }
+
+  @Test
+  void job13_thePreviewsCommandRepeatsOnlyTheLastRunsInputs() throws IOException {
+    String[] few = {"twice", "twice", "-dash", "long".repeat(100)};
+    lines(Tool.plus(few, "other"));
+    lines(few);
+    takeCalls();
+    run(run("redo g --dry-run").out().replaceFirst("(?s).*: sync-diag ", "").strip());
+
+    lines(Tool.plus(few, "other"));
+
+    assertThat(takeCalls()).containsExactlyInAnyOrder(few);
+  }
+
   @Test
   void aDryRunChangesNothing() throws IOException {
     team();

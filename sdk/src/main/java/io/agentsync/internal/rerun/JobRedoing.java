@@ -1,5 +1,6 @@
 package io.agentsync.internal.rerun;
 
+import io.agentsync.internal.naming.StoredNames;
 import io.agentsync.internal.naming.WorkerNames;
 import io.agentsync.internal.syncpoint.FanOutStages;
 import io.agentsync.internal.syncpoint.Gather;
@@ -14,6 +15,7 @@ import io.agentsync.model.text.FanOutNames;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.WorkerLabels;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -87,18 +89,45 @@ public final class JobRedoing {
     if (!dryRun && !drop(toDrop(chosen, typed.isEmpty()))) {
       return attended();
     }
+    return report(chosen, typed.isEmpty());
+  }
+
+  private RedoReport report(Set<String> chosen, boolean wholeStage) {
+    Map<String, String> others = resultsById();
+    int stored = others.size();
+    chosen.forEach(it -> others.remove(idOf(it)));
+    Collection<String> earlier = wholeStage ? others.values() : List.of();
+    int kept = others.size() - earlier.size();
     Map<String, String> shown = new TreeMap<>();
     chosen.forEach(it -> shown.put(it, labels.inFull(it)));
-    long kept =
-        current.stream().filter(it -> !chosen.contains(it) && found.hasResultOf(it)).count();
+    earlier.forEach(it -> shown.put(it, labels.inFull(it)));
     return new RedoReport(
         reopening.job(),
         stage,
         dryRun,
         shown,
         chosen.stream().map(labels::of).sorted().toList(),
-        (int) kept,
+        chosen.stream().map(labels::inCommand).sorted().toList(),
+        stored - kept,
+        earlier.size(),
+        kept,
         Optional.empty());
+  }
+
+  /** Returns one worker for each result of any run, unless a successor has taken its place. */
+  private Map<String, String> resultsById() {
+    Set<String> results = new TreeSet<>(found.allResults().keySet());
+    Set<String> known = new HashSet<>(results);
+    known.addAll(current);
+    Map<String, String> byId = new HashMap<>();
+    results.forEach(it -> byId.put(idOf(it), it));
+    StoredNames.predecessors(known, results).forEach(it -> byId.remove(idOf(it)));
+    return byId;
+  }
+
+  /** A fan-out's result may have been stored under several names with the same ID (JOB-10). */
+  private String idOf(String worker) {
+    return isFanOut ? WorkerNames.idIn(worker) : worker;
   }
 
   private List<String> matching(String typed) {
@@ -117,12 +146,11 @@ public final class JobRedoing {
         .toList();
   }
 
-  /** A result may have been stored under several names with the same ID (JOB-10). */
   private Set<String> toDrop(Set<String> chosen, boolean wholeStage) {
-    Set<String> ids = chosen.stream().map(WorkerNames::idIn).collect(Collectors.toSet());
+    Set<String> ids = chosen.stream().map(this::idOf).collect(Collectors.toSet());
     Set<String> names = new TreeSet<>(chosen);
     for (String worker : found.allResults().keySet()) {
-      if (wholeStage || (isFanOut && ids.contains(WorkerNames.idIn(worker)))) {
+      if (wholeStage || ids.contains(idOf(worker))) {
         names.add(worker);
       }
     }
@@ -211,6 +239,9 @@ public final class JobRedoing {
         dryRun,
         Map.of(),
         List.of(),
+        List.of(),
+        0,
+        0,
         0,
         Optional.of(new Refusal(kind, message)));
   }
