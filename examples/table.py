@@ -11,6 +11,8 @@ SEPARATORS = {",": "commas", ";": "semicolons", "\t": "tabs"}
 NUMBER = re.compile(r"[-+]?\d[\d.,]*")
 NOT_ASCII = re.compile("[^\0-\x7f]")
 NAME_IT = 'Name the separator in a new first line, such as "sep=;".'
+LONGEST_ARGUMENT = 128 * 1024 - 1
+USE_A_FILE = "Put a long text into a file and the file's name into its cell, and let the command read that file."
 
 
 def refuse(why):
@@ -96,6 +98,7 @@ class Reading:
 
 
 def read(text, stated):
+    csv.field_size_limit(len(text) + 1)
     readings = [Reading(text, it, bool(stated)) for it in stated or SEPARATORS]
     tables = sorted((it for it in readings if it.splits), key=lambda it: (it.top, not it.even))
     if tables:
@@ -132,7 +135,8 @@ def warn_of_guess(table):
 def main(path, *arguments):
     options = [it.split("=")[0] for it in arguments[:(*arguments, "--").index("--")]]
     for option in {"--outfile", "-o", "--output", "--json", "--files", "-0", "--null"}.intersection(options):
-        refuse(f"Remove {option}. The inputs are the rows, and the table goes to standard output.")
+        refuse(f"Remove {option}. The inputs are the rows, and the table goes to standard output."
+               + (f" {USE_A_FILE}" if option == "--files" else ""))
     try:
         with open(path, "rb") as file:
             text, encoding = decode(file.read())
@@ -148,12 +152,16 @@ def main(path, *arguments):
     rows = {at: (table.rows[at] + [""] * size)[:size] for at in table.body}
     *names, last = distinct([name.strip() or f"column {at + 1}" for at, name in enumerate(table.header)] + ["answer"])
     used = [at for at in range(size) if table.header[at].strip() or any(row[at].strip() for row in rows.values())]
-    lines = "".join(json.dumps({names[at]: re.sub("\r\n?", "\n", row[at]) for at in used}, ensure_ascii=False) + "\n"
-                    for row in rows.values())
+    inputs = [json.dumps({names[at]: re.sub("\r\n?", "\n", row[at]) for at in used}, ensure_ascii=False).encode()
+              for row in rows.values()]
+    too_long = [str(at + 1) for at, line in zip(rows, inputs) if len(line) > LONGEST_ARGUMENT]
+    if too_long:
+        refuse(f"A command's argument holds 128 KiB, which is too little for row{'s' if too_long[1:] else ''} {', '.join(too_long)}. {USE_A_FILE}")
+    lines = b"".join(line + b"\n" for line in inputs)
 
     if "--dry-run" in options:
-        return subprocess.run(["sync-diag", "fanout", "answers", *arguments], input=lines.encode()).returncode
-    batch = subprocess.run(["sync-diag", "fanout", "answers", "--json", *arguments], input=lines.encode(), stdout=subprocess.PIPE)
+        return subprocess.run(["sync-diag", "fanout", "answers", *arguments], input=lines).returncode
+    batch = subprocess.run(["sync-diag", "fanout", "answers", "--json", *arguments], input=lines, stdout=subprocess.PIPE)
     if batch.returncode:
         return batch.returncode
     found = json.loads(batch.stdout)

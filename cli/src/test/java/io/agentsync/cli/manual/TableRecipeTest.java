@@ -162,6 +162,22 @@ class TableRecipeTest {
   }
 
   @Test
+  void aLongCellIsRead() throws IOException {
+    String title = "x".repeat(200_000);
+    label(bytes(title + "//id,text/1,a/", UTF_8), "", "echo ok");
+
+    assertThat(directory.resolve("out.csv")).hasContent(title + "\n\nid,text,answer\n1,a,ok");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"x, 200000", "é, 70000"})
+  void aLongRowThatFitsNoArgumentIsNamed(String letter, int times) throws IOException {
+    assertThat(label(bytes("id,text/1,a/2," + letter.repeat(times), UTF_8), "", "echo ok"))
+        .contains("too little for row 3.", "into a file")
+        .endsWith("\n2\n");
+  }
+
+  @Test
   void mixedEncodingsMakeNoCall() throws IOException {
     byte[] table = {'a', '\n', (byte) 0xc3, (byte) 0xbc, '\n', (byte) 0xfc, '\n'};
 
