@@ -39,12 +39,14 @@ public final class BatchFailures {
    *
    * @param tried the inputs that were not skipped in this run
    * @param failedBefore the inputs that were tried in an earlier run, and failed
+   * @param tooLong the inputs that do not fit into the arguments of their command
    */
   public record Run(
       int atATime,
       boolean failFast,
       Set<String> tried,
       Set<String> failedBefore,
+      Set<String> tooLong,
       Map<String, UnusableOutput> unusable) {}
 
   /** An input without a result, and its error with {@code {}} wherever that quotes the input. */
@@ -186,7 +188,11 @@ public final class BatchFailures {
               "Let the command write its output to a file, and print the path. If that file is lost, `%s` makes the next run repeat its input.",
               Text.syncDiag(Scope.ofJob(job), "redo", id(), "INPUT")));
     }
-    if (run.unusable().isEmpty() || hasOtherErrors()) {
+    if (!run.tooLong().isEmpty()) {
+      advice.add(
+          "Put each input that is too long into a file, and use --files for those files, in a batch with another ID. The command then has to read the text from standard input.");
+    }
+    if (advice.isEmpty() || hasOtherErrors()) {
       advice.add(
           howToRetry()
               + (stored == 0
@@ -215,6 +221,7 @@ public final class BatchFailures {
   private boolean hasOtherErrors() {
     return failed.stream()
         .map(Failed::worker)
+        .filter(it -> !run.tooLong().contains(it))
         .anyMatch(it -> run.tried().contains(it) && !run.unusable().containsKey(it));
   }
 
@@ -228,9 +235,10 @@ public final class BatchFailures {
       return "An error says that a quota or credit is used up. Raise it, or wait until it is renewed. Then run the same command again.";
     }
     long limited = failed.stream().map(Failed::message).filter(RateLimits::isReportedIn).count();
+    String others = run.tooLong().isEmpty() ? "" : " the other inputs";
     return limited > 1 && run.atATime() > 1
         ? "The service is limiting requests. Run the same command again with fewer at a time, such as -P %d."
             .formatted(run.atATime() / 2)
-        : "To retry, run the same command again.";
+        : "To retry%s, run the same command again.".formatted(others);
   }
 }

@@ -21,7 +21,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
@@ -31,6 +33,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +46,12 @@ public final class BatchRunner implements AutoCloseable {
 
   private static final int TIMED_OUT = 124;
   private static final Duration SIZE_CHECK = Duration.ofSeconds(1);
+
+  /**
+   * Java reports E2BIG only in its message. Unlike the words after it, the number is not
+   * translated.
+   */
+  private static final Pattern ARGUMENTS_TOO_LONG = Pattern.compile("\\berror(=7,|: 7 )");
 
   /**
    * One command.
@@ -71,6 +80,7 @@ public final class BatchRunner implements AutoCloseable {
   private final PrivateDirectory directory;
   private final AtomicInteger pipes = new AtomicInteger();
   private final Queue<CapturedOutput> idle = new ConcurrentLinkedQueue<>();
+  private final Set<String> tooLong = ConcurrentHashMap.newKeySet();
   private final ExecutorService readers = Executors.newCachedThreadPool(BatchRunner::daemon);
 
   /** Finds what the commands that have ended have left running. */
@@ -147,10 +157,19 @@ public final class BatchRunner implements AutoCloseable {
       }
     } catch (IOException e) {
       stopAfterSignal();
+      if (ARGUMENTS_TOO_LONG.matcher(String.valueOf(e.getMessage())).find()) {
+        tooLong.add(command.worker());
+        throw new CommandFailure("its command could not be started: the arguments are too long");
+      }
       throw new CommandFailure("its command could not be started: " + e.getMessage());
     } finally {
       running.readLock().unlock();
     }
+  }
+
+  /** Returns the workers whose arguments the system has refused as too long. */
+  public Set<String> tooLong() {
+    return Set.copyOf(tooLong);
   }
 
   private CapturedOutput output() throws IOException, InterruptedException {

@@ -10,6 +10,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** When a batch gives up, and what it advises. Its command logs the inputs that it is run for. */
@@ -70,6 +72,34 @@ class FanoutFailuresTest {
     String calls = Files.readString(directory.resolve("calls"));
     Files.delete(directory.resolve("calls"));
     return calls;
+  }
+
+  /** Runs the batch for a long line and for "2", with arguments that repeat each input. */
+  private Ran withALongLine(String script, int arguments, int timesInEach) {
+    String[] more = new String[arguments];
+    Arrays.fill(more, "{}".repeat(timesInEach));
+    byte[] lines = ("long ".repeat(4_000) + "\n2\n").getBytes(UTF_8);
+    return tool().reading(new ByteArrayInputStream(lines), Tool.plus(call(script, "-P1"), more));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 60", "60, 6"})
+  void aLineThatIsTooLongWithItsTemplateNeedsAFile(int arguments, int timesInEach) {
+    assertThat(withALongLine("echo ok", arguments, timesInEach).err())
+        .contains("the arguments are too long", "use --files")
+        .doesNotContain("same command again");
+  }
+
+  @Test
+  void afterALineThatIsTooLong_theOtherInputsRun() throws IOException {
+    withALongLine("echo ok", 1, 60);
+    assertThat(calls()).isEqualTo("2");
+  }
+
+  @Test
+  void besideALineThatIsTooLong_otherFailuresCanBeRetried() {
+    assertThat(withALongLine("exit 3", 1, 60).err())
+        .contains("use --files", "To retry the other inputs");
   }
 
   @Test

@@ -97,6 +97,7 @@ final class FanoutRun implements CommandBatch {
   private final Set<String> tried = ConcurrentHashMap.newKeySet();
   private final Map<String, UnusableOutput> unusable = new ConcurrentHashMap<>();
   private Set<String> failedBefore = Set.of();
+  private Set<String> tooLong = Set.of();
   private volatile boolean printedAny;
   private boolean announced;
 
@@ -129,6 +130,7 @@ final class FanoutRun implements CommandBatch {
         // The signal is reported below.
       } finally {
         signal = runner.finish();
+        tooLong = runner.tooLong();
         call.console().progress().hide();
       }
     }
@@ -319,7 +321,7 @@ final class FanoutRun implements CommandBatch {
     }
     BatchFailures.Run run =
         new BatchFailures.Run(
-            settings.atATime(), settings.failFast(), tried, failedBefore, unusable);
+            settings.atATime(), settings.failFast(), tried, failedBefore, tooLong, unusable);
     List<Text> trouble =
         new BatchFailures(report.gather(), named, labels, run).lines(call.answers().style());
     call.messages().printTrouble(trouble.stream().map(call::withStore).toList());
