@@ -48,7 +48,7 @@ final class FailureCheck {
       advice().forEach(this::singlesOutNoBystander);
     }
     if (!faults.isEmpty()) {
-      throw new AssertionError(String.join("\n", faults));
+      throw new AssertionError(String.join("\n", faults) + "\nThe errors: " + errors);
     }
   }
 
@@ -119,9 +119,14 @@ final class FailureCheck {
     }
   }
 
-  /** The random schedule may make another agent late as well. */
+  /**
+   * An agent may be late itself: through the random schedule, or after a wait that succeeded only
+   * at its deadline.
+   */
   private static boolean isBystander(PlayedAgent agent) {
-    return !agent.errors.isEmpty() && !agent.dawdled;
+    return !agent.errors.isEmpty()
+        && !agent.dawdled
+        && agent.entries.stream().noneMatch(it -> it.got(SyncOutcome.FORCED));
   }
 
   /** An exit code does not show whether a script has only passed a failure on. */

@@ -44,11 +44,8 @@ public record EndedAgentText(CauseText text) {
       return died(it);
     } else if (reason instanceof CrashLoop it) {
       return crashLoop(it);
-    } else if (reason instanceof ReportedError it && isFromAWait(it)) {
-      return failed(
-          it,
-          "failed",
-          Text.of(FIX_THE_WAIT, " and restart ", text.toRestart("each agent that has ended")));
+    } else if (reason instanceof ReportedError it && isFromAWait(it.error())) {
+      return failed(it, "failed", fixTheWait());
     } else if (reason instanceof Failed it) {
       return ownError(it);
     } else if (reason instanceof PassedOn it) {
@@ -93,9 +90,12 @@ public record EndedAgentText(CauseText text) {
   }
 
   /** The exception of a barrier names its own cause, which need not lie with the agent. */
-  private boolean isFromAWait(ReportedError reason) {
-    return !text.inGather()
-        && reason.error().orElse("").contains(SyncFailedException.class.getName());
+  private boolean isFromAWait(Optional<String> error) {
+    return !text.inGather() && error.orElse("").contains(SyncFailedException.class.getName());
+  }
+
+  private Text fixTheWait() {
+    return Text.of(FIX_THE_WAIT, " and restart ", text.toRestart("each agent that has ended"));
   }
 
   private Wording ownError(Failed reason) {
@@ -246,6 +246,8 @@ public record EndedAgentText(CauseText text) {
     if (death instanceof Died it && it.orderly()) {
       what = "exited without " + text.kind().arriving();
       advice = afterLeaving();
+    } else if (death instanceof Died it && isFromAWait(it.error())) {
+      advice = fixTheWait();
     } else if (death.sign().point().isPresent()) {
       // Only the process of an arrival is known to have died.
       what = "died while waiting at " + death.sign().point().get();
