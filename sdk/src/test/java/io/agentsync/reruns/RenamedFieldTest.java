@@ -8,6 +8,7 @@ import io.agentsync.AgentSynchronizer;
 import io.agentsync.Gathers;
 import io.agentsync.SyncJob;
 import io.agentsync.SynchronizerBuilder;
+import io.agentsync.internal.codec.JacksonVersion;
 import io.agentsync.internal.session.PrintedWarnings;
 import io.agentsync.model.GatherFailedException;
 import io.agentsync.model.Gathered;
@@ -26,7 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The warning for a result that was stored before a field of its type was renamed. */
+/** A result that was stored before a field of its type was renamed, added or removed. */
 @Timeout(60)
 class RenamedFieldTest {
 
@@ -40,6 +41,10 @@ class RenamedFieldTest {
   record Report(List<Review> allReviews) {}
 
   record Added(String text, int score, String source) {}
+
+  record AddedInt(String text, int score, int rank) {}
+
+  record AddedInteger(String text, int score, Integer rank) {}
 
   record Removed(String text) {}
 
@@ -158,6 +163,35 @@ class RenamedFieldTest {
   void anAddedRemovedOrAliasedFieldIsNoReasonToWarn(Mapper mapper) throws Exception {
     for (Class<?> type : List.of(Added.class, Removed.class, Aliased.class)) {
       assertThat(warnings(mapper, OLD, ResultType.of(type))).as("%s", type).isEmpty();
+    }
+  }
+
+  @Test
+  void anAddedIntRepeatsTheWorkOnlyIfJacksonRefusesIt() throws Exception {
+    AddedInt repeated = new AddedInt("new", 2, 2);
+
+    assertThat(resumed(AddedInt.class, repeated))
+        .isEqualTo(
+            JacksonVersion.refusesMissingPrimitives() ? repeated : new AddedInt("old", 1, 0));
+  }
+
+  @Test
+  void anAddedIntegerRepeatsNothing() throws Exception {
+    assertThat(resumed(AddedInteger.class, new AddedInteger("new", 2, 2)))
+        .isEqualTo(new AddedInteger("old", 1, null));
+  }
+
+  /** Stores an old result, and returns the result of a second run with another type. */
+  private static <T> T resumed(Class<T> type, T repeated) throws Exception {
+    try (AgentSynchronizer sync = Mapper.BUILT_IN.open()) {
+      try (SyncJob job = sync.job("j")) {
+        job.resume(lead -> job.fanOut("g", List.of(1), Object.class, (me, it) -> OLD).await());
+      }
+      try (SyncJob job = sync.job("j")) {
+        return job.resume(lead -> job.fanOut("g", List.of(1), type, (me, it) -> repeated).await())
+            .list()
+            .get(0);
+      }
     }
   }
 

@@ -15,6 +15,7 @@ import java.math.BigInteger;
 import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -162,7 +163,10 @@ class ExactPayloadsTest {
             order(Map.of("count", "many")),
             Order.class,
             "\"items[0].count\" is the string \"many\""),
-        Arguments.of(order(Map.of("price", 1)), Order.class, "\"items[0].count\" is missing"),
+        Arguments.of(
+            order(Collections.singletonMap("count", null)),
+            Order.class,
+            "\"items[0].count\" is missing or null"),
         Arguments.of(order(Map.of("count", 1.5)), Order.class, "\"items[0].count\" is 1.5"),
         Arguments.of(
             order(Map.of("count", 1L << 40)), Order.class, "\"items[0].count\" is 1099511627776"),

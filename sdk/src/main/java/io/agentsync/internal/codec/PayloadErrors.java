@@ -4,13 +4,16 @@ import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.text.FreeText;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.SafeText;
+import java.lang.invoke.MethodType;
 import java.lang.reflect.InaccessibleObjectException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -19,11 +22,13 @@ import tools.jackson.databind.DatabindException;
 import tools.jackson.databind.exc.InvalidDefinitionException;
 import tools.jackson.databind.exc.MismatchedInputException;
 import tools.jackson.databind.exc.ValueInstantiationException;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Explains why a payload cannot be written or read, and what to change. */
 final class PayloadErrors {
 
   private static final int LONGEST_QUOTE = 40;
+  private static final int LONGEST_LIST = 120;
 
   /** Far more than any quote, so that no secret is cut, but a result can have megabytes. */
   private static final int LONGEST_MASKED = 16 * 1024;
@@ -63,18 +68,45 @@ final class PayloadErrors {
   }
 
   /** Explains why a payload could not be converted to a type. */
-  static String ofReading(RuntimeException failure, Object payload) {
+  static String ofReading(RuntimeException failure, Object payload, Supplier<JsonMapper> mapper) {
     Optional<String> closed = closedPackage(failure);
     if (closed.isPresent() || !(failure instanceof JacksonException known)) {
       return closed.orElseGet(() -> String.valueOf(failure.getMessage()));
     }
     String path = path(known);
     Class<?> expected = expectedType(known);
-    if (expected == null) {
-      return (path.isEmpty() ? "" : subject(path) + ": ") + rootMessage(known);
+    Object value = valueAt(known, payload);
+    Class<?> target =
+        known instanceof InvalidDefinitionException e && e.getType() != null
+            ? e.getType().getRawClass()
+            : expected;
+    Optional<String> lack =
+        target != null && value instanceof Map<?, ?> object
+            ? ImmutableClasses.explain(target, object, mapper)
+            : Optional.empty();
+    if (lack.isPresent() || expected == null) {
+      return (path.isEmpty() ? "" : subject(path) + ": ")
+          + lack.orElseGet(() -> rootMessage(known));
+    }
+    if (value == null && expected.isPrimitive()) {
+      return missingPrimitive(subject(path), expected);
     }
     return "%s is %s, which does not fit the type %s. Make sure that all agents use the same type"
-        .formatted(subject(path), describe(valueAt(known, payload)), expected.getSimpleName());
+        .formatted(subject(path), describe(value), expected.getSimpleName());
+  }
+
+  /** Explains that a field of a primitive type needs a value. */
+  static String missingPrimitive(String subject, Class<?> type) {
+    return "%s is missing or null, which does not fit the type %s. If the field is new or optional, declare it as %s. Otherwise, make sure that all agents use the same type"
+        .formatted(subject, type.getName(), wrapperOf(type));
+  }
+
+  static String wrapperOf(Class<?> primitive) {
+    return MethodType.methodType(primitive).wrap().returnType().getSimpleName();
+  }
+
+  static String listed(Collection<?> names) {
+    return FreeText.truncate(List.copyOf(names).toString(), LONGEST_LIST);
   }
 
   /** Names a place in a payload, given as a path such as {@code items[2].price}. */

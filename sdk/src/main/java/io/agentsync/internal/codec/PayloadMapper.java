@@ -54,6 +54,9 @@ final class PayloadMapper {
         JsonMapper.builder(Json.Library.FACTORY)
             .addModule(new SimpleModule().setSerializerModifier(new HiddenFieldsCheck()))
             .addModule(PayloadNumbers.module())
+            .addModule(
+                new SimpleModule("missing-primitives")
+                    .setDeserializerModifier(new MissingPrimitives()))
             .addModule(Jackson2Module.create())
             .addHandler(new SkippedFields())
             .disable(DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
@@ -117,7 +120,8 @@ final class PayloadMapper {
     } catch (JacksonException | IllegalArgumentException | DateTimeException e) {
       throw new AgentSyncException(
           "%s cannot be read as %s: %s."
-              .formatted(what, type.getTypeName(), PayloadErrors.ofReading(e, payload)),
+              .formatted(
+                  what, type.getTypeName(), PayloadErrors.ofReading(e, payload, () -> Lazy.MAPPER)),
           e);
     }
   }
@@ -125,7 +129,7 @@ final class PayloadMapper {
   private static Object convertWithOrWithoutMapper(Type type, Object payload) {
     try {
       if (isThere()) {
-        return SkippedFields.convert(Lazy.MAPPER, payload, type);
+        return MissingPrimitives.watch(() -> SkippedFields.convert(Lazy.MAPPER, payload, type));
       }
     } catch (NoSuchFieldError olderAnnotations) {
       // Some versions are recent enough to create the mapper, but lack a constant that it uses.
@@ -185,7 +189,7 @@ final class PayloadMapper {
      *
      * @throws IllegalArgumentException if the value has another form
      * @throws java.time.DateTimeException if it should be a time but is not
-     * @throws UnusableValueException if only the mapper knows the type
+     * @throws UnusableValueException if only the mapper knows the type, or a primitive is missing
      */
     static @Nullable Object read(Type type, @Nullable Object value) {
       if (type instanceof ParameterizedType generic) {
@@ -197,14 +201,17 @@ final class PayloadMapper {
       if (Jackson2Trees.isNode(simple)) {
         return Jackson2Trees.toNode(simple, value);
       }
-      if (value == null && !simple.isPrimitive()) {
+      if (value == null) {
+        if (simple.isPrimitive()) {
+          throw new UnusableValueException(PayloadErrors.missingPrimitive("it", simple));
+        }
         return null;
       }
       if (simple.isRecord() && value instanceof Map<?, ?> fields) {
         return record(simple, fields);
       }
       Class<?> boxed = MethodType.methodType(simple).wrap().returnType();
-      Object plain = value == null ? null : Payloads.plain(value);
+      Object plain = Payloads.plain(value);
       return boxed.isInstance(plain) ? plain : ofText(boxed, String.valueOf(value));
     }
 

@@ -1,6 +1,5 @@
 package io.agentsync.internal.codec;
 
-import io.agentsync.model.text.FreeText;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -23,8 +22,6 @@ import tools.jackson.databind.json.JsonMapper;
  * that types can evolve, which would turn such an object into one with nothing but nulls.
  */
 final class UnrelatedObjects {
-
-  private static final int LONGEST_LIST = 120;
 
   private UnrelatedObjects() {}
 
@@ -62,8 +59,14 @@ final class UnrelatedObjects {
       if (known != null
           && object.keySet().stream().map(String::valueOf).noneMatch(known::contains)) {
         throw new IllegalArgumentException(
-            "it has the fields %s, but %s has the fields %s. Make sure that all agents use the same type"
-                .formatted(listed(object.keySet()), type.getSimpleName(), listed(known)));
+            ImmutableClasses.explain(type, object, mapper)
+                .orElseGet(
+                    () ->
+                        "it has the fields %s, but %s has the fields %s. Make sure that all agents use the same type"
+                            .formatted(
+                                PayloadErrors.listed(object.keySet()),
+                                type.getSimpleName(),
+                                PayloadErrors.listed(known))));
       }
     }
   }
@@ -101,9 +104,5 @@ final class UnrelatedObjects {
                     .findAliases(context.getConfig())
                     .forEach(alias -> names.add(alias.getSimpleName())));
     return Optional.of(names);
-  }
-
-  private static String listed(Collection<?> names) {
-    return FreeText.truncate(List.copyOf(names).toString(), LONGEST_LIST);
   }
 }

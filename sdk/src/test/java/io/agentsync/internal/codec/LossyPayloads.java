@@ -13,6 +13,7 @@ import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
+import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.ResultType;
 import io.agentsync.model.text.StoredPayload;
 import java.io.IOException;
@@ -213,6 +214,24 @@ final class LossyPayloads {
   @tools.jackson.databind.annotation.JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
   record FineBothVersions(String firstName) {}
 
+  record Primitives(boolean z, byte b, char c, short s, int i, long l, float f, double d) {}
+
+  record Part(String name, int count) {}
+
+  record FineParts(List<Part> parts, int total) {}
+
+  record FineWrapper(String name, Integer count) {}
+
+  record FineIgnored(String name, @JsonIgnore int count) {}
+
+  record FineRefused(String name, int count) {
+    FineRefused {
+      if (count < 1) {
+        throw new IllegalArgumentException("no count");
+      }
+    }
+  }
+
   private LossyPayloads() {}
 
   public static void main(String[] arguments) {
@@ -239,6 +258,20 @@ final class LossyPayloads {
       send(new FineException(), Map.class);
       send(new FineCircle(), FineShape.class);
       send(new Dog(), FineSubset.class);
+      Object bolt = Map.of("name", "bolt");
+      send(bolt, FineWrapper.class);
+      trySending(Map.of(), Primitives.class);
+      trySending(Map.of("parts", List.of(bolt, bolt), "total", 0), FineParts.class);
+      trySending(bolt, FineIgnored.class);
+      trySending(bolt, FineRefused.class);
+    }
+  }
+
+  private static void trySending(Object value, Class<?> readAs) {
+    try {
+      send(value, readAs);
+    } catch (AgentSyncException e) {
+      System.out.println("Refused " + readAs.getSimpleName());
     }
   }
 

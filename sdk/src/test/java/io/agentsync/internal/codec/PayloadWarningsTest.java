@@ -61,6 +61,20 @@ class PayloadWarningsTest {
     assertThat(about(type)).singleElement().asString().contains("'s " + annotations + " in ");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "Part | count | count as Integer",
+        "Primitives | z, b, c, s, i, l, f, d | z as Boolean, b as Byte, c as Character"
+      })
+  void missingPrimitivesGetOneWarningUnlessTheyAreRefused(
+      String type, String fields, String advice) {
+    assertThat(about(type))
+        .hasSize(JacksonVersion.refusesMissingPrimitives() ? 0 : 1)
+        .allSatisfy(it -> assertThat(it).contains(": " + fields + ". ", advice));
+  }
+
   @Test
   void aClassThatLosesNothingByAccidentGetsNoWarning() {
     assertThat(warnings).noneMatch(it -> it.contains("$Fine") || it.contains("java.lang."));
