@@ -203,9 +203,9 @@ class CheckScriptTest {
   @ParameterizedTest
   @CsvSource({
     "--ci, lint tests isolated packages",
-    "--all, lint tests isolated packages slow torture soak clients windows release speed",
+    "--all, lint tests isolated packages slow torture soak clients windows jackson release speed",
     "full, slow torture soak",
-    "platforms, build packages clients windows",
+    "platforms, build packages clients windows jackson",
     "slow windows, slow windows",
     "windows, build windows",
     "tests -pl sdk, tests"
