@@ -19,6 +19,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
@@ -41,13 +42,34 @@ public final class HashingProcess {
   private static final int MOST_THREADS = 8;
   private static final long REPORT_MILLIS = 200;
 
+  /**
+   * Each process takes 20 MB, and all workers of a batch may check their files at the same time.
+   */
+  private static final Semaphore TURN = new Semaphore(1, true);
+
   private HashingProcess() {}
 
   /**
    * Passes on each digest with the position of its file. This leaves out the files that the process
-   * cannot read, and the rest if the process fails or this thread is interrupted.
+   * cannot read, and the rest if the process fails or this thread is interrupted. Only one process
+   * runs at a time, so this may have to wait.
    */
   static void hash(List<Path> files, AtomicLong progress, BiConsumer<Integer, String> digests) {
+    try {
+      TURN.acquire();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return;
+    }
+    try {
+      runProcess(files, progress, digests);
+    } finally {
+      TURN.release();
+    }
+  }
+
+  private static void runProcess(
+      List<Path> files, AtomicLong progress, BiConsumer<Integer, String> digests) {
     Process process;
     try {
       process = start();

@@ -17,8 +17,10 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -179,6 +181,42 @@ class FileDigestsTest {
 
     assertThatThrownBy(reading::get).hasCauseInstanceOf(FileDigests.Unreadable.class);
     assertThat(digests.progress()).isEmpty();
+  }
+
+  @Test
+  @Tag("needs-time")
+  void aSecondRequestWaitsUntilTheFirstProcessHasEnded() throws Exception {
+    Map<Integer, String> found = new ConcurrentHashMap<>();
+    Thread second =
+        new Thread(() -> HashingProcess.hash(List.of(file), new AtomicLong(), found::put));
+
+    whileAProcessRuns(
+        () -> {
+          second.start();
+          while (second.isAlive() && second.getState() != Thread.State.WAITING) {
+            LockSupport.parkNanos(1_000_000);
+          }
+          assertThat(found).isEmpty();
+        });
+
+    second.join();
+    assertThat(found).containsExactly(Map.entry(0, trueDigest()));
+  }
+
+  @Test
+  @Tag("needs-time")
+  void anInterruptedRequestDoesNotWaitForItsTurn() {
+    whileAProcessRuns(
+        () -> {
+          Thread.currentThread().interrupt();
+          HashingProcess.hash(List.of(file), new AtomicLong(), (at, digest) -> {});
+        });
+
+    assertThat(Thread.interrupted()).isTrue();
+  }
+
+  private void whileAProcessRuns(Runnable action) {
+    HashingProcess.hash(List.of(file), new AtomicLong(), (at, digest) -> action.run());
   }
 
   private DigestedFile read() throws IOException {
