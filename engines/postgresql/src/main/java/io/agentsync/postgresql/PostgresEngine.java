@@ -3,6 +3,7 @@ package io.agentsync.postgresql;
 import io.agentsync.journal.JournalEngine;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.Durability;
+import io.agentsync.model.InvalidRequestException;
 import java.util.function.Supplier;
 
 /**
@@ -34,11 +35,12 @@ public final class PostgresEngine implements JournalEngine {
    * <p>The {@code durability} argument is ignored. Every append is committed, so the store always
    * provides {@link Durability#POWER}.
    *
-   * @throws io.agentsync.model.InvalidRequestException if the location is not valid or contains a
-   *     password
+   * @throws InvalidRequestException if the location is not valid or contains a password, or if the
+   *     module {@code java.sql} is missing
    */
   @Override
   public JournalStore open(String location, Durability durability) {
+    requireJdbc();
     return PostgresStore.open(DatabaseLocation.parse(location, System.getenv()));
   }
 
@@ -52,7 +54,16 @@ public final class PostgresEngine implements JournalEngine {
    */
   @Override
   public JournalStore open(String location, Durability durability, Supplier<String> password) {
+    requireJdbc();
     return PostgresStore.open(
         DatabaseLocation.parse(location, System.getenv()).withPassword(password));
+  }
+
+  /** Neither this engine nor the driver has a module descriptor that could require java.sql. */
+  private static void requireJdbc() {
+    if (ModuleLayer.boot().findModule("java.sql").isEmpty()) {
+      throw new InvalidRequestException(
+          "The store is in PostgreSQL, which needs the module java.sql, but this JVM has not loaded it. Add the line `requires java.sql;` to your module-info.java, or pass --add-modules java.sql to java or jlink.");
+    }
   }
 }
