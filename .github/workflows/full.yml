@@ -15,7 +15,7 @@ jobs:
       fail-fast: false
       matrix:
         shard: [slow, torture, soak]
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 350
     steps:
       - uses: actions/checkout@v7
@@ -28,6 +28,8 @@ jobs:
           distribution: temurin
           java-version: 17
           cache: maven
+      # Some tests run as another user or in a user namespace, and have to reach the checkout.
+      - run: chmod o+x "$HOME"
       # It installs packages, so it needs root. env passes on the JDK, whatever the version of sudo.
       - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" .ci/run ${{ matrix.shard }}
       - uses: actions/upload-artifact@v7

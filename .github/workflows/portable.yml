@@ -15,7 +15,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        os: [ubuntu-latest, macos-latest, windows-latest]
+        os: [ubuntu-24.04, macos-26, windows-2025]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 30
     steps:
@@ -45,7 +45,7 @@ jobs:
 
   # Includes the linters, ArchitectureTest, and the tests of PostgreSQL, ZooKeeper and Spring.
   ci:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@v7
@@ -58,6 +58,8 @@ jobs:
           distribution: temurin
           java-version: 17
           cache: maven
+      # Some tests run as another user or in a user namespace, and have to reach the checkout.
+      - run: chmod o+x "$HOME"
       # It installs packages, so it needs root. env passes on the JDK, whatever the version of sudo.
       - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" .ci/run
       - uses: actions/upload-artifact@v7
@@ -72,7 +74,7 @@ jobs:
       fail-fast: false
       matrix:
         java: [17, 25]
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 30
     steps:
       - uses: actions/checkout@v7
@@ -92,7 +94,7 @@ jobs:
           if-no-files-found: ignore
 
   readme-on-macos:
-    runs-on: macos-latest
+    runs-on: macos-26
     timeout-minutes: 45
     steps:
       - uses: actions/checkout@v7

@@ -277,6 +277,27 @@ class CheckScriptTest {
     assertThat(run(".ci/run", 100)).contains("no network");
   }
 
+  @Test
+  void ciInstallsTheTranslationsOfDebian() throws Exception {
+    assertThat(ciWithout("language-pack")).contains("libc-l10n");
+  }
+
+  @Test
+  void ciInstallsOnlyWhatUbuntuHas() throws Exception {
+    replay("bin/chromium", "", 0);
+
+    assertThat(ciWithout("libc-l10n|chromium")).contains("language-pack-de-base");
+  }
+
+  private String ciWithout(String packages) throws Exception {
+    program(".ci/run", Files.readString(Page.ROOT.resolve(".ci/run")));
+    program("bin/apt-get", "#!/bin/sh\n! echo \"$*\" | grep -E '" + packages + "'\n");
+    replay("bin/dpkg-query", "", 1);
+    replay("bin/npm", "", 0);
+    replay("scripts/check", "", 0);
+    return run(".ci/run", 0, "slow");
+  }
+
   private void letAllStepsPass() throws IOException {
     replay("bin/verify", PASSING, 0);
     program("bin/mvn", "#!/bin/sh\ncase $* in *,needs-idle-machine*) exec verify ;; esac\n");

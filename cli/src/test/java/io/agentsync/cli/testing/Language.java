@@ -44,7 +44,7 @@ public enum Language {
     }
     assumeTrue(
         Files.exists(NEUTRAL) && (hasMessages(locale) || hasMessages(locale.substring(0, 2))),
-        "needs libc-l10n");
+        "needs libc-l10n, or Ubuntu's language pack");
     // The name of a locale chooses its messages, so a link saves the seconds that localedef takes.
     Path link = Files.createDirectories(directory).resolve(locale + ".UTF-8");
     if (!Files.exists(link)) {
@@ -55,6 +55,7 @@ public enum Language {
   }
 
   private static boolean hasMessages(String name) {
-    return Files.exists(Path.of("/usr/share/locale", name, "LC_MESSAGES/libc.mo"));
+    return Files.exists(Path.of("/usr/share/locale", name, "LC_MESSAGES/libc.mo"))
+        || Files.exists(Path.of("/usr/share/locale-langpack", name, "LC_MESSAGES/libc.mo"));
   }
 }
