@@ -134,6 +134,7 @@ final class Driver {
           new FanoutWorkload(setup.disk(), Math.min(MOST_FANOUT_TURNS, effort.turns()))
               .measure(1_000, earlier);
       case "files" -> new FilesWorkload(setup.disk()).measure(Effort.QUICK.turns());
+      case "prompts" -> new PromptsWorkload(setup.disk()).measure(Effort.QUICK.turns());
       case "phases" -> new PhasesWorkload(setup.disk()).measure(Effort.QUICK.turns());
       case "results" -> new ResultsWorkload(setup.disk()).measure(Effort.QUICK.turns());
       case "nightly" -> nightly();

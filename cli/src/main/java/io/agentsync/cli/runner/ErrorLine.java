@@ -3,11 +3,11 @@ package io.agentsync.cli.runner;
 import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.text.ExitCodes;
 import io.agentsync.model.text.FreeText;
+import io.agentsync.model.text.PatternSearch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -36,8 +36,9 @@ final class ErrorLine {
 
   private static final Pattern LOG_LEVEL = Pattern.compile("\\b(?:ERROR|FATAL|CRITICAL|SEVERE)\\b");
 
-  private static final Pattern ERROR =
-      Pattern.compile(
+  private static final PatternSearch ERROR =
+      PatternSearch.of(
+          "error|fatal|critical|severe|level|curl|(|command|: not|no such|permission|unbound|segmentation",
           LOG_LEVEL.pattern()
               + "|(?i:\\b(?:error|fatal)(?:\\[\\w++\\])?\"?:|level\\W{1,4}(?:error|fatal))|^curl: \\(\\d++\\)|\\(\\w+Error\\)$"
               + "|command not found|: not found$|No such file or directory|Permission denied|unbound variable|Segmentation fault");
@@ -45,12 +46,14 @@ final class ErrorLine {
   /**
    * These also occur in what follows an error, such as "step 2 failed", so they never replace one.
    */
-  private static final Pattern COMPLAINT =
-      Pattern.compile(
+  private static final PatternSearch COMPLAINT =
+      PatternSearch.of(
+          "error|failed|can|could|unable|invalid|denied|refused|unauthorized",
           "(?i)\\b(?:error|failed|cannot|can't|could not|unable to|invalid|denied|refused|unauthorized)\\b");
 
-  private static final Pattern HARMLESS =
-      Pattern.compile(
+  private static final PatternSearch HARMLESS =
+      PatternSearch.of(
+          "warn|info|debug|trace|notice|slf4j|picked|npm|0%|1%|2%|3%|4%|5%|6%|7%|8%|9%|: |[|level",
           "\\b(?:WARN|WARNING|INFO|DEBUG|TRACE|NOTICE)\\b|Warning:|^SLF4J|^Picked up |^npm (?:warn|notice)|\\d%(?:\\||$)"
               + "|(?i:(?:^|: |\\[)(?:warning|warn|info|debug)[:\\]]|level\\W{1,4}(?:warn|info|debug))");
 
@@ -61,8 +64,9 @@ final class ErrorLine {
               + "^stack backtrace:|^(?:Terminated|Killed)$");
 
   /** What a launcher says about the failure of its child, which has printed the real error. */
-  private static final Pattern ECHO =
-      Pattern.compile(
+  private static final PatternSearch ECHO =
+      PatternSearch.of(
+          "make|gmake|npm|exit|subprocess|command|error",
           "^g?make(?:\\[\\d++\\])?: \\*\\*\\*|^npm (?:ERR!|error)|^exit status \\d|^subprocess\\.CalledProcessError|Command failed|^ERROR conda\\.cli");
 
   /** Python reports these while it shuts down, after the exception that ended the program. */
@@ -250,15 +254,15 @@ final class ErrorLine {
       lastLines.clear();
       return index + 1;
     }
-    if (NOISE.matcher(line).find() || IGNORED.matcher(line).lookingAt()) {
+    if (NOISE.matcher(line).lookingAt() || IGNORED.matcher(line).lookingAt()) {
       return index + 1;
     }
-    if (PrintedError.isIndented(line) && !ERROR.matcher(line.strip()).lookingAt()) {
+    if (PrintedError.isIndented(line) && ERROR.indexIn(line.strip()) != 0) {
       return index + 1;
     }
     boolean harmless = isHarmless(line);
-    boolean certain = ERROR.matcher(line).find();
-    if (!harmless && (certain || ECHO.matcher(line).find())) {
+    boolean certain = ERROR.occursIn(line);
+    if (!harmless && (certain || ECHO.occursIn(line))) {
       PrintedError printed = PrintedError.at(lines, index);
       found(printed.message(), certain);
       return printed.end();
@@ -271,7 +275,7 @@ final class ErrorLine {
       lastLines.clear();
     } else {
       remember(lastLines, line);
-      if (COMPLAINT.matcher(line).find()) {
+      if (COMPLAINT.occursIn(line)) {
         found(line, false);
       }
     }
@@ -282,7 +286,7 @@ final class ErrorLine {
     if (linesAfterTrace > MOST_LINES_AFTER) {
       traces.clear();
     }
-    if (!ECHO.matcher(message).find()) {
+    if (!ECHO.occursIn(message)) {
       remember(traces, message);
     } else {
       // The child may have printed the real error, or nothing at all.
@@ -302,7 +306,7 @@ final class ErrorLine {
   }
 
   private void found(String message, boolean certain) {
-    if (ECHO.matcher(message).find()) {
+    if (ECHO.occursIn(message)) {
       if (errors.isEmpty() && traces.isEmpty()) {
         errors.add(lastLines.isEmpty() ? message : lastAfterOthers(lastLines));
         lastLines.clear();
@@ -336,9 +340,9 @@ final class ErrorLine {
 
   /** A log line's level comes before its text, which may quote an error or a warning. */
   private static boolean isHarmless(String line) {
-    Matcher harmless = HARMLESS.matcher(line);
-    Matcher error = ERROR.matcher(line);
-    return harmless.find() && !(error.find() && error.start() < harmless.start());
+    int harmless = HARMLESS.indexIn(line);
+    int error = harmless < 0 ? -1 : ERROR.indexIn(line);
+    return harmless >= 0 && (error < 0 || error >= harmless);
   }
 
   private static boolean isBinary(String line) {

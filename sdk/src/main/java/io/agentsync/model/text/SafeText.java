@@ -1,5 +1,6 @@
 package io.agentsync.model.text;
 
+import java.util.HexFormat;
 import java.util.function.IntPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -36,11 +37,7 @@ public final class SafeText {
   }
 
   private static String escape(String text, IntPredicate wanted) {
-    int start = 0;
-    // Printable ASCII is never escaped, and most texts have nothing else.
-    while (start < text.length() && text.charAt(start) >= ' ' && text.charAt(start) <= '~') {
-      start++;
-    }
+    int start = endOfPrintable(text, 0);
     if (start == text.length()) {
       return text;
     }
@@ -50,7 +47,7 @@ public final class SafeText {
       int end = start + Character.charCount(c);
       if (wanted.test(c)) {
         for (char unit : Character.toChars(c)) {
-          shown.append("\\u%04x".formatted((int) unit));
+          shown.append("\\u").append(HexFormat.of().toHexDigits(unit));
         }
       } else {
         if (c == BLACK_FLAG) {
@@ -59,9 +56,19 @@ public final class SafeText {
         }
         shown.append(text, start, end);
       }
-      start = end;
+      start = endOfPrintable(text, end);
+      shown.append(text.substring(end, start));
     }
     return shown.toString();
+  }
+
+  /** Printable ASCII is never escaped, and most texts have little else. */
+  private static int endOfPrintable(String text, int start) {
+    int end = start;
+    while (end < text.length() && text.charAt(end) >= ' ' && text.charAt(end) <= '~') {
+      end++;
+    }
+    return end;
   }
 
   private static boolean isUnsafe(int c) {

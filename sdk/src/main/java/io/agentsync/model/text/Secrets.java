@@ -2,15 +2,15 @@ package io.agentsync.model.text;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.agentsync.model.text.PatternSearch.Form;
 import java.net.URLEncoder;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Matcher;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
@@ -78,21 +78,11 @@ public final class Secrets {
           "(?:AKIA|ASIA)[A-Z\\d]{16,}+",
           "eyJ[\\w-]{8}[\\w.-]{10,}+");
 
-  private static final String LABEL_CLUES = "pass|pwd|secret|token|key";
+  private static final String LABEL_CLUES =
+      "passw|passp|pwd|secret|token|api|access|account|private|subscription";
   private static final String KEY_CLUES =
-      "_|sk-|xai-|pplx-|glpat-|xox|tvly-|nvapi-|aiza|ya29.|aq.|absk|api-key-|akia|asia|eyj";
-
-  /**
-   * A way to write a secret. A pattern takes a hundred times as long as a search for a word, so it
-   * is tried only on a text that has one of its clues.
-   *
-   * @param clues in lowercase; every match contains one of them
-   */
-  private record Form(List<String> clues, Pattern pattern) {
-    Form(String clues, String pattern) {
-      this(List.of(clues.split("\\|", -1)), Pattern.compile(pattern));
-    }
-  }
+      "sk-|sk_|rk_|ghp_|gho_|ghu_|ghs_|ghr_|github_pat_|lsv2_|whsec_|hf_|gsk_|npm_|r8_|xai-|pplx-"
+          + "|glpat-|xox|tvly-|nvapi-|aiza|ya29.|aq.|absk|bedrock-api-key-|akia|asia|eyj";
 
   /** In each pattern, the first group is the secret. None of them backtracks without a bound. */
   private static final List<Form> FORMS =
@@ -111,23 +101,23 @@ public final class Secrets {
               "(?i)authorization%s(?:%s|\\[)?(?:bearer|basic|token|key) (%s++)"
                   .formatted(SEPARATOR, QUOTE, TOKEN)),
           // https://user:password@host, and https://token@host
-          new Form("@", "://[^\\s/:\\[\"']{0,200}+:(?!\\d{1,5}/)([^\\s\"]{1,1000})@"),
-          new Form("@", "https?://([^\\s/:@\"']{8,1000}+)@"),
+          new Form("://", "://[^\\s/:\\[\"']{0,200}+:(?!\\d{1,5}/)([^\\s\"]{1,1000})@"),
+          new Form("http", "https?://([^\\s/:@\"']{8,1000}+)@"),
           // https://host/?key=abc
           new Form(
-              "=",
+              "?|&|;",
               "(?i)[?&;][\\w-]{0,40}(?:%s|key|auth|sig|signature|credential)=([^\\s&\"'<>)]++)"
                   .formatted(Passwords.SECRET_WORDS)),
           // The webhooks of Slack, Discord, Zapier and Telegram. Some errors quote only the path.
           new Form(
-              "/services/|/workflows/|/triggers/|hooks/|/bot",
+              "/services/|/workflows/|/triggers/|/api/|/hooks/|/bot",
               "/(?:(?:services|workflows|triggers)/[TE][A-Z\\d]{2,20}+/(?:[A-Z\\d]{3,20}+/){1,2}+"
                   + "|api/(?:v\\d{1,2}/)?webhooks/\\d{1,20}+/|hooks/catch/\\d{1,20}+/|bot\\d{5,20}+:)"
                   + "([\\w-]{5,}+)"),
           // Other webhooks, such as https://host/hooks/abc, from the first part that is like a
           // token
           new Form(
-              "hook|with/key",
+              "http|url: ",
               "(?:https?://|url: (?=/))(?:hooks?\\.[\\w.-]{1,100}+|[^\\s\"'?]{0,200}?/(?:(?:web)?hooks?|webhookb2|with/key))"
                   + "(?:/[\\w-]{1,40}+){0,4}?/("
                   + NOT_WORDS
@@ -136,7 +126,7 @@ public final class Secrets {
           new Form(LABEL_CLUES, "(?i)%s%s%s([^\"'\\\\\n]{4,}+)".formatted(LABEL, SEPARATOR, QUOTE)),
           // password=abc, but not api_key=os.getenv("KEY") in a traceback
           new Form(
-              "=",
+              LABEL_CLUES,
               "(?i)(?:%s|token)=(?![\\w.]{1,40}[(\\[]|(?:none|null)\\b)([^\\s\"'\\\\&;,)]++)"
                   .formatted(LABEL)),
           // x-api-key: abc12345, but not "API key: missing"
@@ -150,36 +140,42 @@ public final class Secrets {
               "-----begin", "(?s)-----BEGIN [A-Z ]{0,20}PRIVATE KEY-----(.+?)(?:-----END|\\z)"),
           new Form(KEY_CLUES, WORD_START + "(" + String.join("|", KEY_FORMATS) + ")"));
 
-  private static final WordSearch CLUES =
-      new WordSearch(FORMS.stream().flatMap(it -> it.clues().stream()).distinct().toList());
-
   private static final Secrets OF_THIS_PROCESS = new Secrets(System.getenv());
 
   private final Set<String> values = new HashSet<>();
-  private final List<Pattern> words = new ArrayList<>();
+  private final PatternSearch words;
+  private final PatternSearch forms;
 
   Secrets(Map<String, String> environment) {
+    this(environment, PatternSearch::new);
+  }
+
+  /** Lets a test compare the search with a plain one. */
+  Secrets(Map<String, String> environment, Function<List<Form>, PatternSearch> search) {
+    List<Form> plainWords = new ArrayList<>();
     environment.forEach(
         (name, value) -> {
           if (SECRET_VARIABLE.matcher(name).find()
               && !HARMLESS_VARIABLE.matcher(name).find()
               && !PATH.matcher(value).matches()) {
-            add(value);
+            add(value, plainWords);
             // A variable may hold several keys, and an error may quote a single line.
-            Pattern.compile("[,\n]").splitAsStream(value).forEach(this::add);
+            Pattern.compile("[,\n]").splitAsStream(value).forEach(it -> add(it, plainWords));
           }
         });
+    words = search.apply(plainWords);
+    forms = search.apply(FORMS);
   }
 
-  private void add(String value) {
+  private void add(String value, List<Form> plainWords) {
     String secret = value.strip();
     if (secret.length() < SHORTEST_VALUE) {
       return;
     }
     if (PLAIN_WORD.matcher(secret).matches()) {
       // MySQL's client takes its password directly after -p.
-      words.add(
-          Pattern.compile("(?:(?<!\\w)|(?<=-p)|%s)%s(?!\\w)".formatted(AFTER_ESCAPE, secret)));
+      plainWords.add(
+          new Form(secret, "(?:(?<!\\w)|(?<=-p)|%s)%s(?!\\w)".formatted(AFTER_ESCAPE, secret)));
     } else {
       values.add(secret);
       values.add(URLEncoder.encode(secret, UTF_8));
@@ -189,7 +185,8 @@ public final class Secrets {
 
   /**
    * Returns the text with {@code ***} in place of each secret. Mask a text before you shorten it,
-   * because half a key is not recognized.
+   * because half a key is not recognized. Stored names of workers depend on the result, so it must
+   * not change.
    */
   public static String mask(String text) {
     return OF_THIS_PROCESS.maskIn(text);
@@ -197,6 +194,9 @@ public final class Secrets {
 
   String maskIn(String text) {
     BitSet secret = find(text);
+    if (secret.isEmpty()) {
+      return text;
+    }
     StringBuilder masked = new StringBuilder();
     int done = 0;
     for (int next = secret.nextSetBit(0); next >= 0; next = secret.nextSetBit(done)) {
@@ -214,25 +214,18 @@ public final class Secrets {
         secret.set(at, at + value.length());
       }
     }
-    for (Pattern word : words) {
-      word.matcher(text).results().forEach(match -> secret.set(match.start(), match.end()));
-    }
-    Set<String> clues = CLUES.in(text);
-    for (Form form : FORMS) {
-      if (Collections.disjoint(clues, form.clues())) {
-        continue;
-      }
-      Matcher match = form.pattern().matcher(text);
-      while (match.find()) {
-        boolean endsSentence = text.charAt(match.end(1) - 1) == '.';
-        int end = match.end(1) - (endsSentence ? 1 : 0);
-        String found = text.substring(match.start(1), end);
-        // As in "cannot read the private key /etc/tls/web1.pem"
-        if (!(found.contains("/") && PATH.matcher(found).matches())) {
-          secret.set(match.start(1), end);
-        }
-      }
-    }
+    words.forEachMatch(text, match -> secret.set(match.start(), match.end()));
+    forms.forEachMatch(
+        text,
+        match -> {
+          boolean endsSentence = text.charAt(match.end(1) - 1) == '.';
+          int end = match.end(1) - (endsSentence ? 1 : 0);
+          String found = text.substring(match.start(1), end);
+          // As in "cannot read the private key /etc/tls/web1.pem"
+          if (!(found.contains("/") && PATH.matcher(found).matches())) {
+            secret.set(match.start(1), end);
+          }
+        });
     return secret;
   }
 }
