@@ -1,9 +1,8 @@
 package io.agentsync.internal.agent;
 
 import java.time.Duration;
-import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -16,7 +15,7 @@ final class InterruptedWaits {
   private static final Duration GRACE = Duration.ofMillis(300);
 
   private final List<GroupMember> members;
-  private Map<CompletableFuture<?>, Long> firstSeen = Map.of();
+  private IdentityHashMap<CompletableFuture<?>, Long> firstSeen = new IdentityHashMap<>();
 
   InterruptedWaits(List<GroupMember> members) {
     this.members = members;
@@ -28,7 +27,7 @@ final class InterruptedWaits {
    * @param cleanupsAreLate whether the time for meeting in a cleanup after an interrupt is over
    */
   void cancel(long nanos, boolean cleanupsAreLate) {
-    Map<CompletableFuture<?>, Long> pending = new HashMap<>();
+    IdentityHashMap<CompletableFuture<?>, Long> pending = new IdentityHashMap<>();
     for (GroupMember member : members) {
       for (CompletableFuture<?> wait : member.waitsAfterInterrupt(cleanupsAreLate)) {
         long since = firstSeen.getOrDefault(wait, nanos);

@@ -17,6 +17,7 @@ import io.agentsync.internal.diagnosis.reason.EndedAgent.PassedOn;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.ResultTooLarge;
 import io.agentsync.internal.diagnosis.reason.LastProcess;
 import io.agentsync.internal.diagnosis.reason.Reason;
+import io.agentsync.internal.diagnosis.reason.RunningAgent;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.ExecEnded;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.FailsRepeatedly;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.NoHeartbeat;
@@ -47,7 +48,12 @@ record ProgramAdvice(CauseText text) {
     if (!text.over() && hasStoppedWaiting()) {
       return Text.of("Unless its agents retry by themselves, run " + again + ".");
     } else if (fix().isPresent() || (text.over() && text.severity() == Severity.ERROR && !inTeam)) {
-      return Text.of(step, step.isEmpty() ? "Run " : ", then run ", again, ".", caveat());
+      // A hung agent keeps its name, so the next run would be refused.
+      String stop =
+          fix().isEmpty() && text.cause().reason() instanceof RunningAgent
+              ? " If it is still running, stop it first."
+              : "";
+      return Text.of(step, step.isEmpty() ? "Run " : ", then run ", again, ".", stop, caveat());
     } else if (step.isEmpty()) {
       return step;
     }

@@ -22,6 +22,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -70,7 +71,13 @@ class ProgramAdviceTest {
   @MethodSource("activities")
   void runsTheProgramAgainAfterAFailedWait(Reason reason) {
     assertThat(advice(reason, AfterRestart.UNKNOWN, Occasion.ENDED_BARRIER))
-        .endsWith(", then run the program again.");
+        .contains(", then run the program again.");
+  }
+
+  @Test
+  void aProgramThatMayBeHangingHasToBeStoppedFirst() {
+    assertThat(advice(Busy.TOO_LATE, AfterRestart.UNKNOWN, Occasion.ENDED_BARRIER))
+        .endsWith("If it is still running, stop it first.");
   }
 
   private static String advice(Reason reason, AfterRestart next, Occasion occasion) {
