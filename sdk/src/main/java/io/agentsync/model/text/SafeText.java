@@ -64,11 +64,14 @@ public final class SafeText {
 
   /** Printable ASCII is never escaped, and most texts have little else. */
   private static int endOfPrintable(String text, int start) {
-    int end = start;
-    while (end < text.length() && text.charAt(end) >= ' ' && text.charAt(end) <= '~') {
-      end++;
+    int length = text.length();
+    for (int end = start; end < length; end++) {
+      char c = text.charAt(end);
+      if (c < ' ' || c > '~') {
+        return end;
+      }
     }
-    return end;
+    return length;
   }
 
   private static boolean isUnsafe(int c) {

@@ -105,7 +105,7 @@ final class InputLines {
     if (!separatedByNul && text.endsWith("\r")) {
       text = text.substring(0, text.length() - 1);
     }
-    if (!arguments.canEncode(text)) {
+    if (!arguments.charset().equals(StandardCharsets.UTF_8) && !arguments.canEncode(text)) {
       throw refusal("has characters that the current locale lacks; set LANG to C.UTF-8");
     }
     if (separatedByNul ? !text.isEmpty() : !text.isBlank()) {
@@ -119,6 +119,11 @@ final class InputLines {
   }
 
   private String decode(byte[] bytes) {
+    // A decoder is much slower, and is needed only to tell a replaced byte from a real U+FFFD.
+    String text = new String(bytes, StandardCharsets.UTF_8);
+    if (text.indexOf('\uFFFD') < 0) {
+      return text;
+    }
     try {
       return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
     } catch (CharacterCodingException e) {
