@@ -89,12 +89,18 @@ public final class Present {
     // not killed counts as the agent's progress, and does so only while the agent is alive.
     SessionProcess caller = session.map(registry::processOf).orElse(SessionProcess.UNKNOWN);
     boolean running = caller.state() == LastProcess.RUNNING;
+    boolean muchLater = !isReaction(seen.at(), ended.get());
     if (!byScript) {
-      return running && seen.caller().isThread();
+      boolean exited = caller.state() == LastProcess.ENDED;
+      return seen.caller().isThread()
+          && (running || (exited && muchLater && leftNoProgress(agent, seen, registry)));
     }
     boolean finished = session.isEmpty() || caller.hasEndedItsSession();
-    return (running || finished || !isReaction(seen.at(), ended.get()))
-        && registry.activity(agent).filter(it -> it.lastProgress().isBefore(seen.at())).isPresent();
+    return (running || finished || muchLater) && leftNoProgress(agent, seen, registry);
+  }
+
+  private static boolean leftNoProgress(String agent, LastSeen seen, Facts.Registry registry) {
+    return registry.activity(agent).filter(it -> it.lastProgress().isBefore(seen.at())).isPresent();
   }
 
   /** A withdrawn arrival may leave no progress, so it counts only well after the last heartbeat. */
