@@ -45,7 +45,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A writer therefore does not know what its record has done until it has read the journal up to
  * that record, which is what {@link #fate} is for. Nor does the record need its writer afterwards:
- * an arrival counts even if its process is killed immediately after the append.
+ * an arrival counts even if its process is killed immediately after the append, until a new start
+ * of its team withdraws it (SP-26).
  *
  * <p>This class is not thread-safe.
  */

@@ -10,10 +10,13 @@ import io.agentsync.internal.syncpoint.Barrier;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.journal.JournalStore.Life;
+import io.agentsync.model.Domain;
 import io.agentsync.model.Moment;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -53,6 +56,10 @@ public final class RestartRule {
   private final List<Arrive> previousArrivals;
   private final Set<String> team;
   private final Moment firstArrival;
+
+  /** The latest arrival by each clock, so that a large team is not compared pair by pair. */
+  private final Map<Optional<Domain>, Moment> latestArrivals = new HashMap<>();
+
   private final boolean provenBefore;
   private final Moment began;
   private final Evidence evidence;
@@ -74,6 +81,12 @@ public final class RestartRule {
     this.provenBefore = generation.isSuperseded();
     this.began = began;
     this.evidence = evidence;
+    for (Arrive arrival : arrivals) {
+      latestArrivals.merge(
+          arrival.at().domain(),
+          arrival.at(),
+          (one, other) -> seemsEarlier(one, other) ? other : one);
+    }
   }
 
   /** Returns whether a generation may have an arrival from before a session began. */
@@ -263,7 +276,7 @@ public final class RestartRule {
   }
 
   private boolean followsArrivals(Moment moment) {
-    return arrivals.stream().allMatch(it -> precedes(it.at(), moment, began));
+    return latestArrivals.values().stream().allMatch(it -> precedes(it, moment, began));
   }
 
   /** Returns whether the clocks prove the order of two moments (SP-11, SP-14). */
