@@ -246,7 +246,7 @@ final class Incidents {
       } else if (agent != null
           && agent.severity() == Severity.ERROR
           && (agent.endedAt().isPresent() || each.condition() == Condition.CRASHED)) {
-        culprits.add(culprit(agent));
+        culprits.add(culprit(agent).quotedAs(each));
       } else {
         culprits.add(each);
       }

@@ -35,7 +35,7 @@ public record Symptoms(
         Set.of(),
         Set.of(agent.condition()),
         agent.ownError() ? errors : Set.of(),
-        agent.ownError() ? Set.of() : errors);
+        agent.ownError() ? agent.quoted().map(Set::of).orElse(Set.of()) : errors);
   }
 
   /**
@@ -50,8 +50,9 @@ public record Symptoms(
                 && known.conditions.contains(Condition.CRASHED));
     return !known.agents.containsAll(agents)
         || (crashOrHang && haveOtherConditionThan(known))
-        || isOtherError(ownErrors, known.ownErrors)
-        || isOtherError(quotedErrors, known.quotedErrors);
+        || (ownErrors.isEmpty() || known.ownErrors.isEmpty()
+            ? isOtherError(quotedErrors, known.quotedErrors)
+            : isOtherError(ownErrors, known.ownErrors));
   }
 
   boolean onlyHang() {

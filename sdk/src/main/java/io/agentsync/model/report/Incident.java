@@ -49,13 +49,32 @@ public record Incident(
    * @param error the key of its error ({@link SameReason}), or an empty string
    * @param ownError whether the error is from the agent's own records, and not from a wait's cause
    * @param downSince when the agent ended, if that is known
+   * @param quoted the key of its own error in the words of a wait's cause
    */
   public record Culprit(
       ScopedName name,
       Condition condition,
       String error,
       boolean ownError,
-      Optional<Instant> downSince) {}
+      Optional<Instant> downSince,
+      Optional<String> quoted) {
+
+    public Culprit(
+        ScopedName name,
+        Condition condition,
+        String error,
+        boolean ownError,
+        Optional<Instant> downSince) {
+      this(name, condition, error, ownError, downSince, Optional.empty());
+    }
+
+    /** Adds the error as a wait shows it, which stays when a cleanup has removed the agent. */
+    public Culprit quotedAs(Culprit blamed) {
+      return blamed.ownError || blamed.condition != Condition.CRASHED
+          ? this
+          : new Culprit(name, condition, error, ownError, downSince, Optional.of(blamed.error));
+    }
+  }
 
   /** What is known of an agent that is causing a problem. */
   public enum Condition {
