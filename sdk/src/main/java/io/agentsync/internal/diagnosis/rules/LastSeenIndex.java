@@ -15,6 +15,7 @@ import io.agentsync.model.text.Scope;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -42,6 +43,7 @@ public final class LastSeenIndex {
   private final Function<String, List<Map<String, LastSeen>>> otherRuns;
   private final Function<String, Optional<WaitInOtherRun>> waitsInOtherRuns;
   private final Map<List<?>, Boolean> sharedSessions = new HashMap<>();
+  private final Map<List<?>, Optional<LastSeen>> lastWaits = new HashMap<>();
   private @Nullable Spellings spellings;
 
   /** Creates an index that does not look for an agent's waits in other runs. */
@@ -121,18 +123,31 @@ public final class LastSeenIndex {
   }
 
   /**
-   * Returns where an agent last waited. If it withdrew from one wait while it stayed in another
-   * that ended later, that is the other wait.
+   * Returns where an agent last waited. If it withdrew from one wait, or passed it, while it stayed
+   * in another that ended later, that is the other wait.
    */
   Optional<LastSeen> lastWait(String agent, Instant horizon) {
-    Optional<LastSeen> last = last(agent, horizon);
-    return lastArrival(agent, horizon)
-        .filter(
-            seen ->
-                seen.endBy(horizon)
-                    .filter(end -> end.due().isAfter(last.orElseThrow().at()))
-                    .isPresent())
-        .or(() -> last);
+    return lastWaits.computeIfAbsent(
+        List.of(agent, horizon),
+        any -> last(agent, horizon).map(last -> outlasting(last, agent, horizon).orElse(last)));
+  }
+
+  private Optional<LastSeen> outlasting(LastSeen last, String agent, Instant horizon) {
+    LastSeen arrival = lastArrival(agent, horizon).orElse(last);
+    Stream<LastSeen> waits = Stream.of(arrival);
+    Optional<String> session = arrival.sessionOf(agent);
+    if (arrival.hasPassed() && session.isPresent()) {
+      // The wait of another session may have outlived its process.
+      waits =
+          Stream.concat(
+              upTo(agent, horizon)
+                  .filter(it -> it.hasFailedBy(horizon) && !it.isWithdrawalOf(agent))
+                  .filter(it -> it.sessionOf(agent).equals(session)),
+              waits);
+    }
+    return waits
+        .filter(it -> it.endBy(horizon).filter(end -> end.due().isAfter(last.at())).isPresent())
+        .max(Comparator.comparing(LastSeen::waitedUntil));
   }
 
   /**
@@ -252,6 +267,10 @@ public final class LastSeenIndex {
     /** Returns the end of its generation, if that came before a time. */
     Optional<End> endBy(Instant horizon) {
       return generation.flatMap(Generation::end).filter(end -> end.due().isBefore(horizon));
+    }
+
+    boolean hasFailedBy(Instant horizon) {
+      return endBy(horizon).filter(end -> !end.outcome().success()).isPresent();
     }
 
     /** Returns when its generation ended, or will end at the latest. */

@@ -152,7 +152,7 @@ record MissingAgent(
   Optional<LastSeen> lastFailure() {
     return lastWait()
         .filter(seen -> !seen.isSupersededFor(id))
-        .filter(seen -> seen.endBy(horizon).filter(end -> !end.outcome().success()).isPresent())
+        .filter(seen -> seen.hasFailedBy(horizon))
         .filter(seen -> present().includes(seen.generation().orElseThrow()));
   }
 
