@@ -5,7 +5,7 @@ import io.agentsync.cli.invocation.Console;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.GlobalOptions;
 import io.agentsync.cli.invocation.OutputException;
-import io.agentsync.cli.stats.NagiosLine;
+import io.agentsync.cli.render.stats.NagiosLine;
 import io.agentsync.cli.text.TextEscaper;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.InvalidRequestException;

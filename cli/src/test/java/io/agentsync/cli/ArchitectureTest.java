@@ -40,8 +40,7 @@ class ArchitectureTest {
   private static final DescribedPredicate<JavaClass> RENDERING =
       resideInAnyPackage(
           "io.agentsync.cli.text",
-          "io.agentsync.cli.render",
-          "io.agentsync.cli.stats",
+          "io.agentsync.cli.render..",
           "io.agentsync.cli.html",
           "io.agentsync.cli.coding.mcp.answer");
 
@@ -51,7 +50,13 @@ class ArchitectureTest {
         Stream.of(
                 "text",
                 "render",
-                "stats",
+                "render.list",
+                "render.diagnose",
+                "render.registry",
+                "render.jobs",
+                "render.stats",
+                "render.agent",
+                "render.maintenance",
                 "html",
                 "monitor",
                 "live",

@@ -1,6 +1,6 @@
 package io.agentsync.cli.changes;
 
-import io.agentsync.cli.stats.AgentAlarms;
+import io.agentsync.cli.render.stats.AgentAlarms;
 import io.agentsync.cli.text.ScopeOption;
 import io.agentsync.internal.alert.Changes;
 import io.agentsync.internal.alert.Changes.AllClear;

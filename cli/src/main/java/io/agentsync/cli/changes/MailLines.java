@@ -1,8 +1,8 @@
 package io.agentsync.cli.changes;
 
 import io.agentsync.admin.HealthCheck;
-import io.agentsync.cli.stats.AgentAlarms;
-import io.agentsync.cli.stats.HealthRow;
+import io.agentsync.cli.render.stats.AgentAlarms;
+import io.agentsync.cli.render.stats.HealthRow;
 import io.agentsync.cli.text.ScopeOption;
 import io.agentsync.cli.text.TimeText;
 import io.agentsync.internal.alert.Changes.AllClear;

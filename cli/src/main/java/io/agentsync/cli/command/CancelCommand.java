@@ -4,7 +4,7 @@ import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.Subcommand;
-import io.agentsync.cli.render.CancelSummary;
+import io.agentsync.cli.render.maintenance.CancelSummary;
 import io.agentsync.model.report.CancelReport;
 import java.util.Optional;
 import picocli.CommandLine.Command;

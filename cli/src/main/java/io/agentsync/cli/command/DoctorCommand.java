@@ -8,7 +8,7 @@ import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.Subcommand;
-import io.agentsync.cli.render.CheckupReport;
+import io.agentsync.cli.render.maintenance.CheckupReport;
 import io.agentsync.model.Check;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.StoreException;

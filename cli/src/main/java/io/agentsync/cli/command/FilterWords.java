@@ -1,6 +1,6 @@
 package io.agentsync.cli.command;
 
-import io.agentsync.cli.render.StateFilter;
+import io.agentsync.cli.render.list.StateFilter;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.report.JobOutcome;
 import java.util.Locale;

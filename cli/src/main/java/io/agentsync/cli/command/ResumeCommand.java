@@ -8,7 +8,7 @@ import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.Subcommand;
 import io.agentsync.cli.invocation.SuggestedCommand;
-import io.agentsync.cli.render.ReopenSummary;
+import io.agentsync.cli.render.maintenance.ReopenSummary;
 import io.agentsync.cli.runner.CommandRun;
 import io.agentsync.cli.runner.ExecStderr;
 import io.agentsync.cli.runner.ProgramRunner;

@@ -2,7 +2,7 @@ package io.agentsync.cli.command;
 
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
-import io.agentsync.cli.render.StoryWords;
+import io.agentsync.cli.render.jobs.StoryWords;
 import io.agentsync.cli.text.TextWidth;
 import io.agentsync.model.NearNames;
 import io.agentsync.model.report.JobStory;

@@ -1,6 +1,6 @@
 /**
  * The subcommands of {@code sync-diag}. Each one declares its options and help text, calls the SDK,
- * and passes the result to a report from the {@code render} package.
+ * and passes the result to a report from a subpackage of {@code render}.
  *
  * <p>{@link io.agentsync.cli.command.CommandTree} assembles the subcommands into a parser. The
  * terminal help, the manual page, the completion scripts and {@code docs/sync-diag.md} are all

@@ -1,8 +1,8 @@
 package io.agentsync.cli.html;
 
 import io.agentsync.cli.html.TimelineEntry.Style;
-import io.agentsync.cli.render.AgentLabels;
-import io.agentsync.cli.render.AgentRoles;
+import io.agentsync.cli.render.stats.AgentLabels;
+import io.agentsync.cli.render.stats.AgentRoles;
 import io.agentsync.cli.text.TimeText;
 import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;

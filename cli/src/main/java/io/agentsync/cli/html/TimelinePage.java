@@ -1,9 +1,9 @@
 package io.agentsync.cli.html;
 
-import io.agentsync.cli.render.AgentRoles;
 import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.cli.render.ShownAgents;
-import io.agentsync.cli.stats.HealthRow;
+import io.agentsync.cli.render.stats.AgentRoles;
+import io.agentsync.cli.render.stats.HealthRow;
 import io.agentsync.cli.text.JsonFields;
 import io.agentsync.cli.text.TimeText;
 import io.agentsync.model.FailedGeneration;

@@ -1,6 +1,6 @@
 package io.agentsync.cli.html;
 
-import io.agentsync.cli.render.StoryWords;
+import io.agentsync.cli.render.jobs.StoryWords;
 import io.agentsync.cli.text.TimeText;
 import io.agentsync.model.report.JobStory;
 import io.agentsync.model.report.JobStory.Fault;

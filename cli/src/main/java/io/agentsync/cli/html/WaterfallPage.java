@@ -1,7 +1,7 @@
 package io.agentsync.cli.html;
 
-import io.agentsync.cli.render.RoundWords;
-import io.agentsync.cli.render.StoryWords;
+import io.agentsync.cli.render.jobs.RoundWords;
+import io.agentsync.cli.render.jobs.StoryWords;
 import io.agentsync.cli.text.ResultText;
 import io.agentsync.cli.text.TextWidth;
 import io.agentsync.model.report.JobStory;

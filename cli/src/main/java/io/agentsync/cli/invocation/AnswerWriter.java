@@ -1,7 +1,7 @@
 package io.agentsync.cli.invocation;
 
-import io.agentsync.cli.render.AgentReport;
 import io.agentsync.cli.render.Report;
+import io.agentsync.cli.render.agent.AgentReport;
 import io.agentsync.cli.text.JsonFields;
 import io.agentsync.cli.text.JsonText;
 import io.agentsync.cli.text.Pieces;

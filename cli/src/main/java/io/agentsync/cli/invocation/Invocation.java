@@ -3,7 +3,7 @@ package io.agentsync.cli.invocation;
 import io.agentsync.RunName;
 import io.agentsync.StoreLocation;
 import io.agentsync.cli.live.UserEnvironment;
-import io.agentsync.cli.render.SyncReport;
+import io.agentsync.cli.render.agent.SyncReport;
 import io.agentsync.cli.text.ScopeOption;
 import io.agentsync.journal.DatabaseUrl;
 import io.agentsync.journal.Location;

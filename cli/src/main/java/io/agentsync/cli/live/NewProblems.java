@@ -1,7 +1,7 @@
 package io.agentsync.cli.live;
 
 import io.agentsync.admin.HealthCheck;
-import io.agentsync.cli.stats.HealthRow;
+import io.agentsync.cli.render.stats.HealthRow;
 import io.agentsync.internal.alert.Changes;
 import io.agentsync.internal.alert.Changes.News;
 import io.agentsync.internal.alert.Changes.Standing;

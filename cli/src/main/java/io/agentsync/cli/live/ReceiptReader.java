@@ -1,7 +1,7 @@
 package io.agentsync.cli.live;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.cli.render.JobReceipt;
+import io.agentsync.cli.render.agent.JobReceipt;
 import io.agentsync.model.Delivery;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.StoreException;

@@ -1,7 +1,7 @@
 package io.agentsync.cli.monitor;
 
 import io.agentsync.cli.monitor.ViewControls.Page;
-import io.agentsync.cli.render.SyncPointOrder;
+import io.agentsync.cli.render.list.SyncPointOrder;
 import io.agentsync.model.report.ScopedName;
 import java.util.List;
 import java.util.Optional;

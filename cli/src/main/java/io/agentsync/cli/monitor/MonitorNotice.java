@@ -1,8 +1,8 @@
 package io.agentsync.cli.monitor;
 
 import io.agentsync.cli.render.Report;
-import io.agentsync.cli.render.StateCounts;
 import io.agentsync.cli.render.TeamLines;
+import io.agentsync.cli.render.list.StateCounts;
 import io.agentsync.cli.text.JsonFields;
 import io.agentsync.cli.text.PlainLine;
 import io.agentsync.cli.text.TextStyle;

@@ -1,14 +1,14 @@
 package io.agentsync.cli.monitor;
 
 import io.agentsync.cli.render.BusyStore;
-import io.agentsync.cli.render.DiagnosisReport;
-import io.agentsync.cli.render.DiagnosisText;
-import io.agentsync.cli.render.ListColumns;
 import io.agentsync.cli.render.ScopeLabels;
 import io.agentsync.cli.render.SyncPointMark;
-import io.agentsync.cli.render.SyncPointOrder;
 import io.agentsync.cli.render.TeamLines;
 import io.agentsync.cli.render.WaitingFor;
+import io.agentsync.cli.render.diagnose.DiagnosisReport;
+import io.agentsync.cli.render.diagnose.DiagnosisText;
+import io.agentsync.cli.render.list.ListColumns;
+import io.agentsync.cli.render.list.SyncPointOrder;
 import io.agentsync.cli.text.Table;
 import io.agentsync.cli.text.TextStyle;
 import io.agentsync.cli.text.TextWrapper;

@@ -7,11 +7,11 @@ import io.agentsync.model.ThreadEvidence;
 import java.util.Optional;
 
 /** Turns an agent's progress and its evidence into JSON objects. */
-final class ActivityFields {
+public final class ActivityFields {
 
   private ActivityFields() {}
 
-  static JsonFields json(AgentActivity activity) {
+  public static JsonFields json(AgentActivity activity) {
     return new JsonFields()
         .put("agentId", activity.agentId())
         .time("lastProgress", Optional.of(activity.lastProgress()))

@@ -23,7 +23,7 @@ public final class BriefErrors {
   private BriefErrors() {}
 
   /** Returns the fullest form of a reason that fits. The error's own message is the last to go. */
-  static String fitting(JobSummary.Why why, Scope scope, int columns) {
+  public static String fitting(JobSummary.Why why, Scope scope, int columns) {
     Text message = withoutPackages(ShownNames.STORED.show(why.message(), why.agents()::contains));
     String text = message.toString();
     if (TextWidth.of(text) > columns && why.agents().equals(Set.of(ShownNames.PROGRAM))) {

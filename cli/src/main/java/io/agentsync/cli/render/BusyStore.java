@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 public final class BusyStore {
 
   /** Up to this many finished things still fit on about two screens, and are all listed. */
-  static final int MOST_LISTED = 50;
+  public static final int MOST_LISTED = 50;
 
   /** How many finished things a summary still shows individually. */
   public static final int EXAMPLES = 5;
@@ -52,12 +52,12 @@ public final class BusyStore {
   }
 
   /** Returns whether there are too many jobs and runs to explain each one. */
-  boolean hasManyRuns() {
+  public boolean hasManyRuns() {
     return all.size() > FEW_RUNS
         && all.stream().map(WaitStatus::scope).distinct().count() > FEW_RUNS;
   }
 
-  boolean busy() {
+  public boolean busy() {
     return busy;
   }
 

@@ -32,7 +32,7 @@ public final class CauseLines {
   private CauseLines() {}
 
   /** Returns one line for each of the worst causes, and the number of the others. */
-  static List<String> headlines(
+  public static List<String> headlines(
       List<Explanation> causes, int most, ShortScopes scopes, Instant now, TextStyle style) {
     List<String> lines = new ArrayList<>();
     for (Explanation found : causes.subList(0, Math.min(most, causes.size()))) {
@@ -154,7 +154,7 @@ public final class CauseLines {
   }
 
   /** Returns the cause with its evidence, the waits that it leads to, and what to do. */
-  static List<String> full(
+  public static List<String> full(
       Explanation found, ShortScopes scopes, StackLines stacks, Instant now, TextStyle style) {
     Cause cause = found.cause();
     List<String> lines = new ArrayList<>(style.wrap(headline(found, scopes, now, style)));
@@ -266,7 +266,7 @@ public final class CauseLines {
         .toList();
   }
 
-  static JsonFields json(Cause each) {
+  public static JsonFields json(Cause each) {
     return new JsonFields()
         .put("kind", each.kind().name())
         .put("severity", each.severity().name())

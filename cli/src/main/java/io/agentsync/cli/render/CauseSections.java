@@ -31,7 +31,8 @@ public final class CauseSections {
   private final Instant now;
   private final TextStyle style;
 
-  CauseSections(List<Explanation> causes, List<WaitStatus> points, Instant now, TextStyle style) {
+  public CauseSections(
+      List<Explanation> causes, List<WaitStatus> points, Instant now, TextStyle style) {
     this.store = new BusyStore(points);
     this.manyRuns = store.hasManyRuns() || hasSameFailures(causes);
     this.sorted = store.currentFirst(causes);
@@ -40,12 +41,12 @@ public final class CauseSections {
     this.style = style;
   }
 
-  List<Explanation> sorted() {
+  public List<Explanation> sorted() {
     return sorted;
   }
 
   /** Returns the worst causes and counts the rest. Current ones have evidence if there is room. */
-  List<String> aboveList() {
+  public List<String> aboveList() {
     List<String> lines = new ArrayList<>();
     if (manyRuns) {
       lines.addAll(allClear());
@@ -64,7 +65,7 @@ public final class CauseSections {
   }
 
   /** Says so if none of the causes of many jobs needs attention now. */
-  List<String> allClear() {
+  public List<String> allClear() {
     return manyRuns
             && !sorted.isEmpty()
             && sorted.stream().noneMatch(it -> it.cause().urgent() && !it.cause().over())
@@ -73,7 +74,7 @@ public final class CauseSections {
   }
 
   /** Returns the headlines of the causes that follow those that are shown in full. */
-  List<String> after(int full) {
+  public List<String> after(int full) {
     List<Explanation> rest = sorted.subList(full, sorted.size());
     int current = (int) rest.stream().filter(it -> !store.isPast(it)).count();
     if (manyRuns) {

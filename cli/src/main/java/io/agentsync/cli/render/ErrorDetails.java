@@ -44,7 +44,7 @@ public final class ErrorDetails {
    * Returns a paragraph for each error. Unless the report is verbose, one agent stands for all with
    * the same error.
    */
-  static List<String> lines(
+  public static List<String> lines(
       Map<String, ErrorDetail> details, Scope scope, boolean verbose, TextStyle style) {
     Map<Object, List<String>> groups = new LinkedHashMap<>();
     details.forEach(

@@ -48,12 +48,12 @@ public final class GatherFields {
         .put("result", result);
   }
 
-  static JsonFields outcome(
+  public static JsonFields outcome(
       Map<String, Object> results, Map<String, WorkerFailure> failures, GatherStatus status) {
     return new JsonFields().put("results", results).all(workers(failures, status));
   }
 
-  static JsonFields workers(Map<String, WorkerFailure> failures, GatherStatus status) {
+  public static JsonFields workers(Map<String, WorkerFailure> failures, GatherStatus status) {
     JsonFields byWorker = new JsonFields();
     failures.forEach((worker, failure) -> byWorker.put(worker, json(failure)));
     return new JsonFields()

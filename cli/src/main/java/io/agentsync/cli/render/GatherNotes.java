@@ -23,18 +23,18 @@ import java.util.function.Predicate;
  * What a table of sync points cannot show about its gathers: deliveries that did not count, and
  * deliveries that no lead has collected. Each paragraph starts with an empty line.
  */
-record GatherNotes(
+public record GatherNotes(
     String store, List<WaitStatus> gathers, Instant now, TextStyle style, ShortScopes scopes) {
 
   private static final String INDENT = "  ";
   private static final int MOST_NAMES = 4;
 
-  GatherNotes(String store, List<WaitStatus> gathers, Instant now, TextStyle style) {
+  public GatherNotes(String store, List<WaitStatus> gathers, Instant now, TextStyle style) {
     this(store, gathers, now, style, ShortScopes.NONE);
   }
 
   /** Counts the gathers that {@link #lines} describes, for a screen that has no room for more. */
-  List<String> counts() {
+  public List<String> counts() {
     Map<String, Integer> numbers = new LinkedHashMap<>();
     numbers.put("uncollected", latestWaits(WaitStatus::uncollected).size());
     numbers.put("reopened", latestWaits(WaitStatus::reopened).size());
@@ -57,7 +57,7 @@ record GatherNotes(
   }
 
   /** Returns all notes. */
-  List<String> lines() {
+  public List<String> lines() {
     List<String> lines = new ArrayList<>();
     lines.addAll(
         paragraph(
@@ -81,7 +81,7 @@ record GatherNotes(
   }
 
   /** Returns how far the gathers are that a lead is waiting for. */
-  List<String> inProgress() {
+  public List<String> inProgress() {
     return paragraph(
         "In progress (add its ID to see each worker):",
         latestWaits(it -> it.status().open() && !it.waiting().isEmpty() && it.death().isEmpty()),
@@ -100,7 +100,7 @@ record GatherNotes(
   }
 
   /** Returns how to get or remove the deliveries of the given gathers, which are uncollected. */
-  List<String> advice(List<WaitStatus> found) {
+  public List<String> advice(List<WaitStatus> found) {
     List<Text> advice = new ArrayList<>();
     found.stream()
         .filter(point -> !point.status().open())
@@ -126,7 +126,7 @@ record GatherNotes(
   }
 
   /** Returns the job that all of some waits are in, or else {@link Scope#NONE}. */
-  static Scope commonJob(List<WaitStatus> waits) {
+  public static Scope commonJob(List<WaitStatus> waits) {
     List<Scope> scopes = waits.stream().map(WaitStatus::scope).distinct().limit(2).toList();
     return scopes.size() == 1 && scopes.get(0).isJob() ? scopes.get(0) : Scope.NONE;
   }

@@ -41,7 +41,7 @@ public record GatherPhrases(GatherStatus gather) {
   }
 
   /** Returns the tally for a table, which shortens it to {@code 3/5, 1 failed} or {@code 3/5}. */
-  Table.Cell tallyCell() {
+  public Table.Cell tallyCell() {
     String fraction =
         gather.succeeded().size() + "/" + gather.expected().map(String::valueOf).orElse("?");
     String brief =
@@ -71,7 +71,7 @@ public record GatherPhrases(GatherStatus gather) {
         .filter(any -> gather.point().open());
   }
 
-  Table.Cell leadCell(Scope scope, ShownNames names) {
+  public Table.Cell leadCell(Scope scope, ShownNames names) {
     return gather.leads().isEmpty()
         ? Table.cell(Tone.MUTED, "(none)")
         : Table.names(gather.leads().stream().map(it -> names.inTable(scope, it)).toList())
@@ -79,7 +79,7 @@ public record GatherPhrases(GatherStatus gather) {
   }
 
   /** Returns the tally and the lead. */
-  Text summary(Optional<FanOutStage> stage) {
+  public Text summary(Optional<FanOutStage> stage) {
     return Text.of(tally(), lead(stage).map(lead -> Text.of(", ", lead)).orElse(Text.EMPTY));
   }
 

@@ -45,11 +45,11 @@ public enum LivenessMark {
     return progress.stalled(agent) ? LATE : ALIVE;
   }
 
-  Tone tone() {
+  public Tone tone() {
     return tone;
   }
 
-  Table.Cell cell(Liveness liveness, TextStyle style) {
+  public Table.Cell cell(Liveness liveness, TextStyle style) {
     return Table.cell(tone, symbol(style) + " " + liveness);
   }
 

@@ -62,7 +62,7 @@ public final class Metrics {
   }
 
   /** Returns the metrics of single sync points. */
-  Metrics ofSyncPoints(List<WaitStatus> points, List<Problem> problems, Instant now) {
+  public Metrics ofSyncPoints(List<WaitStatus> points, List<Problem> problems, Instant now) {
     Family counts = gauge("sync_points", "Number of sync points, by state.");
     for (SyncState state : SyncState.values()) {
       long number = points.stream().filter(point -> point.countsAs(state)).count();

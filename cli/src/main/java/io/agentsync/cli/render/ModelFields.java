@@ -77,7 +77,7 @@ public final class ModelFields {
     return PlainLine.of(fields) + scope.job().map(id -> "\t" + id).orElse("");
   }
 
-  static String plain(WaitStatus wait) {
+  public static String plain(WaitStatus wait) {
     SyncStatus point = wait.status();
     return plain(
         wait.scope(),
@@ -101,15 +101,15 @@ public final class ModelFields {
   }
 
   /** Returns all fields of an agent, with its activity. */
-  static JsonFields json(AgentInfo agent, ProgressMark progress) {
+  public static JsonFields json(AgentInfo agent, ProgressMark progress) {
     return json(progress.withWait(agent)).all(activity(agent, progress));
   }
 
-  static JsonFields activity(AgentInfo agent, ProgressMark progress) {
+  public static JsonFields activity(AgentInfo agent, ProgressMark progress) {
     return new JsonFields().put("activity", progress.of(agent.agentId()).map(ActivityFields::json));
   }
 
-  static JsonFields json(AgentInfo agent) {
+  public static JsonFields json(AgentInfo agent) {
     JsonFields metadata = new JsonFields();
     agent.metadata().forEach(metadata::put);
     return new JsonFields()
@@ -139,7 +139,7 @@ public final class ModelFields {
         .put("reason", proposal.reason());
   }
 
-  static Object[] plain(AgentInfo agent) {
+  public static Object[] plain(AgentInfo agent) {
     return new Object[] {
       agent.agentId(),
       agent.status(),
@@ -166,7 +166,7 @@ public final class ModelFields {
     return problems.stream().map(ModelFields::json).toList();
   }
 
-  static JsonFields line(Problem problem) {
+  public static JsonFields line(Problem problem) {
     return JsonFields.ofLine("problem").all(json(problem));
   }
 }

@@ -172,7 +172,7 @@ public record ProgressMark(
   }
 
   /** Returns the cell for a column whose header is PROGRESS. */
-  Table.Cell cell(AgentInfo agent) {
+  public Table.Cell cell(AgentInfo agent) {
     if (waitingAt(agent).isPresent()) {
       return Table.cell("waiting");
     }

@@ -48,7 +48,7 @@ public record ScopeLabels(ShortScopes scopes) {
             : agent.name());
   }
 
-  static boolean isNamedAfterRun(AgentEntry agent) {
+  public static boolean isNamedAfterRun(AgentEntry agent) {
     return !agent.scope().isJob()
         && !agent.worksIn().shortName(agent.info().agentId()).equals(agent.info().agentId());
   }

@@ -27,7 +27,7 @@ public final class ShortScopes {
   private static final int WORTH_SAVING = 4;
 
   /** The longest name that is never cut in the middle. */
-  static final int LONGEST = 26;
+  public static final int LONGEST = 26;
 
   /** A holder class, because most names are short. */
   private static final class RandomPart {
@@ -73,12 +73,12 @@ public final class ShortScopes {
   }
 
   /** Returns the short name, without its middle if it would leave no room for a reason. */
-  String besideReason(Scope scope) {
+  public String besideReason(Scope scope) {
     return TextWidth.withoutMiddle(name(scope), LONGEST);
   }
 
   /** Returns text such as {@code build (job 7d1c0b52)}. */
-  String label(ScopedName wait) {
+  public String label(ScopedName wait) {
     Scope scope = wait.scope();
     return scope.run().isEmpty()
         ? wait.id()

@@ -79,16 +79,16 @@ public enum SyncPointMark {
     return !wait.calledOff() && overdue(wait.status(), now);
   }
 
-  Table.Cell cell(SyncStatus point, TextStyle style) {
+  public Table.Cell cell(SyncStatus point, TextStyle style) {
     return Table.cell(toneInList(), text(point, style));
   }
 
   /** Returns the color among other waits, where only what is wrong now is red. */
-  Tone toneInList() {
+  public Tone toneInList() {
     return this == ERROR || this == UNCOLLECTED ? Tone.PLAIN : tone;
   }
 
-  String painted(SyncStatus point, TextStyle style) {
+  public String painted(SyncStatus point, TextStyle style) {
     return style.paint(tone, text(point, style));
   }
 

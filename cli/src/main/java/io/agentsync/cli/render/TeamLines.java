@@ -79,7 +79,7 @@ public final class TeamLines {
   }
 
   /** Returns the {@link #lines}, followed by an empty line if there are any. */
-  List<String> paragraph(TextStyle style) {
+  public List<String> paragraph(TextStyle style) {
     List<String> lines = new ArrayList<>(lines(style));
     if (!lines.isEmpty()) {
       lines.add("");

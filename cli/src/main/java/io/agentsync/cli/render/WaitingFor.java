@@ -116,7 +116,7 @@ public final class WaitingFor {
    * Returns whether a wait may end before its deadline, because a missing agent has ended (SP-13).
    * Only the waiting processes know their grace period, and whether it applies.
    */
-  boolean mayLoseAgent(WaitStatus point) {
+  public boolean mayLoseAgent(WaitStatus point) {
     return hasWaitingAgents(point)
         && point.missing().stream()
             .anyMatch(it -> ended.contains(new ScopedName(it, point.scope())));
@@ -134,7 +134,7 @@ public final class WaitingFor {
   }
 
   /** Returns whether a gather counts as a failure that is over. */
-  boolean failed(WaitStatus point) {
+  public boolean failed(WaitStatus point) {
     return point.uncollected() && failed.contains(point.name());
   }
 
@@ -157,7 +157,7 @@ public final class WaitingFor {
         .filter(cause -> cause.urgent() && !cause.over());
   }
 
-  Table.Cell cell(WaitStatus point, ShownNames shown) {
+  public Table.Cell cell(WaitStatus point, ShownNames shown) {
     return new Table.Cell(
         Tone.PLAIN, sentence(point, shown), columns -> fitting(point, shown, columns));
   }
@@ -250,7 +250,7 @@ public final class WaitingFor {
   }
 
   /** Returns text such as {@code b (not seen yet), c (at q)}. */
-  String sentence(WaitStatus wait, ShownNames shown) {
+  public String sentence(WaitStatus wait, ShownNames shown) {
     Set<String> queued = queued(wait);
     List<String> parts =
         byReason(

@@ -8,7 +8,7 @@ import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.SuggestedCommand;
 import io.agentsync.cli.invocation.TypedArguments;
 import io.agentsync.cli.live.SignalHandlers;
-import io.agentsync.cli.render.DroppedDetails;
+import io.agentsync.cli.render.agent.DroppedDetails;
 import io.agentsync.internal.machine.InheritedDescriptors;
 import io.agentsync.model.AgentConflictException;
 import io.agentsync.model.AgentInfo;

@@ -6,7 +6,7 @@ import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.live.ReceiptReader;
 import io.agentsync.cli.render.JobAdvice;
-import io.agentsync.cli.render.JobReceipt;
+import io.agentsync.cli.render.agent.JobReceipt;
 import io.agentsync.internal.machine.CommandProcesses;
 import io.agentsync.internal.machine.ProcessProbe;
 import io.agentsync.internal.machine.ProcessUsage;

@@ -7,7 +7,7 @@ import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.live.ReceiptReader;
 import io.agentsync.cli.live.SignalHandlers;
-import io.agentsync.cli.render.JobReceipt;
+import io.agentsync.cli.render.agent.JobReceipt;
 import io.agentsync.internal.delivery.Courier;
 import io.agentsync.model.AgentConflictException;
 import io.agentsync.model.AgentSyncException;

@@ -3,9 +3,9 @@ package io.agentsync.cli.monitor;
 import static io.agentsync.cli.monitor.Snapshots.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.agentsync.cli.render.ListReport;
 import io.agentsync.cli.render.ProgressMark;
-import io.agentsync.cli.render.RegistryReport;
+import io.agentsync.cli.render.list.ListReport;
+import io.agentsync.cli.render.registry.RegistryReport;
 import io.agentsync.cli.text.TextStyle;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;

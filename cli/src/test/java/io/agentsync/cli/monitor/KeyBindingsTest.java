@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.cli.monitor.Key.Kind;
 import io.agentsync.cli.monitor.ViewControls.Page;
-import io.agentsync.cli.render.SyncPointOrder;
+import io.agentsync.cli.render.list.SyncPointOrder;
 import io.agentsync.model.report.ScopedName;
 import java.util.List;
 import java.util.Optional;

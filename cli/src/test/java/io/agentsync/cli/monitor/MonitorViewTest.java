@@ -12,8 +12,8 @@ import static io.agentsync.cli.monitor.Snapshots.troubled;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.cli.monitor.ViewControls.Page;
-import io.agentsync.cli.render.ListReport;
-import io.agentsync.cli.render.SyncPointOrder;
+import io.agentsync.cli.render.list.ListReport;
+import io.agentsync.cli.render.list.SyncPointOrder;
 import io.agentsync.cli.testing.TestSize;
 import io.agentsync.cli.text.TextStyle;
 import io.agentsync.cli.text.TextWidth;

@@ -2,6 +2,8 @@ package io.agentsync.cli.render;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.cli.render.list.ListReport;
+import io.agentsync.cli.render.list.SyncPointOrder;
 import io.agentsync.cli.text.ColorPolicy;
 import io.agentsync.cli.text.JsonText;
 import io.agentsync.cli.text.PlainLine;

@@ -3,7 +3,7 @@ package io.agentsync.cli.coding.mcp;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.live.ReceiptReader;
 import io.agentsync.cli.render.JobAdvice;
-import io.agentsync.cli.render.JobReceipt;
+import io.agentsync.cli.render.agent.JobReceipt;
 import io.agentsync.model.Delivery;
 import io.agentsync.model.report.Cancellation;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package io.agentsync.cli.coding.mcp;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.live.ReceiptReader;
-import io.agentsync.cli.render.JobReceipt;
+import io.agentsync.cli.render.agent.JobReceipt;
 import io.agentsync.internal.delivery.Courier;
 import io.agentsync.model.Delivery;
 import io.agentsync.model.InvalidRequestException;

@@ -3,7 +3,7 @@ package io.agentsync.cli.coding.mcp;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.coding.mcp.MeetTask.State;
 import io.agentsync.cli.coding.mcp.answer.MeetAnswer;
-import io.agentsync.cli.render.ReplayedArrival;
+import io.agentsync.cli.render.agent.ReplayedArrival;
 import io.agentsync.model.Cause;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.StoreException;

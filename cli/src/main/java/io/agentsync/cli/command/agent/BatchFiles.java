@@ -1,6 +1,6 @@
 package io.agentsync.cli.command.agent;
 
-import io.agentsync.cli.render.FanoutReport;
+import io.agentsync.cli.render.agent.FanoutReport;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -4,7 +4,7 @@ import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.OutputException;
-import io.agentsync.cli.render.FanoutReport;
+import io.agentsync.cli.render.agent.FanoutReport;
 import io.agentsync.cli.text.Pieces;
 import java.nio.file.Path;
 import java.util.List;

@@ -8,7 +8,7 @@ import io.agentsync.cli.invocation.DurationConverter;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.Subcommand;
-import io.agentsync.cli.render.GatherReport;
+import io.agentsync.cli.render.agent.GatherReport;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Gathered;
 import io.agentsync.model.report.Action;

@@ -1,6 +1,6 @@
 package io.agentsync.cli.command.agent;
 
-import io.agentsync.cli.render.FanoutReport;
+import io.agentsync.cli.render.agent.FanoutReport;
 import io.agentsync.cli.text.Pieces;
 import io.agentsync.model.text.Phrases;
 import java.util.Optional;

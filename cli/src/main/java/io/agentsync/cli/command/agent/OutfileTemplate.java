@@ -9,7 +9,7 @@ import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.OutputFile;
 import io.agentsync.cli.invocation.TypedArguments;
-import io.agentsync.cli.render.FanoutReport;
+import io.agentsync.cli.render.agent.FanoutReport;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URLEncoder;

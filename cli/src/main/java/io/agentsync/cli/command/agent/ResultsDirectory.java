@@ -8,7 +8,7 @@ import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.OutputFile;
-import io.agentsync.cli.render.GatherReport;
+import io.agentsync.cli.render.agent.GatherReport;
 import io.agentsync.model.text.Phrases;
 import java.io.IOException;
 import java.nio.ByteBuffer;

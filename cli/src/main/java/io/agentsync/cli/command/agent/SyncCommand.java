@@ -6,7 +6,7 @@ import io.agentsync.cli.invocation.DurationConverter;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.Subcommand;
-import io.agentsync.cli.render.SyncReport;
+import io.agentsync.cli.render.agent.SyncReport;
 import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncResult;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package io.agentsync.cli.command.agent;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.admin.StoreAdmin;
 import io.agentsync.cli.invocation.Invocation;
-import io.agentsync.cli.render.SyncReport;
+import io.agentsync.cli.render.agent.SyncReport;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.StoreException;
 import java.time.Duration;

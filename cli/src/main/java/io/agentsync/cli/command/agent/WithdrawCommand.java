@@ -6,7 +6,7 @@ import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.GenerationId;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.Subcommand;
-import io.agentsync.cli.render.AgentReport;
+import io.agentsync.cli.render.agent.AgentReport;
 import io.agentsync.model.text.WaitKind;
 import java.util.Optional;
 import picocli.CommandLine.Command;

@@ -1,0 +1,130 @@
+package io.agentsync.cli.render.diagnose;
+
+import io.agentsync.cli.render.CauseLines;
+import io.agentsync.cli.render.ErrorDetails;
+import io.agentsync.cli.render.ModelFields;
+import io.agentsync.cli.render.ProgressMark;
+import io.agentsync.cli.render.Report;
+import io.agentsync.cli.render.TeamLines;
+import io.agentsync.cli.text.JsonFields;
+import io.agentsync.cli.text.PlainLine;
+import io.agentsync.cli.text.TextStyle;
+import io.agentsync.model.Finding;
+import io.agentsync.model.Participant;
+import io.agentsync.model.SyncDiagnosis;
+import io.agentsync.model.report.Health;
+import io.agentsync.model.report.UnwritableStore;
+import io.agentsync.model.report.WaitDiagnosis;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The diagnosis of one sync point. The last line is the verdict.
+ *
+ * @param verbose whether to show whole stacks, and every worker of a gather
+ * @param unwritable why agents cannot write to the store
+ * @param health the verdict for the last line, if the wait alone does not decide it
+ */
+public record DiagnosisReport(
+    String store,
+    Instant now,
+    WaitDiagnosis diagnosis,
+    ProgressMark progress,
+    boolean verbose,
+    Optional<String> unwritable,
+    Optional<Health> health)
+    implements Report {
+
+  public DiagnosisReport {
+    progress = progress.in(diagnosis.point().scope());
+  }
+
+  public boolean healthy() {
+    return summary().healthy();
+  }
+
+  private SyncDiagnosis summary() {
+    SyncDiagnosis ofWait = diagnosis.toSyncDiagnosis();
+    return unwritable.isEmpty() ? ofWait : new UnwritableStore(unwritable.get()).addTo(ofWait);
+  }
+
+  @Override
+  public List<String> table(TextStyle style) {
+    List<String> lines = style.pageOf(store);
+    lines.addAll(StandstillLines.ofStore(unwritable, style));
+    lines.addAll(
+        new TeamLines(List.of(diagnosis.point()), List.of(), diagnosis.explanations(), now)
+            .paragraph(style));
+    lines.addAll(DiagnosisText.lines(this, style));
+    lines.add("");
+    Verdict verdict = Verdict.of(diagnosis.causes(), List.of(diagnosis));
+    if (health.isPresent()) {
+      verdict = verdict.counting(health.get());
+    }
+    lines.addAll(style.wrap(style.paint(verdict.tone(), verdict.sentence())));
+    return lines;
+  }
+
+  @Override
+  public List<String> plain() {
+    List<String> lines = new ArrayList<>();
+    String id = diagnosis.status().syncId();
+    lines.add("point\t" + ModelFields.plain(diagnosis.point()));
+    List<Finding> findings = summary().findings();
+    for (Finding finding : findings) {
+      lines.add(
+          PlainLine.of(
+              "finding",
+              id,
+              finding.severity(),
+              finding.code(),
+              finding.message(),
+              finding.evidence(),
+              finding.remedy()));
+    }
+    Verdict verdict = Verdict.of(findings);
+    lines.add(PlainLine.of("verdict", id, verdict.word(), verdict.errors(), verdict.warnings()));
+    return lines;
+  }
+
+  @Override
+  public JsonFields json() {
+    return JsonFields.ofStore(store).all(content());
+  }
+
+  JsonFields content() {
+    SyncDiagnosis summary = summary();
+    return new JsonFields()
+        .put("syncPoint", ModelFields.json(diagnosis.point()))
+        .put("healthy", summary.healthy())
+        .put("findings", summary.findings().stream().map(DiagnosisReport::finding).toList())
+        .put("issues", summary.issues())
+        .put("recommendations", summary.recommendations())
+        .put("participants", diagnosis.participants().stream().map(this::participant).toList())
+        .put("problems", ModelFields.json(diagnosis.problems()))
+        .put("causes", CauseLines.json(diagnosis.explanations(), progress))
+        .all(ErrorDetails.json(diagnosis.errorDetails()));
+  }
+
+  private JsonFields participant(Participant each) {
+    return new JsonFields()
+        .put("id", each.agent())
+        .put("arrived", each.arrived())
+        .time("arrivedAt", each.arrivedAt())
+        .put("neverRegistered", each.neverRegistered())
+        .time("departedAt", each.departedAt())
+        .put("agent", each.registered().map(agent -> ModelFields.json(agent, progress)));
+  }
+
+  private static JsonFields finding(Finding finding) {
+    return new JsonFields()
+        .put("code", finding.code())
+        .put("severity", finding.severity().name())
+        .put("message", finding.message())
+        .put("evidence", finding.evidence())
+        .put("remedy", finding.remedy())
+        .names("agents", finding.agents());
+  }
+}

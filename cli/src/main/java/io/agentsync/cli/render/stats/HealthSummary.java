@@ -1,0 +1,92 @@
+package io.agentsync.cli.render.stats;
+
+import io.agentsync.cli.render.BusyStore;
+import io.agentsync.model.report.HealthProblem;
+import io.agentsync.model.report.HealthProblem.Kind;
+import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.text.Scope;
+import io.agentsync.model.text.Text;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * The problems of a health check, shortened for people if there are many. Every problem of an open
+ * sync point has a row. Past failures share one row for each sync point ID, whatever their run.
+ *
+ * @param rows the problems to show, each of which may stand for several
+ * @param hidden the number of problems that no row stands for
+ */
+public record HealthSummary(List<HealthRow> rows, int hidden) {
+
+  /** A table of this many problems, with their wrapped reasons, is about two screens long. */
+  private static final int MOST_LISTED = 20;
+
+  /** Summarizes the problems in a limited number of rows, as an email needs. */
+  public static HealthSummary of(List<HealthProblem> problems, int mostRows, Instant now) {
+    List<List<HealthProblem>> groups =
+        (problems.size() <= MOST_LISTED ? each(problems) : groups(problems))
+            .limit(mostRows)
+            .toList();
+    return new HealthSummary(
+        groups.stream().map(group -> row(group, now)).toList(),
+        problems.size() - groups.stream().mapToInt(List::size).sum());
+  }
+
+  /** Gives each problem a row, but the jobs that have failed for one reason share theirs. */
+  private static Stream<List<HealthProblem>> each(List<HealthProblem> problems) {
+    Map<Object, List<HealthProblem>> rows = new LinkedHashMap<>();
+    for (HealthProblem each : problems) {
+      boolean shared = each.scope().isJob() && each.failedAt().isPresent();
+      rows.computeIfAbsent(
+              shared ? List.of(each.id(), each.reason()) : each, any -> new ArrayList<>())
+          .add(each);
+    }
+    return rows.values().stream().map(same -> same.size() == 1 ? same : byId(same).get(0));
+  }
+
+  private static Stream<List<HealthProblem>> groups(List<HealthProblem> problems) {
+    List<HealthProblem> current = new ArrayList<>();
+    List<HealthProblem> agents = new ArrayList<>();
+    List<HealthProblem> failures = new ArrayList<>();
+    for (HealthProblem each : problems) {
+      boolean failed = each.failedAt().isPresent();
+      (each.kind() == Kind.AGENT ? agents : failed ? failures : current).add(each);
+    }
+    return Stream.of(
+            each(current),
+            byId(failures).stream().limit(BusyStore.EXAMPLES),
+            each(agents).limit(BusyStore.EXAMPLES))
+        .flatMap(groups -> groups);
+  }
+
+  /** Groups failures by sync point ID. The groups and their members are sorted newest first. */
+  private static List<List<HealthProblem>> byId(List<HealthProblem> failures) {
+    Comparator<HealthProblem> byEnd =
+        Comparator.comparing(each -> each.failedAt().orElse(Instant.MIN));
+    Map<String, List<HealthProblem>> groups = new LinkedHashMap<>();
+    for (HealthProblem each : failures.stream().sorted(byEnd.reversed()).toList()) {
+      groups.computeIfAbsent(each.id(), id -> new ArrayList<>()).add(each);
+    }
+    return List.copyOf(groups.values());
+  }
+
+  private static HealthRow row(List<HealthProblem> group, Instant now) {
+    HealthRow latest = HealthRow.of(group.get(0), now);
+    if (group.size() == 1) {
+      return latest;
+    }
+    List<Scope> scopes = group.stream().map(HealthProblem::scope).distinct().toList();
+    return new HealthRow(
+        latest.kind(),
+        scopes.size() == 1 ? latest.id() : Text.of(ScopedName.label(group.get(0).id(), scopes)),
+        latest.scope(),
+        Text.format(
+            "%d problems, most recently at %s: %s", group.size(), latest.id(), latest.reason()),
+        false);
+  }
+}

@@ -1,0 +1,65 @@
+package io.agentsync.cli.render.stats;
+
+import io.agentsync.model.Cause;
+import io.agentsync.model.Severity;
+import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.HealthProblem;
+import io.agentsync.model.report.ScopedName;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The result of a health check in the plugin format of Nagios and compatible systems.
+ *
+ * @param code 0 for OK, 1 for WARNING, 2 for CRITICAL, 3 for UNKNOWN
+ * @param text the state, the worst problem, and the performance data
+ */
+public record NagiosLine(int code, String text) {
+
+  private static final List<String> STATES = List.of("OK", "WARNING", "CRITICAL", "UNKNOWN");
+
+  /** Returns the result for a store that could be read. */
+  public static NagiosLine of(
+      List<HealthProblem> unhealthy, List<Explanation> causes, Instant now) {
+    boolean critical = unhealthy.stream().anyMatch(each -> each.severity() == Severity.ERROR);
+    int code = unhealthy.isEmpty() ? 0 : critical ? 2 : 1;
+    String worst =
+        unhealthy.stream()
+            .filter(each -> !critical || each.severity() == Severity.ERROR)
+            .findFirst()
+            .map(each -> HealthRow.of(each, now).sentence())
+            .orElse("no problems found");
+    String more = unhealthy.size() > 1 ? " (and %d more)".formatted(unhealthy.size() - 1) : "";
+    return line(
+        code,
+        "%s%s | problems=%d waiting=%d"
+            .formatted(worst.replace('|', '/'), more, unhealthy.size(), waiting(causes)));
+  }
+
+  /** Returns the result if the store cannot be read. */
+  public static NagiosLine unknown(String reason) {
+    return line(3, reason.replace('|', '/'));
+  }
+
+  /** Counts each waiting agent once, even if several causes hold it up. */
+  private static int waiting(List<Explanation> causes) {
+    Set<ScopedName> waiting = new HashSet<>();
+    for (Explanation found : causes) {
+      Cause cause = found.cause();
+      if (!cause.over()) {
+        Stream.concat(
+                cause.blocked().stream(),
+                cause.circular() ? cause.agents().stream() : Stream.empty())
+            .forEach(agent -> waiting.add(new ScopedName(agent, found.scope())));
+      }
+    }
+    return waiting.size();
+  }
+
+  private static NagiosLine line(int code, String text) {
+    return new NagiosLine(code, "AGENT-SYNC %s: %s".formatted(STATES.get(code), text));
+  }
+}

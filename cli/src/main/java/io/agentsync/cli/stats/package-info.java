@@ -1,7 +1,0 @@
-/**
- * Formats the statistics, the overview and the result of a health check, which the SDK has made.
- */
-@NullMarked
-package io.agentsync.cli.stats;
-
-import org.jspecify.annotations.NullMarked;
