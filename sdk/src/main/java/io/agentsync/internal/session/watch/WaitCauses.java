@@ -38,7 +38,6 @@ import io.agentsync.model.SyncResult;
 import io.agentsync.model.report.Audience;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.ShownNames;
-import io.agentsync.model.text.ReplayPhrases;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.Text;
 import java.time.Duration;
@@ -112,7 +111,7 @@ public final class WaitCauses {
   private final SessionContext context;
   private final JournalName point;
   private final JournalStore store;
-  private final RestartMonitor restarts;
+  private final ArrivalWarnings warnings;
   private final WaitExplainer explainer;
   private final CauseListeners listeners;
   private final IntSupplier pointsInUse;
@@ -127,11 +126,7 @@ public final class WaitCauses {
   private CompletableFuture<?> news = NO_QUESTION;
   private @Nullable Answer lastAwaited;
 
-  /** The dead arrivals that this process has last warned of, by the nonce of their generation. */
-  private Map<String, DeadArrivals> warnedOf = Map.of();
-
   private final GatherPace pace = new GatherPace();
-  private boolean replayLogged;
   private volatile @Nullable Answer newest;
   private volatile ShownNames names = ShownNames.STORED;
 
@@ -148,41 +143,17 @@ public final class WaitCauses {
     this.context = context;
     this.point = SyncSpaces.syncPoint(point);
     this.store = context.store();
-    this.restarts = restarts;
     this.explainer = explainer;
     this.listeners = listeners;
     this.pointsInUse = pointsInUse;
     this.isOwnWorker = isOwnWorker;
     this.executesTogether = executesTogether;
     this.spareNanos = spareNanos;
+    this.warnings = new ArrivalWarnings(this.point, restarts, listeners, this::audience);
   }
 
-  public RestartMonitor restarts() {
-    return restarts;
-  }
-
-  /** Warns once if a call has met dead arrivals that may be from an earlier start (SP-26). */
-  public void warnOfDeadArrivals(JoinRequest call, SyncPoint state, long number) {
-    Generation generation = state.generation(number).orElse(null);
-    if (generation == null || warnedOf.containsKey(generation.nonce())) {
-      return;
-    }
-    DeadArrivals dead = restarts.metBy(call, state, number).orElse(null);
-    if (dead == null) {
-      return;
-    }
-    warnedOf = Map.of(generation.nonce(), dead);
-    if (generation.open() || generation.completed()) {
-      Explanation warning = dead.warning(call.agent(), generation.open()).to(audience());
-      LOG.warn("{}", Text.join(" ", warning.summary()));
-      listeners.at(point).forEach(each -> each.tell(warning));
-    }
-  }
-
-  /** Adds to the cause of a timeout that its deadline may belong to an earlier start. */
-  private Optional<RootCause> withDeadArrivals(Optional<RootCause> cause, Generation generation) {
-    DeadArrivals dead = warnedOf.get(generation.nonce());
-    return dead == null ? cause : cause.map(it -> it.guessing(dead.guess()));
+  public ArrivalWarnings warnings() {
+    return warnings;
   }
 
   /** Notes that a generation is open, and how much time it has left. */
@@ -269,7 +240,7 @@ public final class WaitCauses {
     Optional<RootCause> found =
         open instanceof Gather gather ? ofGather(gather, deadline) : ofBarrier(open, deadline);
     if (pause.isEmpty()) {
-      return withDeadArrivals(found, open);
+      return warnings.withDeadArrivals(found, open);
     }
     Set<String> own =
         open.claims().stream()
@@ -408,7 +379,7 @@ public final class WaitCauses {
   public SyncResult explain(
       SyncResult result, @Nullable JoinRequest call, SyncPoint state, Moment now) {
     if (call != null && result.outcome().ofGeneration()) {
-      warnOfDeadArrivals(call, state, result.generation());
+      warnings.warnOfDeadArrivals(call, state, result.generation());
     }
     Generation generation = state.generation(result.generation()).orElse(null);
     if (result.outcome() == SyncOutcome.COMPLETED
@@ -423,7 +394,6 @@ public final class WaitCauses {
     }
     Cause cause = found.cause();
     boolean replay = cause.kind() == CauseKind.RUN_USED_AGAIN;
-    boolean known = replayLogged || listeners.expectsReplays(SyncSpaces.scopeOf(point.space()));
     // A member logs the attempts that it repeats.
     boolean repeated =
         call != null
@@ -431,11 +401,13 @@ public final class WaitCauses {
             && PhaseAttempt.isRepeatedAfter(result.outcome());
     if (call != null
         && cause.urgent()
-        && !(replay && known)
+        && !(replay && warnings.isReplayKnown())
         && !repeated
         && !listeners.isMuted(point)
         && claimEnd(call, result, state, found, now.wall())) {
-      replayLogged |= replay;
+      if (replay) {
+        warnings.noteLoggedReplay();
+      }
       LOG.warn(
           "{} wait at {} ended with {}: {}",
           context.names().whose(AgentJournals.at(point, call.agent())),
@@ -458,23 +430,6 @@ public final class WaitCauses {
         && (onlyHere || listeners.news().claimCause(point.id(), outcome.name(), found, now));
   }
 
-  /**
-   * Warns if an arrival that does not wait has replayed a generation. Such a call names its
-   * generation, and is safe to repeat (SP-18), so only a new payload shows that it is new work.
-   */
-  public void warnOfReplay(JoinRequest call, long generation, SyncPoint state) {
-    Scope scope = SyncSpaces.scopeOf(point.space());
-    if (scope.run().isEmpty() || replayLogged || listeners.expectsReplays(scope)) {
-      return;
-    }
-    Generation ended = state.oldOutcomes().whole(generation).orElse(null);
-    if (ended != null && ended.completed() && Replays.losesPayload(call, ended)) {
-      replayLogged = true;
-      LOG.warn(
-          "{}", ReplayPhrases.ofLostPayload(scope, call.agent(), point.id() + "#" + generation));
-    }
-  }
-
   /** Returns the error of an arrival that was refused, with the advice. */
   public AgentSyncException explain(RefusedArrival refusal, SyncPoint state, Moment now) {
     Cause cause = causeOf(refusal.result(), refusal.request(), state, now).orElseThrow().cause();
@@ -487,7 +442,7 @@ public final class WaitCauses {
     Function<RootCause, Explanation> ofCall =
         facts -> FailedWaits.ofCall(facts, result, scope, now.wall());
     if (call != null && result.outcome() == SyncOutcome.MISMATCH) {
-      Optional<DeadArrivals> dead = restarts.metBy(call, state, result.generation());
+      Optional<DeadArrivals> dead = warnings.restarts().metBy(call, state, result.generation());
       return Optional.of(
           FailedWaits.ofRefusal(call, result, state, scope, dead, executesTogether, now.wall())
               .to(audience()));
@@ -515,7 +470,7 @@ public final class WaitCauses {
               .or(() -> Optional.of(FailedWaits.ofTimeout(point.id(), scope, state, ended)));
     }
     if (end.outcome() == SyncOutcome.TIMED_OUT) {
-      cause = withDeadArrivals(cause, ended);
+      cause = warnings.withDeadArrivals(cause, ended);
     }
     Optional<Duration> pause =
         call != null && end.outcome() == SyncOutcome.TIMED_OUT

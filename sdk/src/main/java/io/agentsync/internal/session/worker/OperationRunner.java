@@ -383,7 +383,7 @@ final class OperationRunner implements LocalOperations {
       } else {
         operation.waitAt(step);
         if (operation.operation() instanceof JoinOperation.AwaitOutcome arrived) {
-          causes.warnOfDeadArrivals(arrived.request(), point, arrived.waitsFor());
+          causes.warnings().warnOfDeadArrivals(arrived.request(), point, arrived.waitsFor());
         }
         waiting.putIfAbsent(operation.waitsFor(), new ArrayList<>());
         waitingFor(operation.waitsFor()).add(operation);
@@ -416,8 +416,8 @@ final class OperationRunner implements LocalOperations {
       explained = Optional.of(causes.explain(result, null, journal.state(), now));
     } else if (value instanceof SyncStatus status
         && operation.operation() instanceof ArriveOperation arrive) {
-      causes.warnOfDeadArrivals(arrive.request(), point, status.generation());
-      causes.warnOfReplay(arrive.request(), status.generation(), journal.state());
+      causes.warnings().warnOfDeadArrivals(arrive.request(), point, status.generation());
+      causes.warnings().warnOfReplay(arrive.request(), status.generation(), journal.state());
     }
     outcomes.complete(operation, (T) explained);
     results.completed(operation, journal.state());

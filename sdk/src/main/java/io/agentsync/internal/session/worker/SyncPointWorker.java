@@ -153,7 +153,7 @@ public final class SyncPointWorker {
     this.operations =
         new OperationRunner(
             journal, outcomes, rotation, past, causes, ids, sharedIds, results, job);
-    this.freshStart = new FreshStart(context, journal, operations, causes.restarts());
+    this.freshStart = new FreshStart(context, journal, operations, causes.warnings().restarts());
     this.outage = new StoreOutage(journal, operations, monitor.deadlines());
     this.now = time.now();
   }
