@@ -73,7 +73,7 @@ final class ClaimCheck {
       for (String agent : wait.missing()) {
         if (onRecord(agent)
             .filter(present::contains)
-            .filter(PlayedAgent::hasRecordedFailure)
+            .filter(it -> it.hasRecordedFailure() && !it.mayCountAsStopped())
             .isPresent()) {
           require(
               shown.stream().anyMatch(it -> namesFailureOf(agent, it.cause())),
@@ -113,9 +113,7 @@ final class ClaimCheck {
                 >= loop.crashes();
       } else if (isFailure(reason) || reason instanceof DiedWaiting) {
         isTrue =
-            has.test(
-                it ->
-                    it.end == End.FAILED || it.end == End.KILLED || mayBeItsKilledPredecessor(it));
+            has.test(it -> it.end == End.FAILED || it.wasKilled() || mayBeItsKilledPredecessor(it));
       } else if (reason instanceof Left left) {
         boolean neverCame = left.how() == Left.How.EARLY;
         String syncId =
@@ -164,7 +162,7 @@ final class ClaimCheck {
 
   /**
    * A death has no time, and a finished {@code sync} deletes its session. So for 30 seconds, the
-   * calls of an unregistered script look like those of a killed agent of that name, after a
+   * calls of an unregistered script look like calls of a killed agent of that name, after a
    * cleanup.
    */
   private boolean mayBeItsKilledPredecessor(PlayedAgent agent) {

@@ -237,6 +237,16 @@ final class PlayedAgent {
         && (finished || script.style().isJava());
   }
 
+  /** If the test makes a whole group throw, the first exception may stop the others before that. */
+  boolean mayCountAsStopped() {
+    return isInGroup() && cutShort && end == End.FAILED && !threwItself;
+  }
+
+  /** An agent that has been stopped can still be killed during its cleanup. */
+  boolean wasKilled() {
+    return cutShort && process.killed.get();
+  }
+
   void start(Executor threads) {
     begin();
     threads.execute(this::liveAlone);
