@@ -124,6 +124,27 @@ class ArchitectureTest {
         "diagnosis");
   }
 
+  /**
+   * A rule gets its records from {@code MissingAgent}, or asks its {@code Past} for outdated ones.
+   */
+  @ArchTest
+  static final ArchRule theRulesSeeOnlyThePresent =
+      noClasses()
+          .that()
+          .resideInAPackage(ROOT + "diagnosis.rules")
+          .and()
+          .haveNameNotMatching(".*\\.(Present|Past|MissingAgent)")
+          .should()
+          .accessTargetWhere(uses("Present", "hasStartedSince|wasRunningAt|includes"))
+          .orShould()
+          .accessTargetWhere(uses("MissingAgent", "lastSeenIndex"))
+          .orShould()
+          .accessTargetWhere(uses("Facts", "mismatches"))
+          .orShould()
+          .accessTargetWhere(uses("Registry", "agent|end|exits|firstRegistration"))
+          .orShould()
+          .accessTargetWhere(uses("Registration", "since"));
+
   @ArchTest
   static void aSessionHasLayers(JavaClasses all) {
     checkLayers(
@@ -422,6 +443,14 @@ class ArchitectureTest {
         access ->
             access.getTarget().getName().matches(names)
                 && resideInAPackage(owners).test(access.getTargetOwner()));
+  }
+
+  private static DescribedPredicate<JavaAccess<?>> uses(String owner, String names) {
+    return describe(
+        "calls of %s in %s".formatted(names, owner),
+        access ->
+            access.getTargetOwner().getSimpleName().equals(owner)
+                && access.getTarget().getName().matches(names));
   }
 
   private static DescribedPredicate<JavaAccess<?>> writesFiles() {

@@ -101,6 +101,36 @@ class StoredCausesTest {
   }
 
   @Test
+  void sp21_aCallThatHasNoCausePointsToDiagnose() throws Exception {
+    copyTimeoutWithoutItsCause();
+
+    SyncResult result = sync.awaitSyncPoint("old", 1, TIMEOUT).orElseThrow();
+
+    assertThat(String.join(" ", result.cause().orElseThrow().summary()))
+        .contains("no time to look", "sync-diag diagnose 'old#1'")
+        .doesNotContain("exec");
+  }
+
+  @Test
+  void sp21_diagnoseFindsTheDeathThatTheCallHasMissed() throws Exception {
+    copyTimeoutWithoutItsCause();
+
+    assertThat(sync.diagnoseSyncIssues("old", 1).causes())
+        .extracting(Cause::kind)
+        .containsExactly(CauseKind.DIED);
+  }
+
+  /** Once the next generation is open, it is too late for a call to look for the cause. */
+  private void copyTimeoutWithoutItsCause() throws IOException {
+    timeOut();
+    sync.arrive("p", "a", Set.of("b"), SyncOptions.none());
+    Path journal = directory.resolve("syncpoints/p.jsonl");
+    Files.writeString(
+        journal.resolveSibling("old.jsonl"),
+        Files.readString(journal).replace("\"cause\"", "\"unknown\""));
+  }
+
+  @Test
   void sp21_whileAgentsWait_anUrgentCauseIsToldOnce() {
     List<Cause> told = new CopyOnWriteArrayList<>();
     CompletableFuture<SyncResult> result = waitForB();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.agentsync.Agent;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.Main;
+import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.GatherFailedException;
 import io.agentsync.model.Liveness;
@@ -137,10 +138,22 @@ final class SituationAgents {
   }
 
   /** Starts a shell under the real {@code exec}. */
-  void exec(SituationStep step) throws IOException {
-    String script = "echo started; read code; exit $code";
+  void exec(SituationStep step) throws Exception {
+    String script = "echo $$; read code; exit $code";
     Process tool = startTool(step.word(1), Tool.plus(step.arguments(), "--", "sh", "-c", script));
-    assertThat(tool.inputReader().readLine()).isEqualTo("started");
+    String shell = "pid " + tool.inputReader().readLine() + " ";
+    // A worker is registered with the process of its exec.
+    if (step.option("--deliver-to").isEmpty()) {
+      SituationMaker.until(
+          "exec registers its command",
+          () ->
+              inRun(step)
+                  .registry()
+                  .getAgent(step.word(1))
+                  .flatMap(AgentInfo::process)
+                  .orElse("")
+                  .startsWith(shell));
+    }
   }
 
   void exit(String agent, int code) throws IOException {
@@ -232,6 +245,17 @@ final class SituationAgents {
     // Unlike the process, its handle leaves the output readable.
     process(agent).toHandle().destroyForcibly();
     process(agent).onExit().join();
+  }
+
+  /** Kills an agent's process and then its children, so that no {@code exec} records their end. */
+  void killTree(String agent) throws Exception {
+    List<ProcessHandle> children = process(agent).descendants().toList();
+    kill(agent);
+    for (ProcessHandle child : children) {
+      child.destroyForcibly();
+      // Unlike its entry in /proc, the program of a dead process is gone before it is reaped.
+      SituationMaker.until("the child dies", () -> child.info().command().isEmpty());
+    }
   }
 
   private Process process(String agent) {

@@ -128,7 +128,7 @@ public final class SituationMaker implements AutoCloseable {
       case "exit" -> agents.exit(step.word(1), Integer.parseInt(step.word(2)));
       case "stop" -> agents.suspend(step.word(1), true);
       case "resume" -> agents.suspend(step.word(1), false);
-      case "kill" -> agents.kill(step.word(1));
+      case "kill" -> agents.killTree(step.word(1));
       case "program" -> agents.startProgram(step.word(1));
       case "meet" -> meet(step);
       case "crash" -> agents.crash(step.word(1));

@@ -8,7 +8,7 @@ import io.agentsync.internal.diagnosis.reason.EndedAgent.ReportedError;
 import io.agentsync.internal.diagnosis.reason.Guess;
 import io.agentsync.internal.diagnosis.reason.NameList;
 import io.agentsync.internal.diagnosis.reason.RootCause;
-import io.agentsync.internal.diagnosis.reason.RunningAgent.Busy;
+import io.agentsync.internal.diagnosis.reason.RunningAgent.Unexamined;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Canceled;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Outage;
 import io.agentsync.internal.diagnosis.rules.JournalCauses;
@@ -279,7 +279,8 @@ public final class FailedWaits {
     Optional<Generation> before = state.oldOutcomes().whole(failed.number() - 1);
     return before
         .flatMap(it -> LatecomerRules.inJournal(syncId, scope.run().isPresent(), it, failed))
-        .orElseGet(() -> RootCause.of(Busy.TOO_LATE, failed.missing()));
+        .orElseGet(
+            () -> RootCause.of(new Unexamined(syncId + "#" + failed.number()), failed.missing()));
   }
 
   /** Returns the cause of a call that was refused, with what it takes to be accepted. */
@@ -302,9 +303,13 @@ public final class FailedWaits {
           dead.get().repair(state.boundSpec().isPresent()).after(TeamChange.agreeOn(refusal));
       return Explanation.of(own.cause(), own.words(), scope, List.of(advice), own.key());
     }
+    boolean stranger =
+        !result.required().contains(call.agent())
+            && state.generations().stream()
+                .noneMatch(it -> it.completed() && it.arrived().contains(call.agent()));
     RootCause root =
         missing.stream()
-            .filter(it -> !result.required().contains(call.agent()) && call.expected().contains(it))
+            .filter(it -> stranger && call.expected().contains(it))
             .filter(it -> UnknownAgentRules.mayBeMeant(it, call.agent(), missing))
             .findFirst()
             .map(it -> refused.hinting(Guess.Kind.TYPO_IN_OWN_NAME.about(it)))

@@ -4,7 +4,7 @@ import io.agentsync.internal.diagnosis.FailedWaits.Failure;
 import io.agentsync.internal.diagnosis.reason.EarlierWait.RunReused;
 import io.agentsync.internal.diagnosis.reason.Reason;
 import io.agentsync.internal.diagnosis.reason.RootCause;
-import io.agentsync.internal.diagnosis.reason.RunningAgent.Busy;
+import io.agentsync.internal.diagnosis.reason.RunningAgent.Unexamined;
 import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.internal.diagnosis.reason.Timing;
 import io.agentsync.internal.diagnosis.reason.Traits.Trait;
@@ -258,7 +258,7 @@ public record GatherOutcomes(GatherSnapshot gather, Scope scope, Audience audien
     Reason late =
         missing.isEmpty()
             ? new UnnamedWorkers(Timing.PASSED, gather.status().unnamed())
-            : Busy.TOO_LATE;
+            : new Unexamined(point().syncId());
     return worstOf(
             missing.stream().flatMap(it -> JournalCauses.evidence(gather, it).stream()).toList())
         .orElse(RootCause.of(late, missing));

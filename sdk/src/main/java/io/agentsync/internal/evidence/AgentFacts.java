@@ -17,6 +17,7 @@ import io.agentsync.internal.machine.ProcessTable;
 import io.agentsync.internal.registry.ActivityRecord.Queued;
 import io.agentsync.internal.registry.ActivityRecord.Sampled;
 import io.agentsync.internal.registry.AgentLiveness;
+import io.agentsync.internal.registry.AgentProcess;
 import io.agentsync.internal.registry.AgentRecord;
 import io.agentsync.internal.registry.AgentState;
 import io.agentsync.internal.registry.JobAgent;
@@ -204,7 +205,7 @@ public final class AgentFacts implements Facts.Registry {
   public ErrorDetail printed(String id, Instant at) {
     return agent(id)
         .filter(it -> !it.registeredAt().isAfter(at))
-        .or(() -> at.equals(Instant.MAX) ? Optional.empty() : asOf(at, false).agent(id))
+        .or(() -> at.equals(Instant.MAX) ? Optional.empty() : history(id).agent(id, at, agent(id)))
         .map(it -> activities(id).printed(it, at))
         .orElse(ErrorDetail.NONE);
   }
@@ -238,6 +239,11 @@ public final class AgentFacts implements Facts.Registry {
       activities.prefetch(List.of(id));
     }
     return activities;
+  }
+
+  @Override
+  public Optional<Instant> firstRegistration(String id) {
+    return history(id).changes().stream().findFirst().map(it -> it.at().wall());
   }
 
   @Override
@@ -344,25 +350,49 @@ public final class AgentFacts implements Facts.Registry {
         .orElse(List.of());
   }
 
+  /** Returns whether an agent was killed, and had been sending heartbeats until then. */
+  private boolean wasKilledAfterItsLastHeartbeat(String id) {
+    Registration held = registration(id).orElse(null);
+    return held != null
+        && held.session()
+            .map(it -> !processOf(it).hasEndedItsSession())
+            .orElseGet(() -> held.process().flatMap(AgentProcess::exec).isPresent());
+  }
+
   /**
-   * Returns the registry as it was. What has happened to the agents since changes nothing.
+   * Returns the registry as it was. A death has no time unless it was recorded, so an agent also
+   * counts as dead if it has been killed, and has sent no heartbeat since then.
    *
-   * @param withDeaths whether an agent counts as dead if it is dead now, and has not been seen
-   *     since
+   * @param deserted whether no agent was waiting any more, in which case the same goes for every
+   *     agent that is dead now
    */
-  Facts.Registry asOf(Instant then, boolean withDeaths) {
+  Facts.Registry asOf(Instant then, boolean deserted) {
     return new Facts.Registry() {
       @Override
       public Optional<AgentInfo> agent(String id) {
         Optional<AgentInfo> present = AgentFacts.this.agent(id);
-        if (withDeaths
-            && present.isPresent()
-            && present.get().liveness() == Liveness.DEAD
-            && present.get().status() != AgentStatus.ERROR
-            && !present.get().lastSeen().isAfter(then)) {
-          return present;
-        }
-        return history(id).agent(id, then, present);
+        return isDeadAndUnseen(id) ? present : history(id).agent(id, then, present);
+      }
+
+      private boolean isDeadAndUnseen(String id) {
+        AgentInfo present = AgentFacts.this.agent(id).orElse(null);
+        return present != null
+            && present.liveness() == Liveness.DEAD
+            && present.status() != AgentStatus.ERROR
+            && !present.lastSeen().isAfter(then)
+            && (deserted || wasKilledAfterItsLastHeartbeat(id));
+      }
+
+      @Override
+      public boolean mayHaveDiedLater(String id) {
+        return !deserted
+            && isDeadAndUnseen(id)
+            && registration(id).filter(AgentHistory::showsDeath).isEmpty();
+      }
+
+      @Override
+      public Optional<Instant> firstRegistration(String id) {
+        return AgentFacts.this.firstRegistration(id);
       }
 
       @Override

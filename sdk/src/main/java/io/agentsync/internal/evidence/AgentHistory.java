@@ -163,8 +163,13 @@ final class AgentHistory {
         .flatMap(entry -> entry.getValue().registration());
   }
 
+  static boolean showsDeath(Registration held) {
+    return held.process().filter(it -> it.ended() && !it.starter()).isPresent();
+  }
+
   /**
-   * Returns the agent as it was. A death has no time, so it shows only as a silence that had begun.
+   * Returns the agent as it was. A death that had not been recorded shows only as a silence that
+   * had begun.
    *
    * @param present the agent as it is now
    */
@@ -182,11 +187,12 @@ final class AgentHistory {
               boolean sendsHeartbeats =
                   held.process().isEmpty() || seen.isAfter(held.since().wall());
               boolean silent = sendsHeartbeats && seen.plus(AgentLiveness.SUSPECT).isBefore(then);
+              Liveness alive = silent ? Liveness.SUSPECT : Liveness.UNKNOWN;
               return new AgentInfo(
                   id,
                   held.profile().role(),
                   held.status(),
-                  silent ? Liveness.SUSPECT : Liveness.UNKNOWN,
+                  showsDeath(held) ? Liveness.DEAD : alive,
                   "",
                   held.since().wall(),
                   seen,

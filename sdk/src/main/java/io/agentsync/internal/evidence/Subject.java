@@ -35,6 +35,7 @@ import io.agentsync.model.text.Scope;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -145,7 +146,11 @@ public record Subject(
   private static Map<String, LastSeen> seen(JournalName name, List<Generation> generations) {
     Scope scope = SyncSpaces.scopeOf(name.space());
     Map<String, LastSeen> seen = new HashMap<>();
+    Set<String> passed = new HashSet<>();
     for (Generation generation : generations) {
+      if (generation instanceof Barrier && generation.completed()) {
+        generation.claims().forEach(it -> passed.add(it.agent()));
+      }
       BiConsumer<String, Moment> see =
           (agent, at) ->
               seen.put(
@@ -157,7 +162,8 @@ public record Subject(
                       generation.callerOf(agent),
                       Optional.of(generation),
                       Optional.empty(),
-                      Map.of()));
+                      Map.of(),
+                      passed.contains(agent)));
       if (generation instanceof Gather gather) {
         gather
             .workersSeen()
@@ -172,7 +178,8 @@ public record Subject(
                             Caller.UNKNOWN,
                             Optional.empty(),
                             Optional.of(gather),
-                            Map.of())));
+                            Map.of(),
+                            /* everPassed= */ false)));
       }
       if (generation instanceof Barrier barrier) {
         barrier.supersededArrivals().forEach(it -> see.accept(it.agent(), it.at()));

@@ -69,7 +69,8 @@ record SavedSyncPoints(SurveyFiles files) {
               callers.next(),
               Optional.empty(),
               Optional.empty(),
-              point.sessions()));
+              point.sessions(),
+              /* everPassed= */ true));
     }
     return new Known(
         point.version(),

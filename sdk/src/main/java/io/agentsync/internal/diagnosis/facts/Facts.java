@@ -106,6 +106,15 @@ public record Facts(
       return Optional.empty();
     }
 
+    default Optional<Instant> firstRegistration(String id) {
+      return Optional.empty();
+    }
+
+    /** Returns whether an agent that is shown as dead may still have been alive at this moment. */
+    default boolean mayHaveDiedLater(String id) {
+      return false;
+    }
+
     /** Returns the work for which an agent was last registered, if that is known. */
     default Optional<Assignment> assignment(String id) {
       return registration(id).flatMap(it -> it.profile().assignment());

@@ -26,6 +26,7 @@ import io.agentsync.internal.diagnosis.reason.RunningAgent.NeedsPerson;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.NoHeartbeat;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.Stuck;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.TimeoutTooShort;
+import io.agentsync.internal.diagnosis.reason.RunningAgent.Unexamined;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.AwaitingThread;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.AwaitsOwnResult;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.DuplicateAgent;
@@ -211,6 +212,9 @@ record FactReader(CauseFacts facts) {
   private Reason late(Timing timing) {
     if (facts.agents().isEmpty() && has(Fact.GATHER)) {
       return new UnnamedWorkers(timing, number(Fact.COUNT).orElse(0L));
+    }
+    if (timing == Timing.PASSED && has(Fact.NAME)) {
+      return new Unexamined(text(Fact.NAME));
     }
     return number(Fact.COUNT).isPresent()
         ? new CatchingUp(timing, count(Fact.COUNT), work())

@@ -24,6 +24,7 @@ import io.agentsync.internal.diagnosis.reason.RunningAgent.NeedsPerson;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.Stuck;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.Suspended;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.TimeoutTooShort;
+import io.agentsync.internal.diagnosis.reason.RunningAgent.Unexamined;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.AwaitingThread;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.DuplicateAgent;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.MisspeltAgent;
@@ -109,6 +110,8 @@ record FactWriter(CauseFacts bare) {
       return work(it).with(Fact.COUNT, it.rounds());
     } else if (reason instanceof Stuck it) {
       return work(it).with(Fact.ALARM, StoredReasons.word(it.alarm()));
+    } else if (reason instanceof Unexamined it) {
+      return bare.with(Fact.NAME, it.target());
     } else if (reason instanceof ExecEnded it) {
       return sign(it).with(Fact.ORPHANED, true);
     } else if (reason instanceof Suspended it) {

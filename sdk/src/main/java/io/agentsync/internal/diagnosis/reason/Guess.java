@@ -15,6 +15,8 @@ public record Guess(Kind kind, String about, long figure) {
     /** The agent has ended, although only one of its processes is known to have. */
     KILLED,
     DIED_WITH_EXEC,
+    /** The agent was only late, and has died since the deadline. */
+    DIED_LATER,
     NOT_STARTED,
     QUEUED,
     /** The agent is queued behind the waiting agents, in the named pool. */

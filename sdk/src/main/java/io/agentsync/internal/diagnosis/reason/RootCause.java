@@ -198,6 +198,12 @@ public record RootCause(
     return edit(it -> it.failures = note);
   }
 
+  /** Replaces the note on the failures in an earlier wait, and drops the guess about them. */
+  public RootCause withOnlyFailure(Text note) {
+    return withFailures(Optional.of(note))
+        .edit(it -> it.hint = hint.filter(its -> its.kind() != Guess.Kind.PASSED_ON));
+  }
+
   public RootCause with(AfterRestart next) {
     return edit(it -> it.afterRestart = next);
   }

@@ -12,10 +12,6 @@ public sealed interface RunningAgent extends Reason {
 
   /** Nothing is known to be wrong with it, unless its activity says so. */
   record Busy(Timing timing, Work work) implements RunningAgent {
-    /** The reason for a timeout about which nothing else is known. */
-    public static final Busy TOO_LATE =
-        new Busy(Timing.PASSED, Work.of(LastSign.NONE, Activity.UNKNOWN));
-
     @Override
     public Traits traits() {
       return work.lastProcess() == LastProcess.KILLED
@@ -26,6 +22,18 @@ public sealed interface RunningAgent extends Reason {
     @Override
     public List<?> news() {
       return List.of(sign().action(), work.activity() == Activity.REJECTED);
+    }
+  }
+
+  /**
+   * Its wait has timed out, and nothing but the journal of that wait has been read.
+   *
+   * @param target that wait as commands name it, such as {@code review#3}
+   */
+  record Unexamined(String target) implements RunningAgent {
+    @Override
+    public Traits traits() {
+      return Timing.PASSED.traits();
     }
   }
 

@@ -33,7 +33,7 @@ import java.util.function.BiFunction;
  * io.agentsync.internal.diagnosis.RootCauses} calls it for the agent at the end of each chain of
  * waits, and itself handles the causes that involve several agents, such as a deadlock.
  *
- * <p>{@link #reason} chooses the cause, from the records that {@link Present} accepts:
+ * <p>{@link #reason} chooses the cause, from the records that {@link MissingAgent} hands out:
  *
  * <ol>
  *   <li>The first of the {@link #RULES} that applies gives the agent's own cause.
@@ -105,7 +105,11 @@ public final class AbsentAgents {
           (agent, found, ending) -> GatherRules.queued(agent, found));
 
   private static final List<BiFunction<MissingAgent, Reason, Optional<Guess>>> HINTS =
-      List.of(ThreadPoolRules::mayBeQueued, UnknownAgentRules::typoInWaiter);
+      List.of(
+          EndedAgentRules::mayHaveDiedLater,
+          ThreadPoolRules::mayBeQueued,
+          UnknownAgentRules::typoInWaiter,
+          UnknownAgentRules::typoInRefused);
 
   private final Map<String, Facts> points;
   private final LastSeenIndex lastSeenIndex;
@@ -182,12 +186,13 @@ public final class AbsentAgents {
       return found;
     }
     boolean passedOn = EndedAgentRules.hasPassedOn(agent, failure.reason());
-    Optional<Text> note =
-        Optional.of(OtherAgentsText.failure(agent.id(), failure.reason(), passedOn));
+    Text note = OtherAgentsText.failure(agent.id(), failure.reason(), passedOn);
     boolean guessed = !passedOn && (!isAbout(agent, found) || reason.kind() == CauseKind.GONE_ON);
     return found.with(
         it ->
-            (guessed ? it.hinting(Guess.Kind.PASSED_ON.about(agent.id())) : it).withFailures(note));
+            guessed
+                ? it.withOnlyFailure(note).hinting(Guess.Kind.PASSED_ON.about(agent.id()))
+                : it.withOnlyFailure(note));
   }
 
   /** Plays down a harmless absence, or explains it by a failed wait or by earlier generations. */

@@ -58,7 +58,7 @@ final class CrashLoopRules {
    * looks if the JVM closes the agent on its way out.
    */
   static Optional<Absence> keepsExiting(MissingAgent agent, Absence own) {
-    Instant lastArrival = agent.lastSeen().map(seen -> seen.at()).orElse(Instant.MIN);
+    Instant lastArrival = agent.past().lastSeen().map(seen -> seen.at()).orElse(Instant.MIN);
     List<AgentExit> exits =
         exits(agent).stream()
             .filter(exit -> !exit.crashed() && exit.began().isAfter(lastArrival))
@@ -84,17 +84,12 @@ final class CrashLoopRules {
   }
 
   private static List<AgentExit> exits(MissingAgent agent) {
-    Instant began = agent.waitBegan();
-    // Spares reading the history of every agent that has been running all along.
-    if (agent.registered().isPresent() && !agent.startedAfter(began)) {
-      return List.of();
-    }
-    if (GatherRules.hasNotStarted(agent) && GatherRules.workInAnotherRun(agent).isPresent()) {
-      return List.of();
-    }
-    return agent.at().registry().exits(agent.id()).stream()
-        .filter(exit -> exit.ended().isAfter(began))
-        .toList();
+    List<AgentExit> exits = agent.past().exitsDuringThisWait();
+    boolean elsewhere =
+        !exits.isEmpty()
+            && GatherRules.hasNotStarted(agent)
+            && GatherRules.workInAnotherRun(agent).isPresent();
+    return elsewhere ? List.of() : exits;
   }
 
   /** Returns when the agent was restarted, if nothing else is wrong and it may well exit again. */

@@ -5,7 +5,6 @@ import io.agentsync.internal.diagnosis.reason.EarlierWait.Refusal;
 import io.agentsync.internal.diagnosis.reason.EarlierWait.Withdrew;
 import io.agentsync.internal.diagnosis.reason.NameList;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.NeverSeen;
-import io.agentsync.internal.diagnosis.rules.LastSeenIndex.LastSeen;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.FailedCall;
 import io.agentsync.internal.syncpoint.Generation;
@@ -26,9 +25,7 @@ final class EarlierWaitRules {
   /** Applies if the agent's arrival was refused because it expected another team or quorum. */
   static Optional<Absence> refused(MissingAgent agent) {
     return agent
-        .refusals()
-        .filter(each -> each.agent().equals(agent.id()) && !agent.startedAfter(each.at().wall()))
-        .findFirst()
+        .refusal()
         .map(
             each ->
                 agent.warning(
@@ -41,28 +38,19 @@ final class EarlierWaitRules {
    * is still down.
    */
   static Optional<Absence> endedByItsCall(MissingAgent agent) {
-    FailedCall call =
-        agent.lastSeen().flatMap(LastSeen::generation).flatMap(Generation::failedCall).orElse(null);
-    if (call == null
-        || !call.agents().contains(agent.id())
-        || agent.present().hasRegisteredSince(call.at().wall())
-        || agent.failure().isPresent()) {
+    FailedCall call = agent.failedCall().orElse(null);
+    if (call == null || agent.failure().isPresent()) {
       return Optional.empty();
     }
     return call.cause().agents().stream()
-        .map(agent::other)
-        .filter(it -> !it.present().hasRegisteredSince(call.at().wall()))
-        .flatMap(it -> it.failure().stream())
+        .flatMap(it -> agent.other(it).failureIn(call).stream())
         .findFirst();
   }
 
   /** Applies if the agent was in the previous generation, which the waiting agents missed. */
   static Optional<Absence> cameEarlier(MissingAgent agent) {
     return agent
-        .at()
-        .past()
         .previous()
-        .filter(before -> before.hasSeen(agent.id()) && agent.present().includes(before))
         .filter(before -> !before.completed() || before.spec().quorum().isEmpty())
         .filter(
             before ->
@@ -80,7 +68,7 @@ final class EarlierWaitRules {
         .lastSeen()
         .filter(seen -> seen.syncId().equals(agent.here().syncId()) && seen.openAt(agent.horizon()))
         .filter(seen -> !seen.isSupersededFor(agent.id()))
-        .filter(seen -> seen.isWithdrawalOf(agent.id()) && !agent.startedAfter(seen.at()))
+        .filter(seen -> seen.isWithdrawalOf(agent.id()))
         .map(seen -> endOfItsWait(agent, seen.syncId(), seen.generation().orElseThrow()));
   }
 
@@ -112,7 +100,8 @@ final class EarlierWaitRules {
         .filter(
             it ->
                 !(it.reason() instanceof NeverSeen)
-                    || it.agents().stream().allMatch(id -> agent.other(id).lastSeen().isEmpty()))
+                    || it.agents().stream()
+                        .allMatch(id -> agent.other(id).past().lastSeen().isEmpty()))
         .filter(cause -> refused(agent).or(() -> cameEarlier(agent)).isEmpty())
         .map(Absence::error);
   }

@@ -8,6 +8,7 @@ import io.agentsync.internal.diagnosis.reason.EndedAgent.Failed;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.Left;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.PassedOn;
 import io.agentsync.internal.diagnosis.reason.ErrorClue;
+import io.agentsync.internal.diagnosis.reason.Guess;
 import io.agentsync.internal.diagnosis.reason.LastProcess;
 import io.agentsync.internal.diagnosis.reason.LastSign;
 import io.agentsync.internal.diagnosis.reason.Reason;
@@ -41,13 +42,13 @@ final class EndedAgentRules {
    * earlier attempt of its gather.
    */
   static Optional<Absence> failure(MissingAgent agent) {
-    return failedOrDied(agent)
-        .or(() -> FailedBlockRules.thrown(agent))
-        .filter(
-            any ->
-                GatherRules.endedInEarlierAttempt(agent)
-                    .or(() -> GatherRules.endedInAnotherRun(agent))
-                    .isEmpty());
+    Optional<Absence> failure = failedOrDied(agent).or(() -> FailedBlockRules.thrown(agent));
+    if (failure.isEmpty()
+        || GatherRules.endedInEarlierAttempt(agent).isPresent()
+        || GatherRules.endedInAnotherRun(agent).isPresent()) {
+      return Optional.empty();
+    }
+    return failure;
   }
 
   /** Returns whether an agent has thrown the exception of its own wait, and none of its own. */
@@ -60,7 +61,7 @@ final class EndedAgentRules {
 
   /** Returns a note on an end that the cause does not rest on, as the agent may have continued. */
   static Optional<Text> earlierEnd(MissingAgent agent, Reason cause) {
-    AgentInfo outdated = agent.at().registry().agent(agent.id()).orElse(null);
+    AgentInfo outdated = agent.past().registered().orElse(null);
     if (outdated != null
         && outdated.status() == AgentStatus.ERROR
         && outdated.lastSeen().isAfter(agent.waitBegan())
@@ -128,6 +129,13 @@ final class EndedAgentRules {
         session.filter(it -> registry.processOf(it).hasEndedItsSession()).isPresent());
   }
 
+  /** Applies to a death that was found only after the wait had ended. */
+  static Optional<Guess> mayHaveDiedLater(MissingAgent agent, Reason own) {
+    return own instanceof Died && agent.at().registry().mayHaveDiedLater(agent.id())
+        ? Optional.of(Guess.Kind.DIED_LATER.about(""))
+        : Optional.empty();
+  }
+
   /** Applies if an unregistered agent was killed while it was waiting at another sync point. */
   static Optional<Absence> diedElsewhere(MissingAgent agent) {
     return placeOfDeath(agent)
@@ -143,8 +151,7 @@ final class EndedAgentRules {
             seen ->
                 Optional.ofNullable(agent.points().get(seen.syncId()))
                     .filter(there -> there.died().contains(agent.id()))
-                    .isPresent())
-        .filter(seen -> !agent.present().hasRegisteredSince(seen.at()));
+                    .isPresent());
   }
 
   /** Applies if the agent was deregistered, and has not arrived since. */
@@ -162,11 +169,7 @@ final class EndedAgentRules {
     Optional<String> gather =
         agent.at().registry().assignment(agent.id()).flatMap(Assignment::gather);
     Optional<Generation> arrived =
-        agent
-            .seenHere()
-            .filter(it -> !agent.present().hasRegisteredSince(it.at()))
-            .flatMap(LastSeen::generation)
-            .filter(it -> !it.open());
+        agent.seenHere().flatMap(LastSeen::generation).filter(it -> !it.open());
     boolean normally = end.thrown().isEmpty() && end.failed().isEmpty();
     Left reason = new Left(sign);
     // The library delivers for the workers that it runs, whether they return or throw.

@@ -64,7 +64,9 @@ public final class FailedBlockRules {
     Optional<Absence> thrown = duringThisWork(agent);
     Reason own =
         thrown.or(() -> EndedAgentRules.failedOrDied(agent)).map(Absence::reason).orElse(null);
+    // In a run, a restarted agent gets the outcome of its earlier wait without arriving again.
     return agent
+        .past()
         .lastWait()
         .filter(
             seen ->

@@ -33,11 +33,10 @@ public final class GatherRules {
 
   /** Applies if the worker is itself waiting as a lead. Another thread may still deliver for it. */
   static Optional<Absence> awaitsItself(MissingAgent worker) {
-    return worker
-        .at()
-        .gather()
-        .filter(any -> worker.here().arrived().contains(worker.id()))
-        .map(any -> worker.info(new AwaitsOwnResult()));
+    if (worker.at().gather().isEmpty() || !worker.here().arrived().contains(worker.id())) {
+      return Optional.empty();
+    }
+    return Optional.of(worker.info(new AwaitsOwnResult()));
   }
 
   /** Applies if a fan-out in a running process has marked the worker as queued. */
@@ -114,8 +113,7 @@ public final class GatherRules {
       return Optional.empty();
     }
     return worker
-        .lastSeenIndex()
-        .inOtherRuns(worker, Set.of())
+        .inOtherRuns(Set.of())
         .filter(seen -> isAstray(seen, worker))
         .max(Comparator.comparing(LastSeen::at))
         .map(
@@ -136,9 +134,7 @@ public final class GatherRules {
         && there.open()
         && there.plan().isEmpty()
         && there.number() == Gather.NUMBER
-        && (isRecent(seen, worker) || (lasts && there.arrived().contains(worker.id())))
-        && !seen.at().isAfter(worker.horizon())
-        && !worker.startedAfter(seen.at());
+        && (isRecent(seen, worker) || (lasts && there.arrived().contains(worker.id())));
   }
 
   /** An old delivery raises no alarm as long as the worker may still start on this gather. */
@@ -150,7 +146,7 @@ public final class GatherRules {
   }
 
   private static boolean isRecent(LastSeen seen, MissingAgent worker) {
-    return seen.at().isAfter(worker.waitBegan().minus(Present.SAME_RUN));
+    return Present.isRecent(seen.at(), worker.waitBegan());
   }
 
   /**

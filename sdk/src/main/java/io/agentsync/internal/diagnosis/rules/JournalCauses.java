@@ -247,14 +247,13 @@ public final class JournalCauses {
     RootCause both =
         failure.exitCode().isEmpty()
             ? root
-            : root.hinting(Guess.Kind.PASSED_ON.about(worker))
-                .withFailures(
-                    Optional.of(
-                        OtherAgentsText.failure(
-                            worker,
-                            new Exited(
-                                failure.exitCode().get(), LastSign.NONE, Optional.empty(), detail),
-                            false)));
+            : root.withOnlyFailure(
+                    OtherAgentsText.failure(
+                        worker,
+                        new Exited(
+                            failure.exitCode().get(), LastSign.NONE, Optional.empty(), detail),
+                        false))
+                .hinting(Guess.Kind.PASSED_ON.about(worker));
     return status.leads().isEmpty()
         ? both
         : both.leadingTo(new Wait(status.point().syncId(), status.leads(), Set.of(worker)));

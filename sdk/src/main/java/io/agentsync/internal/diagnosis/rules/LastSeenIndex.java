@@ -119,7 +119,8 @@ public final class LastSeenIndex {
                     it.caller(),
                     Optional.empty(),
                     Optional.empty(),
-                    Map.of(agent, it.session())));
+                    Map.of(agent, it.session()),
+                    last.everPassed()));
   }
 
   /**
@@ -212,6 +213,7 @@ public final class LastSeenIndex {
    *     for a worker, which waits for no one
    * @param workerOf the gather for which the agent has started or delivered
    * @param saved the {@link #sessions} of a completed generation that is not at hand
+   * @param everPassed whether the agent has completed any generation in that journal
    */
   public record LastSeen(
       String syncId,
@@ -220,11 +222,12 @@ public final class LastSeenIndex {
       Caller caller,
       Optional<Generation> generation,
       Optional<Gather> workerOf,
-      Map<String, Optional<String>> saved) {
+      Map<String, Optional<String>> saved,
+      boolean everPassed) {
 
     /** Creates the entry for an agent that is not a worker there. */
     public LastSeen(String syncId, Scope scope, Moment at, Optional<Generation> generation) {
-      this(syncId, scope, at, Caller.UNKNOWN, generation, Optional.empty(), Map.of());
+      this(syncId, scope, at, Caller.UNKNOWN, generation, Optional.empty(), Map.of(), false);
     }
 
     /** Returns the agents that have arrived in its generation, each with its last session. */

@@ -108,7 +108,7 @@ public final class LatecomerRules {
     }
     return missedGeneration(agent)
         .filter(before -> before.completed() && before.spec().quorum().isPresent())
-        .filter(before -> agent.present().includes(before) && !mayBeInTheNextRound(agent, before))
+        .filter(before -> !mayBeInTheNextRound(agent, before))
         .map(before -> late(endOf(before, agent.here().syncId()), agent, before))
         .map(late -> new Absence(late, ending ? Severity.WARNING : own.severity()));
   }
@@ -128,7 +128,7 @@ public final class LatecomerRules {
             && end.outcome() != SyncOutcome.ABORTED
             && !wereHeldUp(failed.arrived(), before)
             && !(before.completed() && inRun)
-            && end.due().isAfter(began.minus(Present.SAME_RUN));
+            && Present.isRecent(end.due(), began);
     return late
         ? Optional.of(
             RootCause.of(
@@ -152,8 +152,6 @@ public final class LatecomerRules {
   /** Returns the previous generation, if the agent arrived there and no waiting agent did. */
   private static Optional<Generation> missedGeneration(MissingAgent agent) {
     return agent
-        .at()
-        .past()
         .previous()
         .filter(before -> before.arrived().contains(agent.id()))
         .filter(before -> allMissed(agent.here().arrived(), before));
@@ -184,8 +182,7 @@ public final class LatecomerRules {
     boolean newProcesses =
         agent.at().registry().died(before).contains(agent.id())
             || agent.here().arrived().stream()
-                .map(agent::other)
-                .allMatch(late -> late.registered().isEmpty() || late.startedAfter(end));
+                .noneMatch(late -> Past.ranDuringPreviousGeneration(late, agent.at()));
     return !newProcesses || agent.at().past().usage().rounds() > 1;
   }
 
@@ -194,14 +191,14 @@ public final class LatecomerRules {
         new Latecomer(
             missed, NameList.of(agent.here().arrived()), Optional.of(agent.waitBegan()), false);
     RootCause cause = RootCause.of(reason, Set.of(agent.id()));
-    return sampledPool(before)
-        .filter(any -> !before.completed())
-        .filter(
-            any ->
-                before.claims().stream()
-                    .flatMap(it -> it.session().stream())
-                    .anyMatch(agent.waitingSessions()::contains))
-        .map(cause::hinting)
-        .orElse(cause);
+    Guess pool = sampledPool(before).orElse(null);
+    if (pool == null || before.completed()) {
+      return cause;
+    }
+    boolean sameProcess =
+        before.claims().stream()
+            .flatMap(it -> it.session().stream())
+            .anyMatch(agent.waitingSessions()::contains);
+    return sameProcess ? cause.hinting(pool) : cause;
   }
 }

@@ -49,7 +49,8 @@ public record LoopRules(LastSeenIndex lastSeenIndex, Instant horizon) {
         own.reason() instanceof Busy
             && pass != null
             && pass.looping()
-            && agent.startedAfter(agent.lastSeen().map(LastSeen::at).orElse(pass.at()))
+            && Past.startedAfter(pass, agent.id(), at)
+            && agent.lastSeen().isEmpty()
             && at.scope().run().isPresent()
             && !at.isPhase();
     if (!replaying) {
@@ -219,9 +220,9 @@ public record LoopRules(LastSeenIndex lastSeenIndex, Instant horizon) {
     return lastPass(agent, cycle)
         .filter(
             pass ->
-                registeredAt(agent, cycle.get(0))
-                    .map(pass.at()::isBefore)
-                    .orElseGet(() -> !script && pass.looping() && !isSameProcess(agent, cycle)))
+                cycle.get(0).agent(agent).isPresent()
+                    ? Past.startedAfter(pass, agent, cycle.get(0))
+                    : (!script && pass.looping() && !isSameProcess(agent, cycle)))
         .isPresent();
   }
 

@@ -23,20 +23,16 @@ public final class MissedGenerations {
     End end = before.end().orElseThrow();
     Set<String> late = new HashSet<>(open.arrived());
     late.removeAll(before.arrived());
-    if (!end.due().plus(Present.SAME_RUN).isAfter(open.startedAt().orElse(facts.now()))) {
+    if (!Present.isRecent(end.due(), open.startedAt().orElse(facts.now()))) {
       // An agent that was already at work then is late, however long it took.
-      late.removeIf(agent -> facts.agent(agent).isEmpty() || startedAfter(end, agent, facts));
+      late.removeIf(agent -> !Past.ranDuringPreviousGeneration(agent, facts));
     }
     Set<String> gone = new HashSet<>(before.arrived());
     gone.retainAll(open.missing());
     // An agent that has been restarted since may be on its way.
-    gone.removeIf(agent -> startedAfter(end, agent, facts));
+    gone.removeIf(agent -> Past.startedAfterPreviousGeneration(agent, facts));
     return late.isEmpty() || gone.isEmpty()
         ? Optional.empty()
         : Optional.of(new MissedGeneration(before.number(), end.outcome(), end.due(), late, gone));
-  }
-
-  private static boolean startedAfter(End end, String agent, Facts facts) {
-    return facts.agent(agent).filter(it -> it.registeredAt().isAfter(end.due())).isPresent();
   }
 }

@@ -8,6 +8,7 @@ import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.reason.Style;
 import io.agentsync.internal.diagnosis.rules.LastSeenIndex.LastSeen;
 import io.agentsync.internal.registry.Registration;
+import io.agentsync.internal.syncpoint.FailedCall;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncRecord.Mismatch;
 import io.agentsync.model.AgentInfo;
@@ -17,12 +18,14 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * One agent that is missing from one sync point, with the questions that several rules ask about
- * it.
+ * One agent that is missing from one sync point, as the rules see it. Its arrivals, refusals and
+ * ends are only the ones that still apply, as decided by {@link Present}. A rule that needs the
+ * others asks for {@link #past}.
  *
  * @param at the sync point
  * @param points all open sync points, by ID
@@ -50,14 +53,14 @@ record MissingAgent(
   /** Returns the generation from which the agent is missing, if an agent has arrived there. */
   Optional<Generation> generation() {
     return here().arrived().stream()
-        .flatMap(it -> other(it).seenHere().stream())
+        .flatMap(it -> other(it).past().seenHere().stream())
         .findFirst()
         .flatMap(LastSeen::generation);
   }
 
   /** Returns the agent's last record at this sync point. */
   Optional<LastSeen> seenHere() {
-    return lastSeenIndex.at(here().syncId(), id, horizon);
+    return past().seenHere().filter(present()::includes);
   }
 
   /** Returns the sessions that are waiting for the agent. */
@@ -82,6 +85,10 @@ record MissingAgent(
     return at.end(id);
   }
 
+  Past past() {
+    return new Past(this);
+  }
+
   Present present() {
     return new Present(this);
   }
@@ -91,10 +98,6 @@ record MissingAgent(
     return EndedAgentRules.failure(this);
   }
 
-  boolean wasRunningAt(Instant time) {
-    return registered().isPresent() && !startedAfter(time);
-  }
-
   /**
    * Returns how the agent is written. The tool also holds agents, but only in gathers and teams.
    */
@@ -102,7 +105,7 @@ record MissingAgent(
     Style arrived =
         lastSeenIndex
             .lastArrival(id, horizon)
-            .filter(it -> !startedAfter(it.at()))
+            .filter(present()::includes)
             .map(it -> Style.of(it.caller()))
             .orElse(Style.UNKNOWN);
     Registration held = registered().flatMap(any -> at.registry().registration(id)).orElse(null);
@@ -131,12 +134,8 @@ record MissingAgent(
     return registered().filter(AgentInfo::active).isPresent();
   }
 
-  boolean startedAfter(Instant time) {
-    return registered().filter(it -> it.registeredAt().isAfter(time)).isPresent();
-  }
-
   Optional<LastSeen> lastSeen() {
-    return lastSeenIndex.last(id, horizon);
+    return past().lastSeen().filter(present()::includes);
   }
 
   /** Returns what has become of the process of one of the agent's arrivals. */
@@ -145,7 +144,7 @@ record MissingAgent(
   }
 
   Optional<LastSeen> lastWait() {
-    return lastSeenIndex.lastWait(id, horizon);
+    return past().lastWait().filter(present()::includes);
   }
 
   /** Returns the agent's last wait, if that has failed and still says where the agent is. */
@@ -156,9 +155,49 @@ record MissingAgent(
         .filter(seen -> present().includes(seen.generation().orElseThrow()));
   }
 
-  /** Returns the refused arrivals of all agents at the sync point. */
-  Stream<Mismatch> refusals() {
-    return at.mismatches().stream().filter(each -> !each.at().wall().isAfter(horizon));
+  /** Returns the previous generation, if the agent was in it, and that still says where it is. */
+  Optional<Generation> previous() {
+    return at.past().previous().filter(it -> it.hasSeen(id) && present().includes(it));
+  }
+
+  /** Returns the agent's refused arrival in this generation. */
+  Optional<Mismatch> refusal() {
+    return past()
+        .refusals()
+        .filter(it -> it.agent().equals(id) && present().includes(it))
+        .findFirst();
+  }
+
+  /** Returns the call of {@code executeAll} that has ended the agent's last wait. */
+  Optional<FailedCall> failedCall() {
+    return lastSeen()
+        .flatMap(LastSeen::generation)
+        .flatMap(Generation::failedCall)
+        .filter(it -> it.agents().contains(id));
+  }
+
+  /** Returns the agent's failure or death, if it has not been started since a call has failed. */
+  Optional<Absence> failureIn(FailedCall call) {
+    return present().hasStartedSince(call.at().wall()) ? Optional.empty() : failure();
+  }
+
+  /** Returns the agent's records at this sync point in runs that lack the given waiting agents. */
+  Stream<LastSeen> inOtherRuns(Set<String> waiting) {
+    return lastSeenIndex.inOtherRuns(this, waiting).filter(present()::includes);
+  }
+
+  Optional<WaitInOtherRun> waitInOtherRun() {
+    return lastSeenIndex.waitInOtherRun(id).filter(it -> present().includes(it.seen()));
+  }
+
+  /** Returns whether an arrival shared its generation with a session that is waiting here. */
+  boolean metWaitersAt(LastSeen seen) {
+    return lastSeenIndex.sharesSessionWithWaiters(seen, this);
+  }
+
+  /** Returns a name in use that looks like another spelling of the agent's name. */
+  Optional<String> similarName(Predicate<String> wanted) {
+    return lastSeenIndex.similar(id, at.registry(), wanted);
   }
 
   /** Returns how many missing workers have started on this gather and are still running. */

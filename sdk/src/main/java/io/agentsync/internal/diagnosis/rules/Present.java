@@ -17,6 +17,7 @@ import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.syncpoint.Caller;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.syncpoint.SyncRecord.Mismatch;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.text.ExitCodes;
@@ -31,14 +32,15 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Decides which records of an agent still describe the present, and which belong to an earlier run
- * in the same store. The order of the records decides where it can. A run without a name has no
- * recorded start, so {@link #SAME_RUN} and {@link #REACTION} estimate the rest.
+ * Decides which records of an agent still describe the present, and which belong to an earlier
+ * start of its program. {@link #hasStartedSince} and the order of the records decide where they
+ * can. An unregistered agent has no recorded start, so {@link #SAME_RUN} and {@link #REACTION}
+ * estimate the rest.
  */
 public final class Present {
 
-  /** What ended longer before a wait began belongs to an earlier run. */
-  static final Duration SAME_RUN = Duration.ofMinutes(10);
+  /** What ended longer before a wait began belongs to an earlier start. */
+  private static final Duration SAME_RUN = Duration.ofMinutes(10);
 
   /** The time that an agent may take to start, to retry, or to exit after a failed wait. */
   static final Duration REACTION = Facts.STARTUP_GRACE;
@@ -47,6 +49,32 @@ public final class Present {
 
   Present(MissingAgent agent) {
     this.agent = agent;
+  }
+
+  /**
+   * Returns whether an agent's last registration began after a time. That registration may have
+   * ended by now, which does not make the records before it current again.
+   */
+  static boolean hasStartedSince(Instant time, String agent, Facts at) {
+    return at.registry()
+        .agent(agent)
+        .map(AgentInfo::registeredAt)
+        .or(() -> at.registry().registration(agent).map(it -> it.since().wall()))
+        .filter(time::isBefore)
+        .isPresent();
+  }
+
+  boolean hasStartedSince(Instant time) {
+    return hasStartedSince(time, agent.id(), agent.at());
+  }
+
+  boolean wasRunningAt(Instant time) {
+    return agent.registered().isPresent() && !hasStartedSince(time);
+  }
+
+  /** Returns whether a record is recent enough to be from the same start as a wait. */
+  static boolean isRecent(Instant record, Instant waitBegan) {
+    return record.isAfter(waitBegan.minus(SAME_RUN));
   }
 
   /**
@@ -115,14 +143,28 @@ public final class Present {
   }
 
   /**
+   * Returns whether an arrival, a withdrawal or a worker's record is from the agent's last start.
+   */
+  boolean includes(LastSeen seen) {
+    return !seen.at().isAfter(agent.horizon()) && !hasStartedSince(seen.at());
+  }
+
+  /** Returns whether the agent has been neither restarted nor accepted since a refusal. */
+  boolean includes(Mismatch refusal) {
+    Instant refused = refusal.at().wall();
+    return !hasStartedSince(refused)
+        && agent.seenHere().filter(it -> it.at().isAfter(refused)).isEmpty();
+  }
+
+  /**
    * Returns whether a wait that has ended still says where the agent is. It does not after {@link
    * #SAME_RUN}, or once the agent has been restarted, is waiting again, has met a waiting agent, or
    * has failed for another reason.
    */
   boolean includes(Generation ended) {
     Instant end = ended.end().orElseThrow().due();
-    return end.isAfter(agent.waitBegan().minus(SAME_RUN))
-        && !hasRegisteredSince(end)
+    return isRecent(end, agent.waitBegan())
+        && !hasStartedSince(end)
         && !hasMovedOnSince(end)
         && agent.failure().filter(it -> !mayFollow(it.reason(), end)).isEmpty();
   }
@@ -133,9 +175,9 @@ public final class Present {
     if (at.dead(agent.id()) || at.died().contains(agent.id())) {
       return !at.dead(agent.id()) && EndedAgentRules.placeOfDeath(agent).isEmpty();
     }
-    LastSeen here = agent.seenHere().orElse(null);
+    LastSeen here = agent.past().seenHere().orElse(null);
     return here != null
-        && (agent.startedAfter(here.at()) || hasWaitedAgainSince(here))
+        && (hasStartedSince(here.at()) || hasWaitedAgainSince(here))
         && hasEnded(agent.id(), here, at);
   }
 
@@ -148,15 +190,6 @@ public final class Present {
   static boolean hasEnded(String agent, LastSeen arrival, Facts at) {
     return arrival.sessionOf(agent).stream()
         .anyMatch(it -> at.registry().processOf(it).state() == LastProcess.ENDED);
-  }
-
-  boolean hasRegisteredSince(Instant time) {
-    return agent
-        .at()
-        .registry()
-        .registration(agent.id())
-        .filter(it -> it.since().wall().isAfter(time))
-        .isPresent();
   }
 
   private boolean hasMovedOnSince(Instant end) {
@@ -215,7 +248,7 @@ public final class Present {
     }
     Instant seen = old.work().sign().at().orElse(Instant.MAX);
     Stream<LastSeen> last =
-        earlier.agents().stream().flatMap(it -> agent.other(it).lastSeen().stream());
+        earlier.agents().stream().flatMap(it -> agent.other(it).past().lastSeen().stream());
     return old.work().lastProcess() == LastProcess.RUNNING
             || last.anyMatch(it -> it.at().isAfter(seen))
         ? earlier.because(new Busy(old.timing(), old.work().with(LastProcess.UNKNOWN)))
@@ -227,7 +260,7 @@ public final class Present {
     return cause.is(Trait.NOT_RUNNING)
         && cause.agents().stream()
             .map(agent::other)
-            .anyMatch(it -> it.startedAfter(failed) && it.isAtWork());
+            .anyMatch(it -> it.present().hasStartedSince(failed) && it.isAtWork());
   }
 
   /** Returns whether none of the agents that a failed wait blames has come back. */
@@ -235,7 +268,8 @@ public final class Present {
     return cause.agents().stream()
         .noneMatch(
             it ->
-                agent.here().arrived().contains(it) || agent.other(it).startedAfter(failed.due()));
+                agent.here().arrived().contains(it)
+                    || agent.other(it).present().hasStartedSince(failed.due()));
   }
 
   /** Outside runs, an exception from before this wait may belong to other work. */
@@ -246,7 +280,7 @@ public final class Present {
     return agent.at().gather().isEmpty()
         && !passedOn
         && (agent.at().registry().isPhase(Scope.NONE, agent.here().syncId())
-            || waiters().stream().anyMatch(it -> it.wasRunningAt(threw)));
+            || waiters().stream().anyMatch(it -> it.present().wasRunningAt(threw)));
   }
 
   /** Returns whether an agent that has left was started for other work than this wait. */
@@ -256,13 +290,13 @@ public final class Present {
     // An agent may also have dropped out of a team that is still running.
     if (agent.at().gather().isPresent()
         || !left.isBefore(agent.waitBegan())
-        || notRestarted.stream().anyMatch(it -> it.wasRunningAt(left))) {
+        || notRestarted.stream().anyMatch(it -> it.present().wasRunningAt(left))) {
       return false;
     }
     return notRestarted.size() < agent.here().arrived().size()
-        || left.isBefore(agent.waitBegan().minus(SAME_RUN))
-        || (waiters().stream().allMatch(it -> it.startedAfter(left))
-            && agent.lastSeen().filter(it -> !hasRegisteredSince(it.at())).isPresent());
+        || !isRecent(left, agent.waitBegan())
+        || (waiters().stream().allMatch(it -> it.present().hasStartedSince(left))
+            && agent.lastSeen().isPresent());
   }
 
   /**
@@ -271,9 +305,9 @@ public final class Present {
    */
   boolean mayHaveRunEarlier(Instant left) {
     Set<String> arrived = agent.here().arrived();
-    return left.isBefore(agent.waitBegan().minus(SAME_RUN))
-        || (agent.lastSeen().isPresent()
-            && waiters().stream().allMatch(it -> it.startedAfter(left)))
+    return !isRecent(left, agent.waitBegan())
+        || (agent.past().lastSeen().isPresent()
+            && waiters().stream().allMatch(it -> it.present().hasStartedSince(left)))
         || (!arrived.isEmpty() && arrived.stream().allMatch(this::hasRejoined));
   }
 

@@ -98,16 +98,14 @@ final class RunningAgentRules {
    * arrival is known, and the agent may be running in another.
    */
   static Optional<Absence> seenElsewhere(MissingAgent agent) {
-    return agent.lastWait().map(seen -> after(seen, agent));
+    return agent.past().lastWait().map(seen -> after(seen, agent));
   }
 
   private static Absence after(LastSeen seen, MissingAgent agent) {
     Facts at = agent.at();
     SessionProcess process = agent.processAt(seen);
     // A process that never met the waiting ones may belong to an earlier start of the team.
-    boolean killed =
-        process.state() == LastProcess.KILLED
-            && agent.lastSeenIndex().sharesSessionWithWaiters(seen, agent);
+    boolean killed = process.state() == LastProcess.KILLED && agent.metWaitersAt(seen);
     LastProcess state =
         process.state() == LastProcess.KILLED && !killed ? LastProcess.ENDED : process.state();
     boolean advancing =

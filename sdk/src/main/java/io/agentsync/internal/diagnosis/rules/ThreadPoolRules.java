@@ -58,7 +58,7 @@ final class ThreadPoolRules {
   /** The thread of such an agent is still the one that registered it and submitted its task. */
   private static boolean hasNotRun(MissingAgent agent, AgentInfo info) {
     return info.lastAction().isEmpty()
-        && agent.lastSeen().filter(seen -> !agent.startedAfter(seen.at())).isEmpty()
+        && agent.lastSeen().isEmpty()
         && thread(agent).filter(ThreadPoolRules::hasHandedOver).isPresent();
   }
 

@@ -26,12 +26,8 @@ final class TrackRecordRules {
   static Optional<Absence> failsRepeatedly(MissingAgent agent, Absence own, boolean ending) {
     TrackRecord past = agent.at().past();
     int more = ending ? 1 : 0;
-    boolean newAttempt =
-        past.previous()
-            .flatMap(Generation::end)
-            .filter(end -> agent.startedAfter(end.due()))
-            .isPresent();
-    if (!past.repeatedly(agent.id(), more) || (newAttempt && !ending)) {
+    if (!past.repeatedly(agent.id(), more)
+        || (!ending && Past.startedAfterPreviousGeneration(agent.id(), agent.at()))) {
       return Optional.empty();
     }
     return Optional.of(

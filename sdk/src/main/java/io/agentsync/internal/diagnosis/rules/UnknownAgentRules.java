@@ -1,5 +1,7 @@
 package io.agentsync.internal.diagnosis.rules;
 
+import io.agentsync.internal.diagnosis.facts.Facts;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.Left;
 import io.agentsync.internal.diagnosis.reason.Guess;
 import io.agentsync.internal.diagnosis.reason.LastProcess;
 import io.agentsync.internal.diagnosis.reason.LastSign;
@@ -18,6 +20,8 @@ import io.agentsync.internal.diagnosis.reason.WaitProblem.Aborted;
 import io.agentsync.internal.diagnosis.rules.LastSeenIndex.LastSeen;
 import io.agentsync.internal.registry.Assignment;
 import io.agentsync.internal.syncpoint.Gather;
+import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.syncpoint.SyncRecord.Mismatch;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.NearNames;
 import io.agentsync.model.Severity;
@@ -37,10 +41,12 @@ public final class UnknownAgentRules {
   /** Applies if the agent's wait for the same team failed under a similar sync point ID. */
   static Optional<Absence> atOtherSpelling(MissingAgent agent) {
     SyncStatus here = agent.here();
-    return agent
-        .lastFailure()
-        // Before a retry, the ID may have been corrected.
-        .filter(any -> !HarmlessAbsences.isRetry(agent.at()))
+    Optional<LastSeen> failed = agent.lastFailure();
+    // Before a retry, the ID may have been corrected.
+    if (failed.isEmpty() || HarmlessAbsences.isRetry(agent.at())) {
+      return Optional.empty();
+    }
+    return failed
         // An operator that has aborted it has called the agent back.
         .filter(
             seen ->
@@ -70,19 +76,15 @@ public final class UnknownAgentRules {
   /** Applies if the agent is unknown in this run, but is waiting for these agents in another. */
   static Optional<Absence> inOtherRun(MissingAgent agent) {
     SyncStatus here = agent.here();
-    Optional<LastSeen> last = agent.lastSeen();
+    Optional<LastSeen> last = agent.past().lastSeen();
     if (here.arrived().isEmpty() || (last.isPresent() && here.run().isPresent())) {
       return Optional.empty();
     }
     return agent
-        .lastSeenIndex()
-        .inOtherRuns(agent, here.arrived())
-        .filter(
-            seen ->
-                !seen.at().isAfter(agent.horizon())
-                    && last.filter(it -> it.at().isAfter(seen.at())).isEmpty())
+        .inOtherRuns(here.arrived())
+        .filter(seen -> last.filter(it -> it.at().isAfter(seen.at())).isEmpty())
         .filter(seen -> awaits(seen, here) && seen.waitedUntil().isAfter(agent.waitBegan()))
-        .filter(seen -> !seen.isWithdrawalOf(agent.id()) && !agent.startedAfter(seen.at()))
+        .filter(seen -> !seen.isWithdrawalOf(agent.id()))
         .filter(seen -> agent.processAt(seen).state() != LastProcess.KILLED)
         .findFirst()
         .map(
@@ -100,7 +102,7 @@ public final class UnknownAgentRules {
     if (holder == null || work == null) {
       return Optional.empty();
     }
-    Optional<LastSeen> inThisRun = agent.lastSeen().filter(seen -> !agent.startedAfter(seen.at()));
+    Optional<LastSeen> inThisRun = agent.lastSeen();
     boolean otherRun = inThisRun.isEmpty() && GatherRules.workInAnotherRun(agent).isPresent();
     // Without runs, a worker is known to be left over only once its own gather has ended.
     boolean leftOver =
@@ -152,20 +154,26 @@ public final class UnknownAgentRules {
     Predicate<String> known =
         other ->
             agent.other(other).registered().isPresent()
-                || agent.other(other).lastSeen().isPresent();
-    return agent
-        .refusals()
-        .filter(
-            it -> stranger.test(it.agent()) && mayBeMeant(agent.id(), it.agent(), here.missing()))
+                || agent.other(other).past().lastSeen().isPresent();
+    return refusedInItsPlace(agent)
         .findFirst()
         .map(it -> new MisspeltAgent(it.agent(), it.expected().contains(agent.id())))
-        .or(
-            () ->
-                agent
-                    .lastSeenIndex()
-                    .similar(agent.id(), agent.at().registry(), stranger.and(known))
-                    .map(it -> new MisspeltAgent(it, false)))
+        .or(() -> agent.similarName(stranger.and(known)).map(it -> new MisspeltAgent(it, false)))
         .map(agent::warning);
+  }
+
+  private static Stream<Mismatch> refusedInItsPlace(MissingAgent agent) {
+    SyncStatus here = agent.here();
+    return agent
+        .past()
+        .refusals()
+        .filter(it -> !here.required().contains(it.agent()))
+        .filter(it -> mayBeMeant(agent.id(), it.agent(), here.missing()))
+        // If it expected the missing agent, its own name is the suspect.
+        .filter(
+            it ->
+                !it.expected().contains(agent.id())
+                    || !agent.other(it.agent()).past().hasCompletedAGeneration());
   }
 
   /** Returns whether an agent that was refused may have been meant to be one of the missing. */
@@ -175,12 +183,48 @@ public final class UnknownAgentRules {
 
   /** The first agent to arrive adds itself to the team, so its own typo is not refused. */
   static Optional<Guess> typoInWaiter(MissingAgent agent, Reason own) {
-    return own instanceof NeverSeen && agent.at().gather().isEmpty()
-        ? agent.here().arrived().stream()
-            .filter(it -> NearNames.sameSpelling(agent.id(), it))
-            .findFirst()
-            .map(Guess.Kind.TYPO_IN_WAITER::about)
-        : Optional.empty();
+    if (!mayHaveAnotherName(agent, own)) {
+      return Optional.empty();
+    }
+    return agent.here().arrived().stream()
+        .filter(it -> NearNames.sameSpelling(agent.id(), it) && mayReplace(it, agent, own))
+        .findFirst()
+        .map(Guess.Kind.TYPO_IN_WAITER::about);
+  }
+
+  /** Adds what {@link #typo} would find if an earlier start had left no record of the agent. */
+  static Optional<Guess> typoInRefused(MissingAgent agent, Reason own) {
+    if (!mayHaveAnotherName(agent, own)) {
+      return Optional.empty();
+    }
+    return refusedInItsPlace(agent)
+        .map(Mismatch::agent)
+        .filter(it -> NearNames.sameSpelling(agent.id(), it) && mayReplace(it, agent, own))
+        .findFirst()
+        .map(Guess.Kind.TYPO_IN_OWN_NAME::about);
+  }
+
+  /** Returns whether nothing has been seen of an agent under its own name during this wait. */
+  private static boolean mayHaveAnotherName(MissingAgent agent, Reason own) {
+    return agent.at().gather().isEmpty()
+        && agent.registered().filter(it -> !Facts.hasFailed(it)).isEmpty()
+        && agent.refusal().isEmpty()
+        && own.sign().at().filter(agent.waitBegan()::isBefore).isEmpty();
+  }
+
+  /** Returns whether a name is a newcomer, which has not been in the agent's team before. */
+  private static boolean mayReplace(String name, MissingAgent agent, Reason own) {
+    Past other = agent.other(name).past();
+    if (other.hasCompletedAGeneration()) {
+      return false;
+    }
+    Optional<Generation> earlier = agent.past().seenHere().flatMap(LastSeen::generation);
+    if (earlier.isPresent()) {
+      return !earlier.get().spec().required().contains(name);
+    }
+    // After a cleanup, or in a new run, only the registry remembers the earlier team.
+    return own instanceof NeverSeen
+        || (own instanceof Left && own.sign().at().filter(other::isNewSince).isPresent());
   }
 
   /** Applies if several processes have arrived under one name, so one may be the missing agent. */

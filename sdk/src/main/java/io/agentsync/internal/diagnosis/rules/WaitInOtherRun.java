@@ -48,8 +48,7 @@ public record WaitInOtherRun(LastSeen seen, RootCause cause) {
       return Optional.empty();
     }
     return agent
-        .lastSeenIndex()
-        .waitInOtherRun(agent.id())
+        .waitInOtherRun()
         .filter(wait -> wait.cause.is(Trait.SELF_CONTAINED))
         .filter(wait -> wait.isOf(agent) && wait.explains(agent, own, ending))
         .map(WaitInOtherRun::asAbsence);
@@ -60,8 +59,8 @@ public record WaitInOtherRun(LastSeen seen, RootCause cause) {
     Set<String> waiting = agent.here().arrived();
     return Collections.disjoint(generation().spec().required(), waiting)
         && Collections.disjoint(cause.agents(), waiting)
-        && !agent.startedAfter(seen.at())
         && agent
+            .past()
             .lastSeen()
             .filter(here -> here.at().isAfter(seen.at()) || agent.registered().isEmpty())
             .isEmpty();

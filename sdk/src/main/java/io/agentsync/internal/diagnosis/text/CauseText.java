@@ -4,6 +4,7 @@ import io.agentsync.internal.diagnosis.reason.AfterRestart;
 import io.agentsync.internal.diagnosis.reason.EarlierWait;
 import io.agentsync.internal.diagnosis.reason.EndedAgent;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.ArrivedFailed;
+import io.agentsync.internal.diagnosis.reason.Guess;
 import io.agentsync.internal.diagnosis.reason.NameList;
 import io.agentsync.internal.diagnosis.reason.Reason;
 import io.agentsync.internal.diagnosis.reason.RootCause;
@@ -88,8 +89,15 @@ public record CauseText(
   private Wording wording() {
     Wording alone = wording(cause.reason());
     Wording usual = cause.together() ? new ProgramAdvice(this).withoutRestart(alone) : alone;
-    Wording facts = cause.failures().map(it -> usual.and(Text.of("; ", it))).orElse(usual);
-    return cause.guess().map(new GuessText(this, facts)::with).orElse(facts);
+    Text failures = cause.failures().map(it -> Text.of("; ", it)).orElse(Text.EMPTY);
+    Guess guess = cause.guess().orElse(null);
+    if (guess == null) {
+      return usual.and(failures);
+    }
+    // A guess follows the facts that it is about.
+    return guess.kind() == Guess.Kind.PASSED_ON
+        ? new GuessText(this, usual.and(failures)).with(guess)
+        : new GuessText(this, usual).with(guess).and(failures);
   }
 
   private Wording wording(Reason reason) {
@@ -127,7 +135,7 @@ public record CauseText(
         cause.others().map(it -> Text.of(also, it)).orElse(Text.EMPTY),
         say(
             "; also, this process did not run for %s, during which the deadline passed",
-            ownPause.filter(any -> !isOwnPause()).map(Phrases::time)));
+            isOwnPause() ? Optional.<String>empty() : ownPause.map(Phrases::time)));
   }
 
   /** Returns the next step as a sentence, or without a text if only a command can help. */

@@ -24,6 +24,7 @@ record GuessText(CauseText text, Wording facts) {
     return switch (guess.kind()) {
       case KILLED -> inMessage(", and may have been killed");
       case DIED_WITH_EXEC -> inMessage(", and may have died");
+      case DIED_LATER -> inMessage(", possibly only after the deadline");
       case NOT_STARTED -> inMessage(", and may not have been started this time");
       case QUEUED -> inMessage(", and may " + be() + " queued");
       case CATCHING_UP -> inMessage(", and may " + be() + " catching up");
@@ -56,7 +57,7 @@ record GuessText(CauseText text, Wording facts) {
               guess.about());
       case INTERRUPTED -> inEvidence("; that may be why the wait failed");
       case PASSED_ON ->
-          inEvidence(", possibly because of the failed wait")
+          inEvidence("; the failure of %s may be a result of the failed wait", named)
               .after(Text.format("Check first whether %s failed for a reason of its own.", named));
       case USUALLY_LONGER ->
           inEvidence(

@@ -12,6 +12,7 @@ import io.agentsync.internal.diagnosis.reason.RunningAgent.NoHeartbeat;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.Stuck;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.Suspended;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.TimeoutTooShort;
+import io.agentsync.internal.diagnosis.reason.RunningAgent.Unexamined;
 import io.agentsync.model.report.Advice;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Text;
@@ -25,6 +26,8 @@ record RunningAgentText(CauseText text) {
   Wording of(RunningAgent reason) {
     if (reason instanceof Busy it) {
       return busy(it);
+    } else if (reason instanceof Unexamined it) {
+      return unexamined(it);
     } else if (reason instanceof CatchingUp it) {
       return catchingUp(it);
     } else if (reason instanceof Stuck it) {
@@ -54,6 +57,15 @@ record RunningAgentText(CauseText text) {
       case PASSED ->
           late(reason, "did not " + text.kind().arrive() + " in time", moreTime(ONLY_A_COMMAND));
     };
+  }
+
+  private Wording unexamined(Unexamined reason) {
+    return new Wording(
+        text.headline("did not " + text.kind().arrive() + " in time"),
+        "there was no time to look for the cause",
+        Text.format(
+            "Run %s against this store to find the cause",
+            Text.syncDiag(text.scope(), "diagnose", reason.target())));
   }
 
   private Wording catchingUp(CatchingUp reason) {

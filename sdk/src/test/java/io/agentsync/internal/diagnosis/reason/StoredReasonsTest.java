@@ -29,6 +29,7 @@ import io.agentsync.internal.diagnosis.reason.RunningAgent.NoHeartbeat;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.Stuck;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.Suspended;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.TimeoutTooShort;
+import io.agentsync.internal.diagnosis.reason.RunningAgent.Unexamined;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.AwaitingThread;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.AwaitsOwnResult;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.DuplicateAgent;
@@ -135,7 +136,8 @@ class StoredReasonsTest {
         new DiedWaiting(TEAM),
         new Busy(Timing.IN_TIME, WORK),
         new Busy(Timing.NEAR, WORK),
-        Busy.TOO_LATE,
+        new Busy(Timing.PASSED, Work.of(LastSign.NONE, Activity.UNKNOWN)),
+        new Unexamined("p"),
         new Stuck(Alarm.OVERDUE_STEP, WORK),
         new NoHeartbeat(WORK),
         new ExecEnded(SIGN),
@@ -226,7 +228,7 @@ class StoredReasonsTest {
   @ParameterizedTest
   @EnumSource
   void aHintIsReadAsItWasWritten(Guess.Kind kind) {
-    RootCause cause = RootCause.of(Busy.TOO_LATE, Set.of("a")).hinting(kind.about("b"));
+    RootCause cause = RootCause.of(new Unexamined("p"), Set.of("a")).hinting(kind.about("b"));
 
     assertThat(stored(cause)).isEqualTo(cause);
   }

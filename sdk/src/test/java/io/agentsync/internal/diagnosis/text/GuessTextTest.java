@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.agentsync.internal.diagnosis.reason.Guess;
 import io.agentsync.internal.diagnosis.reason.Reason;
 import io.agentsync.internal.diagnosis.reason.RootCause;
-import io.agentsync.internal.diagnosis.reason.RunningAgent.Busy;
+import io.agentsync.internal.diagnosis.reason.RunningAgent.Unexamined;
 import io.agentsync.internal.diagnosis.text.CauseText.Occasion;
 import io.agentsync.model.Severity;
 import io.agentsync.model.text.Scope;
+import io.agentsync.model.text.Text;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -50,11 +53,30 @@ class GuessTextTest {
   @ParameterizedTest
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "TYPO")
   void aHintFollowsTheFact(Guess.Kind kind) {
-    RootCause cause = RootCause.of(Busy.TOO_LATE, Set.of("a")).hinting(kind.about("b"));
+    RootCause cause = RootCause.of(new Unexamined("p"), Set.of("a")).hinting(kind.about("b"));
 
     assertThat(claims(cause, Occasion.ENDED_BARRIER))
         .startsWith("a did not arrive in time")
         .matches(HEDGED);
+  }
+
+  @Test
+  void aGuessAboutAFailureNamesItsAgent() {
+    RootCause cause = withTwoFailures().hinting(Guess.Kind.PASSED_ON.about("b"));
+
+    assertThat(claims(cause, Occasion.ENDED_BARRIER)).contains("c died; the failure of b may be");
+  }
+
+  @Test
+  void anyOtherGuessComesBeforeTheFailures() {
+    RootCause cause = withTwoFailures().hinting(Guess.Kind.TYPO_IN_WORKER.about(""));
+
+    assertThat(claims(cause, Occasion.ENDED_BARRIER)).endsWith("may be a typo; b died; c died");
+  }
+
+  private static RootCause withTwoFailures() {
+    return RootCause.of(new Unexamined("p"), Set.of("a"))
+        .withFailures(Optional.of(Text.of("b died; c died")));
   }
 
   private static String claims(RootCause cause, Occasion occasion) {

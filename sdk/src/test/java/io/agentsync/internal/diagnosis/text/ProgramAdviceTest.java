@@ -76,7 +76,11 @@ class ProgramAdviceTest {
 
   @Test
   void aProgramThatMayBeHangingHasToBeStoppedFirst() {
-    assertThat(advice(Busy.TOO_LATE, AfterRestart.UNKNOWN, Occasion.ENDED_BARRIER))
+    assertThat(
+            advice(
+                new Busy(Timing.PASSED, Work.of(LastSign.NONE, Activity.UNKNOWN)),
+                AfterRestart.UNKNOWN,
+                Occasion.ENDED_BARRIER))
         .endsWith("If it is still running, stop it first.");
   }
 
