@@ -50,9 +50,15 @@ public record Symptoms(
                 && known.conditions.contains(Condition.CRASHED));
     return !known.agents.containsAll(agents)
         || (crashOrHang && haveOtherConditionThan(known))
-        || (ownErrors.isEmpty() || known.ownErrors.isEmpty()
-            ? isOtherError(quotedErrors, known.quotedErrors)
-            : isOtherError(ownErrors, known.ownErrors));
+        || haveOtherErrorThan(known);
+  }
+
+  /** A wait's words count only where the agent's own record is missing, as after a cleanup. */
+  private boolean haveOtherErrorThan(Symptoms known) {
+    if (ownErrors.isEmpty() || known.ownErrors.isEmpty()) {
+      return isOtherError(quotedErrors, known.quotedErrors);
+    }
+    return isOtherError(ownErrors, known.ownErrors);
   }
 
   boolean onlyHang() {
