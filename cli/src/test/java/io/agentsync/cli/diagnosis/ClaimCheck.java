@@ -161,12 +161,13 @@ final class ClaimCheck {
   }
 
   /**
-   * A death has no time, and a finished {@code sync} deletes its session. So for 30 seconds, the
-   * calls of an unregistered script look like calls of a killed agent of that name, after a
-   * cleanup.
+   * A death has no time. So for 30 seconds, the calls of an unregistered agent look like calls that
+   * a killed command of that name has made, once their process has ended.
    */
   private boolean mayBeItsKilledPredecessor(PlayedAgent agent) {
-    if (agent.script.style() != Style.SCRIPT || agent.main.call != null) {
+    boolean script = agent.script.style() == Style.SCRIPT && agent.main.call == null;
+    boolean program = agent.script.style() == Style.PLAIN && agent.process().ended;
+    if (!script && !program) {
       return false;
     }
     Instant lastArrival =
@@ -177,6 +178,7 @@ final class ClaimCheck {
             .arrived;
     return played.stream()
         .filter(it -> it.name.equals(agent.name) && it.script.style().isRegistered())
+        .filter(it -> script || it.script.style() == Style.EXEC)
         .anyMatch(it -> it.end == End.KILLED && lastArrival.isBefore(it.endedAt.plusSeconds(30)));
   }
 
