@@ -67,6 +67,12 @@ class GeneratedProgramsTest {
     assertThat(violations).isEmpty();
   }
 
+  /** In this program, the deadlock overlaps a cycle that may still resolve itself. */
+  @Test
+  void aDeadlockOfAnAgentWithTwoWaitsIsAnError() throws Exception {
+    assertThat(violation(150_354, RandomProgram::runs)).isEmpty();
+  }
+
   /** The small size is too small to meet each common fault in each style by chance. */
   @ParameterizedTest
   @MethodSource

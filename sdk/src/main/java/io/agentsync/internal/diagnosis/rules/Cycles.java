@@ -26,6 +26,12 @@ public record Cycles(LastSeenIndex lastSeenIndex, Instant horizon) {
     if (threads.values().stream().allMatch(ExecutingThread.IN_WAIT::equals)) {
       return Proof.ALL_BLOCKED;
     }
+    // An agent with two waits is left out of a cycle, unless it is known to be blocked.
+    for (String agent : cycle.blocked()) {
+      if (waitsOf(agent).size() > 1) {
+        threads.put(agent, threadOf(agent, at, waiting));
+      }
+    }
     // The agents that are at work may not be needed to close a cycle among the others.
     Set<String> working = having(ExecutingThread.ELSEWHERE, threads);
     List<WaitingAgents> waits =
@@ -45,8 +51,7 @@ public record Cycles(LastSeenIndex lastSeenIndex, Instant horizon) {
   }
 
   private ExecutingThread threadOf(String agent, Facts at, List<WaitingAgents> waiting) {
-    List<LastSeen> waits =
-        lastSeenIndex.upTo(agent, horizon).filter(it -> it.isWaitOf(agent, horizon)).toList();
+    List<LastSeen> waits = waitsOf(agent);
     List<String> loose =
         waits.stream().filter(it -> !mayBlock(agent, it, at)).map(LastSeen::syncId).toList();
     if (waiting.stream()
@@ -62,6 +67,10 @@ public record Cycles(LastSeenIndex lastSeenIndex, Instant horizon) {
     boolean background =
         waits.stream().allMatch(it -> it.caller().kind() == Caller.Kind.BACKGROUND_THREAD);
     return sampled.orElse(background ? ExecutingThread.ELSEWHERE : ExecutingThread.UNKNOWN);
+  }
+
+  private List<LastSeen> waitsOf(String agent) {
+    return lastSeenIndex.upTo(agent, horizon).filter(it -> it.isWaitOf(agent, horizon)).toList();
   }
 
   private static boolean mayBlock(String agent, LastSeen wait, Facts at) {
