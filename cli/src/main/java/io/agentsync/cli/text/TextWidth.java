@@ -1,14 +1,22 @@
 package io.agentsync.cli.text;
 
 import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.SafeText;
 import java.util.List;
+import java.util.Optional;
 import org.jline.utils.WCWidth;
 
-/** Measures text in columns of a terminal, where an East Asian character takes two, and cuts it. */
+/**
+ * Measures text in columns of a terminal, where an East Asian character takes two, and cuts it. An
+ * escape of {@link TextEscaper} stands for one character, so it is never cut.
+ */
 public final class TextWidth {
 
   /** Replaces the middle of a text that does not fit. */
   public static final String GAP = "..";
+
+  /** The width of an escape, and so of the widest piece that is never cut. */
+  public static final int OF_ESCAPE = 6;
 
   private static final String ELLIPSIS = "...";
 
@@ -43,7 +51,7 @@ public final class TextWidth {
       }
       i += Character.charCount(c);
     }
-    return text.substring(0, i);
+    return text.substring(0, escapeAround(text, i).orElse(i));
   }
 
   /** Returns the longest end of a text that fits. */
@@ -58,7 +66,17 @@ public final class TextWidth {
       }
       i -= Character.charCount(c);
     }
-    return text.substring(i);
+    return text.substring(escapeAround(text, i).map(start -> start + OF_ESCAPE).orElse(i));
+  }
+
+  /** Returns the start of the escape that a cut before an index would split. */
+  private static Optional<Integer> escapeAround(String text, int cut) {
+    for (int start = Math.max(0, cut - OF_ESCAPE + 1); start < cut; start++) {
+      if (SafeText.hasEscapeAt(text, start)) {
+        return Optional.of(start);
+      }
+    }
+    return Optional.empty();
   }
 
   /** Returns a text without its middle if it does not fit. */

@@ -36,6 +36,12 @@ public final class SafeText {
             it -> Matcher.quoteReplacement(Character.toString(Integer.parseInt(it.group(1), 16))));
   }
 
+  /** Returns whether an escape begins at an index. */
+  public static boolean hasEscapeAt(String shown, int index) {
+    return shown.charAt(index) == '\\'
+        && ESCAPE.matcher(shown).region(index, shown.length()).lookingAt();
+  }
+
   private static String escape(String text, IntPredicate wanted) {
     int start = endOfPrintable(text, 0);
     if (start == text.length()) {

@@ -391,7 +391,9 @@ final class JobStoryText {
   }
 
   private String cut(String text, int columns) {
-    return TextWidth.withoutEnd(style.shown(TextWidth.head(text, columns + 1)), columns);
+    // The text may be huge. What is kept of it must still be too wide, or it would get no ellipsis.
+    String start = TextWidth.head(text, columns + TextWidth.OF_ESCAPE);
+    return TextWidth.withoutEnd(style.shown(start), columns);
   }
 
   private int widest(Stream<String> names) {
