@@ -17,7 +17,6 @@ import io.agentsync.internal.machine.ProcessTable;
 import io.agentsync.internal.registry.ActivityRecord.Queued;
 import io.agentsync.internal.registry.ActivityRecord.Sampled;
 import io.agentsync.internal.registry.AgentLiveness;
-import io.agentsync.internal.registry.AgentProcess;
 import io.agentsync.internal.registry.AgentRecord;
 import io.agentsync.internal.registry.AgentState;
 import io.agentsync.internal.registry.JobAgent;
@@ -32,7 +31,6 @@ import io.agentsync.journal.JournalStore.SessionInfo;
 import io.agentsync.journal.Space;
 import io.agentsync.model.AgentActivity;
 import io.agentsync.model.AgentInfo;
-import io.agentsync.model.AgentStatus;
 import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Moment;
@@ -230,11 +228,11 @@ public final class AgentFacts implements Facts.Registry {
     return sampleBeforeEnd(id, Instant.MAX);
   }
 
-  private Optional<Sampled> sampleBeforeEnd(String id, Instant then) {
+  Optional<Sampled> sampleBeforeEnd(String id, Instant then) {
     return history(id).beforeEnd(then).flatMap(held -> activities(id).sample(id, held, then));
   }
 
-  private ActivityReader activities(String id) {
+  ActivityReader activities(String id) {
     if (all.isExpected(journal(id))) {
       activities.prefetch(List.of(id));
     }
@@ -348,129 +346,6 @@ public final class AgentFacts implements Facts.Registry {
                     it.waitingAt(),
                     isStopped(it)))
         .orElse(List.of());
-  }
-
-  /** Returns whether an agent was killed, and had been sending heartbeats until then. */
-  private boolean wasKilledAfterItsLastHeartbeat(String id) {
-    Registration held = registration(id).orElse(null);
-    return held != null
-        && held.session()
-            .map(it -> !processOf(it).hasEndedItsSession())
-            .orElseGet(() -> held.process().flatMap(AgentProcess::exec).isPresent());
-  }
-
-  /**
-   * Returns the registry as it was. A death has no time unless it was recorded, so an agent also
-   * counts as dead if it has been killed, and has sent no heartbeat since then.
-   *
-   * @param deserted whether no agent was waiting any more, in which case the same goes for every
-   *     agent that is dead now
-   */
-  Facts.Registry asOf(Instant then, boolean deserted) {
-    return new Facts.Registry() {
-      @Override
-      public Optional<AgentInfo> agent(String id) {
-        Optional<AgentInfo> present = AgentFacts.this.agent(id);
-        return isDeadAndUnseen(id) ? present : history(id).agent(id, then, present);
-      }
-
-      private boolean isDeadAndUnseen(String id) {
-        AgentInfo present = AgentFacts.this.agent(id).orElse(null);
-        return present != null
-            && present.liveness() == Liveness.DEAD
-            && present.status() != AgentStatus.ERROR
-            && !present.lastSeen().isAfter(then)
-            && (deserted || wasKilledAfterItsLastHeartbeat(id));
-      }
-
-      @Override
-      public boolean mayHaveDiedLater(String id) {
-        return !deserted
-            && isDeadAndUnseen(id)
-            && registration(id).filter(AgentHistory::showsDeath).isEmpty();
-      }
-
-      @Override
-      public Optional<Instant> firstRegistration(String id) {
-        return AgentFacts.this.firstRegistration(id);
-      }
-
-      @Override
-      public Optional<Registration> registration(String id) {
-        return history(id).last(then);
-      }
-
-      @Override
-      public AgentEnd end(String id) {
-        return history(id).end(then, agent(id).isPresent());
-      }
-
-      @Override
-      public ErrorDetail errorDetail(String id, Instant at) {
-        return history(id).errorDetail(at.isBefore(then) ? at : then);
-      }
-
-      @Override
-      public ErrorDetail printed(String id, Instant at) {
-        return AgentFacts.this.printed(id, at.isBefore(then) ? at : then);
-      }
-
-      @Override
-      public Optional<AgentActivity> activity(String id) {
-        Optional<Registration> held = history(id).registration(then);
-        return agent(id).flatMap(agent -> held.map(it -> activities(id).asOf(then, agent, it)));
-      }
-
-      @Override
-      public List<Moment> moments(String id) {
-        return history(id)
-            .registration(then)
-            .map(held -> activities(id).momentsAsOf(then, id, held))
-            .orElse(List.of());
-      }
-
-      @Override
-      public Optional<Sampled> sample(String id) {
-        return history(id)
-            .registration(then)
-            .flatMap(held -> activities(id).sample(id, held, then));
-      }
-
-      @Override
-      public Optional<Sampled> sampleAtEnd(String id) {
-        return sampleBeforeEnd(id, then);
-      }
-
-      @Override
-      public List<AgentExit> exits(String id) {
-        return AgentFacts.this.exits(id).stream().filter(it -> !it.ended().isAfter(then)).toList();
-      }
-
-      @Override
-      public boolean isPhase(Scope where, String syncId) {
-        return AgentFacts.this.isPhase(where, syncId);
-      }
-
-      @Override
-      public boolean isStopped(AgentInfo agent) {
-        return false;
-      }
-
-      @Override
-      public Set<String> names() {
-        return AgentFacts.this.names();
-      }
-
-      @Override
-      public List<AgentInfo> proposing() {
-        return List.of();
-      }
-
-      @Override
-      public List<Problem> problems() {
-        return AgentFacts.this.problems();
-      }
-    };
   }
 
   /**
@@ -594,7 +469,7 @@ public final class AgentFacts implements Facts.Registry {
     return all.exits(journal(id));
   }
 
-  private AgentHistory history(String id) {
+  AgentHistory history(String id) {
     return all.history(journal(id));
   }
 }

@@ -374,9 +374,7 @@ public final class Diagnoser {
   public RootCauses around(
       JournalName name, Generation wait, TrackRecord past, Optional<Instant> then) {
     Instant horizon = then.orElse(Instant.MAX);
-    // If no one was there to see the deadline, a later cleanup must not lose a death.
-    boolean deserted = wait.end().map(End::wasLate).orElse(true);
-    Facts.Registry registry = then.map(it -> agents.asOf(it, deserted)).orElse(agents);
+    Facts.Registry registry = then.map(it -> registryAt(it, wait)).orElse(agents);
     List<Facts> chain =
         new ArrayList<>(List.of(waiting(name, wait, past, registry, then, Set.of())));
     Set<String> reached = new HashSet<>(Set.of(name.id()));
@@ -396,6 +394,11 @@ public final class Diagnoser {
       }
     }
     return new RootCauses(chain, lastSeenIndex(), horizon);
+  }
+
+  private Facts.Registry registryAt(Instant then, Generation wait) {
+    // If no one was there to see the deadline, a later cleanup must not lose a death.
+    return new EarlierRegistry(agents, then, wait.end().map(End::wasLate).orElse(true));
   }
 
   private List<LastSeen> waitsOf(String agent, Instant horizon) {
