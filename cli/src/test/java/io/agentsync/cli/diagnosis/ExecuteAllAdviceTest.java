@@ -7,8 +7,11 @@ import io.agentsync.AgentSynchronizer;
 import io.agentsync.Agents;
 import io.agentsync.SynchronizedAgent;
 import io.agentsync.cli.testing.Tool;
+import io.agentsync.model.ArrivalStatus;
+import io.agentsync.model.SyncOptions;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -79,6 +82,47 @@ class ExecuteAllAdviceTest {
       assertThatThrownBy(() -> Agents.executeAll(bob))
           .hasMessageContaining("has the right team, run the program again.");
     }
+  }
+
+  @Test
+  void afterAnArrivalWithAFailure_theDiagnosisSaysToRunTheProgramAgain() throws Exception {
+    try (AgentSynchronizer sync = whileAnnIsWaiting()) {
+      assertThat(Agents.executeAll(bob(sync, () -> arriveFailed(sync)))).containsKey("bob");
+
+      assertThat(Tool.in(environment).run("diagnose", "p").out())
+          .contains("Fix the error in bob, then run the program again.")
+          .doesNotContainIgnoringCase("restart");
+    }
+  }
+
+  @Test
+  void aLaterProgramDoesNotChangeTheAdviceForAnEarlierFailure() throws Exception {
+    try (AgentSynchronizer sync = whileAnnIsWaiting()) {
+      arriveFailed(sync);
+      String before = Tool.in(environment).run("diagnose", "p").out();
+      assertThat(Agents.executeAll(bob(sync, () -> "done"))).containsKey("bob");
+
+      assertThat(List.of(before, Tool.in(environment).run("diagnose", "p").out()))
+          .allSatisfy(it -> assertThat(it).contains("restart bob"));
+    }
+  }
+
+  @Test
+  void aMisspelledAgentIsNotRestartedAlone() throws Exception {
+    try (AgentSynchronizer sync = whileAnnIsWaiting()) {
+      Tool tool = Tool.in(environment);
+      tool.run("arrive", "q", "--agent", "cy", "--with", "Bob");
+
+      assertThat(Agents.executeAll(bob(sync, () -> tool.run("diagnose", "q").out())))
+          .asString()
+          .contains("If Bob is right, stop the program")
+          .doesNotContain("restart the other agent");
+    }
+  }
+
+  private static Object arriveFailed(AgentSynchronizer sync) {
+    SyncOptions failed = SyncOptions.builder().status(ArrivalStatus.FAILED).build();
+    return sync.arrive("p", "bob", Set.of("ann"), failed);
   }
 
   private AgentSynchronizer whileAnnIsWaiting() {

@@ -343,6 +343,7 @@ public final class Diagnoser {
    */
   public Optional<Failure> failure(JournalName name, Generation ended, TrackRecord past) {
     return JournalCauses.of(name.id(), ended)
+        .map(cause -> withProgram(cause, name, ended, past))
         .or(
             () ->
                 ended
@@ -350,6 +351,18 @@ public final class Diagnoser {
                     .filter(end -> end.outcome() == SyncOutcome.TIMED_OUT)
                     .flatMap(end -> inHindsight(name, ended, past, end.due())))
         .map(cause -> Failure.of(name.id(), SyncSpaces.scopeOf(name.space()), ended, cause));
+  }
+
+  /** Only a stored cause says whether its agents were running under {@code executeAll}. */
+  private RootCause withProgram(
+      RootCause cause, JournalName name, Generation ended, TrackRecord past) {
+    End end = ended.end().orElseThrow();
+    if (end.cause().isPresent() || cause.agents().isEmpty() || ended instanceof Gather) {
+      return cause;
+    }
+    Facts then =
+        waiting(name, ended, past, registryAt(end.due(), ended), Optional.of(end.due()), Set.of());
+    return cause.togetherIf(then::isExecutedTogether);
   }
 
   /** If a missing agent gave up elsewhere during this wait, what held it up there is the cause. */

@@ -161,7 +161,7 @@ public final class Remedies {
                 Text.format(words, cause.advice().text(), Text.agent(missing.get(0))),
                 new Action.Excuse(target(point), missing.get(0)));
       } else if (reason instanceof MisspeltAgent || reason instanceof SpellingOfWaiter) {
-        remedy = change.afterTypo(cause);
+        remedy = change.afterTypo(cause, point);
       } else {
         continue;
       }

@@ -134,7 +134,7 @@ public record TeamChange(String syncId, long generation, Scope scope, boolean de
   }
 
   /** Returns the advice for an open generation that is waiting for a name that no agent uses. */
-  Advice afterTypo(CauseText cause) {
+  Advice afterTypo(CauseText cause, Facts point) {
     if (cause.cause().reason() instanceof MisspeltAgent it && it.refused()) {
       return cause.advice();
     }
@@ -142,10 +142,18 @@ public record TeamChange(String syncId, long generation, Scope scope, boolean de
       return abort(
           Text.format("%s If %s are the typos,", cause.advice().text(), cause.agents()), "name");
     }
+    String rename =
+        cause.cause().reason() instanceof MisspeltAgent it && point.isExecutedTogether(it.seen())
+            ? "stop the program, give the other agent that name and run the program again"
+            : "restart the other agent under that name";
     return withAbort(
         Text.format(
-            "If %s is right, restart the other agent under that name. Otherwise, correct it, abort %s#%d%s and restart all agents:",
-            cause.agents(), syncId, generation, declared ? ", " + DECLARE.formatted(syncId) : ""));
+            "If %s is right, %s. Otherwise, correct it, abort %s#%d%s and restart all agents:",
+            cause.agents(),
+            rename,
+            syncId,
+            generation,
+            declared ? ", " + DECLARE.formatted(syncId) : ""));
   }
 
   /**
