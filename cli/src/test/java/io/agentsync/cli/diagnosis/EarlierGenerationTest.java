@@ -2,10 +2,12 @@ package io.agentsync.cli.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.testing.AnswerSchema;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.cli.testing.Tool.Ran;
 import java.nio.file.Path;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,6 +66,31 @@ class EarlierGenerationTest {
     desertAfterAFailure();
 
     assertThat(run("diagnose", "p#5").err()).contains("the latest generation is 4");
+  }
+
+  @Test
+  void aFailureIsStillDiagnosedIfTheDesertedGenerationWasDeclared() {
+    declareAfterAFailure();
+    run("arrive", "p", "--agent", "a", "--with", "b", "--after", "3");
+    assertThat(run("withdraw", "p#4", "--agent", "a").code()).isZero();
+
+    assertThat(run("diagnose", "p").out())
+        .contains("READY", "out of credit")
+        .doesNotContain("cleanup");
+  }
+
+  @Test
+  void aDeclarationAloneStartsAfresh() {
+    declareAfterAFailure();
+
+    assertThat(run("diagnose", "p").out()).contains("READY").doesNotContain("out of credit");
+  }
+
+  private void declareAfterAFailure() {
+    assertThat(run("abort", "p", "--reason", "out of credit").code()).isZero();
+    try (AgentSynchronizer sync = AgentSynchronizer.builder().store(directory).build()) {
+      sync.createSyncPoint("p", Set.of("a", "b"));
+    }
   }
 
   private void desertAfterAFailure() {

@@ -22,6 +22,7 @@ import io.agentsync.internal.judge.JobJudge;
 import io.agentsync.internal.judge.JobVerdict;
 import io.agentsync.internal.judge.JobWait;
 import io.agentsync.internal.registry.JobAgent;
+import io.agentsync.internal.syncpoint.Barrier;
 import io.agentsync.internal.syncpoint.DeadlineClock;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Gather;
@@ -290,6 +291,7 @@ public final class Diagnoser {
     List<Explanation> own =
         new ArrayList<>(FailedWaits.explain(failure(subject.decisive()).stream().toList()));
     readyAgain(subject).ifPresent(own::add);
+    own.addAll(beforeDesertion(subject));
     causes.stream().filter(it -> !it.cause().over()).forEach(own::add);
     WaitDiagnosis found =
         Diagnosis.of(
@@ -297,6 +299,19 @@ public final class Diagnoser {
     return !found.healthy() && harmless().contains(subject.name().id())
         ? AbandonedGathers.withoutAlarms(found, inProgram())
         : found;
+  }
+
+  /**
+   * Explains the failure before a declared generation that was deserted (SP-6). No cleanup removes
+   * it.
+   */
+  private List<Explanation> beforeDesertion(Subject subject) {
+    if (!(subject.newest().orElse(null) instanceof Barrier newest
+        && newest.isReadyAfterDesertion())) {
+      return List.of();
+    }
+    return explainEarlier(
+        subject.past().previous().flatMap(it -> failure(Subject.of(subject.name(), it, now))));
   }
 
   private List<Remark> hints(Subject subject) {
@@ -323,12 +338,15 @@ public final class Diagnoser {
    * would act on the newest one instead.
    */
   public WaitDiagnosis diagnoseEarlier(Subject earlier, Audience audience) {
-    List<Explanation> own =
-        FailedWaits.explain(failure(earlier).stream().toList()).stream()
-            .map(Explanation::withoutCommands)
-            .toList();
+    List<Explanation> own = explainEarlier(failure(earlier));
     return Diagnosis.of(
         facts(earlier, false), describe(earlier, audience), own, List.of(), List.of(), audience);
+  }
+
+  private static List<Explanation> explainEarlier(Optional<Failure> failure) {
+    return FailedWaits.explain(failure.stream().toList()).stream()
+        .map(Explanation::withoutCommands)
+        .toList();
   }
 
   private Optional<Failure> failure(Subject subject) {

@@ -16,6 +16,7 @@ import io.agentsync.model.Moment;
 import io.agentsync.model.Names;
 import io.agentsync.model.Straggler;
 import io.agentsync.model.SyncOutcome;
+import io.agentsync.model.SyncState;
 import io.agentsync.model.text.Text;
 import io.agentsync.model.text.WaitKind;
 import java.time.Duration;
@@ -303,6 +304,11 @@ public final class Barrier extends Generation {
 
   /** What is kept of an arrival that its caller has taken back. */
   public record Withdrawal(Moment arrived, Optional<String> session, Caller caller, Moment at) {}
+
+  /** Returns whether it is ready again because its agents have left without giving a cause. */
+  public boolean isReadyAfterDesertion() {
+    return state() == SyncState.READY && !withdrawals.isEmpty() && failedCall == null;
+  }
 
   public Optional<Withdrawal> withdrawalOf(String agent) {
     return Optional.ofNullable(withdrawals.get(agent));
