@@ -13,11 +13,14 @@ import io.agentsync.model.Durability;
 import io.agentsync.model.ManualTime;
 import io.agentsync.model.ProcessEvidence;
 import io.agentsync.model.ThreadEvidence;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -117,6 +120,22 @@ class StalledAgentsTest {
             0);
     sample(false, Optional.of(thread), Optional.empty());
     assertThat(run("explain --run one")).contains(thread.describe());
+  }
+
+  @Test
+  void aHangIsOneError_evenIfOnlyOneOfItsTimeoutsHasAStoredCause() throws IOException {
+    block(ProcessEvidence.Wait.NETWORK);
+    missTheDeadline();
+    Path journal;
+    try (Stream<Path> files = Files.walk(directory)) {
+      journal = files.filter(it -> it.endsWith("p.jsonl")).findFirst().orElseThrow();
+    }
+    String records = Files.readString(journal);
+    assertThat(records).contains("\"observed\"");
+    Files.writeString(
+        journal.resolveSibling("q.jsonl"), records.replace("\"cause\"", "\"unknown\""));
+
+    assertThat(run("diagnose --run one")).contains("p and q timed out", "1 error");
   }
 
   @Test

@@ -9,6 +9,7 @@ import io.agentsync.internal.diagnosis.reason.Guess;
 import io.agentsync.internal.diagnosis.reason.NameList;
 import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.Unexamined;
+import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Canceled;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Outage;
 import io.agentsync.internal.diagnosis.rules.JournalCauses;
@@ -91,6 +92,13 @@ public final class FailedWaits {
               root, same.stream().map(Failure::root).toList(), List.of());
       return new Failure(
           point, scope, due, all, occasion, uncollected, nextAttempt, renewed, withdrawn);
+    }
+
+    /** A record keeps less of a sample, so causes are compared in the form that is stored. */
+    private List<?> key() {
+      boolean sampled = root.reason().work().sample().isPresent();
+      RootCause stored = sampled ? StoredReasons.read(StoredReasons.write(root)) : root;
+      return List.of(stored.key(), root.agents());
     }
 
     boolean gather() {
@@ -186,15 +194,12 @@ public final class FailedWaits {
     for (Failure failure :
         failures.stream().sorted(Comparator.comparing(Failure::withdrawn)).toList()) {
       // A wait that executeAll has ended is part of the failure that has led to it.
-      Failure origin =
-          origins.computeIfAbsent(
-              List.of(failure.root().key(), failure.root().agents()), its -> failure);
+      Failure origin = origins.computeIfAbsent(failure.key(), its -> failure);
       Failure each = failure.withdrawn() ? origin : failure;
       together
           .computeIfAbsent(
               List.of(
-                  each.root().key(),
-                  each.root().agents(),
+                  each.key(),
                   each.point().outcome(),
                   each.occasion(),
                   each.uncollected(),
