@@ -132,11 +132,12 @@ class ExecuteAllLogTest {
   })
   void aFailureIsOneLine(String fault, String words) {
     // Whether a wait lasts long enough to be logged while it is open depends on the machine.
-    assertThat(logOf(fault))
-        .filteredOn(it -> !it.contains("still waiting at"))
-        .singleElement()
-        .asString()
-        .contains(words);
+    List<String> ends =
+        logOf(fault).stream().filter(it -> !it.contains("still waiting at")).toList();
+
+    assertThat(ends).isNotEmpty().allSatisfy(it -> assertThat(it).contains(words));
+    // So does whether some waits end before the cause is known. Those share one more line.
+    assertThat(ends).map(it -> it.contains("no time to look")).doesNotHaveDuplicates();
   }
 
   @Test

@@ -5,10 +5,12 @@ import io.agentsync.internal.diagnosis.FailedWaits.Failure;
 import io.agentsync.internal.diagnosis.GatherOutcomes;
 import io.agentsync.internal.diagnosis.reason.EarlierWait.RunReused;
 import io.agentsync.internal.diagnosis.reason.RootCause;
+import io.agentsync.internal.diagnosis.reason.RunningAgent.Unexamined;
 import io.agentsync.internal.diagnosis.reason.Style;
 import io.agentsync.internal.diagnosis.rules.Interruptions;
 import io.agentsync.internal.diagnosis.rules.JournalCauses;
 import io.agentsync.internal.diagnosis.text.DeadArrivals;
+import io.agentsync.internal.evidence.SharedNews;
 import io.agentsync.internal.evidence.WaitExplainer;
 import io.agentsync.internal.evidence.WaitExplainer.Answer;
 import io.agentsync.internal.evidence.WaitExplainer.Wait;
@@ -388,10 +390,11 @@ public final class WaitCauses {
         && !generation.hasRepeatedArrivals()) {
       return result;
     }
-    Explanation found = causeOf(result, call, state, now).orElse(null);
-    if (found == null) {
+    Explained explained = causeOf(result, call, state, now).orElse(null);
+    if (explained == null) {
       return result;
     }
+    Explanation found = explained.explanation();
     Cause cause = found.cause();
     boolean replay = cause.kind() == CauseKind.RUN_USED_AGAIN;
     // A member logs the attempts that it repeats.
@@ -404,7 +407,7 @@ public final class WaitCauses {
         && !(replay && warnings.isReplayKnown())
         && !repeated
         && !listeners.isMuted(point)
-        && claimEnd(call, result, state, found, now.wall())) {
+        && claimEnd(call, result, state, explained, now.wall())) {
       if (replay) {
         warnings.noteLoggedReplay();
       }
@@ -420,32 +423,47 @@ public final class WaitCauses {
 
   /** Returns whether an agent logs how its wait has ended, for all whose waits have ended alike. */
   private boolean claimEnd(
-      JoinRequest call, SyncResult result, SyncPoint state, Explanation found, Instant now) {
+      JoinRequest call, SyncResult result, SyncPoint state, Explained explained, Instant now) {
+    Explanation found = explained.explanation();
     SyncOutcome outcome = result.outcome();
     Optional<String> opening = state.generation(result.generation()).map(Generation::nonce);
     List<?> end = List.of(point, result.generation(), opening, outcome, found.cause().kind());
     boolean onlyHere =
         result.success() || outcome == SyncOutcome.MISMATCH || outcome == SyncOutcome.ABORTED;
-    return listeners.news().claim(call.agent(), end, now)
-        && (onlyHere || listeners.news().claimCause(point.id(), outcome.name(), found, now));
+    SharedNews shared = listeners.news();
+    if (!shared.claim(call.agent(), end, now)) {
+      return false;
+    }
+    if (explained.unexamined()) {
+      // Many waits that time out together leave no time to look, and each misses another agent.
+      return shared.claim(point.id(), List.of(Unexamined.class, found.scope()), now);
+    }
+    return onlyHere || shared.claimCause(point.id(), outcome.name(), found, now);
   }
 
   /** Returns the error of an arrival that was refused, with the advice. */
   public AgentSyncException explain(RefusedArrival refusal, SyncPoint state, Moment now) {
-    Cause cause = causeOf(refusal.result(), refusal.request(), state, now).orElseThrow().cause();
+    Cause cause =
+        causeOf(refusal.result(), refusal.request(), state, now)
+            .orElseThrow()
+            .explanation()
+            .cause();
     return new AgentSyncException(refusal.getMessage() + ". " + cause.summary().get(1));
   }
 
-  private Optional<Explanation> causeOf(
+  /** The explanation of a result, and whether it only says that there was no time to look. */
+  private record Explained(Explanation explanation, boolean unexamined) {}
+
+  private Optional<Explained> causeOf(
       SyncResult result, @Nullable JoinRequest call, SyncPoint state, Moment now) {
     Scope scope = SyncSpaces.scopeOf(point.space());
-    Function<RootCause, Explanation> ofCall =
-        facts -> FailedWaits.ofCall(facts, result, scope, now.wall());
+    Function<RootCause, Explained> ofCall =
+        facts -> new Explained(FailedWaits.ofCall(facts, result, scope, now.wall()), false);
     if (call != null && result.outcome() == SyncOutcome.MISMATCH) {
       Optional<DeadArrivals> dead = warnings.restarts().metBy(call, state, result.generation());
-      return Optional.of(
-          FailedWaits.ofRefusal(call, result, state, scope, dead, executesTogether, now.wall())
-              .to(audience()));
+      Explanation refusal =
+          FailedWaits.ofRefusal(call, result, state, scope, dead, executesTogether, now.wall());
+      return Optional.of(new Explained(refusal.to(audience()), false));
     }
     Generation ended = state.oldOutcomes().whole(result.generation()).orElse(null);
     if (ended == null || !result.outcome().ofGeneration()) {
@@ -478,7 +496,11 @@ public final class WaitCauses {
             : Optional.empty();
     return cause
         .map(facts -> facts.togetherIf(executesTogether))
-        .map(facts -> Failure.of(point.id(), scope, ended, facts).explanation(pause).to(audience()))
+        .map(
+            facts ->
+                new Explained(
+                    Failure.of(point.id(), scope, ended, facts).explanation(pause).to(audience()),
+                    facts.reason() instanceof Unexamined))
         .or(
             () ->
                 call == null || result.late()
