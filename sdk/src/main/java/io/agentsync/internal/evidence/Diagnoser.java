@@ -11,7 +11,6 @@ import io.agentsync.internal.diagnosis.RootCauses;
 import io.agentsync.internal.diagnosis.SplitGather;
 import io.agentsync.internal.diagnosis.facts.Facts;
 import io.agentsync.internal.diagnosis.facts.TrackRecord;
-import io.agentsync.internal.diagnosis.reason.EarlierWait.GoneOn;
 import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.rules.JournalCauses;
 import io.agentsync.internal.diagnosis.rules.LastSeenIndex;
@@ -32,7 +31,6 @@ import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Moment;
-import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.Audience;
@@ -72,6 +70,7 @@ public final class Diagnoser {
   private final OtherRuns otherRuns;
   private final Moment now;
   private final Map<String, Subject> byId = new HashMap<>();
+  private final Hindsight hindsight = new Hindsight(this);
   private @Nullable LastSeenIndex lastSeenIndex;
   private @Nullable Teams teams;
   private @Nullable JobVerdict verdict;
@@ -362,12 +361,7 @@ public final class Diagnoser {
   public Optional<Failure> failure(JournalName name, Generation ended, TrackRecord past) {
     return JournalCauses.of(name.id(), ended)
         .map(cause -> withProgram(cause, name, ended, past))
-        .or(
-            () ->
-                ended
-                    .end()
-                    .filter(end -> end.outcome() == SyncOutcome.TIMED_OUT)
-                    .flatMap(end -> inHindsight(name, ended, past, end.due())))
+        .or(() -> hindsight.of(name, ended, past))
         .map(cause -> Failure.of(name.id(), SyncSpaces.scopeOf(name.space()), ended, cause));
   }
 
@@ -381,20 +375,6 @@ public final class Diagnoser {
     Facts then =
         waiting(name, ended, past, registryAt(end.due(), ended), Optional.of(end.due()), Set.of());
     return cause.togetherIf(then::isExecutedTogether);
-  }
-
-  /** If a missing agent gave up elsewhere during this wait, what held it up there is the cause. */
-  private Optional<RootCause> inHindsight(
-      JournalName name, Generation ended, TrackRecord past, Instant due) {
-    Optional<RootCause> last = around(name, ended, past, Optional.of(due)).ofFailure(name.id());
-    return last.flatMap(Diagnoser::gaveUpAt)
-        .filter(ended.openedAt().wall()::isBefore)
-        .flatMap(gaveUp -> around(name, ended, past, Optional.of(gaveUp)).ofFailure(name.id()))
-        .or(() -> last);
-  }
-
-  private static Optional<Instant> gaveUpAt(RootCause cause) {
-    return cause.reason() instanceof GoneOn gone ? gone.ended() : Optional.empty();
   }
 
   /**
@@ -415,11 +395,9 @@ public final class Diagnoser {
         for (LastSeen seen : followed.add(agent) ? waitsOf(agent, horizon) : List.<LastSeen>of()) {
           if (chain.size() < LONGEST_CHAIN && reached.add(seen.syncId())) {
             Generation there = seen.generation().orElseThrow();
-            Subject point = Objects.requireNonNull(byId.get(seen.syncId()));
-            TrackRecord before =
-                point.newest().equals(seen.generation()) ? point.past() : TrackRecord.NONE;
+            Subject point = subjectOf(seen);
             Set<String> died = then.isPresent() ? Set.of() : agents.died(there);
-            chain.add(waiting(point.name(), there, before, registry, then, died));
+            chain.add(waiting(point.name(), there, point.before(there), registry, then, died));
           }
         }
       }
@@ -430,6 +408,10 @@ public final class Diagnoser {
   private Facts.Registry registryAt(Instant then, Generation wait) {
     // If no one was there to see the deadline, a later cleanup must not lose a death.
     return new EarlierRegistry(agents, then, wait.end().map(End::wasLate).orElse(true));
+  }
+
+  private Subject subjectOf(LastSeen seen) {
+    return Objects.requireNonNull(byId.get(seen.syncId()));
   }
 
   private List<LastSeen> waitsOf(String agent, Instant horizon) {
@@ -565,7 +547,8 @@ public final class Diagnoser {
           new LastSeenIndex(
               seen(subjects),
               id -> seen(otherRuns.withId(id)),
-              agent -> otherRuns.waitOf(agent, agents, now));
+              agent -> otherRuns.waitOf(agent, agents, now),
+              wait -> hindsight.ofEarlierWait(subjectOf(wait), wait.generation().orElseThrow()));
     }
     return lastSeenIndex;
   }

@@ -130,6 +130,11 @@ public record Subject(
         name, status, Optional.of(generation), TrackRecord.NONE, Map.of(), List.of(), List.of());
   }
 
+  /** Returns what came before one of its generations, which is known only for the newest. */
+  TrackRecord before(Generation generation) {
+    return newest.equals(Optional.of(generation)) ? past : TrackRecord.NONE;
+  }
+
   private static List<SyncStatus> setbacks(
       JournalName name, List<Generation> generations, long shown, Moment now) {
     List<SyncStatus> found = new ArrayList<>();

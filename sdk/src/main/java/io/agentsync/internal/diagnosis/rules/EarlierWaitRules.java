@@ -91,7 +91,9 @@ final class EarlierWaitRules {
         .filter(seen -> agent.present().wasHeldUpUntil(seen.waitedUntil(), own))
         .flatMap(
             seen ->
-                seen.causeOfEnd().filter(it -> !agent.present().isBackFrom(it, seen.waitedUntil())))
+                agent
+                    .causeOfEnd(seen)
+                    .filter(it -> !agent.present().isBackFrom(it, seen.waitedUntil())))
         // That an agent of this wait was missing there explains nothing, except in a deadlock.
         .filter(
             cause ->

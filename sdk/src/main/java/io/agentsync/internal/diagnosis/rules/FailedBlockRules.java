@@ -81,7 +81,10 @@ public final class FailedBlockRules {
             seen ->
                 seen.endBy(agent.horizon())
                     .flatMap(
-                        end -> seen.causeOfEnd().filter(it -> agent.present().stillHolds(it, end))))
+                        end ->
+                            agent
+                                .causeOfEnd(seen)
+                                .filter(it -> agent.present().stillHolds(it, end))))
         .map(Absence::error)
         .or(() -> thrown);
   }

@@ -129,7 +129,10 @@ public final class JournalCauses {
 
   /** Returns the cause of a wait's end, if it lies with agents and so can explain a later wait. */
   public static Optional<RootCause> passedOn(String syncId, Generation ended) {
-    Optional<RootCause> cause = of(syncId, ended);
+    return passedOn(syncId, ended, of(syncId, ended));
+  }
+
+  static Optional<RootCause> passedOn(String syncId, Generation ended, Optional<RootCause> cause) {
     return (ended instanceof Gather
             ? cause.map(it -> it.inGather(syncId))
             : cause.filter(it -> !it.agents().isEmpty()))

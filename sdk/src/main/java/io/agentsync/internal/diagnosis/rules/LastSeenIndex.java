@@ -42,15 +42,16 @@ public final class LastSeenIndex {
   private final Map<String, NavigableMap<Instant, LastSeen>> byTime = new HashMap<>();
   private final Function<String, List<Map<String, LastSeen>>> otherRuns;
   private final Function<String, Optional<WaitInOtherRun>> waitsInOtherRuns;
+  private final Function<LastSeen, Optional<RootCause>> unstoredCauses;
   private final Map<List<?>, Boolean> sharedSessions = new HashMap<>();
   private final Map<List<?>, Optional<LastSeen>> lastWaits = new HashMap<>();
   private @Nullable Spellings spellings;
 
-  /** Creates an index that does not look for an agent's waits in other runs. */
+  /** Creates an index that neither looks for waits in other runs nor reconstructs causes. */
   public LastSeenIndex(
       List<Map<String, LastSeen>> syncPoints,
       Function<String, List<Map<String, LastSeen>>> otherRuns) {
-    this(syncPoints, otherRuns, agent -> Optional.empty());
+    this(syncPoints, otherRuns, agent -> Optional.empty(), seen -> Optional.empty());
   }
 
   /**
@@ -59,11 +60,14 @@ public final class LastSeenIndex {
    * @param syncPoints the last record of each agent at each sync point
    * @param otherRuns reads the same for the sync points of one ID in other runs
    * @param waitsInOtherRuns reads an agent's latest wait in another run
+   * @param unstoredCauses reconstructs the cause of a wait whose journal shows none
    */
   public LastSeenIndex(
       List<Map<String, LastSeen>> syncPoints,
       Function<String, List<Map<String, LastSeen>>> otherRuns,
-      Function<String, Optional<WaitInOtherRun>> waitsInOtherRuns) {
+      Function<String, Optional<WaitInOtherRun>> waitsInOtherRuns,
+      Function<LastSeen, Optional<RootCause>> unstoredCauses) {
+    this.unstoredCauses = unstoredCauses;
     this.waitsInOtherRuns = waitsInOtherRuns;
     this.otherRuns = otherRuns;
     for (Map<String, LastSeen> point : syncPoints) {
@@ -192,6 +196,14 @@ public final class LastSeenIndex {
         });
   }
 
+  /** Returns the cause with which a wait has ended. In a gather, that may be a failed worker. */
+  Optional<RootCause> causeOfEnd(LastSeen wait) {
+    Generation ended = wait.generation().orElseThrow();
+    Optional<RootCause> cause =
+        JournalCauses.of(wait.syncId(), ended).or(() -> unstoredCauses.apply(wait));
+    return JournalCauses.passedOn(wait.syncId(), ended, cause);
+  }
+
   Optional<WaitInOtherRun> waitInOtherRun(String agent) {
     return waitsInOtherRuns.apply(agent);
   }
@@ -256,11 +268,6 @@ public final class LastSeenIndex {
 
     public Instant at() {
       return moment.wall();
-    }
-
-    /** Returns the cause with which its wait ended. In a gather, that may be a failed worker. */
-    Optional<RootCause> causeOfEnd() {
-      return generation.flatMap(it -> JournalCauses.passedOn(syncId, it));
     }
 
     LastSign sign() {

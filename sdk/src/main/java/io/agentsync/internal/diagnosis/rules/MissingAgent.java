@@ -155,6 +155,10 @@ record MissingAgent(
         .filter(seen -> present().includes(seen.generation().orElseThrow()));
   }
 
+  Optional<RootCause> causeOfEnd(LastSeen wait) {
+    return lastSeenIndex.causeOfEnd(wait);
+  }
+
   /** Returns the previous generation, if the agent was in it, and that still says where it is. */
   Optional<Generation> previous() {
     return at.past().previous().filter(it -> it.hasSeen(id) && present().includes(it));
