@@ -15,6 +15,7 @@ import io.agentsync.internal.syncpoint.ResultLimits;
 import io.agentsync.journal.JournalName;
 import io.agentsync.model.Arguments;
 import io.agentsync.model.ErrorDetail;
+import io.agentsync.model.report.Desertion;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.text.Scope;
 import java.util.List;
@@ -93,7 +94,20 @@ public final class LocalAgents {
    * @param listener called on a library thread, which it must not block
    */
   public <T> T tellingCauses(String syncId, Consumer<Explanation> listener, Supplier<T> waiting) {
-    return handle.tellingCauses(context.point(syncId), listener, waiting);
+    return tellingCauses(syncId, listener, any -> {}, waiting);
+  }
+
+  /**
+   * Does the same, and reports the wait if it is given up, even if the code then throws.
+   *
+   * @param givenUp called on this thread, before this method returns
+   */
+  public <T> T tellingCauses(
+      String syncId,
+      Consumer<Explanation> listener,
+      Consumer<Desertion> givenUp,
+      Supplier<T> waiting) {
+    return handle.tellingCauses(context.point(syncId), listener, givenUp, waiting);
   }
 
   /**

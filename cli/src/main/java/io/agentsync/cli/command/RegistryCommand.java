@@ -13,6 +13,7 @@ import io.agentsync.cli.render.BusyStore;
 import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.cli.render.ScopeLabels;
 import io.agentsync.cli.render.ShownAgents;
+import io.agentsync.cli.render.registry.HeldUpAgents;
 import io.agentsync.cli.render.registry.RegistryErrors;
 import io.agentsync.cli.render.registry.RegistryReport;
 import io.agentsync.model.AgentInfo;
@@ -30,6 +31,7 @@ import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.Text;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -151,19 +153,21 @@ final class RegistryCommand extends Subcommand<ExitCode> {
       adviseOn(
           shown.stream().filter(it -> !selection.isOfLibrary(it)).toList(),
           past,
-          found == null ? List.of() : found.teams());
+          Optional.ofNullable(found));
       adviseOnPrograms(selection);
       return call.messages().printProblems(survey.problems());
     }
   }
 
   /** Says what to do about the agents that {@code stats --check} reports. */
-  private void adviseOn(List<AgentEntry> agents, Set<ScopedName> past, List<Team> teams) {
+  private void adviseOn(List<AgentEntry> agents, Set<ScopedName> past, Optional<Survey> store) {
+    List<Team> teams = store.map(Survey::teams).orElse(List.of());
     List<AgentEntry> unhealthy = agents.stream().filter(HealthCheck::isUnhealthy).toList();
     // A few may be what the user is looking for, but no one restarts the agents of many old jobs.
     if (past.size() > BusyStore.EXAMPLES) {
       unhealthy = unhealthy.stream().filter(it -> !past.contains(it.name())).toList();
     }
+    unhealthy = adviseOnHeldUp(unhealthy, store);
     List<AgentEntry> together = unhealthy.stream().filter(AgentEntry::together).toList();
     if (!together.isEmpty()) {
       adviseOnTheirProgram(together);
@@ -195,6 +199,21 @@ final class RegistryCommand extends Subcommand<ExitCode> {
                     call.command(Scope.NONE, "diagnose")));
       }
     }
+  }
+
+  /** Points to what has held up some of the agents, and returns the others. */
+  private List<AgentEntry> adviseOnHeldUp(List<AgentEntry> agents, Optional<Survey> store) {
+    List<HeldUpAgents> groups = store.map(it -> HeldUpAgents.among(agents, it)).orElse(List.of());
+    for (HeldUpAgents group : groups.subList(0, Math.min(groups.size(), BusyStore.EXAMPLES))) {
+      WaitStatus point = group.point();
+      call.messages().printNote(group.advice());
+      call.messages()
+          .printNote(
+              Text.of("  ", call.command(point.scope(), "diagnose", point.status().syncId())));
+    }
+    List<AgentEntry> others = new ArrayList<>(agents);
+    groups.forEach(it -> others.removeAll(it.agents()));
+    return others;
   }
 
   /** An agent under {@code Agents.executeAll} cannot be restarted alone. */

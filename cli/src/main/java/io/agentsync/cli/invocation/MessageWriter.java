@@ -4,6 +4,7 @@ import io.agentsync.AgentSynchronizer;
 import io.agentsync.StoreLocation;
 import io.agentsync.model.Problem;
 import io.agentsync.model.SyncFailedException;
+import io.agentsync.model.report.Desertion;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.PlainAdvice;
 import io.agentsync.model.text.Passwords;
@@ -73,6 +74,15 @@ public final class MessageWriter {
    * Waits at a sync point, and meanwhile prints each new urgent cause, unless {@code -q} is given.
    */
   public <T> T tellingCauses(AgentSynchronizer synchronizer, String syncId, Supplier<T> waiting) {
+    return tellingCauses(synchronizer, syncId, any -> {}, waiting);
+  }
+
+  /** Does the same, and passes the wait on if it is given up. */
+  public <T> T tellingCauses(
+      AgentSynchronizer synchronizer,
+      String syncId,
+      Consumer<Desertion> givenUp,
+      Supplier<T> waiting) {
     Consumer<Explanation> print =
         found -> {
           List<Text> summary = found.summary();
@@ -85,7 +95,7 @@ public final class MessageWriter {
                     summary.get(1)));
           }
         };
-    return synchronizer.admin().localAgents().tellingCauses(syncId, print, waiting);
+    return synchronizer.admin().localAgents().tellingCauses(syncId, print, givenUp, waiting);
   }
 
   /** Returns whether to print progress. */

@@ -12,6 +12,7 @@ import io.agentsync.model.Problem;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.AgentEntry;
+import io.agentsync.model.report.Desertion;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.Survey;
 import io.agentsync.model.report.WaitStatus;
@@ -182,7 +183,9 @@ final class ChangeDetector {
     }
     Set<String> withdrawn = difference(old.arrived(), current.arrived());
     if (!withdrawn.isEmpty()) {
-      Text why = failedCall(wait).map(it -> Text.of(": ", it)).orElse(Text.EMPTY);
+      // The end of a generation has a line of its own, but a declared one does not end.
+      Optional<Text> known = failedCall(wait).or(() -> givenUp(wait).filter(any -> current.open()));
+      Text why = known.map(it -> Text.of(": ", it)).orElse(Text.EMPTY);
       Text words =
           Text.format("%s withdrew (%s)%s", names(withdrawn), ModelFields.arrivals(current), why);
       add(Kind.WITHDREW, wait, withdrawn, words);
@@ -191,6 +194,14 @@ final class ChangeDetector {
 
   private void found(WaitStatus wait) {
     SyncStatus point = wait.status();
+    if (wait.ownDesertion().isPresent()) {
+      add(
+          Kind.FOUND,
+          wait,
+          Set.of(),
+          Text.of(SyncPointMark.of(wait, at).word(point), ": ", givenUp(wait).orElseThrow()));
+      return;
+    }
     Text missing =
         Text.of(
             point.open() ? missing(", waiting for ", wait) : Text.EMPTY,
@@ -227,7 +238,9 @@ final class ChangeDetector {
     } else {
       Text words =
           point.arrived().isEmpty()
-              ? Text.of("declared; waiting for ", names(point.missing()))
+              ? Text.of(
+                  "declared; ",
+                  givenUp(wait).orElse(Text.of("waiting for ", names(point.missing()))))
               : Text.of("opened; ", arrival(point, point.arrived()));
       add(Kind.OPENED, wait, point.arrived(), Text.of(words, unseen(wait, unseen)));
     }
@@ -246,6 +259,18 @@ final class ChangeDetector {
 
   private void ended(WaitStatus wait, long unseen) {
     SyncStatus point = wait.status();
+    if (wait.ownDesertion().isPresent()) {
+      add(
+          Kind.ENDED,
+          wait,
+          Set.of(),
+          Text.of(
+              SyncPointMark.of(wait, at).word(point),
+              ": ",
+              givenUp(wait).orElseThrow(),
+              unseen(wait, unseen)));
+      return;
+    }
     boolean timedOut = point.outcome().equals(Optional.of(SyncOutcome.TIMED_OUT));
     // At a barrier that everyone has left, even those who had arrived count as missing.
     boolean deserted =
@@ -264,6 +289,10 @@ final class ChangeDetector {
             point.actor().map(actor -> Text.of(", by ", Text.agent(actor))).orElse(Text.EMPTY),
             failedCall(wait).or(() -> reason).map(it -> Text.of(": ", it)).orElse(Text.EMPTY));
     add(Kind.ENDED, wait, Set.of(), Text.of(words, unseen(wait, unseen)));
+  }
+
+  private static Optional<Text> givenUp(WaitStatus wait) {
+    return wait.ownDesertion().map(Desertion::wordsWithCause);
   }
 
   /** Returns why {@code executeAll} has ended a wait, which its reason does not say. */

@@ -6,6 +6,7 @@ import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Problem;
 import io.agentsync.model.Proposal;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.Desertion;
 import io.agentsync.model.report.Team;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.report.WaitStatus.Standing;
@@ -49,9 +50,20 @@ public final class ModelFields {
       fields.put("abandoned", true);
     }
     point.gather().ifPresent(it -> fields.put("gather", GatherFields.json(it)));
+    point.desertion().ifPresent(it -> fields.put("desertion", json(it)));
     point.round().ifPresent(it -> fields.put("round", it));
     point.team().ifPresent(it -> fields.put("team", json(it)));
     return fields;
+  }
+
+  private static JsonFields json(Desertion wait) {
+    return new JsonFields()
+        .put("generation", wait.generation())
+        .names("waited", wait.waited().keySet())
+        .names("neverArrived", wait.neverArrived())
+        .seconds("waitedSeconds", wait.lasted())
+        .time("endedAt", Optional.of(wait.endedAt()))
+        .put("cause", wait.cause().map(it -> CauseLines.json(it.cause())));
   }
 
   private static JsonFields json(Team team) {

@@ -274,7 +274,7 @@ class LoopingTeamScreensTest {
     wait.cancel(false);
     SituationMaker.until("the wait ends", () -> !store.synchronizer().getSyncStatus("q").open());
 
-    assertThat(tool.run("stats").out()).contains("No cause for 1 error");
+    assertThat(tool.run("stats").out()).contains("No failure is listed for 1 error");
   }
 
   @Test

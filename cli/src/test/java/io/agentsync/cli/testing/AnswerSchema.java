@@ -25,7 +25,7 @@ public record AnswerSchema(String name) {
 
   public static final Path DIRECTORY = Path.of("..", "docs", "schema").toAbsolutePath().normalize();
 
-  /** The fields that only gathers, jobs and teams have. */
+  /** The fields that only gathers, jobs, teams and deserted waits have. */
   private static final Set<String> OPTIONAL =
       Set.of(
           "dropped",
@@ -41,6 +41,7 @@ public record AnswerSchema(String name) {
           "failingWorkers",
           "round",
           "team",
+          "desertion",
           "crashes");
 
   private static final SchemaRegistry REGISTRY =

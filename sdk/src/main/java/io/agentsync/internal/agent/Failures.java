@@ -4,13 +4,14 @@ import io.agentsync.internal.command.CommandFailure;
 import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.internal.registry.AgentFailure;
 import io.agentsync.internal.sampling.UserFrames;
+import io.agentsync.internal.session.WaitTimeouts;
 import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.SyncFailedException;
 import io.agentsync.model.SyncResult;
+import io.agentsync.model.report.FailureOrigin;
 import io.agentsync.model.text.FreeText;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.Throwables;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -88,7 +89,7 @@ public final class Failures {
             .map(it -> ownPart(thrown, it) + summary(it.result()))
             .orElseGet(() -> Throwables.withRoot(thrown));
     return new AgentFailure(
-        FreeText.toStore(error, LONGEST_TEXT), run, wait.map(SyncResult::syncId), detail(thrown));
+        FreeText.toStore(error, LONGEST_TEXT), run, wait.map(SyncResult::syncId), ofAgent(thrown));
   }
 
   /** Returns the root exception and its place. A failed wait has its own cause instead. */
@@ -103,10 +104,18 @@ public final class Failures {
    * over (R-4).
    */
   static ErrorDetail ofExecution(Throwable thrown) {
+    ErrorDetail detail = ofAgent(thrown);
+    return detail.isEmpty() ? FailureOrigin.failedWait() : detail;
+  }
+
+  private static ErrorDetail ofAgent(Throwable thrown) {
     ErrorDetail detail = detail(thrown);
-    return detail.isEmpty()
-        ? ErrorDetail.stored("", "", false, SyncFailedException.class.getName(), List.of())
-        : detail;
+    return hasGivenUp(thrown) ? FailureOrigin.gaveUp(detail.frames()) : detail;
+  }
+
+  /** Returns whether an exception only says that a wait took too long for its caller. */
+  static boolean hasGivenUp(Throwable thrown) {
+    return WaitTimeouts.includes(Throwables.root(thrown));
   }
 
   /** Returns the class of an exception, and its message unless that repeats the wait's. */

@@ -71,7 +71,11 @@ final class WithdrawalReasons {
       return Optional.empty();
     }
     return switch (failure.kind()) {
-      case OWN -> Optional.of(ofException(failure, context));
+      // The waits know better than the agent that gave up what was holding them up.
+      case OWN ->
+          Failures.hasGivenUp(failure.thrown())
+              ? Optional.empty()
+              : Optional.of(ofException(failure, context));
       case FAILED_WAIT -> Failures.failedWait(failure.thrown()).flatMap(it -> ofWait(it, context));
       case CONSEQUENCE -> Optional.empty();
     };

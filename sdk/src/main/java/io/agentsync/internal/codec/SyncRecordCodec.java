@@ -27,9 +27,12 @@ import io.agentsync.internal.syncpoint.WithdrawalReason;
 import io.agentsync.model.ArrivalStatus;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.InvalidRequestException;
+import io.agentsync.model.Severity;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.text.StoredPayload;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -320,9 +323,22 @@ public final class SyncRecordCodec {
     if ("failure".equals(fields.get("kind"))) {
       return CauseCodec.read(FieldReader.of(fields)).map(WithdrawalReason.Failure::new);
     }
+    if ("gave-up".equals(fields.get("kind"))) {
+      return gaveUp(FieldReader.of(fields));
+    }
     return "restart".equals(fields.get("kind"))
         ? Optional.of(WithdrawalReason.RESTART)
         : Optional.empty();
+  }
+
+  private static Optional<WithdrawalReason> gaveUp(FieldReader in) {
+    try {
+      Severity severity = in.constant("severity", Severity.values(), null);
+      Instant foundAt = Instant.parse(in.optionalText("foundAt").orElse(""));
+      return CauseCodec.read(in).map(it -> new WithdrawalReason.GaveUp(it, severity, foundAt));
+    } catch (DamagedRecordException | DateTimeParseException notUnderstood) {
+      return Optional.empty();
+    }
   }
 
   private static void writeRare(FieldWriter out, SyncRecord record) {
@@ -341,6 +357,10 @@ public final class SyncRecordCodec {
       } else if (it.because().orElse(null) instanceof WithdrawalReason.Failure failure) {
         CauseCodec.write(out.begin("because").put("kind", "failure"), Optional.of(failure.cause()))
             .end();
+      } else if (it.because().orElse(null) instanceof WithdrawalReason.GaveUp known) {
+        out.begin("because").put("kind", "gave-up").put("severity", known.severity().name());
+        out.put("foundAt", known.foundAt().toString());
+        CauseCodec.write(out, Optional.of(known.cause())).end();
       }
       out.at(it.at());
     } else if (record instanceof Excuse it) {

@@ -87,7 +87,7 @@ public record CanceledJob(Cancellation by) {
     Explanation own = explain(List.of(point.status().syncId()));
     List<Participant> participants = facts.participants();
     List<Remark> damage =
-        Remarks.on(facts, audience).filter(AbandonedGathers::isAboutTheStore).toList();
+        Remarks.on(facts, point, audience).filter(AbandonedGathers::isAboutTheStore).toList();
     List<Remark> findings = new ArrayList<>(damage);
     findings.add(
         new Remark(

@@ -18,6 +18,7 @@ import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.Audience;
 import io.agentsync.model.report.CauseWords;
+import io.agentsync.model.report.Desertion;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.Remark;
 import io.agentsync.model.report.WaitDiagnosis;
@@ -48,7 +49,7 @@ public final class Diagnosis {
   /** The remarks that add nothing once the sync point has a cause. */
   private static final Set<String> COVERED_BY_ANY_CAUSE = Set.of("ended-badly", "damaged-records");
 
-  private static final String MISSING = "missing-agents";
+  static final String MISSING = "missing-agents";
 
   private Diagnosis() {}
 
@@ -76,16 +77,18 @@ public final class Diagnosis {
     boolean unused = facts.status().state() == SyncState.READY && facts.gather().isEmpty();
     List<Explanation> shown =
         unused
-            ? RootCauses.beforeFirstArrival(facts)
+            ? RootCauses.beforeFirstArrival(
+                facts, point.ownDesertion().map(it -> it.waited().keySet()).orElse(Set.of()))
             : causes.stream().filter(it -> !hasARemark(it.cause(), point.gather())).toList();
     // Before the first arrival, nothing suggests that an agent is using another store.
     Audience reader = unused ? audience.withoutDescription() : audience;
     List<Remark> ofCauses = shown.stream().map(it -> finding(it, facts, reader)).toList();
-    List<Remark> ofState = state(facts, shown, reader);
+    List<Remark> ofState =
+        point.ownDesertion().isPresent() ? List.of() : state(facts, shown, reader);
     List<Remark> findings =
         merged(
             ofCauses,
-            Stream.of(hints.stream(), Remarks.on(facts, audience), ofState.stream())
+            Stream.of(hints.stream(), Remarks.on(facts, point, audience), ofState.stream())
                 .flatMap(it -> it)
                 .toList());
     if (abandoned) {
@@ -115,13 +118,23 @@ public final class Diagnosis {
       causes = Stream.concat(Stream.of(each.to(audience)), causes.stream()).toList();
       explained.add(GatherRemarks.UNCOLLECTED);
     }
+    Optional<Explanation> givenUp = point.desertion().flatMap(Desertion::cause);
+    if (givenUp.isPresent() && point.ownDesertion().isPresent()) {
+      findings.stream()
+          .filter(
+              it ->
+                  it.severity() == Severity.INFO
+                      && it.code().equals(Remarks.codeOfDesertion(facts)))
+          .forEach(it -> explained.add(it.code()));
+    }
     List<Problem> problems = new ArrayList<>(facts.problems());
     List<Participant> participants = facts.participants();
     problems.addAll(facts.registry().problems());
     return new WaitDiagnosis(
         point,
         participants,
-        causes,
+        // It comes last, and explains no finding that is an alarm.
+        Stream.concat(causes.stream(), givenUp.stream()).toList(),
         findings,
         findings.stream().filter(it -> !explained.contains(it.code())).toList(),
         problems,

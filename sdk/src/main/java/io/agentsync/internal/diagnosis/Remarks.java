@@ -20,12 +20,16 @@ import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.Action;
 import io.agentsync.model.report.Audience;
+import io.agentsync.model.report.Desertion;
+import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.Remark;
+import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Text;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -34,9 +38,12 @@ import org.jspecify.annotations.Nullable;
 /** Findings that do not explain a wait: operator actions, proposals and oddities in the records. */
 final class Remarks {
 
+  private static final String START_MEMBERS =
+      "start the members that have stopped; they continue where the team is";
+
   private Remarks() {}
 
-  static Stream<Remark> on(Facts facts, Audience audience) {
+  static Stream<Remark> on(Facts facts, WaitStatus point, Audience audience) {
     boolean gather = facts.gather().isPresent();
     Stream<Remark> common =
         Stream.of(
@@ -45,7 +52,8 @@ final class Remarks {
                 duplicateAgents(facts),
                 damagedRecords(facts),
                 unreadableRegistry(facts),
-                gather ? null : withdrawn(facts),
+                point.ownDesertion().map(it -> givenUp(facts, it, audience)).orElse(null),
+                gather || point.ownDesertion().isPresent() ? null : withdrawn(facts),
                 gather ? null : forcedThrough(facts),
                 excusedAgents(facts),
                 extendedDeadline(facts),
@@ -194,6 +202,7 @@ final class Remarks {
         Set.of());
   }
 
+  /** Everyone has left without giving up, as when a new start withdraws the old arrivals. */
   private static @Nullable Remark withdrawn(Facts facts) {
     SyncStatus status = facts.status();
     if (status.state() != SyncState.ERROR
@@ -204,12 +213,44 @@ final class Remarks {
     return new Remark(
         "ended-badly",
         Severity.INFO,
-        Text.of("the ", noun(facts), " was aborted: ", Text.quote(reason(status.reason()))),
+        aborted(facts),
         "no agents remained in " + facts.number(),
-        hasRound(facts)
-            ? "start the members that have stopped; they continue where the team is"
-            : "nothing to do; the next arrival opens a new generation",
+        hasRound(facts) ? START_MEMBERS : "nothing to do; the next arrival opens a new generation",
         status.missing());
+  }
+
+  private static Text aborted(Facts facts) {
+    return Text.of(
+        "the ", noun(facts), " was aborted: ", Text.quote(reason(facts.status().reason())));
+  }
+
+  /** A declared generation does not end when it is deserted. */
+  static String codeOfDesertion(Facts facts) {
+    return facts.status().open() ? Diagnosis.MISSING : "ended-badly";
+  }
+
+  private static Remark givenUp(Facts facts, Desertion wait, Audience audience) {
+    Optional<Explanation> cause = wait.cause();
+    return new Remark(
+        codeOfDesertion(facts),
+        Severity.INFO,
+        facts.status().open() ? Text.of("no agent is waiting any more") : aborted(facts),
+        Text.of(
+            wait.wordsWithCause(),
+            cause.map(it -> Text.of("; ", it.words().evidence())).orElse(Text.EMPTY)),
+        cause.map(it -> audience.text(it.advice())).orElseGet(() -> withoutCause(facts, wait)),
+        facts.status().missing());
+  }
+
+  private static Text withoutCause(Facts facts, Desertion wait) {
+    if (hasRound(facts)) {
+      return Text.of(START_MEMBERS);
+    }
+    return wait.neverArrived().isEmpty()
+        ? Text.of("start the agents closer together, or let them wait longer")
+        : Text.format(
+            "no cause is on record; if the next wait is stuck too, run diagnose while it lasts to see what is holding up %s",
+            Text.agents(wait.neverArrived()));
   }
 
   private static @Nullable Remark forcedThrough(Facts facts) {

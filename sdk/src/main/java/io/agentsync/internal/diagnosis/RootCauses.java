@@ -146,6 +146,11 @@ public final class RootCauses {
                     : absent.scriptBehind(point(syncId)).map(cause::hinting).orElse(cause));
   }
 
+  /** Returns the cause for a caller that gives up a wait at this moment. */
+  public Optional<KnownCause> ofGivingUp(String syncId) {
+    return new GivingUp(point(syncId), this::point, absent).cause(rootsAt(syncId, false).toList());
+  }
+
   /** Lets the deadline name the cause, if nothing else is wrong. */
   private static RootCause at(Timing timing, Root root) {
     RootCause cause = root.cause();
@@ -277,12 +282,24 @@ public final class RootCauses {
                         .flatMap(ProgressRules::turningPoints)));
   }
 
-  /** Returns what would hold up the first agent at a sync point that is ready. */
-  static List<Explanation> beforeFirstArrival(Facts ready) {
+  /**
+   * Returns what would hold up the first agent at a sync point that is ready.
+   *
+   * @param gaveUp the agents that have deserted it. Neither they nor a stop are a problem then.
+   */
+  static List<Explanation> beforeFirstArrival(Facts ready, Set<String> gaveUp) {
     RootCauses found =
         new RootCauses(List.of(ready), new LastSeenIndex(List.of(), id -> List.of()), Instant.MAX);
+    List<WaitRoot> missing =
+        ready.status().missing().stream()
+            .filter(it -> !gaveUp.contains(it) || found.absent.hasFailedItself(it, ready))
+            .map(it -> missingAt(ready.status(), it))
+            .toList();
     return worstFirst(
-        found.absentees(eachMissing(ready.status()), false).stream().map(found::cause).toList(),
+        found.absentees(missing, false).stream()
+            .filter(it -> gaveUp.isEmpty() || KnownCause.stopIn(it.cause()).isEmpty())
+            .map(found::cause)
+            .toList(),
         ready.now());
   }
 

@@ -285,7 +285,12 @@ public final class RelatedSyncPoints {
   public boolean readRest(Space space) {
     List<JournalName> all = List.copyOf(list(space));
     read(all, MOST_SEARCHED_BYTES);
-    return known.keySet().containsAll(all);
+    return hasAll(space);
+  }
+
+  /** Returns whether {@link #in} returns all sync points of a space, without reading any. */
+  boolean hasAll(Space space) {
+    return known.keySet().containsAll(list(space));
   }
 
   /** Reads what {@link #in} returns, for many spaces at once. */

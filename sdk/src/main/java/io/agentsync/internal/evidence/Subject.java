@@ -1,6 +1,7 @@
 package io.agentsync.internal.evidence;
 
 import io.agentsync.internal.diagnosis.CanceledJob;
+import io.agentsync.internal.diagnosis.Desertions;
 import io.agentsync.internal.diagnosis.GatherOutcomes;
 import io.agentsync.internal.diagnosis.LostLead;
 import io.agentsync.internal.diagnosis.facts.TrackRecord;
@@ -241,7 +242,11 @@ public record Subject(
         setbacks,
         newest.flatMap(Generation::asPhase).map(PhaseAttempt::status),
         Optional.empty(),
-        Sleeps.between(startAndLastChange(), now));
+        Sleeps.between(startAndLastChange(), now),
+        deserted
+            .or(() -> newest)
+            .flatMap(it -> Desertions.of(name.id(), scope(), it))
+            .map(it -> it.to(audience)));
   }
 
   private List<Moment> startAndLastChange() {

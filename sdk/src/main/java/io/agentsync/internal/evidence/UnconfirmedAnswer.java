@@ -52,7 +52,7 @@ record UnconfirmedAnswer(
         .toList();
   }
 
-  private static boolean isNeverSeen(CauseKind kind) {
+  static boolean isNeverSeen(CauseKind kind) {
     return CauseTraits.of(kind).is(Trait.NEVER_SEEN);
   }
 }

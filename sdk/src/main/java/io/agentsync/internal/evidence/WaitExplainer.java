@@ -1,6 +1,7 @@
 package io.agentsync.internal.evidence;
 
 import io.agentsync.internal.diagnosis.FailedWaits.Failure;
+import io.agentsync.internal.diagnosis.KnownCause;
 import io.agentsync.internal.diagnosis.RootCauses;
 import io.agentsync.internal.diagnosis.facts.Facts;
 import io.agentsync.internal.diagnosis.reason.RootCause;
@@ -138,6 +139,7 @@ public final class WaitExplainer {
    * @param explanations what to report to its agents
    * @param ofFailure what to store if it fails; empty if that is not certain
    * @param ofWorkers in a gather, what to store about each missing worker
+   * @param ofGivingUp what to store if a caller gives up; empty if that is not certain
    */
   public record Answer(
       Wait about,
@@ -145,7 +147,8 @@ public final class WaitExplainer {
       Instant validUntil,
       List<Explanation> explanations,
       Optional<RootCause> ofFailure,
-      Map<String, RootCause> ofWorkers) {
+      Map<String, RootCause> ofWorkers,
+      Optional<KnownCause> ofGivingUp) {
 
     public List<Cause> news() {
       return Explanation.causes(explanations);
@@ -160,7 +163,14 @@ public final class WaitExplainer {
     Answer with(List<Explanation> otherNews, Predicate<RootCause> certain) {
       Map<String, RootCause> workers = new TreeMap<>(ofWorkers);
       workers.values().removeIf(certain.negate());
-      return new Answer(about, at, validUntil, otherNews, ofFailure.filter(certain), workers);
+      return new Answer(
+          about, at, validUntil, otherNews, ofFailure.filter(certain), workers, ofGivingUp);
+    }
+
+    /** Returns an answer that has a cause for giving up only if that is certain. */
+    Answer givingUpIf(Predicate<KnownCause> certain) {
+      return new Answer(
+          about, at, validUntil, explanations, ofFailure, ofWorkers, ofGivingUp.filter(certain));
     }
   }
 
@@ -282,6 +292,7 @@ public final class WaitExplainer {
         return;
       }
       answers.clear();
+      boolean rested = isRested();
       boolean current = refreshIfDue(due);
       List<UnconfirmedAnswer> unconfirmed = findCauses(due, current);
       if (!current && unconfirmed.stream().anyMatch(UnconfirmedAnswer::hasNews)) {
@@ -297,7 +308,8 @@ public final class WaitExplainer {
       }
       Function<Space, WaitEvidence> afterwards = WaitEvidence.fresh(store, toConfirm);
       for (UnconfirmedAnswer tentative : unconfirmed) {
-        deliver(tentative, afterwards.apply(tentative.space()), current);
+        boolean seesAll = (current || rested) && related.hasAll(tentative.space());
+        deliver(tentative, afterwards.apply(tentative.space()), current, seesAll);
       }
       cost = related.cost();
       listed = related.listed();
@@ -340,8 +352,11 @@ public final class WaitExplainer {
 
   /** Returns whether a sync point may have changed, and the thread has rested enough. */
   private boolean isWorthChecking() {
-    return restedAt - System.nanoTime() <= CHECKS_AHEAD * REST_NANOS * listed
-        && (version.isEmpty() || !version.equals(readVersion()));
+    return isRested() && (version.isEmpty() || !version.equals(readVersion()));
+  }
+
+  private boolean isRested() {
+    return restedAt - System.nanoTime() <= CHECKS_AHEAD * REST_NANOS * listed;
   }
 
   private OptionalLong readVersion() {
@@ -446,7 +461,8 @@ public final class WaitExplainer {
                 now.wall(),
                 List.of(),
                 causes.ofFailure(point.name().id()),
-                WorkerEvidence.ofWorkers(point, causes));
+                WorkerEvidence.ofWorkers(point, causes),
+                Optional.empty());
         found.put(wait.point(), all.with(List.of(), WaitExplainer::isSelfContained));
       }
     }
@@ -490,8 +506,10 @@ public final class WaitExplainer {
    *
    * @param after the waits as that read has found them
    * @param current whether the view was read after the request was made
+   * @param seesAll whether the view can show that an agent was never seen
    */
-  private void deliver(UnconfirmedAnswer tentative, WaitEvidence after, boolean current) {
+  private void deliver(
+      UnconfirmedAnswer tentative, WaitEvidence after, boolean current, boolean seesAll) {
     CauseRequest request = tentative.request();
     Answer found = tentative.answer();
     // The worker itself checks that the wait that it ends is still the same.
@@ -510,7 +528,10 @@ public final class WaitExplainer {
         JournalCauses.of(found.about().point().id(), tentative.generation()).isPresent()
             || (confirmed && current && request.end().isPresent());
     Answer answer =
-        found.with(news, cause -> certain || (confirmed && !inHindsight && isSelfContained(cause)));
+        found
+            .with(news, cause -> certain || (confirmed && !inHindsight && isSelfContained(cause)))
+            .givingUpIf(
+                it -> confirmed && (seesAll || !UnconfirmedAnswer.isNeverSeen(it.cause().kind())));
     if (confirmed && request.end().isEmpty()) {
       answers.put(answer.about(), answer);
     }
@@ -536,7 +557,8 @@ public final class WaitExplainer {
           Instant.MAX,
           List.of(),
           diagnoser.failure(point.name(), generation, point.past()).map(Failure::root),
-          Map.of());
+          Map.of(),
+          Optional.empty());
     }
     Optional<Instant> past = end.filter(any -> isPast(end, now));
     RootCauses causes = diagnoser.around(point.name(), generation, point.past(), past);
@@ -564,6 +586,12 @@ public final class WaitExplainer {
     }
     List<Explanation> news = past.isPresent() ? List.of() : causes.news(point.name().id());
     return new Answer(
-        wait, now, validUntil, news, ofFailure, WorkerEvidence.ofWorkers(point, causes));
+        wait,
+        now,
+        validUntil,
+        news,
+        ofFailure,
+        WorkerEvidence.ofWorkers(point, causes),
+        end.isEmpty() ? causes.ofGivingUp(point.name().id()) : Optional.empty());
   }
 }

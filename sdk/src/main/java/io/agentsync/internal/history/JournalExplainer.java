@@ -3,8 +3,10 @@ package io.agentsync.internal.history;
 import static io.agentsync.internal.history.RecordExplainer.list;
 import static io.agentsync.internal.history.RecordExplainer.listOr;
 
+import io.agentsync.internal.diagnosis.Desertions;
 import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.internal.history.RecordExplainer.Explanation;
+import io.agentsync.internal.syncpoint.Barrier;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherRecord;
@@ -30,8 +32,10 @@ import io.agentsync.model.Moment;
 import io.agentsync.model.Problem;
 import io.agentsync.model.StoryLine;
 import io.agentsync.model.SyncOutcome;
+import io.agentsync.model.report.Desertion;
 import io.agentsync.model.report.Story;
 import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.Text;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -40,6 +44,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,14 +58,15 @@ public final class JournalExplainer {
       List.of(new JournalTranscript.Written(SyncRecord.Head.FIRST));
 
   private final SyncPoint point = new SyncPoint();
-  private final RecordExplainer records = new RecordExplainer(point);
+  private final RecordExplainer records;
   private final Map<Long, Moment> firstArrivals = new HashMap<>();
   private final List<Story.Line> lines = new ArrayList<>();
   private final Set<Long> renewed = new HashSet<>();
   private final Map<String, String> names;
   private boolean closed;
 
-  private JournalExplainer(JournalTranscript journal) {
+  private JournalExplainer(JournalTranscript journal, Scope scope) {
+    this.records = new RecordExplainer(point, scope);
     this.names = currentNames(journal);
   }
 
@@ -77,7 +83,7 @@ public final class JournalExplainer {
   }
 
   /** Returns one line for each record, one for each end, and one if a generation is open. */
-  public static List<Story.Line> explain(JournalTranscript journal, Moment now) {
+  public static List<Story.Line> explain(JournalTranscript journal, Scope scope, Moment now) {
     if (!journal.counts() && journal.lines().equals(ONLY_A_HEAD)) {
       return List.of(remark("removed", "removed the sync point"));
     }
@@ -88,7 +94,7 @@ public final class JournalExplainer {
               "ignored %s (%s): it was written by a process that had not noticed that the sync point was removed"
                   .formatted(journal.place(), Phrases.count(journal.lines().size(), "record"))));
     }
-    JournalExplainer explainer = new JournalExplainer(journal);
+    JournalExplainer explainer = new JournalExplainer(journal, scope);
     for (JournalTranscript.Line line : journal.lines()) {
       if (line instanceof JournalTranscript.Written written) {
         explainer.explainWithEnd(written.record());
@@ -222,8 +228,17 @@ public final class JournalExplainer {
   }
 
   private static Text outcome(Generation generation, End end) {
-    Text arrived = Text.of(listOr("no agent", generation.arrived()), " arrived");
-    Set<String> missing = generation.missing();
+    Optional<Text> givenUp = givenUp(generation);
+    if (givenUp.isPresent()) {
+      return Text.of(Text.quote(end.reason().orElse("")), "; ", givenUp.get());
+    }
+    Set<String> came = new TreeSet<>(generation.arrived());
+    Set<String> missing = new TreeSet<>(generation.missing());
+    if (generation instanceof Barrier barrier && barrier.isSuperseded()) {
+      barrier.supersededArrivals().forEach(it -> came.add(it.agent()));
+      missing.removeAll(came);
+    }
+    Text arrived = Text.of(listOr("no agent", came), " arrived");
     Text reason =
         end.reason()
             .filter(given -> end.outcome() != SyncOutcome.TIMED_OUT)
@@ -239,11 +254,17 @@ public final class JournalExplainer {
         : Text.of(arrived, absent, reason);
   }
 
+  private static Optional<Text> givenUp(Generation generation) {
+    return Desertions.of("", Scope.NONE, generation).map(Desertion::words);
+  }
+
   private void explainOpen(Generation open, Moment now) {
     Text meaning =
         open instanceof Gather gather
             ? GatherExplainer.stillOpen(gather)
-            : Text.format("still open, %s missing", listOr("no agent", open.missing()));
+            : givenUp(open)
+                .map(it -> Text.of("ready again; ", it))
+                .orElse(Text.format("still open, %s missing", listOr("no agent", open.missing())));
     add("open", open.number(), null, now, Explanation.effect(meaning));
   }
 }

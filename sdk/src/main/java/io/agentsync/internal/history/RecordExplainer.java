@@ -4,6 +4,7 @@ import static io.agentsync.internal.history.RecordExplainer.Explanation.effect;
 import static io.agentsync.internal.history.RecordExplainer.Explanation.ignored;
 import static io.agentsync.model.text.Phrases.time;
 
+import io.agentsync.internal.diagnosis.Desertions;
 import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.internal.diagnosis.text.CauseText;
 import io.agentsync.internal.syncpoint.CompletionRule;
@@ -42,7 +43,7 @@ import java.util.function.Function;
  * Explains single records: what each of them did, or why it was ignored. Applies each record to the
  * {@link SyncPoint} and compares the state before and after.
  */
-record RecordExplainer(SyncPoint point) {
+record RecordExplainer(SyncPoint point, Scope scope) {
 
   /**
    * What a record did.
@@ -203,19 +204,21 @@ record RecordExplainer(SyncPoint point) {
           new CauseText(
               StoredReasons.read(failure.cause()),
               Severity.ERROR,
-              Scope.NONE,
+              scope,
               record.at().wall(),
               CauseText.Occasion.ENDED_BARRIER);
       return effect(Text.of("withdrawn by executeAll, because ", cause.message()));
     }
     if (arrived) {
+      Generation left = generation.orElseThrow();
       return effect(
-          generation
-              .map(
-                  it ->
-                      "withdrew, leaving %d of %d"
-                          .formatted(it.arrived().size(), it.spec().required().size()))
-              .orElse("withdrew"));
+          Text.format(
+              "withdrew, leaving %s of %s%s",
+              left.arrived().size(),
+              left.spec().required().size(),
+              record.because().orElse(null) instanceof WithdrawalReason.GaveUp known
+                  ? Text.of("; ", Desertions.inWords(known, scope))
+                  : ""));
     }
     return point.fate(record.claim(), record.generation()) == ArrivalFate.WITHDRAWN
         ? effect("withdrew an arrival that is not in the journal yet")

@@ -6,6 +6,7 @@ import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.JournalTranscript;
 import io.agentsync.internal.syncpoint.SyncPoint;
+import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.model.Moment;
 import io.agentsync.model.SyncStory;
@@ -47,7 +48,12 @@ final class WaitStory {
       }
     }
     List<Story.Line> lines = new ArrayList<>();
-    history.journals().forEach(journal -> lines.addAll(JournalExplainer.explain(journal, now)));
+    history
+        .journals()
+        .forEach(
+            journal ->
+                lines.addAll(
+                    JournalExplainer.explain(journal, SyncSpaces.scopeOf(name.space()), now)));
     history.unreadable().forEach(problem -> lines.add(JournalExplainer.unreadable(problem)));
     Optional<Generation> newest = history.newest().flatMap(reading -> reading.state().newest());
     List<WaitHistory.Failed> failed = failures.take();

@@ -10,7 +10,7 @@ import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Moment;
 import io.agentsync.model.Proposal;
-import io.agentsync.model.SyncFailedException;
+import io.agentsync.model.report.FailureOrigin;
 import java.util.Optional;
 
 /**
@@ -225,6 +225,6 @@ public record Registration(
 
   /** Returns whether an execution outside a job has thrown only because its own wait had failed. */
   public boolean hasPassedOn() {
-    return detail.rootException().equals(Optional.of(SyncFailedException.class.getName()));
+    return FailureOrigin.of(detail) == FailureOrigin.FAILED_WAIT;
   }
 }

@@ -9,6 +9,7 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -30,6 +31,9 @@ class AwaitedFuture<T> extends CompletableFuture<T> implements Threads.Wait {
 
   private final @Nullable AwaitedFuture<?> source;
 
+  /** The future that holds this one up: its source, or the second future of a composition. */
+  private volatile @Nullable AwaitedFuture<?> awaited;
+
   /** The threads that are blocked here. The first one needs no heap. */
   private final List<Thread> threads = Collections.synchronizedList(new ArrayList<>(1));
 
@@ -47,6 +51,21 @@ class AwaitedFuture<T> extends CompletableFuture<T> implements Threads.Wait {
    */
   AwaitedFuture(@Nullable AwaitedFuture<?> source) {
     this.source = source;
+  }
+
+  /** Says what this future is waiting for, if it stands for a wait that is not over. */
+  Optional<String> stillWaiting() {
+    return Optional.empty();
+  }
+
+  /** A polling loop calls this all the time, so it takes no lock of a worker and reads nothing. */
+  private TimeoutException timedOut() {
+    AwaitedFuture<?> first = this;
+    Set<AwaitedFuture<?>> seen = new HashSet<>();
+    for (AwaitedFuture<?> next = awaited; next != null && seen.add(next); next = next.awaited) {
+      first = next;
+    }
+    return first.stillWaiting().map(WaitTimeouts::create).orElseGet(TimeoutException::new);
   }
 
   /** Blocks for at most the given number of nanoseconds; returns whether the future is done. */
@@ -79,7 +98,7 @@ class AwaitedFuture<T> extends CompletableFuture<T> implements Threads.Wait {
     timed.putIfAbsent(Thread.currentThread(), Use.TIMED);
     if (!blockOrCancel(unit.toNanos(timeout))) {
       timed.put(Thread.currentThread(), Use.POLLING);
-      throw new TimeoutException();
+      throw timedOut();
     }
     return super.get();
   }
@@ -105,12 +124,12 @@ class AwaitedFuture<T> extends CompletableFuture<T> implements Threads.Wait {
 
   @Override
   public final CompletableFuture<T> orTimeout(long timeout, TimeUnit unit) {
-    return after(timeout, unit, this::completeExceptionally);
+    return after(timeout, unit, () -> completeExceptionally(timedOut()));
   }
 
   @Override
   public final CompletableFuture<T> completeOnTimeout(T value, long timeout, TimeUnit unit) {
-    return after(timeout, unit, late -> complete(value));
+    return after(timeout, unit, () -> complete(value));
   }
 
   @Override
@@ -240,20 +259,22 @@ class AwaitedFuture<T> extends CompletableFuture<T> implements Threads.Wait {
         .minimalCompletionStage()
         .thenAccept(
             stage -> {
-              if (stage instanceof AwaitedFuture<?> awaited
+              if (stage instanceof AwaitedFuture<?> later
                   && composed instanceof AwaitedFuture<?> waiting) {
-                awaited.awaitedBy(waiting);
+                later.awaitedBy(waiting);
               }
             });
     return composed;
   }
 
   private void awaitedBy(AwaitedFuture<?> next) {
+    next.awaited = this;
     derivedFutures().add(next);
     next.minimalCompletionStage().whenComplete((value, failure) -> stoppedWaiting(next));
   }
 
   private void stoppedWaiting(AwaitedFuture<?> next) {
+    next.awaited = null;
     Set<AwaitedFuture<?>> futures = derivedFutures();
     futures.remove(next);
     if (futures.isEmpty() && threads.isEmpty()) {
@@ -316,13 +337,15 @@ class AwaitedFuture<T> extends CompletableFuture<T> implements Threads.Wait {
 
   /** Uses a copy: Java's timer is a derived future itself, and would count as waiting. */
   @SuppressWarnings("FutureReturnValueIgnored") // The callback completes this future.
-  private CompletableFuture<T> after(long timeout, TimeUnit unit, Consumer<Throwable> completion) {
+  private CompletableFuture<T> after(long timeout, TimeUnit unit, Runnable completion) {
     copy()
         .orTimeout(timeout, unit)
         .exceptionallyAsync(
             // Withdrawing writes to the store, and the JVM has one thread for all its timers.
             failure -> {
-              completion.accept(failure);
+              if (!isDone()) {
+                completion.run();
+              }
               return null;
             });
     return this;

@@ -81,7 +81,15 @@ public record LeadCall(
       SyncPointWorker worker,
       StoreHandle owner,
       Function<Optional<Answer>, T> finish) {
-    CompletableFuture<T> future = new AwaitedFuture<>(null);
+    CompletableFuture<T> future =
+        new AwaitedFuture<>(null) {
+          @Override
+          Optional<String> stillWaiting() {
+            return isDone() || !worker.isAwaited()
+                ? Optional.empty()
+                : Optional.of(worker.stillWaiting());
+          }
+        };
     Steps steps = new Steps(future, executor);
     LeadWait wait =
         new LeadWait(

@@ -144,6 +144,12 @@ final class OngoingWork {
     }
   }
 
+  /** Returns how long ago the JVM began to exit; zero if it has not. */
+  Duration exitingFor() {
+    OptionalLong start = exitBegan;
+    return start.isPresent() ? Duration.ofNanos(ticker.nanos() - start.getAsLong()) : Duration.ZERO;
+  }
+
   /** Returns whether the JVM is exiting. */
   boolean isExiting() {
     return exiting;

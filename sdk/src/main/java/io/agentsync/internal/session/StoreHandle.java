@@ -13,6 +13,7 @@ import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Moment;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.TimeSource;
+import io.agentsync.model.report.Desertion;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.text.Payloads;
 import io.agentsync.model.text.Scope;
@@ -239,9 +240,14 @@ public final class StoreHandle implements OngoingWork.Owner {
   /**
    * Runs code that waits at a sync point, and passes the new causes of this process's waits there
    * to a listener. Does not begin a session, so a call that is refused creates no store.
+   *
+   * @param givenUp receives the wait afterward, if it was given up
    */
   public <T> T tellingCauses(
-      JournalName point, Consumer<Explanation> listener, Supplier<T> waiting) {
+      JournalName point,
+      Consumer<Explanation> listener,
+      Consumer<Desertion> givenUp,
+      Supplier<T> waiting) {
     ToldCauses own = new ToldCauses(point, listener);
     causeListeners.add(own);
     present().ifPresent(begun -> begun.causeListeners().addAll(List.of(own)));
@@ -250,6 +256,7 @@ public final class StoreHandle implements OngoingWork.Owner {
     } finally {
       causeListeners.remove(own);
       Optional.ofNullable(session).ifPresent(begun -> begun.causeListeners().remove(own));
+      own.givenUp().ifPresent(givenUp);
     }
   }
 

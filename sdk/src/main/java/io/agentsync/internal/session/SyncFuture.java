@@ -233,6 +233,16 @@ public final class SyncFuture extends AwaitedFuture<SyncResult>
   }
 
   @Override
+  public Duration stoppingFor() {
+    return context.work().exitingFor();
+  }
+
+  @Override
+  Optional<String> stillWaiting() {
+    return isSettled() ? Optional.empty() : Optional.of(worker.stillWaiting());
+  }
+
+  @Override
   public boolean mayReturn(SyncResult result) {
     // Where some are missing, or any agents will do, the others need not wait for this one.
     return caller != null

@@ -22,7 +22,6 @@ import io.agentsync.model.text.WaitKind;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -55,6 +54,10 @@ public final class Barrier extends Generation {
   private boolean deserted;
   private boolean superseded;
   private @Nullable FailedCall failedCall;
+  private @Nullable GivenUpWaits givenUp;
+
+  /** The arrivals of the failed call, once it has ended this generation. */
+  private @Nullable Claims ofFailedCall;
 
   /** Creates the generation that comes next at a sync point. */
   Barrier(SyncPoint point, String nonce, Spec spec, boolean declared, Moment openedAt) {
@@ -87,9 +90,18 @@ public final class Barrier extends Generation {
       if (failedCall != null && failedCall.isRetriedBy(record.agent())) {
         failedCall = null;
       }
+      noteReturn(record);
       attempt.note(record, view);
       deadlines.arrived(record);
       applyRule(record.op(), record.at(), Optional.empty());
+    }
+  }
+
+  private void noteReturn(Arrive arrival) {
+    if (givenUp != null && claims.inOrder().size() == 1 && givenUp.areOverAt(arrival)) {
+      givenUp = null;
+    } else if (givenUp != null) {
+      givenUp.noteArrival(arrival.agent());
     }
   }
 
@@ -140,16 +152,25 @@ public final class Barrier extends Generation {
     if (superseded) {
       supersededArrivals.put(withdrawn.op(), withdrawn);
       failedCall = null;
+      givenUp = null;
       return;
     }
-    withdrawals.put(
-        withdrawn.agent(),
-        new Withdrawal(withdrawn.at(), withdrawn.session(), withdrawn.caller(), record.at()));
+    Withdrawal withdrawal =
+        new Withdrawal(withdrawn.at(), withdrawn.session(), withdrawn.caller(), record.at());
+    Withdrawal earlier = withdrawals.put(withdrawn.agent(), withdrawal);
     if (record.because().orElse(null) instanceof WithdrawalReason.Failure failure) {
       if (failedCall == null || !failedCall.cause().equals(failure.cause())) {
         failedCall = new FailedCall(failure.cause(), record.at());
       }
       failedCall.add(withdrawn);
+      return;
+    }
+    givenUp = givenUp == null ? new GivenUpWaits(record.at()) : givenUp;
+    givenUp.add(withdrawn.agent(), withdrawal, Optional.ofNullable(earlier));
+    if (record.because().orElse(null) instanceof WithdrawalReason.GaveUp known) {
+      Set<String> others = new HashSet<>(missing());
+      others.remove(withdrawn.agent());
+      givenUp.explain(known, others);
     }
   }
 
@@ -159,10 +180,7 @@ public final class Barrier extends Generation {
    */
   private void endWith(FailedCall call, Withdraw last) {
     deserted = true;
-    finalPayloads = Map.of();
-    call.arrivals().stream()
-        .sorted(Comparator.comparing(it -> it.at().wall()))
-        .forEach(claims::add);
+    ofFailedCall = call.arrivals();
     end =
         new End(
             SyncOutcome.ABORTED,
@@ -255,8 +273,13 @@ public final class Barrier extends Generation {
   }
 
   @Override
+  Claims reported() {
+    return ofFailedCall == null ? claims : ofFailedCall;
+  }
+
+  @Override
   public Set<String> arrived() {
-    Set<String> arrived = claims.agents();
+    Set<String> arrived = reported().agents();
     return arrived.size() == spec.required().size() ? spec.required() : Names.sorted(arrived);
   }
 
@@ -267,11 +290,11 @@ public final class Barrier extends Generation {
 
   @Override
   public Set<String> missing() {
-    if (claims.agents().size() == spec.required().size()) {
+    if (reported().agents().size() == spec.required().size()) {
       return Set.of();
     }
     TreeSet<String> missing = new TreeSet<>(spec.required());
-    missing.removeAll(claims.agents());
+    missing.removeAll(reported().agents());
     missing.removeAll(excuses.keySet());
     return Collections.unmodifiableSet(missing);
   }
@@ -282,7 +305,7 @@ public final class Barrier extends Generation {
       return Set.of();
     }
     TreeSet<String> absent = new TreeSet<>(excuses.keySet());
-    absent.removeAll(claims.agents());
+    absent.removeAll(reported().agents());
     return Collections.unmodifiableSet(absent);
   }
 
@@ -396,6 +419,16 @@ public final class Barrier extends Generation {
   @Override
   public Optional<FailedCall> failedCall() {
     return completed() ? Optional.empty() : Optional.ofNullable(failedCall);
+  }
+
+  @Override
+  public Optional<GivenUpWaits> givenUp() {
+    return Optional.ofNullable(givenUp);
+  }
+
+  /** Returns whether the last agents that were waiting here have given up (SP-6). */
+  public boolean isGivenUp() {
+    return givenUp != null && claims.empty() && failedCall == null && (open() || deserted);
   }
 
   @Override

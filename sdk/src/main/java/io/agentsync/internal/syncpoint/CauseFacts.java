@@ -116,7 +116,8 @@ public record CauseFacts(
     FAILURES,
     STYLE,
     TOGETHER,
-    UNTRIED
+    UNTRIED,
+    GAVE_UP
   }
 
   /** The agents that wait at a sync point, and those that they wait for. */
@@ -143,6 +144,18 @@ public record CauseFacts(
 
   public Optional<String> get(Fact fact) {
     return Optional.ofNullable(facts.get(fact));
+  }
+
+  /** Returns whether an agent is to blame, or is waiting for one that is. */
+  boolean involves(String agent) {
+    return agents.contains(agent) || waits.stream().anyMatch(it -> it.arrived().contains(agent));
+  }
+
+  /** Leaves out the notes on the agents that are missing for other reasons. */
+  CauseFacts withoutOtherAgents() {
+    Map<Fact, String> own = new HashMap<>(facts);
+    own.keySet().removeAll(Set.of(Fact.OTHERS, Fact.MARKS, Fact.FAILURES));
+    return new CauseFacts(kind, agents, own, waits);
   }
 
   /** Adds a fact, as a {@link #line}. */

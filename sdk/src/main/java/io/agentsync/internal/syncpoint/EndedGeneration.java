@@ -32,8 +32,8 @@ public record EndedGeneration(
     // The arrivals that a failed call has left for reports must not decide any outcome.
     boolean withdrawn = generation instanceof Barrier barrier && barrier.withdrawn();
     Map<String, Moment> elsewhere = new HashMap<>();
-    for (Arrive arrival : generation.claims()) {
-      if (!withdrawn && !arrival.at().comparableWith(end.at())) {
+    for (Arrive arrival : generation.claims.inOrder()) {
+      if (!arrival.at().comparableWith(end.at())) {
         arrival.session().ifPresent(session -> elsewhere.put(session, arrival.at()));
       }
     }

@@ -2,8 +2,8 @@ package io.agentsync.internal.syncpoint;
 
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.model.Moment;
-import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
@@ -42,7 +42,10 @@ public final class FailedCall {
     return Collections.unmodifiableSet(arrivals.keySet());
   }
 
-  Collection<Arrive> arrivals() {
-    return arrivals.values();
+  /** Returns the arrivals as they were before the call withdrew them. */
+  Claims arrivals() {
+    Claims all = new Claims();
+    arrivals.values().stream().sorted(Comparator.comparing(it -> it.at().wall())).forEach(all::add);
+    return all;
   }
 }

@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -145,9 +146,14 @@ public abstract sealed class Generation permits Barrier, Gather {
     return claims();
   }
 
-  /** Returns the arrivals that count, in order. */
+  /** Returns the arrivals that count or, after a {@link FailedCall}, did so, in order. */
   public Collection<Arrive> claims() {
-    return claims.inOrder();
+    return reported().inOrder();
+  }
+
+  /** Returns the arrivals that reports show. Only {@link #claims} decide what a call gets. */
+  Claims reported() {
+    return claims;
   }
 
   public boolean counts(Arrive arrival) {
@@ -170,14 +176,26 @@ public abstract sealed class Generation permits Barrier, Gather {
     return Optional.empty();
   }
 
+  /** Returns the waits that callers have given up here. Only a barrier has any. */
+  public Optional<GivenUpWaits> givenUp() {
+    return Optional.empty();
+  }
+
+  /** Returns the missing agents, without those that had come and have given up. */
+  public Set<String> neverArrived() {
+    Set<String> agents = new TreeSet<>(missing());
+    givenUp().ifPresent(it -> agents.removeAll(it.waited().keySet()));
+    return Collections.unmodifiableSet(agents);
+  }
+
   /** Returns the session of an agent's latest arrival. */
   public Optional<String> sessionOf(String agent) {
-    return claims.latestOf(agent).flatMap(Arrive::session);
+    return reported().latestOf(agent).flatMap(Arrive::session);
   }
 
   /** Returns what has made an agent's latest arrival. */
   public Caller callerOf(String agent) {
-    return claims.latestOf(agent).map(Arrive::caller).orElse(Caller.UNKNOWN);
+    return reported().latestOf(agent).map(Arrive::caller).orElse(Caller.UNKNOWN);
   }
 
   /** Returns the arrival from which the timeout counts: the first since no agent was there. */
@@ -207,7 +225,7 @@ public abstract sealed class Generation permits Barrier, Gather {
 
   /** Returns whether an agent has more than one arrival. */
   public boolean hasRepeatedArrivals() {
-    return claims.inOrder().size() > claims.agents().size();
+    return reported().inOrder().size() > reported().agents().size();
   }
 
   /** Returns the required agents that have neither arrived nor been excused, sorted. */
@@ -226,7 +244,7 @@ public abstract sealed class Generation permits Barrier, Gather {
 
   /** Returns whether the agent has ever arrived, even if it has withdrawn since. */
   public boolean hasSeen(String agent) {
-    return claims.agents().contains(agent) || left(agent).isPresent();
+    return reported().agents().contains(agent) || left(agent).isPresent();
   }
 
   /** Returns the excuses of agents that have not arrived, by agent. */

@@ -22,6 +22,7 @@ import java.util.Optional;
  * @param reason equal for troubles with the {@link SameReason}
  * @param leftBehind for a job's program, the waits whose problems are only part of its failure,
  *     each with the number of its generation
+ * @param origin whether its exception, if it has thrown one, comes from one of its waits
  */
 public record AgentTrouble(
     String id,
@@ -38,7 +39,8 @@ public record AgentTrouble(
     Optional<String> clue,
     boolean messageHasClue,
     String reason,
-    Map<String, Long> leftBehind) {
+    Map<String, Long> leftBehind,
+    FailureOrigin origin) {
 
   /** Says whether the trouble matters. */
   public enum Concern {
@@ -71,6 +73,9 @@ public record AgentTrouble(
 
   /** Returns a key that is equal for the same error, or an empty string if it has none. */
   public String errorKey() {
+    if (origin == FailureOrigin.GAVE_UP) {
+      return reason;
+    }
     return clue.isEmpty() ? "" : reason + " " + SameReason.ofError(clue.get(), worksIn);
   }
 
@@ -91,6 +96,7 @@ public record AgentTrouble(
         clue,
         messageHasClue,
         reason,
-        Map.of(stage, wait.decisiveGeneration()));
+        Map.of(stage, wait.decisiveGeneration()),
+        origin);
   }
 }

@@ -27,6 +27,8 @@ import java.util.Set;
  * @param phase present if the barrier is a phase of a team
  * @param team that team, if the report has read the other phases too
  * @param sleeps the machine's sleep since the start of the wait, and since its last change
+ * @param desertion present if everyone has given up in the newest generation, which may be later
+ *     than {@code status}
  */
 public record WaitStatus(
     SyncStatus status,
@@ -41,7 +43,8 @@ public record WaitStatus(
     List<SyncStatus> setbacks,
     Optional<PhaseStatus> phase,
     Optional<Team> team,
-    Sleeps sleeps) {
+    Sleeps sleeps,
+    Optional<Desertion> desertion) {
 
   /** Returns the time from which to measure how long the wait has lasted. */
   public Optional<Instant> countsFrom() {
@@ -62,7 +65,8 @@ public record WaitStatus(
         setbacks,
         Optional.of(asPhase),
         Optional.of(its),
-        sleeps);
+        sleeps,
+        desertion);
   }
 
   /** Returns the same wait, whose team knows which of its members have crashed. */
@@ -98,7 +102,8 @@ public record WaitStatus(
         setbacks,
         phase,
         team,
-        sleeps);
+        sleeps,
+        desertion);
   }
 
   public WaitStatus(
@@ -120,7 +125,8 @@ public record WaitStatus(
         List.of(),
         Optional.empty(),
         Optional.empty(),
-        Sleeps.NONE);
+        Sleeps.NONE,
+        Optional.empty());
   }
 
   /** Says whether anyone still needs the agents that are missing. */
@@ -164,7 +170,8 @@ public record WaitStatus(
         setbacks,
         phase,
         team,
-        sleeps);
+        sleeps,
+        desertion);
   }
 
   /** Returns the wait in its newest generation, even if that is deserted (SP-6). */
@@ -189,7 +196,13 @@ public record WaitStatus(
         List.copyOf(all),
         phase,
         team,
-        sleeps);
+        sleeps,
+        desertion);
+  }
+
+  /** Returns the desertion of the generation that {@code status} describes. */
+  public Optional<Desertion> ownDesertion() {
+    return desertion.filter(it -> it.generation() == status.generation());
   }
 
   /** Returns the number of the generation whose outcome counts for the job (G-15). */

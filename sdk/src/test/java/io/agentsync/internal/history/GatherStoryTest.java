@@ -21,6 +21,7 @@ import io.agentsync.model.CauseKind;
 import io.agentsync.model.Moment;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.report.Story;
+import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -116,7 +117,8 @@ class GatherStoryTest {
         Stream.concat(Stream.of(Head.FIRST), Stream.of(records))
             .<JournalTranscript.Line>map(JournalTranscript.Written::new)
             .toList();
-    return JournalExplainer.explain(new JournalTranscript("g", lines, true), AT).stream()
+    return JournalExplainer.explain(new JournalTranscript("g", lines, true), Scope.NONE, AT)
+        .stream()
         .skip(1)
         .map(Story.Line::line)
         .map(line -> "%s %s: %s".formatted(line.what(), line.who().orElse("-"), line.meaning()))

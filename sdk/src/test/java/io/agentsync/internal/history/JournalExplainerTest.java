@@ -8,6 +8,7 @@ import io.agentsync.model.Moment;
 import io.agentsync.model.Problem;
 import io.agentsync.model.StoryLine;
 import io.agentsync.model.report.Story;
+import io.agentsync.model.text.Scope;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -179,6 +180,7 @@ class JournalExplainerTest {
                     "p.jsonl",
                     List.of(new JournalTranscript.Damaged(new Problem("p", "x"))),
                     false),
+                Scope.NONE,
                 NOW)
             .stream()
             .map(Story.Line::line)
@@ -205,7 +207,8 @@ class JournalExplainerTest {
         throw new AssertionError(timed, e);
       }
     }
-    return JournalExplainer.explain(new JournalTranscript("p.jsonl", lines, true), NOW).stream()
+    return JournalExplainer.explain(new JournalTranscript("p.jsonl", lines, true), Scope.NONE, NOW)
+        .stream()
         .map(Story.Line::line)
         .toList();
   }

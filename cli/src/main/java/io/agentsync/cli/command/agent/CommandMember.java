@@ -7,6 +7,7 @@ import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.render.JobAdvice;
+import io.agentsync.cli.render.agent.GivenUpLines;
 import io.agentsync.cli.runner.MemberRunner;
 import io.agentsync.cli.text.JsonText;
 import io.agentsync.internal.command.CommandFailure;
@@ -50,6 +51,7 @@ final class CommandMember extends SynchronizedAgent {
   private long round;
   private Optional<String> signal = Optional.empty();
   private String position = "";
+  private List<Text> whenStopped = List.of();
 
   CommandMember(Invocation call, AgentSynchronizer synchronizer, String name, Settings settings) {
     super(name, synchronizer);
@@ -86,6 +88,7 @@ final class CommandMember extends SynchronizedAgent {
             .printNote(
                 "sync-diag: %s was stopped at %s. To continue, run the same command again."
                     .formatted(getName(), position));
+        whenStopped.forEach(it -> call.messages().printNote(Text.of("  ", it)));
       }
       return ExitCode.afterSignal(signal.orElse("INT"));
     }
@@ -204,7 +207,11 @@ final class CommandMember extends SynchronizedAgent {
     String output = runner.work(settings.command(), turn, settings.passesOutput());
     try {
       if (!call.messages()
-          .tellingCauses(synchronizer, turn.phase(), () -> advance(phases, output))) {
+          .tellingCauses(
+              synchronizer,
+              turn.phase(),
+              it -> whenStopped = GivenUpLines.of(getName(), it),
+              () -> advance(phases, output))) {
         throw new InterruptedException();
       }
     } catch (InvalidRequestException e) {

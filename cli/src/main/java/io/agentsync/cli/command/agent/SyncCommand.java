@@ -9,8 +9,10 @@ import io.agentsync.cli.invocation.Subcommand;
 import io.agentsync.cli.render.agent.SyncReport;
 import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncResult;
+import io.agentsync.model.report.Desertion;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
@@ -73,17 +75,24 @@ public final class SyncCommand extends Subcommand<ExitCode> {
         ExitDelay unused = new ExitDelay()) {
       synchronizer.admin().localAgents().recordArrivalsOf(agent);
       Supplier<SyncResult> meet = () -> meet(synchronizer, agent, options);
+      AtomicReference<Desertion> givenUp = new AtomicReference<>();
       SyncResult result =
           call.store()
               .arrive(
-                  synchronizer, id, () -> call.messages().tellingCauses(synchronizer, id, meet));
+                  synchronizer,
+                  id,
+                  () -> call.messages().tellingCauses(synchronizer, id, givenUp::set, meet));
       ExitCode code =
           call.printOutcome(
               TimelyRead.withRound(
                   call,
                   synchronizer,
                   SyncReport.of(
-                      synchronizer.location(), call.scope(), Optional.of(agent), result)));
+                      synchronizer.location(),
+                      call.scope(),
+                      Optional.of(agent),
+                      result,
+                      Optional.ofNullable(givenUp.get()))));
       arrival.noteIfAlone(call, agent, result.required());
       return code;
     }

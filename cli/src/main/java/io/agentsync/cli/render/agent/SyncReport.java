@@ -15,6 +15,7 @@ import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.CauseWords;
+import io.agentsync.model.report.Desertion;
 import io.agentsync.model.text.Payloads;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
@@ -40,6 +41,7 @@ import java.util.stream.Stream;
  * @param cause why it has failed or is still open, or a warning about its outcome
  * @param canceled whether the wait ended because its job was canceled
  * @param round present at a phase of a team
+ * @param givenUp present if the agent has given up after arriving
  */
 public record SyncReport(
     String store,
@@ -59,7 +61,8 @@ public record SyncReport(
     Duration waited,
     Optional<Cause> cause,
     boolean canceled,
-    Optional<Long> round)
+    Optional<Long> round,
+    Optional<Desertion> givenUp)
     implements Report {
   public SyncReport inRound(Optional<Long> number) {
     return new SyncReport(
@@ -80,12 +83,23 @@ public record SyncReport(
         waited,
         cause,
         canceled,
-        number);
+        number,
+        givenUp);
   }
 
   /** Reports the result of an agent or, without one, the outcome that a user waited for. */
   public static SyncReport of(
       String store, Scope scope, Optional<String> agent, SyncResult result) {
+    return of(store, scope, agent, result, Optional.empty());
+  }
+
+  /** Does the same for an agent that may have given up. */
+  public static SyncReport of(
+      String store,
+      Scope scope,
+      Optional<String> agent,
+      SyncResult result,
+      Optional<Desertion> givenUp) {
     return new SyncReport(
         store,
         result.syncId(),
@@ -104,7 +118,8 @@ public record SyncReport(
         result.waited(),
         result.cause(),
         result.canceled(),
-        Optional.empty());
+        Optional.empty(),
+        givenUp);
   }
 
   /** Reports that an agent has arrived, and other agents are missing. */
@@ -160,6 +175,7 @@ public record SyncReport(
         waited,
         Optional.empty(),
         false,
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -189,6 +205,7 @@ public record SyncReport(
         waited,
         cause,
         false,
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -223,9 +240,14 @@ public record SyncReport(
             + "  "
             + outcome(style)
             + style.plain(time()));
-    lines.add(style.plain("Arrived: " + Phrases.listOr("none", arrived)));
+    if (givenUp.isEmpty() || !arrived.isEmpty()) {
+      lines.add(style.plain("Arrived: " + Phrases.listOr("none", arrived)));
+    }
+    givenUp.ifPresent(
+        it -> lines.add(style.plain("Gave up: " + Phrases.list(it.waited().keySet()))));
     if (!canceled()) {
-      lines.add(style.plain("Missing: " + Phrases.listOr("none", missing)));
+      Set<String> awaited = givenUp.map(Desertion::neverArrived).orElse(missing);
+      lines.add(style.plain("Missing: " + Phrases.listOr("none", awaited)));
     }
     if (!excused.isEmpty()) {
       lines.add(style.plain("Excused: " + Phrases.listOr("none", excused)));
@@ -298,12 +320,15 @@ public record SyncReport(
         .put("cause", cause.map(CauseLines::json));
   }
 
-  /** Returns at most three lines: what has gone wrong, why, and what to do. None if all is well. */
+  /** Returns a few lines: what has gone wrong, why, and what to do. None if all is well. */
   public List<Text> trouble() {
     if (canceled()) {
       return List.of(summary(cause.orElseThrow()).get(0));
     }
-    List<Text> why = cause.filter(Cause::urgent).map(SyncReport::summary).orElse(List.of());
+    List<Text> why =
+        givenUp.isPresent()
+            ? GivenUpLines.of(agent.orElseThrow(), givenUp.get())
+            : cause.filter(Cause::urgent).map(SyncReport::summary).orElse(List.of());
     if (success()) {
       return why.isEmpty() ? why : List.of(Text.of("warning: ", why.get(0)), why.get(1));
     }

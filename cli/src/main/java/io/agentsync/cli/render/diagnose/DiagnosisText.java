@@ -24,12 +24,14 @@ import io.agentsync.model.Liveness;
 import io.agentsync.model.Participant;
 import io.agentsync.model.Severity;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.Desertion;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.Remark;
 import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Text;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -95,10 +97,11 @@ public final class DiagnosisText {
             + "  "
             + SyncPointMark.of(wait, new WaitingFor(List.of(wait), diagnosis.explanations()), now)
                 .painted(point, style));
+    wait.ownDesertion().ifPresent(it -> lines.add(style.plain(it.words().in(wait.scope()))));
     lines.add(style.plain(facts().in(wait.scope())));
     point
         .reason()
-        .filter(reason -> diagnosis.causes().isEmpty())
+        .filter(reason -> diagnosis.causes().isEmpty() && wait.ownDesertion().isEmpty())
         .ifPresent(
             reason -> lines.add(style.plain(Text.of("Reason: ", wait.words().reason(reason)))));
     return style.wrap(lines);
@@ -124,6 +127,16 @@ public final class DiagnosisText {
               ShortScopes.NONE,
               now,
               style));
+    }
+    if (wait.desertion().isPresent() && wait.ownDesertion().isEmpty()) {
+      Desertion later = wait.desertion().get();
+      lines.add("");
+      lines.addAll(
+          style.wrap(
+              style.plain(
+                  Text.format(
+                      "Later, in generation %s, %s.",
+                      later.generation(), later.words().in(wait.scope())))));
     }
     lines.add("");
     lines.addAll(gather.isPresent() ? workers() : participants());
@@ -154,10 +167,13 @@ public final class DiagnosisText {
 
   private Text facts() {
     List<CharSequence> facts = new ArrayList<>();
-    facts.add(
-        gather.isPresent()
-            ? GatherPhrases.summary(wait)
-            : ModelFields.arrivals(point) + " arrived");
+    if (gather.isPresent()) {
+      facts.add(GatherPhrases.summary(wait));
+    } else if (wait.ownDesertion().isEmpty()) {
+      facts.add(ModelFields.arrivals(point) + " arrived");
+    } else if (point.open()) {
+      facts.add("given up " + TimeText.ago(wait.ownDesertion().get().endedAt(), now));
+    }
     gather
         .flatMap(GatherStatus::atLeast)
         .ifPresent(least -> facts.add("at least " + least + " needed"));
@@ -199,7 +215,7 @@ public final class DiagnosisText {
   /** Returns one row per agent. The REGISTRY column is omitted if the registry is not in use. */
   private List<String> participants() {
     boolean registry =
-        !wait.calledOff() && diagnosis.participants().stream().anyMatch(DiagnosisText::inRegistry);
+        !wait.calledOff() && diagnosis.participants().stream().anyMatch(this::inRegistry);
     Table table =
         registry ? new Table("AGENT", "ARRIVAL", "REGISTRY") : new Table("AGENT", "ARRIVAL");
     for (Participant each : diagnosis.participants()) {
@@ -213,10 +229,16 @@ public final class DiagnosisText {
     return table.wrapped(style);
   }
 
-  private static boolean inRegistry(Participant each) {
+  /** Having come, an agent need not be registered. */
+  private boolean hasCome(Participant each) {
+    return each.arrived()
+        || wait.ownDesertion().filter(it -> it.waited().containsKey(each.agent())).isPresent();
+  }
+
+  private boolean inRegistry(Participant each) {
     return each.registered().isPresent()
         || each.departedAt().isPresent()
-        || (each.neverRegistered() && !each.arrived());
+        || (each.neverRegistered() && !hasCome(each));
   }
 
   private Table.Cell arrival(Participant each) {
@@ -224,6 +246,10 @@ public final class DiagnosisText {
       return Table.cell(
           Tone.GOOD,
           "arrived" + each.arrivedAt().map(at -> " " + TimeText.ago(at, now)).orElse(""));
+    }
+    Duration waited = wait.ownDesertion().map(it -> it.waited().get(each.agent())).orElse(null);
+    if (waited != null) {
+      return Table.cell(Tone.MUTED, "gave up after " + TimeText.length(waited));
     }
     if (wait.calledOff()) {
       return Table.cell(Tone.MUTED, "canceled");
@@ -241,7 +267,7 @@ public final class DiagnosisText {
         .map(this::liveness)
         .orElseGet(
             () ->
-                each.neverRegistered() && !each.arrived()
+                each.neverRegistered() && !hasCome(each)
                     ? Table.cell(Tone.WAITING, "never registered")
                     : Table.cell(Tone.MUTED, "not registered"));
   }

@@ -92,7 +92,13 @@ public record ListColumns(
 
   private Table.Cell awaited(WaitStatus point) {
     Team crashed = point.crashedTeam().orElse(null);
-    return crashed != null ? Table.names(crashed.members()) : waits.cell(point, style.names());
+    if (crashed != null) {
+      return Table.names(crashed.members());
+    }
+    return point
+        .ownDesertion()
+        .map(it -> Table.names(it.neverArrived()))
+        .orElseGet(() -> waits.cell(point, style.names()));
   }
 
   private static Table.Cell generation(WaitStatus point) {
@@ -124,6 +130,9 @@ public record ListColumns(
   private static Table.Cell arrived(WaitStatus point) {
     if (point.crashedTeam().isPresent()) {
       return Table.cell("0/" + point.crashedTeam().get().members().size());
+    }
+    if (point.ownDesertion().isPresent()) {
+      return Table.cell(point.ownDesertion().get().waited().size() + " gave up");
     }
     return point
         .gather()

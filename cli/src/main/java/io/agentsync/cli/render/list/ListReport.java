@@ -107,8 +107,12 @@ public record ListReport(
     lines.addAll(teams.paragraph(style));
     BusyStore order = new BusyStore(points);
     List<Explanation> news = new RoutineWaits(all, causes).otherCauses();
+    List<String> givenUp = new DesertionLines(points, ShortScopes.of(all, style), now).lines(style);
     if (!news.isEmpty()) {
       lines.addAll(new CauseSections(news, all, now, style).aboveList());
+    }
+    lines.addAll(givenUp);
+    if (!news.isEmpty() || !givenUp.isEmpty()) {
       lines.add("");
     }
     if (!order.busy()) {
@@ -310,7 +314,10 @@ public record ListReport(
     for (WaitStatus wait : shown) {
       SyncStatus point = wait.status();
       Object row =
-          point.missing().isEmpty() || wait.kind() == WaitKind.GATHER || wait.team().isPresent()
+          point.missing().isEmpty()
+                  || wait.ownDesertion().isPresent()
+                  || wait.kind() == WaitKind.GATHER
+                  || wait.team().isPresent()
               ? wait.name()
               : List.of(
                   SyncPointMark.of(wait, waits, now),

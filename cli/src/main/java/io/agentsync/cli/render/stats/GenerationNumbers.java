@@ -106,7 +106,7 @@ record GenerationNumbers(WaitHistory history, SyncStatistics numbers, Map<String
       return List.of();
     }
     String note =
-        "No cause for %s, as when a wait is aborted because all agents withdraw"
+        "No failure is listed for %s, as when all agents give up a wait"
             .formatted(Phrases.count(number, "error"));
     List<String> lines = new ArrayList<>(List.of(""));
     lines.addAll(style.wrap(style.plain(note)));

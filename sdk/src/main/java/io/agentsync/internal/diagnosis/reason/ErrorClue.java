@@ -2,6 +2,7 @@ package io.agentsync.internal.diagnosis.reason;
 
 import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.WorkerFailure;
+import io.agentsync.model.report.FailureOrigin;
 import io.agentsync.model.text.ExitCodes;
 import java.util.Optional;
 
@@ -13,9 +14,14 @@ import java.util.Optional;
  *     not stored
  * @param rateLimited whether this is one of several workers that have hit a rate limit; derived
  *     from their deliveries, and not stored
+ * @param gaveUp whether the exception is only the timeout with which the agent gave up a wait
  */
 public record ErrorClue(
-    Optional<String> frame, Stderr stderr, Optional<String> signal, boolean rateLimited) {
+    Optional<String> frame,
+    Stderr stderr,
+    Optional<String> signal,
+    boolean rateLimited,
+    boolean gaveUp) {
   public static final ErrorClue NONE = new ErrorClue(Optional.empty(), Stderr.NONE);
 
   /** What became of a command's standard error. */
@@ -26,7 +32,11 @@ public record ErrorClue(
   }
 
   public ErrorClue(Optional<String> frame, Stderr stderr) {
-    this(frame, stderr, Optional.empty(), false);
+    this(frame, stderr, false);
+  }
+
+  public ErrorClue(Optional<String> frame, Stderr stderr, boolean gaveUp) {
+    this(frame, stderr, Optional.empty(), false, gaveUp);
   }
 
   /** Returns SIGINT or SIGTERM, if that signal has ended a worker's command. */
@@ -36,12 +46,14 @@ public record ErrorClue(
 
   public static ErrorClue of(WorkerFailure failure, ErrorDetail detail, boolean rateLimited) {
     ErrorClue clue = of(detail);
-    return new ErrorClue(clue.frame, clue.stderr, stopSignal(failure), rateLimited);
+    return new ErrorClue(clue.frame, clue.stderr, stopSignal(failure), rateLimited, clue.gaveUp);
   }
 
   public static ErrorClue of(ErrorDetail detail) {
     Stderr missing = detail.stderrNotKept() ? Stderr.NOT_KEPT : Stderr.NONE;
     return new ErrorClue(
-        detail.frames().stream().findFirst(), detail.stderr().isPresent() ? Stderr.KEPT : missing);
+        detail.frames().stream().findFirst(),
+        detail.stderr().isPresent() ? Stderr.KEPT : missing,
+        FailureOrigin.of(detail) == FailureOrigin.GAVE_UP);
   }
 }

@@ -206,7 +206,8 @@ record FactReader(CauseFacts facts) {
   private ErrorClue clue() {
     return new ErrorClue(
         facts.get(Fact.FRAME),
-        constant(Fact.STDERR, ErrorClue.Stderr.values()).orElse(ErrorClue.Stderr.NONE));
+        constant(Fact.STDERR, ErrorClue.Stderr.values()).orElse(ErrorClue.Stderr.NONE),
+        has(Fact.GAVE_UP));
   }
 
   private Reason late(Timing timing) {

@@ -239,6 +239,7 @@ record FactWriter(CauseFacts bare) {
     ErrorClue clue = reason.clue();
     return sign(reason)
         .with(Fact.FRAME, clue.frame())
+        .with(Fact.GAVE_UP, ifTrue(clue.gaveUp()))
         .with(Fact.STDERR, StoredReasons.unless(ErrorClue.Stderr.NONE, clue.stderr()));
   }
 

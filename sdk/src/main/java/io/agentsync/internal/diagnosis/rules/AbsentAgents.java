@@ -2,8 +2,12 @@ package io.agentsync.internal.diagnosis.rules;
 
 import io.agentsync.internal.deadlock.WaitingAgents;
 import io.agentsync.internal.diagnosis.facts.Facts;
+import io.agentsync.internal.diagnosis.reason.EarlierWait.Withdrew;
+import io.agentsync.internal.diagnosis.reason.EndedAgent;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.CrashLoop;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.Death;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.Died;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.Exited;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.Failed;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.Left;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.PassedOn;
@@ -248,6 +252,35 @@ public final class AbsentAgents {
         || EndedAgentRules.placeOfDeath(agent).isPresent()
         || last.filter(it -> !it.openAt(horizon) && !isHeldByAProcess(id)).isPresent()
         || last.filter(it -> it.caller().isThread() && Present.hasEnded(id, it, at)).isPresent();
+  }
+
+  /** Returns the barrier at which an agent has given up, if it has done nothing since but end. */
+  public Optional<LastSeen> gaveUpAt(String id, Facts at) {
+    MissingAgent agent = missing(id, at);
+    return agent
+        .lastSeen()
+        .filter(it -> it.isWithdrawalOf(id))
+        .filter(
+            it ->
+                it.generation()
+                    .flatMap(Generation::givenUp)
+                    .filter(all -> all.waited().containsKey(id))
+                    .isPresent())
+        .filter(
+            any -> followsFromGivingUp(agent.failure().orElseGet(() -> ownCause(agent)).reason()));
+  }
+
+  /** Returns whether an agent has failed or died, and not merely been stopped or given up. */
+  public boolean hasFailedItself(String id, Facts at) {
+    return missing(id, at).failure().filter(it -> !followsFromGivingUp(it.reason())).isPresent();
+  }
+
+  private static boolean followsFromGivingUp(Reason own) {
+    return own instanceof Withdrew
+        || own instanceof Left
+        || (own instanceof Died died && died.orderly())
+        || (own instanceof Exited exit && LastStall.isStop(exit.code()))
+        || (own instanceof EndedAgent ended && ended.clue().gaveUp());
   }
 
   /** Returns the waiting agents, without the dead arrivals of those that have been back since. */

@@ -73,6 +73,8 @@ public record CauseText(
     OPEN_WAIT,
     ENDED_BARRIER,
     ENDED_GATHER,
+    /** A wait that its caller has given up. The facts are those of the last check before that. */
+    GIVEN_UP,
     /** An attempt of a gather that has been reopened since. */
     EARLIER_ATTEMPT,
     /** The same, while no worker or lead has come to the new attempt. */
@@ -165,6 +167,10 @@ public record CauseText(
 
   /** Returns what follows the step. A team in a loop retries by itself. */
   private Text end() {
+    if (givenUp()) {
+      // The others have stopped waiting, so nothing is known of what a restart would meet.
+      return Text.of(".");
+    }
     return switch (cause.afterRestart()) {
       case REJOINS -> rejoining();
       case WAITS_ALONE ->
@@ -322,7 +328,16 @@ public record CauseText(
 
   /** Returns whether the wait that has ended was a gather, which cannot be retried (G-7). */
   boolean spent() {
-    return over() && occasion != Occasion.ENDED_BARRIER;
+    return over() && occasion != Occasion.ENDED_BARRIER && !givenUp();
+  }
+
+  boolean givenUp() {
+    return occasion == Occasion.GIVEN_UP;
+  }
+
+  /** Returns what the times in the text for an ended wait count back from. */
+  String reference() {
+    return givenUp() ? "the last check" : "this wait ended";
   }
 
   /** Returns whether the cause is the pause of the reader's own process. */
@@ -446,7 +461,7 @@ public record CauseText(
 
   /** Returns a phrase such as {@code " 5s ago"}, or an empty string if the time is unknown. */
   String when(Optional<Instant> time) {
-    return when(time, "this wait ended");
+    return when(time, reference());
   }
 
   String when(Optional<Instant> time, String end) {
@@ -458,7 +473,7 @@ public record CauseText(
   /** An agent that is running may have been seen just as the wait ended. */
   String lastSeen() {
     String seen = when(cause.reason().sign().at());
-    return seen.isEmpty() && over() ? " when this wait ended" : seen;
+    return seen.isEmpty() && over() ? (givenUp() ? " at " : " when ") + reference() : seen;
   }
 
   /** Returns a phrase such as {@code in job 7}. */

@@ -71,8 +71,10 @@ record EarlierWaitText(CauseText text) {
             "%s was canceled or gave up in generation %s of %s%s",
             text.first(), reason.generation(), reason.syncId(), text.when(reason.at())),
         Advice.manual(
-            Text.format(
-                "Make sure that %s %s not canceled while waiting", text.agents(), text.are())));
+            text.givenUp()
+                ? Text.of("Start the agents closer together, or let them wait longer")
+                : Text.format(
+                    "Make sure that %s %s not canceled while waiting", text.agents(), text.are())));
   }
 
   private Wording waitedUntilTheEnd(GoneOn reason) {

@@ -44,7 +44,8 @@ public record EndedAgentText(CauseText text) {
       return died(it);
     } else if (reason instanceof CrashLoop it) {
       return crashLoop(it);
-    } else if (reason instanceof ReportedError it && isFromAWait(it.error())) {
+    } else if (reason instanceof ReportedError it
+        && (isFromAWait(it.error()) || it.clue().gaveUp())) {
       return failed(it, "failed", fixTheWait());
     } else if (reason instanceof Failed it) {
       return ownError(it);
@@ -246,7 +247,7 @@ public record EndedAgentText(CauseText text) {
     if (death instanceof Died it && it.orderly()) {
       what = "exited without " + text.kind().arriving();
       advice = afterLeaving();
-    } else if (death instanceof Died it && isFromAWait(it.error())) {
+    } else if (death instanceof Died it && (isFromAWait(it.error()) || it.clue().gaveUp())) {
       advice = fixTheWait();
     } else if (death.sign().point().isPresent()) {
       // Only the process of an arrival is known to have died.

@@ -123,7 +123,7 @@ record ProgramAdvice(CauseText text) {
         || reason instanceof ResultTooLarge
         || (reason instanceof Failed it && new EndedAgentText(text).isRateLimited(it))) {
       return Optional.empty();
-    } else if (reason instanceof PassedOn) {
+    } else if (reason instanceof PassedOn || reason.clue().gaveUp()) {
       return step(EndedAgentText.FIX_THE_WAIT);
     } else if (reason instanceof Failed
         || reason instanceof ArrivedFailed

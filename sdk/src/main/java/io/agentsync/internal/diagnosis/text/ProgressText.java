@@ -54,7 +54,7 @@ record ProgressText(CauseText text, Work work) {
     // The agent may well have been working in silence since.
     return Text.format(
         "%s last showed progress %s %s",
-        agent, pause, text.over() ? "before this wait ended" : "ago");
+        agent, pause, text.over() ? "before " + text.reference() : "ago");
   }
 
   private Text lastSign() {
@@ -74,10 +74,11 @@ record ProgressText(CauseText text, Work work) {
     if (text.when(sign.began()).isEmpty()) {
       return Text.of(text.firstLocated(), " was last seen", text.lastSeen());
     }
-    String seen = text.when(sign.at(), "the end");
+    String end = text.givenUp() ? "that check" : "the end";
+    String seen = text.when(sign.at(), end);
     return Text.format(
         "%s started%s and was last seen%s",
-        text.firstLocated(), text.when(sign.began()), seen.isEmpty() ? " at the end" : seen);
+        text.firstLocated(), text.when(sign.began()), seen.isEmpty() ? " at " + end : seen);
   }
 
   private Text lastProcess() {

@@ -51,12 +51,18 @@ record RunningAgentText(CauseText text) {
       case IN_TIME ->
           late(
               reason,
-              text.have() + " not " + text.kind().arrived() + " yet",
-              Advice.manual(Text.of("Wait for ", text.agents())));
+              notYet(),
+              text.givenUp()
+                  ? moreTime(ONLY_A_COMMAND)
+                  : Advice.manual(Text.of("Wait for ", text.agents())));
       case NEAR -> late(reason, "may miss the deadline", ONLY_A_COMMAND);
       case PASSED ->
           late(reason, "did not " + text.kind().arrive() + " in time", moreTime(ONLY_A_COMMAND));
     };
+  }
+
+  private String notYet() {
+    return "%s not %s yet".formatted(text.givenUp() ? "had" : text.have(), text.kind().arrived());
   }
 
   private Wording unexamined(Unexamined reason) {
@@ -189,7 +195,7 @@ record RunningAgentText(CauseText text) {
             && (reason.work().activity() != Activity.UNKNOWN
                 || reason.work().rejected().isPresent());
     return new Wording(
-        text.headline(text.over() ? "did not arrive in time" : text.have() + " not arrived yet"),
+        text.headline(text.over() && !text.givenUp() ? "did not arrive in time" : notYet()),
         known ? Text.of(evidence, "; ", progress().evidence()) : evidence,
         progress().advice(moreTime(ONLY_A_COMMAND)));
   }
@@ -206,6 +212,9 @@ record RunningAgentText(CauseText text) {
   }
 
   private Advice moreTime(Advice whileOpen) {
+    if (text.givenUp()) {
+      return Advice.manual(Text.format("Give %s more time", text.agents()));
+    }
     if (text.over() && text.renewed()) {
       return Advice.manual("Keep the lead running, because the gather times out only without it");
     }

@@ -14,6 +14,7 @@ import io.agentsync.model.Liveness;
 import io.agentsync.model.Severity;
 import io.agentsync.model.report.AgentTrouble;
 import io.agentsync.model.report.AgentTrouble.Concern;
+import io.agentsync.model.report.FailureOrigin;
 import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.SameReason;
 import io.agentsync.model.text.ExitCodes;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.TimeoutException;
 
 /** Describes what is wrong with the agents that {@link TroubledAgents} finds. */
 final class AgentTroubles {
@@ -48,7 +50,8 @@ final class AgentTroubles {
         text.errorLine(),
         /* messageHasClue= */ false,
         SameReason.ofError(text.error().orElse(Liveness.DEAD.name()), agent.scope()),
-        leftBehind);
+        leftBehind,
+        FailureOrigin.OWN);
   }
 
   static AgentTrouble of(JobAgent agent, Concern concern) {
@@ -74,6 +77,15 @@ final class AgentTroubles {
       // Unlike an exception, an exit code does not say where it happened.
       message += agent.latest().actionBeforeError().map(" (last action: %s)"::formatted).orElse("");
     }
+    FailureOrigin origin =
+        action.flatMap(StoredReasons::exitCode).isPresent()
+            ? FailureOrigin.UNKNOWN
+            : error.map(it -> FailureOrigin.of(it.detail())).orElse(FailureOrigin.OWN);
+    // The message of such a timeout changes with the wait, but it is the same error every time.
+    String sameError =
+        origin == FailureOrigin.GAVE_UP
+            ? TimeoutException.class.getName()
+            : thrown.or(() -> action).orElse("");
     Liveness liveness = agent.info().map(AgentInfo::liveness).orElse(Liveness.DEAD);
     return new AgentTrouble(
         agent.name(),
@@ -92,10 +104,9 @@ final class AgentTroubles {
         error.flatMap(Ending.Failed::printed),
         error.flatMap(AgentTroubles::clue).map(FreeText::inOneLine),
         error.filter(it -> it.printed().isEmpty() && !hasOnlyExitCode(it)).isPresent(),
-        error.isEmpty()
-            ? liveness.name()
-            : SameReason.ofError(thrown.or(() -> action).orElse(""), agent.scope()),
-        Map.of());
+        error.isEmpty() ? liveness.name() : SameReason.ofError(sameError, agent.scope()),
+        Map.of(),
+        origin);
   }
 
   /** Describes a crash loop by its latest crash, so that it is recognized as the same problem. */
@@ -127,7 +138,8 @@ final class AgentTroubles {
         last.clue(),
         last.messageHasClue(),
         last.reason(),
-        Map.of());
+        Map.of(),
+        last.origin());
   }
 
   /** The exit code of a signal says what has happened, and any other code does not. */

@@ -18,6 +18,7 @@ import io.agentsync.model.TimeSource;
 import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.AgentTrouble;
 import io.agentsync.model.report.Audience;
+import io.agentsync.model.report.Desertion;
 import io.agentsync.model.report.Diagnoses;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.QuietProgram;
@@ -129,7 +130,12 @@ public final class StoreSurveyor {
    */
   public Diagnoses diagnoseAll(JobIndex jobs, Predicate<WaitDiagnosis> wanted) {
     List<WaitDiagnosis> found = new ArrayList<>();
-    Consumer<List<WaitDiagnosis>> keep = all -> all.stream().filter(wanted).forEach(found::add);
+    List<Desertion> deserted = new ArrayList<>();
+    Consumer<List<WaitDiagnosis>> keep =
+        all -> {
+          all.stream().filter(wanted).forEach(found::add);
+          all.forEach(it -> it.point().desertion().ifPresent(deserted::add));
+        };
     Pass pass = new Pass(jobs, true, true);
     List<WaitStatus> unsettled = new ArrayList<>();
     pass.run(
@@ -139,9 +145,10 @@ public final class StoreSurveyor {
           keep.accept(each);
         },
         job -> keep.accept(job.diagnoses()));
+    List<Explanation> givenUp = Desertion.news(deserted.stream(), time.now().wall());
     return new Diagnoses(
         found,
-        worstFirst(pass.causes),
+        Stream.concat(worstFirst(pass.causes).stream(), givenUp.stream()).toList(),
         pass.problems,
         pass.troubledAgents(),
         pass.examination.roster(),

@@ -150,7 +150,8 @@ final class JobFactsReader {
             wait.setbacks(),
             wait.phase(),
             wait.team(),
-            wait.sleeps())
+            wait.sleeps(),
+            wait.desertion())
         : wait;
   }
 

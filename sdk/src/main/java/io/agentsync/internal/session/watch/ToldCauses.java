@@ -2,11 +2,14 @@ package io.agentsync.internal.session.watch;
 
 import io.agentsync.journal.JournalName;
 import io.agentsync.model.Cause;
+import io.agentsync.model.report.Desertion;
 import io.agentsync.model.report.Explanation;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Receives the causes of a wait again and again, and passes each on once while it lasts. */
 public final class ToldCauses {
@@ -15,6 +18,7 @@ public final class ToldCauses {
   private final Consumer<Explanation> listener;
   private final Set<List<?>> toldInGather = new HashSet<>();
   private List<String> told = List.of();
+  private volatile @Nullable Desertion givenUp;
 
   public ToldCauses(JournalName point, Consumer<Explanation> listener) {
     this.point = point;
@@ -27,6 +31,15 @@ public final class ToldCauses {
 
   void tell(Explanation once) {
     listener.accept(once);
+  }
+
+  void gaveUp(Desertion wait) {
+    givenUp = wait;
+  }
+
+  /** Returns the last wait here that a call of this process has given up. */
+  public Optional<Desertion> givenUp() {
+    return Optional.ofNullable(givenUp);
   }
 
   synchronized void accept(List<Explanation> causes, boolean gather) {

@@ -1,5 +1,6 @@
 package io.agentsync.internal.session.watch;
 
+import io.agentsync.internal.diagnosis.Desertions;
 import io.agentsync.internal.diagnosis.FailedWaits;
 import io.agentsync.internal.diagnosis.FailedWaits.Failure;
 import io.agentsync.internal.diagnosis.GatherOutcomes;
@@ -17,16 +18,19 @@ import io.agentsync.internal.evidence.WaitExplainer.Wait;
 import io.agentsync.internal.evidence.WorkerEvidence;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.session.context.SessionContext;
+import io.agentsync.internal.syncpoint.Barrier;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.FanOutStages;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.syncpoint.GivenUpWaits;
 import io.agentsync.internal.syncpoint.JoinRequest;
 import io.agentsync.internal.syncpoint.PhaseAttempt;
 import io.agentsync.internal.syncpoint.RefusedArrival;
 import io.agentsync.internal.syncpoint.Replays;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
+import io.agentsync.internal.syncpoint.WithdrawalReason.GaveUp;
 import io.agentsync.internal.thread.Threads;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
@@ -38,6 +42,7 @@ import io.agentsync.model.Moment;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.report.Audience;
+import io.agentsync.model.report.Desertion;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.text.Scope;
@@ -71,7 +76,8 @@ import org.slf4j.LoggerFactory;
  *   <li>While they wait, it asks {@link WaitExplainer} every few seconds and logs each new cause.
  *   <li>It asks once more just before the deadline, so that finding the cause does not delay the
  *       timeout.
- *   <li>It attaches the cause to the agents' results.
+ *   <li>It attaches the cause to the agents' results. For a caller that gives up, that is the cause
+ *       from the {@link LastLook}.
  * </ol>
  *
  * <p>This class is not thread-safe.
@@ -114,6 +120,7 @@ public final class WaitCauses {
   private final JournalName point;
   private final JournalStore store;
   private final ArrivalWarnings warnings;
+  private final LastLook lastLook;
   private final WaitExplainer explainer;
   private final CauseListeners listeners;
   private final IntSupplier pointsInUse;
@@ -151,6 +158,7 @@ public final class WaitCauses {
     this.isOwnWorker = isOwnWorker;
     this.executesTogether = executesTogether;
     this.spareNanos = spareNanos;
+    this.lastLook = new LastLook(this.point);
     this.warnings = new ArrivalWarnings(this.point, restarts, listeners, this::audience);
   }
 
@@ -158,8 +166,13 @@ public final class WaitCauses {
     return warnings;
   }
 
+  public LastLook lastLook() {
+    return lastLook;
+  }
+
   /** Notes that a generation is open, and how much time it has left. */
   void observe(Generation open, Duration left, boolean awaited, Moment now) {
+    lastLook.observe(open, now);
     if (askedAt == null || !open.nonce().equals(nonce)) {
       nonce = open.nonce();
       askedAt = now;
@@ -226,6 +239,7 @@ public final class WaitCauses {
 
   private void tell(Answer answer, ToldCauses logged, boolean gather) {
     newest = answer;
+    lastLook.note(answer, context.time().now().wall());
     List<Explanation> causes = answer.explanations().stream().map(it -> it.to(audience())).toList();
     logged.accept(causes, gather);
     listeners.at(point).forEach(each -> each.accept(causes, gather));
@@ -384,6 +398,14 @@ public final class WaitCauses {
       warnings.warnOfDeadArrivals(call, state, result.generation());
     }
     Generation generation = state.generation(result.generation()).orElse(null);
+    if (generation != null && !generation.open()) {
+      lastLook.ended(generation);
+    }
+    if (result.outcome() == SyncOutcome.WITHDRAWN) {
+      return call != null && generation instanceof Barrier left
+          ? withdrawn(result, call, left, now)
+          : result;
+    }
     if (result.outcome() == SyncOutcome.COMPLETED
         && !result.late()
         && generation != null
@@ -419,6 +441,21 @@ public final class WaitCauses {
           ShownNames.of(found.scope(), Optional.empty()).show(Text.join(" ", found.summary())));
     }
     return result.withCause(cause);
+  }
+
+  /** Tells a caller that has given up what it was waiting for. That is no reason for a warning. */
+  private SyncResult withdrawn(SyncResult result, JoinRequest call, Barrier left, Moment now) {
+    if (left.givenUp().filter(it -> it.waited().containsKey(call.agent())).isEmpty()) {
+      return result;
+    }
+    Optional<GaveUp> cause =
+        left.givenUp()
+            .flatMap(GivenUpWaits::cause)
+            .or(() -> lastLook.known(left, now, Duration.ZERO));
+    Desertion wait =
+        Desertions.soFar(point.id(), SyncSpaces.scopeOf(point.space()), left, cause).to(audience());
+    listeners.at(point).forEach(each -> each.gaveUp(wait));
+    return wait.cause().map(it -> result.withCause(it.cause())).orElse(result);
   }
 
   /** Returns whether an agent logs how its wait has ended, for all whose waits have ended alike. */

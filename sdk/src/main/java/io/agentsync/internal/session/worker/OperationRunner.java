@@ -5,6 +5,7 @@ import io.agentsync.internal.session.context.OperationIds;
 import io.agentsync.internal.session.watch.LocalOperations;
 import io.agentsync.internal.session.watch.WaitCauses;
 import io.agentsync.internal.syncpoint.ArriveOperation;
+import io.agentsync.internal.syncpoint.Barrier;
 import io.agentsync.internal.syncpoint.CanceledCalls;
 import io.agentsync.internal.syncpoint.DeliverOperation;
 import io.agentsync.internal.syncpoint.Gather;
@@ -21,6 +22,7 @@ import io.agentsync.internal.syncpoint.SyncRecord;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.internal.syncpoint.SyncRecord.Declare;
 import io.agentsync.internal.syncpoint.WatchOperation;
+import io.agentsync.internal.syncpoint.WithdrawalReason.GaveUp;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Moment;
 import io.agentsync.model.StoreException;
@@ -75,6 +77,9 @@ final class OperationRunner implements LocalOperations {
   private boolean streamingUsed;
 
   private @Nullable String unusedId;
+
+  /** Whether a withdrawal in the current batch has the cause, which the journal cannot show yet. */
+  private boolean batchHasCause;
 
   OperationRunner(
       JournalFollower<SyncRecord, SyncPoint> journal,
@@ -331,6 +336,7 @@ final class OperationRunner implements LocalOperations {
     }
     SyncPoint point = journal.state();
     RecordBatch batch = new RecordBatch(point);
+    batchHasCause = false;
     int left = active.size();
     PendingOperation<?> current = null;
     try {
@@ -361,6 +367,7 @@ final class OperationRunner implements LocalOperations {
       if (operation.isAbandoned()) {
         return null;
       }
+      addKnownCause(operation, point, now);
       Optional<T> refusal = job.refusal(operation.operation(), point, now);
       Step<T> step =
           refusal.isPresent()
@@ -398,6 +405,20 @@ final class OperationRunner implements LocalOperations {
       outcomes.fail(operation, e);
     }
     return null;
+  }
+
+  /** Lets a call that is given up store what was holding it up (SP-21). */
+  private void addKnownCause(PendingOperation<?> operation, SyncPoint point, Moment now) {
+    if (!batchHasCause
+        && operation.operation() instanceof JoinOperation.WithdrawArrival leaving
+        && leaving.because().isEmpty()
+        && point.open().orElse(null) instanceof Barrier open
+        && open.counts(leaving.arrival())) {
+      Optional<GaveUp> cause =
+          causes.lastLook().toStore(open, leaving.arrival(), now, operation.stoppingFor());
+      cause.ifPresent(operation::leaveBecause);
+      batchHasCause = cause.isPresent();
+    }
   }
 
   @SuppressWarnings("unchecked") // A result is replaced by one of its own type.

@@ -54,6 +54,11 @@ public final class PendingOperation<T> implements Runnable {
       return Optional.empty();
     }
 
+    /** Returns how long the call has kept waiting since its process was told to stop. */
+    default Duration stoppingFor() {
+      return Duration.ZERO;
+    }
+
     /** Returns whether the {@link GroupCommit} should expect the caller back after a result. */
     default boolean mayReturn(T result) {
       return false;
@@ -296,15 +301,26 @@ public final class PendingOperation<T> implements Runnable {
   }
 
   /** Continues with what is left to do after the caller has given up. */
-  @SuppressWarnings("unchecked") // An operation is replaced by one of its own type.
   void giveUp() {
     dropped = limit.isDropped();
     if (operation instanceof WaitingOperation<T> waiting) {
       operation = waiting.givenUp();
     }
     if (operation instanceof WithdrawArrival leaving) {
-      operation = (Operation<T>) leaving.with(sink.reasonToLeave(leaving.arrival().generation()));
+      sink.reasonToLeave(leaving.arrival().generation()).ifPresent(this::leaveBecause);
     }
+  }
+
+  /** Sets the reason that the withdrawal of this call records. */
+  @SuppressWarnings("unchecked") // An operation is replaced by one of its own type.
+  void leaveBecause(WithdrawalReason reason) {
+    if (operation instanceof WithdrawArrival leaving) {
+      operation = (Operation<T>) leaving.with(Optional.of(reason));
+    }
+  }
+
+  Duration stoppingFor() {
+    return sink.stoppingFor();
   }
 
   /** Notes that an append failed. If its record is not in the journal, the operation fails. */

@@ -10,6 +10,7 @@ import io.agentsync.internal.session.context.OperationIds;
 import io.agentsync.internal.session.context.SessionContext;
 import io.agentsync.internal.session.context.Ticker;
 import io.agentsync.internal.session.watch.GenerationMonitor;
+import io.agentsync.internal.session.watch.LastLook;
 import io.agentsync.internal.session.watch.Monitors;
 import io.agentsync.internal.session.watch.SessionJobs;
 import io.agentsync.internal.session.watch.WaitCauses;
@@ -84,6 +85,7 @@ public final class SyncPointWorker {
   private final JournalFollower<SyncRecord, SyncPoint> journal;
   private final OperationRunner operations;
   private final GenerationMonitor monitor;
+  private final LastLook lastLook;
   private final JobGate job;
   private final FreshStart freshStart;
   private final OperationIds ids;
@@ -143,6 +145,7 @@ public final class SyncPointWorker {
     this.lock = new TurnLock(this, notifications);
     this.turns = mode.turnsOf(this, lock, journal, past);
     WaitCauses causes = monitors.causesAt(point, turns::spareNanos);
+    this.lastLook = causes.lastLook();
     this.monitor = monitors.monitorAt(point, causes, turns::spareNanos);
     this.outcomes = new OutcomePublisher(context, notifications, point, journal);
     this.rotation = new JournalRotation(context, journal);
@@ -332,6 +335,13 @@ public final class SyncPointWorker {
   /** Returns whether a call is waiting here, so that the journal is polled. */
   public boolean isAwaited() {
     return awaited;
+  }
+
+  /**
+   * Says whom the calls here are waiting for, and why. Any thread may ask, and is never blocked.
+   */
+  public String stillWaiting() {
+    return lastLook.stillWaiting(time.now().wall());
   }
 
   /** Frees the results that {@link #readGather} has held, unless a call needs them. */

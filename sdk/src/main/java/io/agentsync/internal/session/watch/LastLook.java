@@ -1,0 +1,193 @@
+package io.agentsync.internal.session.watch;
+
+import io.agentsync.internal.diagnosis.Desertions;
+import io.agentsync.internal.diagnosis.KnownCause;
+import io.agentsync.internal.evidence.WaitExplainer.Answer;
+import io.agentsync.internal.syncpoint.Barrier;
+import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.syncpoint.GivenUpWaits;
+import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
+import io.agentsync.internal.syncpoint.WithdrawalReason.GaveUp;
+import io.agentsync.internal.view.SyncSpaces;
+import io.agentsync.journal.JournalName;
+import io.agentsync.model.Moment;
+import io.agentsync.model.text.FreeText;
+import io.agentsync.model.text.Phrases;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Remembers what was holding up the wait at one sync point when this process last looked. A caller
+ * that gives up can then store and report the cause without reading anything (SP-21).
+ *
+ * <p>This class is thread-safe, but only the worker may pass it a generation.
+ */
+public final class LastLook {
+  /** Outlasts one look that is missed or cannot be confirmed. */
+  private static final Duration FRESH = Duration.ofSeconds(10);
+
+  /** Agents that are stopped within this time of each other are stopped together. */
+  private static final Duration TOGETHER = Duration.ofSeconds(10);
+
+  /** A caller that has given up before, and does so again within this time, is polling. */
+  private static final Duration SHORT_WAIT = Duration.ofSeconds(10);
+
+  /** Listing the missing agents of a larger team in every turn would slow down its arrivals. */
+  private static final int SMALL_TEAM = 64;
+
+  private static final Duration BETWEEN_LARGE_LISTS = Duration.ofMillis(250);
+
+  private final JournalName point;
+  private volatile @Nullable State state;
+  private volatile @Nullable Looks looks;
+  private volatile @Nullable Message message;
+
+  /** The open generation, as far as another thread needs to know it. */
+  private record State(
+      String nonce, Instant began, Set<String> missing, Set<String> neverArrived, Moment at) {}
+
+  /** A cause, and the agents that were missing when it was last confirmed. */
+  private record Look(KnownCause cause, Set<String> missing, Instant confirmed) {}
+
+  /**
+   * The looks at one generation.
+   *
+   * @param beforeStop the last look that did not merely find an agent stopped
+   */
+  private record Looks(String nonce, Look latest, Optional<Look> beforeStop) {}
+
+  private record Message(
+      Set<String> awaited, Optional<Look> look, Set<String> missing, String text) {}
+
+  LastLook(JournalName point) {
+    this.point = point;
+  }
+
+  /** Notes who is missing from the open generation. */
+  void observe(Generation open, Moment now) {
+    State last = state;
+    boolean small = open instanceof Barrier && open.spec().required().size() <= SMALL_TEAM;
+    if (small
+        || last == null
+        || !last.nonce.equals(open.nonce())
+        || last.at.elapsedUntil(now).compareTo(BETWEEN_LARGE_LISTS) >= 0) {
+      state = stateOf(open, now);
+    }
+  }
+
+  private static State stateOf(Generation wait, Moment now) {
+    Set<String> missing = wait.missing();
+    Set<String> awaited = wait.givenUp().isPresent() ? wait.neverArrived() : missing;
+    return new State(wait.nonce(), wait.openedAt().wall(), missing, awaited, now);
+  }
+
+  /** Forgets a generation that has ended, so that the next call does not take it for its own. */
+  void ended(Generation generation) {
+    State last = state;
+    if (last != null && last.nonce.equals(generation.nonce())) {
+      state = null;
+    }
+  }
+
+  /** Notes the answer to a look. An answer that still holds may be given again. */
+  synchronized void note(Answer answer, Instant now) {
+    KnownCause found = answer.ofGivingUp().orElse(null);
+    if (found == null) {
+      return;
+    }
+    if (found.foundAt().equals(answer.at().wall())) {
+      found = new KnownCause(found.cause(), found.severity(), now);
+    }
+    Look look = new Look(found, answer.about().missing(), now);
+    String nonce = answer.about().nonce();
+    Optional<Look> beforeStop =
+        found.stoppedAt().isEmpty()
+            ? Optional.of(look)
+            : Optional.ofNullable(looks)
+                .filter(it -> it.nonce.equals(nonce))
+                .flatMap(Looks::beforeStop);
+    looks = new Looks(nonce, look, beforeStop);
+  }
+
+  /**
+   * Returns the cause that a withdrawal should carry, unless its generation has it already.
+   *
+   * @param stoppingFor how long ago the caller's process was told to stop
+   */
+  public Optional<GaveUp> toStore(Barrier open, Arrive leaving, Moment now, Duration stoppingFor) {
+    Optional<GaveUp> stored = open.givenUp().flatMap(GivenUpWaits::cause);
+    return known(open, now, stoppingFor)
+        .filter(
+            found ->
+                stored.isEmpty() || addsTo(stored.get(), found, isPolling(open, leaving, now)));
+  }
+
+  /** A polling caller may find something new in every look, and would fill the journal. */
+  private static boolean addsTo(GaveUp stored, GaveUp found, boolean polling) {
+    return polling
+        ? found.severity().compareTo(stored.severity()) > 0
+        : !KnownCause.of(found).saysTheSameAs(KnownCause.of(stored));
+  }
+
+  private static boolean isPolling(Barrier open, Arrive leaving, Moment now) {
+    return leaving.at().elapsedUntil(now).compareTo(SHORT_WAIT) < 0
+        && open.withdrawalOf(leaving.agent())
+            .filter(it -> it.session().equals(leaving.session()))
+            .isPresent();
+  }
+
+  /** Returns the cause that this process knows of a generation, if it still holds. */
+  Optional<GaveUp> known(Generation wait, Moment now, Duration stoppingFor) {
+    if (looks == null) {
+      return Optional.empty();
+    }
+    State current = stateOf(wait, now);
+    return lookAt(current, now.wall(), stoppingFor).flatMap(it -> stillTrue(it, current));
+  }
+
+  /** One signal may have stopped the missing agent too, and then that stop is not the cause. */
+  private Optional<Look> lookAt(State wait, Instant now, Duration stoppingFor) {
+    Looks all = looks;
+    if (all == null || !all.nonce.equals(wait.nonce)) {
+      return Optional.empty();
+    }
+    Instant ownStop = now.minus(stoppingFor);
+    Instant stop = all.latest.cause.stoppedAt().orElse(Instant.MIN);
+    return stop.isAfter(wait.began) && stop.isAfter(ownStop.minus(TOGETHER))
+        ? all.beforeStop.filter(it -> it.confirmed.plus(FRESH).isAfter(stop))
+        : Optional.of(all.latest).filter(it -> it.confirmed.plus(FRESH).isAfter(now));
+  }
+
+  private static Optional<GaveUp> stillTrue(Look look, State wait) {
+    Set<String> arrived = new HashSet<>(look.missing);
+    arrived.removeAll(wait.missing);
+    return look.cause.stored().afterArrivalOf(arrived);
+  }
+
+  /** Says whom the calls are waiting for, and why. The words are reused until that changes. */
+  public String stillWaiting(Instant now) {
+    String place = "Still waiting at " + SyncSpaces.scopeOf(point.space()).inLog(point.id());
+    State wait = state;
+    if (wait == null) {
+      return place + ".";
+    }
+    Set<String> awaited = wait.neverArrived.isEmpty() ? wait.missing : wait.neverArrived;
+    Optional<Look> look = lookAt(wait, now, Duration.ZERO);
+    Message last = message;
+    if (last == null || !last.equals(new Message(awaited, look, wait.missing, last.text))) {
+      String cause =
+          look.flatMap(it -> stillTrue(it, wait))
+              .map(it -> Desertions.inWords(it, SyncSpaces.scopeOf(point.space())))
+              .map(it -> " Cause: " + FreeText.inOneLine(it + "."))
+              .orElse("");
+      String whom = awaited.isEmpty() ? "" : " for " + Phrases.some(awaited);
+      last = new Message(awaited, look, wait.missing, place + whom + "." + cause);
+      message = last;
+    }
+    return last.text;
+  }
+}
