@@ -327,7 +327,8 @@ public final class AgentSynchronizer implements AutoCloseable {
    * cases:
    *
    * <ul>
-   *   <li>{@code get(timeout)} throws a {@code TimeoutException}. Wait again, or cancel the future.
+   *   <li>{@code get(timeout)} throws a {@code TimeoutException}, which says whom the agent is
+   *       waiting for, and why. Wait again, or cancel the future.
    *   <li>A thread blocked in {@code join()} is interrupted, because that method ignores
    *       interrupts.
    *   <li>You cancel a {@code copy()} of the future.

@@ -30,8 +30,9 @@ import java.util.Set;
  * @param actor the operator or agent that ended the generation, if it did not end on its own
  * @param waited how long this call waited
  * @param cause why the wait failed, or why agents were missing when it continued at the deadline.
- *     With any other success, a cause warns that the outcome may not be the one the caller expects,
- *     as when a run name is reused.
+ *     If the caller gave up, what was holding up the wait, if that was known. With any other
+ *     success, a cause warns that the outcome may not be the one the caller expects, as when a run
+ *     name is reused.
  */
 public record SyncResult(
     String syncId,

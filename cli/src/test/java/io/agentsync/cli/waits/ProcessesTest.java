@@ -154,6 +154,17 @@ class ProcessesTest {
 
   @Tag("needs-time")
   @Test
+  void aStoppedSyncSaysWhomItWasWaitingFor() throws Exception {
+    Running a = start(withSignals(), "sync", "p", "--agent", "a", "--with", "a,b,c");
+    awaitArrivals("p", 1);
+    a.process().destroy();
+    Ran ran = a.ended();
+    assertThat(ran.out()).contains("Gave up: a", "Missing: b, c").doesNotContain("Arrived: none");
+    assertThat(ran.err()).contains("a was waiting for b and c.");
+  }
+
+  @Tag("needs-time")
+  @Test
   void sigintWithdrawsTheArrival() throws Exception {
     Running a = start(withSignals(), "sync", "p", "--agent", "a", "--with", "a,b,c", "--json");
     awaitArrivals("p", 1);

@@ -31,7 +31,7 @@
  *       {@code End}, {@code CauseFacts}.
  *   <li><b>Barriers and their arrivals:</b> {@code Barrier}, {@code Spec}, {@code ExpectedSpec},
  *       {@code CompletionRule}, {@code Claims}, {@code Caller}, {@code FailedCall}, {@code
- *       WithdrawalReason}.
+ *       GivenUpWaits}, {@code WithdrawalReason}.
  *   <li><b>Arriving and leaving:</b> {@code Operation}, {@code JoinOperation}, {@code JoinRequest},
  *       {@code ArriveOperation}, {@code RefusedArrival}, {@code LeaveOperation}, {@code
  *       WithdrawOperation}.

@@ -6,8 +6,8 @@
  * <p>The classes by topic:
  *
  * <ul>
- *   <li><b>Waits:</b> {@code Survey}, {@code WaitStatus}, {@code Story}, {@code MissedGeneration},
- *       {@code Sleeps}.
+ *   <li><b>Waits:</b> {@code Survey}, {@code WaitStatus}, {@code Desertion}, {@code Story}, {@code
+ *       MissedGeneration}, {@code Sleeps}.
  *   <li><b>Gathers and their workers:</b> {@code ExplainedGather}, {@code FanOutStage}, {@code
  *       Reopened}, {@code Stop}, {@code StopWatcher}, {@code OversizedResult}, {@code
  *       UnusableOutput}.
@@ -22,8 +22,8 @@
  *   <li><b>Causes adapted to their readers:</b> {@code DeadPrograms}, {@code ManyWorkers}, {@code
  *       CheckIns}.
  *   <li><b>The health check:</b> {@code Health}, {@code HealthProblem}, {@code Incident}, {@code
- *       SameReason}, {@code AgentTrouble}, {@code Crashes}, {@code MissingRequiredAgent}, {@code
- *       Standstill}, {@code QuietProgram}, {@code UnwritableStore}.
+ *       SameReason}, {@code AgentTrouble}, {@code FailureOrigin}, {@code Crashes}, {@code
+ *       MissingRequiredAgent}, {@code Standstill}, {@code QuietProgram}, {@code UnwritableStore}.
  *   <li><b>Statistics:</b> {@code WaitHistory}, {@code AgentFigures}, {@code StageRun}, {@code
  *       FailingWorker}.
  *   <li><b>Repairs and cleanups:</b> {@code WaitRepair}, {@code CancelReport}, {@code RedoReport},
