@@ -42,7 +42,7 @@ class RollingUpgradeTest {
   private static final String RELEASE = "6b80acd4";
 
   /** Only the full size has the time to build it. */
-  private static final String LATEST = "dc945abc";
+  private static final String LATEST = "8611843e";
 
   /** Its arrivals and tombstones do not describe the team, and its cleanup saves no results. */
   private static final String WITHOUT_PAYLOADS = "1b16d44b";
