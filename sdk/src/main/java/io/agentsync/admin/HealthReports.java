@@ -237,7 +237,8 @@ public final class HealthReports {
             .map(
                 it ->
                     Incidents.ofVanished(
-                        HealthCheck.ofCause(it.explanation(), Severity.ERROR), it.point()))
+                            HealthCheck.ofCause(it.explanation(), Severity.ERROR), it.point())
+                        .withRetry(it.retry()))
             .toList();
   }
 }

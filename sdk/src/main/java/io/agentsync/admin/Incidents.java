@@ -77,7 +77,15 @@ final class Incidents {
             .filter(it -> waits.stream().allMatch(it::hasWithdrawnFrom))
             .isPresent();
     return new Incident(
-        problem, problem.scope(), marks, blamed, endedAt, errors, culprits, withdrawn);
+        problem,
+        problem.scope(),
+        marks,
+        blamed,
+        endedAt,
+        errors,
+        culprits,
+        withdrawn,
+        Optional.empty());
   }
 
   /** A failed attempt at a phase keeps its culprits, which may have been reported elsewhere. */

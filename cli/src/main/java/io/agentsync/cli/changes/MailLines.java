@@ -78,7 +78,11 @@ final class MailLines {
         switch (news.standing()) {
           case COUNTS -> "";
           case FORGOTTEN -> " (a later run has succeeded), which no longer counts";
-          case VANISHED -> " (since retried or cleaned up), which no longer counts";
+          case VANISHED ->
+              news.incident()
+                  .retry()
+                  .map(this::retried)
+                  .orElse(" (since retried or cleaned up), which no longer counts");
         };
     return (news.worse() ? "Worse: " : "New: ")
         + HealthRow.of(problem, check.now()).sentence(names)
@@ -88,6 +92,16 @@ final class MailLines {
             ? " (the latest of %d with this reason)".formatted(news.repeats() + 1)
             : "")
         + HealthCheck.afterRateLimit(problem, check.found().points()).map("; "::concat).orElse("");
+  }
+
+  private String retried(WaitStatus retry) {
+    Text missing =
+        retry.missing().isEmpty()
+            ? Text.of(Phrases.count(retry.unnamed(), "worker"))
+            : Text.agents(retry.missing(), retry.unnamed()).in(retry.scope());
+    return " (the wait is being retried, and %s %s still missing)"
+        .formatted(
+            names.show(missing), retry.missing().size() + retry.unnamed() == 1 ? "is" : "are");
   }
 
   String of(AllClear end) {

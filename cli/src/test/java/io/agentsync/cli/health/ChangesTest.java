@@ -2,6 +2,10 @@ package io.agentsync.cli.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.AgentSynchronizer;
+import io.agentsync.Gathers;
+import io.agentsync.SyncJob;
+import io.agentsync.cli.testing.SituationMaker;
 import io.agentsync.cli.testing.TestStore;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.cli.testing.Tool.Ran;
@@ -197,6 +201,23 @@ class ChangesTest {
     tool.run("deliver", "g", "--agent", "w", "--job", "j");
     tool.run(gather);
     assertThat(check().out()).contains("no quota", "since retried or cleaned up");
+  }
+
+  @Test
+  void aReopenedGatherWhoseLeadIsWaitingIsBeingRetried() throws Exception {
+    check();
+    tool.run("deliver", "g", "--agent", "w", "--fail", "no quota", "--job", "j");
+    tool.run("gather", "g", "--agent", "lead", "--from", "w", "--job", "j");
+    tool.run("reopen", "--job", "j");
+    try (AgentSynchronizer sync = AgentSynchronizer.open(store.toString());
+        SyncJob job = sync.job("j")) {
+      Gathers gathers = job.synchronizer().gathers();
+      var unused = gathers.gather("g", "lead", String.class).from("w").awaitAsync();
+      SituationMaker.until(
+          "the lead is waiting", () -> !gathers.status("g").orElseThrow().leads().isEmpty());
+
+      assertThat(check().out()).contains("(the wait is being retried, and w is still missing)");
+    }
   }
 
   @Test

@@ -14,6 +14,8 @@ record MailLine(String word, String text, long at) {
   private static final Pattern FORMAT =
       Pattern.compile("(New|Worse|Again|Resolved|No longer counts)(?: \\([^)]*\\))?: (.*)");
   private static final Pattern EARLIER = Pattern.compile("also ends (\\d+) earlier alarm");
+  private static final Pattern RETRY =
+      Pattern.compile(" \\(the wait is being retried, and .*? still missing\\)");
   private static final Pattern JOB = Pattern.compile("\\bjob ([\\w-]+)[):]");
 
   static List<MailLine> of(List<String> lines, long at) {
@@ -59,7 +61,7 @@ record MailLine(String word, String text, long at) {
 
   /** Returns whether the line reports a failure that was over before any check saw it. */
   boolean isAboutThePast() {
-    return text.contains("which no longer counts");
+    return text.contains("which no longer counts") || RETRY.matcher(text).find();
   }
 
   /** The other lines are about a wait or a team. */
@@ -77,13 +79,14 @@ record MailLine(String word, String text, long at) {
 
   /**
    * Returns whether the line blames an agent. A quiet team lists all its members, and the error of
-   * an agent may quote a wait that blames others.
+   * an agent may quote a wait that blames others. An agent that a retry is missing is not blamed
+   * either.
    */
   boolean blames(String agent) {
     if (isAboutAnAgent()) {
       return text.matches("agent %1$s\\b.*|.*\\(so did [^)]*%1$s.*".formatted(agent));
     }
-    return !isAboutAQuietTeam() && text.contains(agent);
+    return !isAboutAQuietTeam() && RETRY.matcher(text).replaceAll("").contains(agent);
   }
 
   /** Returns the job that the line is about, or an empty string. */

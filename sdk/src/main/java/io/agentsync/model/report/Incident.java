@@ -20,6 +20,8 @@ import java.util.TreeSet;
  *     same
  * @param withdrawn whether {@code executeAll} has ended its waits, which adds nothing to the
  *     failure of its culprits
+ * @param retry the open wait in which agents are retrying, if this failure no longer shows because
+ *     of that retry
  */
 public record Incident(
     HealthProblem problem,
@@ -29,7 +31,8 @@ public record Incident(
     Optional<Instant> endedAt,
     Map<String, String> errors,
     List<Culprit> culprits,
-    boolean withdrawn) {
+    boolean withdrawn,
+    Optional<WaitStatus> retry) {
 
   public Incident(
       HealthProblem problem,
@@ -39,7 +42,7 @@ public record Incident(
       Optional<Instant> endedAt,
       Map<String, String> errors,
       List<Culprit> culprits) {
-    this(problem, run, marks, blamed, endedAt, errors, culprits, false);
+    this(problem, run, marks, blamed, endedAt, errors, culprits, false, Optional.empty());
   }
 
   /**
@@ -101,7 +104,12 @@ public record Incident(
   }
 
   public Incident with(Map<String, String> moreErrors, List<Culprit> otherCulprits) {
-    return new Incident(problem, run, marks, blamed, endedAt, moreErrors, otherCulprits, withdrawn);
+    return new Incident(
+        problem, run, marks, blamed, endedAt, moreErrors, otherCulprits, withdrawn, retry);
+  }
+
+  public Incident withRetry(Optional<WaitStatus> wait) {
+    return new Incident(problem, run, marks, blamed, endedAt, errors, culprits, withdrawn, wait);
   }
 
   /** Returns whether agents are standing still now, although none is known to have crashed. */

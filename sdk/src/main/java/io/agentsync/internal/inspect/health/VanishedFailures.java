@@ -4,6 +4,7 @@ import io.agentsync.internal.codec.DamagedRecordException;
 import io.agentsync.internal.codec.UnknownFormatException;
 import io.agentsync.internal.diagnosis.FailedWaits;
 import io.agentsync.internal.diagnosis.facts.TrackRecord;
+import io.agentsync.internal.evidence.AgentFacts;
 import io.agentsync.internal.evidence.Diagnoser;
 import io.agentsync.internal.evidence.Registries;
 import io.agentsync.internal.evidence.Subject;
@@ -38,6 +39,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds recent failures that the current state no longer shows, because their waits have been
@@ -50,8 +52,12 @@ public final class VanishedFailures {
   private final Instant since;
   private final JobIndex jobs;
 
-  /** A failure, with the generation in which it happened. */
-  public record Found(Explanation explanation, WaitStatus point) {}
+  /**
+   * A failure, with the generation in which it happened.
+   *
+   * @param retry the open generation, if agents are waiting there and none has succeeded in between
+   */
+  public record Found(Explanation explanation, WaitStatus point, Optional<WaitStatus> retry) {}
 
   public VanishedFailures(JobIndex jobs, TimeSource time, Instant since) {
     this.time = time;
@@ -62,14 +68,14 @@ public final class VanishedFailures {
 
   /** Returns the failures, and adds what cannot be read to {@code problems}. */
   public List<Found> besides(List<WaitStatus> current, Collection<Problem> problems) {
-    Map<JournalName, Long> shown = new HashMap<>();
+    Map<JournalName, WaitStatus> shown = new HashMap<>();
     List<String> moved = jobs.movedSince(since);
     jobs.include(moved);
     StoreView store = jobs.view().whole();
     Set<JournalName> names = removed(store, moved);
     for (WaitStatus point : current) {
       JournalName name = SyncSpaces.syncPoints(point.scope()).journal(point.status().syncId());
-      shown.put(name, point.decisiveGeneration());
+      shown.put(name, point);
       if (point.status().generation() > 1
           && !isFlawless(point.scope())
           && !point.status().endedAt().orElse(since).isBefore(since)) {
@@ -78,15 +84,20 @@ public final class VanishedFailures {
     }
     SyncPointReader reader = new SyncPointReader(store.prefetchWithHistory(names));
     Map<JournalName, List<Generation>> suspects = new LinkedHashMap<>();
+    Map<JournalName, Generation> open = new HashMap<>();
     for (JournalName name : names) {
       try {
-        suspects.put(
-            name,
-            recent(reader, name).stream()
-                .filter(
-                    it ->
-                        it.number() < shown.getOrDefault(name, Long.MAX_VALUE) && mayHaveFailed(it))
-                .toList());
+        WaitStatus point = shown.get(name);
+        long decisive = point == null ? Long.MAX_VALUE : point.decisiveGeneration();
+        List<Generation> failed = new ArrayList<>();
+        for (Generation each : recent(reader, name)) {
+          if (each.number() < decisive && mayHaveFailed(each)) {
+            failed.add(each);
+          } else if (each.number() == decisive && each.open()) {
+            open.put(name, each);
+          }
+        }
+        suspects.put(name, failed);
       } catch (StoreUnreachableException e) {
         throw e;
       } catch (StoreException e) {
@@ -108,7 +119,13 @@ public final class VanishedFailures {
         (name, generations) -> {
           Diagnoser diagnoser =
               new Diagnoser(List.of(), agents.in(name.space()), id -> List.of(), time.now());
-          generations.forEach(it -> explain(diagnoser, name, it).ifPresent(found::add));
+          Optional<WaitStatus> awaited =
+              Optional.ofNullable(shown.get(name))
+                  .filter(it -> isAwaited(it, open.get(name), agents.in(name.space())));
+          for (Generation each : generations) {
+            Optional<WaitStatus> retry = awaited.filter(it -> haveAllFailed(each, it, generations));
+            explain(diagnoser, name, each, retry).ifPresent(found::add);
+          }
         });
     found.removeIf(VanishedFailures::wasRestart);
     // The attempts at one round of a phase are one failure.
@@ -116,6 +133,20 @@ public final class VanishedFailures {
     current.stream().filter(it -> it.countsAs(SyncState.ERROR)).forEach(it -> waits.add(keyOf(it)));
     found.removeIf(it -> it.point().phase().isPresent() && !waits.add(keyOf(it.point())));
     return found;
+  }
+
+  /** Returns whether an agent that has not died is waiting in the open generation. */
+  private static boolean isAwaited(WaitStatus wait, @Nullable Generation open, AgentFacts agents) {
+    return open != null
+        && !wait.calledOff()
+        && (!wait.missing().isEmpty() || wait.unnamed() > 0)
+        && !agents.died(open).containsAll(wait.waiting());
+  }
+
+  /** Returns whether every generation from {@code first} up to the open one has failed. */
+  private static boolean haveAllFailed(Generation first, WaitStatus open, List<Generation> failed) {
+    return failed.stream().filter(it -> it.number() >= first.number()).count()
+        == open.status().generation() - first.number();
   }
 
   /** A team just keeps waiting if an attempt fails during a deployment. */
@@ -137,7 +168,8 @@ public final class VanishedFailures {
             || (wait instanceof Gather gather && !gather.collected()));
   }
 
-  private Optional<Found> explain(Diagnoser diagnoser, JournalName name, Generation wait) {
+  private Optional<Found> explain(
+      Diagnoser diagnoser, JournalName name, Generation wait, Optional<WaitStatus> retry) {
     // A cleanup aborts a gather that has never had a lead, which is no failure in itself.
     Optional<Explanation> cause =
         wait instanceof Gather gather
@@ -154,8 +186,8 @@ public final class VanishedFailures {
             it ->
                 new Found(
                     it,
-                    Subject.of(name, wait, time.now())
-                        .describe(false, time.now(), Audience.ANYONE)));
+                    Subject.of(name, wait, time.now()).describe(false, time.now(), Audience.ANYONE),
+                    retry));
   }
 
   /** Reads the whole history only if the current journal does not go back far enough. */
