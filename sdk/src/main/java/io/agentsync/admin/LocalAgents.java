@@ -20,6 +20,7 @@ import io.agentsync.model.report.Explanation;
 import io.agentsync.model.text.Scope;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -77,9 +78,14 @@ public final class LocalAgents {
    * agent's own thread only waits for its commands, and is no longer sampled.
    */
   public SampledCommand sample(String agent, Process command) {
+    return sample(agent, command, () -> false);
+  }
+
+  /** Like the other form, but keeps the last sample once a signal is stopping the command. */
+  public SampledCommand sample(String agent, Process command, BooleanSupplier stopping) {
     JournalName journal = AgentJournals.of(scope, agent);
     handle.present().ifPresent(it -> it.agents().activity().stopSampling(journal));
-    return new SampledCommand(handle, context.timeForReaders(), journal, command);
+    return new SampledCommand(handle, context.timeForReaders(), journal, command, stopping);
   }
 
   /** Returns whether this process samples its agents when they stop making progress. */

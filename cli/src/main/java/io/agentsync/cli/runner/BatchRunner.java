@@ -12,6 +12,7 @@ import io.agentsync.internal.machine.ProcessProbe;
 import io.agentsync.model.Durations;
 import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.WorkerFailure;
+import io.agentsync.model.report.QuietCommand;
 import io.agentsync.model.report.UnusableOutput;
 import io.agentsync.model.text.ExitCodes;
 import java.io.File;
@@ -81,6 +82,7 @@ public final class BatchRunner implements AutoCloseable {
   private final AtomicInteger pipes = new AtomicInteger();
   private final Queue<CapturedOutput> idle = new ConcurrentLinkedQueue<>();
   private final Set<String> tooLong = ConcurrentHashMap.newKeySet();
+  private final Queue<QuietCommand> quiet = new ConcurrentLinkedQueue<>();
   private final ExecutorService readers = Executors.newCachedThreadPool(BatchRunner::daemon);
 
   /** Finds what the commands that have ended have left running. */
@@ -172,6 +174,11 @@ public final class BatchRunner implements AutoCloseable {
     return Set.copyOf(tooLong);
   }
 
+  /** Returns the commands that were quiet when they were stopped, after {@link #finish}. */
+  public List<QuietCommand> quiet() {
+    return List.copyOf(quiet);
+  }
+
   private CapturedOutput output() throws IOException, InterruptedException {
     Path folder = directory.path();
     for (CapturedOutput next = idle.poll(); next != null; next = idle.poll()) {
@@ -202,9 +209,10 @@ public final class BatchRunner implements AutoCloseable {
     Started started = start(builder, output);
     Process process = started.process();
     latest = process;
+    after.accept(process);
+    SampledCommand sampled =
+        admin.localAgents().sample(command.worker(), process, signals::anySent);
     try {
-      after.accept(process);
-      SampledCommand sampled = admin.localAgents().sample(command.worker(), process);
       if (!awaitExit(process)) {
         String where = sampled.whereBlocked().map(": "::concat).orElse("");
         boolean tooLarge = hasPrintedTooMuch();
@@ -228,6 +236,7 @@ public final class BatchRunner implements AutoCloseable {
       }
       return result(command, started, output);
     } catch (InterruptedException e) {
+      sampled.ifQuiet().ifPresent(quiet::add);
       stop(tree, process, command.name());
       output.finish();
       throw e;

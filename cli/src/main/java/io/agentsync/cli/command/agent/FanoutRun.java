@@ -22,6 +22,7 @@ import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.report.Cancellation;
+import io.agentsync.model.report.QuietCommand;
 import io.agentsync.model.report.UnusableOutput;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Text;
@@ -122,6 +123,7 @@ final class FanoutRun implements CommandBatch {
     output.open();
     Gathered<Object> gathered = null;
     Optional<String> signal;
+    List<QuietCommand> quiet;
     try (JobCommands job = synchronizer.admin().job().commands();
         BatchRunner runner = new BatchRunner(call, synchronizer.admin(), settings.timeout())) {
       try {
@@ -131,11 +133,12 @@ final class FanoutRun implements CommandBatch {
       } finally {
         signal = runner.finish();
         tooLong = runner.tooLong();
+        quiet = runner.quiet();
         call.console().progress().hide();
       }
     }
     if (gathered == null || signal.isPresent()) {
-      return interrupted(signal.orElse("INT"));
+      return interrupted(signal.orElse("INT"), quiet);
     }
     GatherReport report =
         GatherReport.of(
@@ -296,17 +299,18 @@ final class FanoutRun implements CommandBatch {
     empty.warnOfInputs(blank.stream().map(at -> named.get(at).worker()).toList(), labels);
   }
 
-  private int interrupted(String signal) {
+  private int interrupted(String signal, List<QuietCommand> quiet) {
     if (!blank.isEmpty() && printedAny) {
       warnOfEmptyResults(new EmptyResults(call, synchronizer, id));
     }
     String done =
         named.isEmpty() ? "" : " with %d of %d done".formatted(progress.done(), inputs.size());
-    call.messages()
-        .printTrouble(
-            List.of(
-                "%s was interrupted by SIG%s%s. To continue, run the same command again."
-                    .formatted(id, signal, done)));
+    List<CharSequence> lines = new ArrayList<>();
+    lines.add(
+        "%s was interrupted by SIG%s%s. To continue, run the same command again."
+            .formatted(id, signal, done));
+    lines.addAll(QuietCommand.describe(quiet, worker -> Text.quote(labels.of(worker))));
+    call.messages().printTrouble(lines);
     return ExitCode.afterSignal(signal);
   }
 

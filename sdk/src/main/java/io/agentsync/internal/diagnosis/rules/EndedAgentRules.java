@@ -166,14 +166,12 @@ final class EndedAgentRules {
             .withTime(left)
             .withAction(end.action())
             .withStall(LastStall.ofDeparture(agent));
-    Optional<String> gather =
-        agent.at().registry().assignment(agent.id()).flatMap(Assignment::gather);
+    Optional<Assignment> work = agent.at().registry().assignment(agent.id());
     Optional<Generation> arrived =
         agent.seenHere().flatMap(LastSeen::generation).filter(it -> !it.open());
     boolean normally = end.thrown().isEmpty() && end.failed().isEmpty();
     Left reason = new Left(sign);
-    // The library delivers for the workers that it runs, whether they return or throw.
-    if (end.thrown().isEmpty() && gather.equals(Optional.of(agent.here().syncId()))) {
+    if (LastStall.isStop(end, work, agent.here().syncId())) {
       reason = new Left(sign, Left.How.STOPPED, 0);
     } else if (normally && sign.stall().isEmpty() && agent.present().ranEarlier(left)) {
       reason = new Left(sign, Left.How.FINISHED, 0);

@@ -1,10 +1,14 @@
 package io.agentsync.internal.diagnosis.rules;
 
+import io.agentsync.internal.diagnosis.facts.Facts.AgentEnd;
 import io.agentsync.internal.registry.ActivityRecord.Sampled;
 import io.agentsync.internal.registry.ActivitySample;
+import io.agentsync.internal.registry.Assignment;
 import io.agentsync.model.ProcessEvidence;
 import io.agentsync.model.ProcessEvidence.Blocked;
 import io.agentsync.model.ThreadEvidence;
+import io.agentsync.model.report.QuietCommand;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -25,6 +29,14 @@ public final class LastStall {
     return STOPPED.contains(exitCode);
   }
 
+  /**
+   * Returns whether a worker that has left a gather without delivering was stopped. The library
+   * delivers for the workers that it runs, whether they return or throw.
+   */
+  public static boolean isStop(AgentEnd end, Optional<Assignment> work, String gatherId) {
+    return end.thrown().isEmpty() && work.flatMap(Assignment::gather).equals(Optional.of(gatherId));
+  }
+
   static Optional<String> ofExit(MissingAgent agent, long code) {
     return isStop(code) ? ofDeath(agent) : Optional.empty();
   }
@@ -34,7 +46,22 @@ public final class LastStall {
   }
 
   static Optional<String> ofDeparture(MissingAgent agent) {
-    return sample(agent).filter(it -> it.sample().stopped()).flatMap(LastStall::describe);
+    return sample(agent).flatMap(LastStall::ofStoppedAgent);
+  }
+
+  /** Says where a Java agent was, if it has written this sample because it was stopped. */
+  public static Optional<String> ofStoppedAgent(Sampled last) {
+    return last.sample().stopped() ? describe(last) : Optional.empty();
+  }
+
+  /** Returns a worker's command, if its last sample before a stop shows no progress. */
+  public static Optional<QuietCommand> quietCommand(
+      String worker, ActivitySample last, Instant stoppedAt) {
+    if (last.progressing()) {
+      return Optional.empty();
+    }
+    return last.processes()
+        .map(it -> new QuietCommand(worker, last.lastProgress(), stoppedAt, first(it.blocked())));
   }
 
   private static Optional<Sampled> sample(MissingAgent agent) {
@@ -63,9 +90,10 @@ public final class LastStall {
 
   /** Says what the first of some blocked processes is waiting for, if that is known. */
   public static Optional<String> describe(List<Blocked> processes) {
-    return processes.stream()
-        .findFirst()
-        .filter(it -> !it.detail().isEmpty())
-        .map(it -> it.program() + " is " + it.detail());
+    return first(processes).map(it -> it.program() + " is " + it.detail());
+  }
+
+  private static Optional<Blocked> first(List<Blocked> processes) {
+    return processes.stream().findFirst().filter(it -> !it.detail().isEmpty());
   }
 }
