@@ -4,13 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.Agent;
+import io.agentsync.Contexts;
 import io.agentsync.Gathering;
 import io.agentsync.Gathers;
 import io.agentsync.SyncJob;
+import io.agentsync.internal.follow.AgentJournals;
+import io.agentsync.internal.registry.ActivitySample;
+import io.agentsync.model.ThreadEvidence;
 import io.agentsync.model.WorkerFailure;
+import io.agentsync.model.text.Scope;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** What a lead is told when its job fails or runs again. */
@@ -205,5 +212,38 @@ class JobAdviceTest extends SyncJobTestBase {
         .singleElement()
         .asString()
         .contains("nothing needs repair");
+  }
+
+  @Test
+  void aJavaWorkerThatWasStalledWhenItsLeadLeftMayNeedAFix() {
+    job.synchronizer().registry().registerAgent("a", "", List.of());
+    Instant began = time.now().wall();
+    gathers.start("g", "a");
+    lead().awaitAsync().cancel(true);
+    time.advance(Duration.ofSeconds(10));
+    ThreadEvidence thread =
+        new ThreadEvidence(
+            "main",
+            ThreadEvidence.State.NETWORK,
+            Optional.empty(),
+            Optional.empty(),
+            List.of(),
+            List.of(),
+            Optional.empty(),
+            0);
+    ActivitySample stall =
+        new ActivitySample(began, false, 0, Duration.ZERO, Optional.of(thread), Optional.empty());
+    Contexts.of(sync)
+        .handle()
+        .session()
+        .activityLog()
+        .write(AgentJournals.of(Scope.ofJob("j"), "a"), began, stall.asStopped());
+    time.advance(Duration.ofSeconds(1));
+    job.synchronizer().registry().deregisterAgent("a");
+
+    assertThat(job.synchronizer().admin().diagnose("g").causes().get(0).remedies())
+        .singleElement()
+        .asString()
+        .contains("a may have been stuck");
   }
 }

@@ -1,15 +1,25 @@
 package io.agentsync.internal.diagnosis;
 
+import io.agentsync.internal.diagnosis.facts.Facts;
+import io.agentsync.internal.diagnosis.facts.Facts.AgentEnd;
+import io.agentsync.internal.diagnosis.rules.LastStall;
+import io.agentsync.internal.registry.ActivityRecord.Sampled;
 import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Severity;
 import io.agentsync.model.report.Action;
 import io.agentsync.model.report.Advice;
+import io.agentsync.model.report.CauseWords;
 import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.QuietCommand;
 import io.agentsync.model.report.Remark;
 import io.agentsync.model.report.WaitDiagnosis;
+import io.agentsync.model.text.Text;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Takes the alarm out of the diagnosis of gathers whose leads have left on purpose (G-14). The
@@ -22,6 +32,8 @@ public final class AbandonedGathers {
       Set.of("damaged-records", "unreadable-registry");
 
   private static final String NO_REPAIR = "The lead has left too, so nothing needs repair.";
+  private static final String MAY_BE_STUCK =
+      "The lead has left too, but %s may have been stuck. If so, fix that first.";
 
   private AbandonedGathers() {}
 
@@ -31,23 +43,27 @@ public final class AbandonedGathers {
    * @param inProgram the gathers whose leads ran under {@code resume} or {@code fanout}
    */
   public static List<Explanation> withoutAlarms(
-      List<Explanation> causes, Set<String> abandoned, Set<String> inProgram) {
+      List<Explanation> causes,
+      Set<String> abandoned,
+      Set<String> inProgram,
+      Facts.Registry registry) {
     return causes.stream()
         .map(
             it ->
                 abandoned.containsAll(it.cause().syncIds())
                         && it.cause().kind() != CauseKind.DAMAGED
-                    ? withoutAlarm(it, inProgram)
+                    ? withoutAlarm(it, inProgram, registry)
                     : it)
         .toList();
   }
 
   /** Does the same for the diagnosis of a wait that no longer matters to its job (JOB-9). */
-  public static WaitDiagnosis withoutAlarms(WaitDiagnosis found, Set<String> inProgram) {
+  public static WaitDiagnosis withoutAlarms(
+      WaitDiagnosis found, Set<String> inProgram, Facts.Registry registry) {
     return new WaitDiagnosis(
         found.point(),
         found.participants(),
-        withoutAlarms(found.explanations(), Set.of(found.status().syncId()), inProgram),
+        withoutAlarms(found.explanations(), Set.of(found.status().syncId()), inProgram, registry),
         found.remarks().stream().map(AbandonedGathers::withoutAlarm).toList(),
         found.unexplained().stream().map(AbandonedGathers::withoutAlarm).toList(),
         found.problems(),
@@ -66,33 +82,14 @@ public final class AbandonedGathers {
             it.code(), Severity.INFO, it.message(), it.evidence(), it.remedy(), it.agents());
   }
 
-  private static Explanation withoutAlarm(Explanation found, Set<String> inProgram) {
-    Cause it = found.cause();
-    Cause calm =
-        new Cause(
-            it.kind(),
-            Severity.INFO,
-            it.run(),
-            it.agents(),
-            it.blocked(),
-            it.syncIds(),
-            it.syncId(),
-            it.since(),
-            it.over(),
-            it.message(),
-            it.evidence(),
-            it.waits(),
-            it.remedies());
+  private static Explanation withoutAlarm(
+      Explanation found, Set<String> inProgram, Facts.Registry registry) {
     // A fan-out stops its workers when its lead leaves, which is no fault of theirs.
-    if (found.scope().isJob() && it.kind() == CauseKind.LEFT) {
-      Advice again =
-          Advice.runAgain(Action.nextRun(found.scope(), inProgram.containsAll(it.syncIds())))
-              .after(NO_REPAIR);
-      return Explanation.of(calm, found.words(), found.scope(), List.of(again), found.key())
-          .with(found.sleeps());
+    if (found.scope().isJob() && found.cause().kind() == CauseKind.LEFT) {
+      return ofStoppedWorkers(found, inProgram, registry);
     }
     return new Explanation(
-            calm,
+            calm(found.cause(), found.cause().evidence()),
             found.words(),
             found.scope(),
             found.advice(),
@@ -100,5 +97,59 @@ public final class AbandonedGathers {
             found.secondary(),
             found.gist())
         .with(found.sleeps());
+  }
+
+  /** Names the commands that were quiet. The evidence already says where a Java worker was. */
+  private static Explanation ofStoppedWorkers(
+      Explanation found, Set<String> inProgram, Facts.Registry registry) {
+    Cause it = found.cause();
+    List<QuietCommand> quiet = new ArrayList<>();
+    Set<String> stalled = new TreeSet<>();
+    for (String worker : it.agents()) {
+      Optional<QuietCommand> command = quietCommand(worker, it.syncId(), registry);
+      command.ifPresent(quiet::add);
+      if (command.isPresent()
+          || registry.sampleAtEnd(worker).flatMap(LastStall::ofStoppedAgent).isPresent()) {
+        stalled.add(worker);
+      }
+    }
+    Text evidence =
+        quiet.isEmpty()
+            ? found.words().evidence()
+            : Text.join("; ", QuietCommand.describe(quiet, Text::agent));
+    Advice again =
+        Advice.runAgain(Action.nextRun(found.scope(), inProgram.containsAll(it.syncIds())))
+            .after(stalled.isEmpty() ? NO_REPAIR : Text.format(MAY_BE_STUCK, Text.agents(stalled)));
+    CauseWords words = new CauseWords(found.words().message(), evidence, found.words().waits());
+    return Explanation.of(
+            calm(it, evidence.toString()), words, found.scope(), List.of(again), found.key())
+        .with(found.sleeps());
+  }
+
+  private static Optional<QuietCommand> quietCommand(
+      String worker, String gatherId, Facts.Registry registry) {
+    AgentEnd end = registry.end(worker);
+    Sampled last = registry.sampleAtEnd(worker).orElse(null);
+    if (last == null || !LastStall.isStop(end, registry.assignment(worker), gatherId)) {
+      return Optional.empty();
+    }
+    return end.departed().flatMap(left -> LastStall.quietCommand(worker, last.sample(), left));
+  }
+
+  private static Cause calm(Cause it, String evidence) {
+    return new Cause(
+        it.kind(),
+        Severity.INFO,
+        it.run(),
+        it.agents(),
+        it.blocked(),
+        it.syncIds(),
+        it.syncId(),
+        it.since(),
+        it.over(),
+        it.message(),
+        evidence,
+        it.waits(),
+        it.remedies());
   }
 }

@@ -71,7 +71,9 @@ public final class Diagnosis {
     boolean inProgram = facts.gather().filter(Gather::isInProgram).isPresent();
     Set<String> id = Set.of(facts.status().syncId());
     List<Explanation> rated =
-        abandoned ? AbandonedGathers.withoutAlarms(found, id, inProgram ? id : Set.of()) : found;
+        abandoned
+            ? AbandonedGathers.withoutAlarms(found, id, inProgram ? id : Set.of(), facts.registry())
+            : found;
     List<Explanation> causes =
         RootCauses.worstFirst(rated, facts.now()).stream().map(it -> it.to(audience)).toList();
     boolean unused = facts.status().state() == SyncState.READY && facts.gather().isEmpty();

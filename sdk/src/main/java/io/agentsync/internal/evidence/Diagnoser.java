@@ -170,12 +170,14 @@ public final class Diagnoser {
       causes.addAll(ofOpenWaits().all());
     }
     List<Explanation> all =
-        new ArrayList<>(AbandonedGathers.withoutAlarms(causes, abandoned, inProgram()));
+        new ArrayList<>(AbandonedGathers.withoutAlarms(causes, abandoned, inProgram(), agents));
     for (Subject subject : subjects) {
       all.addAll(lostLead(subject));
       readyAgain(subject).filter(this::isStillFailed).ifPresent(all::add);
     }
-    return all.isEmpty() ? all : AbandonedGathers.withoutAlarms(all, harmless(), inProgram());
+    return all.isEmpty()
+        ? all
+        : AbandonedGathers.withoutAlarms(all, harmless(), inProgram(), agents);
   }
 
   private static Optional<Explanation> readyAgain(Subject subject) {
@@ -296,7 +298,7 @@ public final class Diagnoser {
         Diagnosis.of(
             facts(subject, cleanedUp), point, own, lostLead(subject), hints(subject), audience);
     return !found.healthy() && harmless().contains(subject.name().id())
-        ? AbandonedGathers.withoutAlarms(found, inProgram())
+        ? AbandonedGathers.withoutAlarms(found, inProgram(), agents)
         : found;
   }
 
