@@ -1,20 +1,27 @@
 package io.agentsync.cli.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.testing.Container;
 import io.agentsync.cli.testing.LocalEnsemble;
 import io.agentsync.cli.testing.LocalPostgres;
 import io.agentsync.cli.testing.NeedsProc;
 import io.agentsync.cli.testing.ShortPath;
+import io.agentsync.cli.testing.SituationMaker;
 import io.agentsync.cli.testing.TestSize;
 import io.agentsync.cli.upgrade.MixedTeam.Signal;
 import io.agentsync.cli.upgrade.MixedTeam.While;
+import io.agentsync.model.SyncResult;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,8 +38,8 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * <p>The test builds that commit from the Git history, and keeps the jars in {@code
  * target/released/COMMIT}. Without them, it is skipped in a shallow clone, or if git, tar or mvn is
- * missing. Each build adds to the time of CI, so the small size uses only commits that {@code
- * NamesakesTest} or {@code UpgradeStepsTest} builds too.
+ * missing. Each build adds to the time of CI, so the small size runs teams only with commits that
+ * {@code NamesakesTest} or {@code UpgradeStepsTest} builds too.
  */
 @Tag("needs-time")
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
@@ -41,7 +48,7 @@ class RollingUpgradeTest {
   /** Other tests need this commit's jars too, so it costs no further build. */
   private static final String RELEASE = "6b80acd4";
 
-  /** Only the full size has the time to build it. */
+  /** Only the full size has the time to run teams with it. */
   private static final String LATEST = "8611843e";
 
   /** Its arrivals and tombstones do not describe the team, and its cleanup saves no results. */
@@ -100,6 +107,34 @@ class RollingUpgradeTest {
       assertThat(report.path("agents").valueStream().map(it -> it.path("evidence").asString()))
           .hasSameSizeAs(LedgerMember.TEAM)
           .allMatch(it -> it.matches(".*last heartbeat .* ago"));
+    }
+  }
+
+  @Test
+  void sp21_anOldToolSkipsTheCauseOfAWaitThatWasGivenUp_andRaisesNoAlarm() throws Exception {
+    MemberBuild old = MemberBuild.released(LATEST, scratch);
+    Path store = directory.resolve("store");
+    try (AgentSynchronizer sync = AgentSynchronizer.open(store.toString())) {
+      Set<String> both = Set.of("ann", "bob");
+      Duration timeout = Duration.ofHours(1);
+      CompletableFuture<SyncResult> ann = sync.joinOrCreateSyncPoint("p", "ann", both, timeout);
+      var unused = sync.joinOrCreateSyncPoint("q", "bob", both, timeout);
+      SituationMaker.until(
+          "ann knows of the deadlock",
+          () ->
+              catchThrowable(() -> ann.get(0, TimeUnit.SECONDS))
+                  .getMessage()
+                  .contains("each other"));
+    }
+    assertThat(store.resolve("syncpoints/p.jsonl")).content().contains("gave-up", "DEADLOCK");
+    for (String check : List.of("stats --check", "diagnose", "diagnose p")) {
+      List<String> command = new ArrayList<>(old.tool());
+      command.addAll(List.of(check.split(" ", -1)));
+      command.addAll(List.of("--store", store.toString()));
+      Process tool = new ProcessBuilder(command).redirectErrorStream(true).start();
+      String output = new String(tool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+      assertThat(tool.waitFor()).as(output).isZero();
+      assertThat(output).doesNotContain("damaged");
     }
   }
 
