@@ -139,6 +139,9 @@ public final class LastSeenIndex {
 
   private Optional<LastSeen> outlasting(LastSeen last, String agent, Instant horizon) {
     LastSeen arrival = lastArrival(agent, horizon).orElse(last);
+    if (isFromOtherSession(arrival, agent, horizon)) {
+      return Optional.empty();
+    }
     Stream<LastSeen> waits = Stream.of(arrival);
     Optional<String> session = arrival.sessionOf(agent);
     if (arrival.hasPassed() && session.isPresent()) {
@@ -153,6 +156,13 @@ public final class LastSeenIndex {
     return waits
         .filter(it -> it.endBy(horizon).filter(end -> end.due().isAfter(last.at())).isPresent())
         .max(Comparator.comparing(LastSeen::waitedUntil));
+  }
+
+  /** The arrival of a killed process stays, and its wait may end after the next process's wait. */
+  private boolean isFromOtherSession(LastSeen arrival, String agent, Instant horizon) {
+    Optional<String> earlier = arrival.sessionOf(agent);
+    Optional<String> later = withdrawnArrival(agent, horizon).flatMap(it -> it.sessionOf(agent));
+    return earlier.isPresent() && later.isPresent() && !earlier.equals(later);
   }
 
   /**
