@@ -16,6 +16,7 @@ import io.agentsync.internal.diagnosis.reason.EndedAgent.ReportedError;
 import io.agentsync.internal.diagnosis.reason.LastProcess;
 import io.agentsync.internal.diagnosis.reason.Reason;
 import io.agentsync.internal.diagnosis.reason.RootCause;
+import io.agentsync.internal.diagnosis.reason.RunningAgent.NoHeartbeat;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.TimeoutTooShort;
 import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.NeverSeen;
@@ -128,6 +129,8 @@ final class ClaimCheck {
                     (it.finished || it.end == End.STOPPED) && !(neverCame && it.hasPassed(syncId)));
       } else if (reason instanceof NeverSeen) {
         isTrue = last.isEmpty();
+      } else if (reason instanceof NoHeartbeat) {
+        isTrue = false;
       } else if (reason instanceof TimeoutTooShort) {
         isTrue = has.test(it -> !it.finished);
       } else if (reason instanceof GoneOn || reason instanceof Latecomer) {

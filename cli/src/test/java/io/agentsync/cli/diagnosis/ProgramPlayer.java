@@ -28,6 +28,7 @@ import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Space;
 import io.agentsync.model.Durability;
 import io.agentsync.model.ManualTime;
+import io.agentsync.model.Moment;
 import io.agentsync.model.text.Scope;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -45,6 +46,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -71,6 +73,13 @@ final class ProgramPlayer implements AutoCloseable {
   private final Ledger ledger = new Ledger(time);
   private final Map<String, OutcomeCheck> outcomes = new HashMap<>();
 
+  private final AtomicReference<Moment> heartbeatTime = new AtomicReference<>(time.now());
+
+  /**
+   * Sends all heartbeats, because {@link SwitchedEngine} drops the ones from an agent's session.
+   */
+  private final Client heartbeats;
+
   /** It reuses the thread of an agent that has ended. */
   private final ExecutorService pool = Executors.newCachedThreadPool();
 
@@ -95,6 +104,7 @@ final class ProgramPlayer implements AutoCloseable {
     this.directory = directory;
     this.random = random;
     this.store = Engines.open(directory.toString(), Durability.PROCESS);
+    this.heartbeats = new Client(directory, heartbeatTime::get);
   }
 
   /** Returns what has happened so far. */
@@ -286,13 +296,21 @@ final class ProgramPlayer implements AutoCloseable {
     if (!nextDeadline.isAfter(ledger.now().plus(pause))) {
       agents.forEach(it -> it.dawdled |= !it.finished && !it.main.busy);
     }
+    sendHeartbeatsAfter(pause);
     ledger.advance(pause);
+    settleAndCheck();
+  }
+
+  /** Comes before the clock moves, or a waiting process could find an agent silent in between. */
+  private void sendHeartbeatsAfter(Duration pause) {
+    Moment now = time.now();
+    heartbeatTime.set(
+        new Moment(now.wall().plus(pause), now.domain(), now.nanos() + pause.toNanos()));
     for (PlayedAgent agent : agents) {
-      if (!agent.finished && agent.isRegisteredAt(ledger.now())) {
-        agent.process().synchronizer().registry().heartbeat(agent.name);
+      if (!agent.finished && agent.isRegisteredAt(ledger.now().plus(pause))) {
+        heartbeats.synchronizer().registry().heartbeat(agent.name);
       }
     }
-    settleAndCheck();
   }
 
   /** A waiting process may lose an agent at any time, so a check counts only if nothing moved. */
@@ -438,6 +456,7 @@ final class ProgramPlayer implements AutoCloseable {
     killAll();
     until(() -> agents.stream().allMatch(it -> it.finished));
     agents.forEach(it -> it.process().end());
+    heartbeats.end();
     pool.shutdown();
     oneThread.shutdown();
     store.close();
