@@ -28,7 +28,7 @@ final class FailureCheck {
   private final Map<List<String>, JsonNode> screens = new HashMap<>();
   private final Set<String> faults = new LinkedHashSet<>();
 
-  /** Takes a start whose processes have all ended, without a stop from outside. */
+  /** Takes a start whose processes have all ended, and were not killed from outside. */
   FailureCheck(RandomProgram program, List<PlayedAgent> agents, Ledger ledger, Tool tool) {
     this.agents = agents;
     this.program = program;
@@ -42,7 +42,9 @@ final class FailureCheck {
         || agents.stream().anyMatch(it -> it.threwItself && it.script.style().isRegistered())) {
       theHealthCheckFails();
     }
-    errors.stream().filter(it -> !wasRetried(it.call())).forEach(this::itsCommandShowsItsCause);
+    errors.stream()
+        .filter(it -> !wasRetried(it.call()) && !wasGivenUpByItsGroup(it.call()))
+        .forEach(this::itsCommandShowsItsCause);
     // On one thread, each agent holds up the others.
     if (!errors.isEmpty() && program.fault() != Fault.ONE_THREAD) {
       advice().forEach(this::singlesOutNoBystander);
@@ -81,6 +83,14 @@ final class FailureCheck {
                     && it.got(SyncOutcome.AGENT_LOST)));
   }
 
+  /** If one agent under {@code executeAll} times out, the others only desert their generations. */
+  private boolean wasGivenUpByItsGroup(Entry failed) {
+    return failed.agent.isInGroup()
+        && agents.stream()
+            .anyMatch(
+                it -> it.isInGroup() && it.hasTimedOut() && !it.gaveUpAt.isAfter(failed.left));
+  }
+
   /** With {@code atLeast}, the other agents may pass the sync point later. */
   private boolean wasRepaired(Entry failed) {
     return callsAfter(failed).anyMatch(it -> it.got(SyncOutcome.FORCED));
@@ -113,10 +123,19 @@ final class FailureCheck {
     for (PlayedAgent agent : agents) {
       List<String> words = List.of(withoutFairQuestion(steps, agent).split("\\W+"));
       require(
-          !isBystander(agent) || !words.contains(agent.name) || words.contains(program.culprit()),
+          !isBystander(agent) || !words.contains(agent.name) || namesACulprit(words),
           "the advice singles out an agent that has only passed the failure on",
           advice);
     }
+  }
+
+  /** A wait can also fail because an agent has given up, or has been stopped. */
+  private boolean namesACulprit(List<String> words) {
+    return words.contains(program.culprit())
+        || agents.stream()
+            .filter(it -> words.contains(it.name))
+            .anyMatch(
+                it -> errors.stream().anyMatch(error -> !error.call().left.isBefore(it.gaveUpAt)));
   }
 
   /**

@@ -2,11 +2,14 @@ package io.agentsync.cli.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.cli.diagnosis.GiveUp.First;
+import io.agentsync.cli.diagnosis.GiveUp.Way;
 import io.agentsync.cli.diagnosis.RandomProgram.Cut;
 import io.agentsync.cli.diagnosis.RandomProgram.Fault;
 import io.agentsync.cli.diagnosis.RandomProgram.Style;
 import io.agentsync.cli.testing.TestSize;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +37,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Plays random programs whose truth is known. {@link ClaimCheck} compares the diagnosis with that
  * truth, {@link OutcomeCheck} the outcomes, and {@link FailureCheck} what a user sees after a
- * failure. To repeat one program, pass its seed, and {@code -Dagentsync.programs=1}.
+ * failure. {@link GivingUpCheck} does the same after a wait was given up. To repeat one program,
+ * pass its seed, and {@code -Dagentsync.programs=1}.
  */
 @Tag("needs-time")
 @DisabledOnOs(OS.WINDOWS)
@@ -51,9 +55,23 @@ class GeneratedProgramsTest {
   @Test
   void theDiagnosisIsTrueAndHidesNothing_andEachStartHasTheOutcomesOfAnEmptyStore()
       throws Exception {
+    assertThat(violations(PROGRAMS, RandomProgram::runs)).isEmpty();
+  }
+
+  @Test
+  void theDiagnosisIsTrueAfterGivingUp_andLosesNoCause() throws Exception {
+    assertThat(violations(givingUp(PROGRAMS), RandomProgram::runsThatGiveUp)).isEmpty();
+  }
+
+  /** Returns how many further programs give up. Their checks call the tool more often. */
+  private static int givingUp(int programs) {
+    return (programs + 3) / 4;
+  }
+
+  private List<String> violations(
+      int programs, BiFunction<Random, String, List<RandomProgram>> runs) throws Exception {
     List<Callable<Optional<String>>> plays = new ArrayList<>();
-    LongStream.range(0, PROGRAMS)
-        .forEach(i -> plays.add(() -> violation(TestSize.SEED + i, RandomProgram::runs)));
+    LongStream.range(0, programs).forEach(i -> plays.add(() -> violation(TestSize.SEED + i, runs)));
     ExecutorService threads = Executors.newFixedThreadPool(3);
     List<String> violations = new ArrayList<>();
     try (LogTap unused = new LogTap(line -> players.forEach(it -> it.readLogLine(line)))) {
@@ -63,8 +81,7 @@ class GeneratedProgramsTest {
     } finally {
       threads.shutdown();
     }
-
-    assertThat(violations).isEmpty();
+    return violations;
   }
 
   /** In this program, the deadlock overlaps a cycle that may still resolve itself. */
@@ -90,6 +107,36 @@ class GeneratedProgramsTest {
         .flatMap(style -> Stream.of(Fault.THROWS, Fault.LATE).map(it -> Arguments.of(style, it)));
   }
 
+  /** The small size is too small to give up in each way in each style by chance. */
+  @ParameterizedTest
+  @MethodSource
+  void aHangIsExplainedAfterGivingUp(Style style, Way way) throws Exception {
+    GiveUp how =
+        new GiveUp(
+            way,
+            First.ALL_WAITING,
+            Integer.MAX_VALUE,
+            Duration.ofSeconds(5),
+            false,
+            Optional.of(Duration.ZERO));
+
+    assertThat(
+            violation(
+                TestSize.SEED,
+                (random, suffix) ->
+                    List.of(RandomProgram.inOneStyle(style, Fault.LATE, random, suffix).with(how))))
+        .isEmpty();
+  }
+
+  static Stream<Arguments> aHangIsExplainedAfterGivingUp() {
+    return Stream.of(Style.values())
+        .flatMap(
+            style ->
+                Stream.of(Way.values())
+                    .filter(way -> style.isJava() || way == Way.SIGNAL)
+                    .map(way -> Arguments.of(style, way)));
+  }
+
   /** A change to the generator changes every program, and could leave CI without some fault. */
   @Test
   void theProgramsOfCiHaveEveryFault_afterAnEarlierRun() {
@@ -111,6 +158,19 @@ class GeneratedProgramsTest {
                 .filter(run -> run.scripts().values().stream().anyMatch(it -> it.style() == style))
                 .flatMap(run -> run.cut().map(Cut::kind).stream()))
         .contains(Cut.Kind.values());
+  }
+
+  @Test
+  void theProgramsOfCiGiveUpInEveryWay() {
+    List<RandomProgram> runs =
+        LongStream.rangeClosed(1, givingUp(PROGRAMS_IN_CI))
+            .boxed()
+            .flatMap(seed -> RandomProgram.runsThatGiveUp(random(seed), "").stream())
+            .filter(run -> run.giveUp().isPresent())
+            .toList();
+
+    assertThat(runs).map(run -> run.giveUp().orElseThrow().way()).contains(Way.values());
+    assertThat(runs).map(run -> run.giveUp().orElseThrow().first()).contains(First.values());
   }
 
   private Optional<String> violation(

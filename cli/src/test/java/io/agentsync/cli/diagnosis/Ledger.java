@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -52,6 +53,11 @@ final class Ledger {
     volatile @Nullable Result result;
     volatile boolean killed;
 
+    /** What the caller got instead of a result, if it gave up. */
+    volatile @Nullable SyncResult withdrawn;
+
+    volatile @Nullable TimeoutException timeout;
+
     private Entry(PlayedAgent agent, Meet barrier, Instant arrived) {
       this.agent = agent;
       this.barrier = barrier;
@@ -71,6 +77,15 @@ final class Ledger {
     boolean hasArrived() {
       Result known = result;
       return known == null || !(known.late() || known.outcome() == SyncOutcome.MISMATCH);
+    }
+
+    boolean wasGivenUp() {
+      return result == null && !killed && left.equals(agent.gaveUpAt);
+    }
+
+    boolean hasFailed() {
+      Result known = result;
+      return known != null && !known.outcome().success();
     }
 
     boolean got(SyncOutcome outcome) {

@@ -3,6 +3,7 @@ package io.agentsync.cli.diagnosis;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.SynchronizedAgent;
 import io.agentsync.SynchronizedAgentRegistry;
+import io.agentsync.cli.diagnosis.GiveUp.Way;
 import io.agentsync.cli.diagnosis.Ledger.Entry;
 import io.agentsync.cli.diagnosis.Ledger.Result;
 import io.agentsync.cli.diagnosis.RandomProgram.Act;
@@ -17,6 +18,8 @@ import io.agentsync.model.Durability;
 import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.SyncFailedException;
 import io.agentsync.model.SyncOptions;
+import io.agentsync.model.SyncOutcome;
+import io.agentsync.model.SyncResult;
 import io.agentsync.model.TimeSource;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -26,9 +29,14 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -106,6 +114,7 @@ final class PlayedAgent {
     private volatile @Nullable Thread thread;
     volatile boolean busy;
     volatile @Nullable Call call;
+    private volatile @Nullable CompletableFuture<SyncResult> future;
 
     /**
      * Ends the current step, and returns the next one when the test allows it.
@@ -137,6 +146,11 @@ final class PlayedAgent {
     private static final long serialVersionUID = 1;
   }
 
+  /** The agent has canceled its own wait. */
+  private static final class Canceled extends Exception {
+    private static final long serialVersionUID = 1;
+  }
+
   final String name;
   final Script script;
 
@@ -156,11 +170,22 @@ final class PlayedAgent {
   volatile Instant startedAt = Instant.MAX;
   volatile Instant endedAt = Instant.MAX;
 
-  /** Whether a deadline has passed while the agent was between two steps, or had not started. */
+  /**
+   * Whether a wait was overdue or given up while the agent was between two steps, or had not
+   * started.
+   */
   boolean dawdled;
 
   /** Whether the test has ended the agent, which then skips its cleanup. */
   private volatile boolean cutShort;
+
+  volatile Instant gaveUpAt = Instant.MAX;
+  private volatile @Nullable Way gaveUpBy;
+
+  /** Whether the agent calls {@code get} with a timeout, again and again until it gives up. */
+  volatile boolean polls;
+
+  private volatile @Nullable Subclass execution;
 
   volatile @Nullable Throwable unexpected;
 
@@ -239,7 +264,16 @@ final class PlayedAgent {
 
   /** If the test makes a whole group throw, the first exception may stop the others before that. */
   boolean mayCountAsStopped() {
-    return isInGroup() && cutShort && end == End.FAILED && !threwItself;
+    return isInGroup() && cutShort && end == End.FAILED && !threwItself && !hasTimedOut();
+  }
+
+  boolean hasTimedOut() {
+    return entries.stream().anyMatch(it -> it.timeout != null);
+  }
+
+  /** Returns whether the agent has given up a wait, and nothing had gone wrong with it before. */
+  boolean hasOnlyGivenUp() {
+    return endedAt.equals(gaveUpAt) && entries.stream().anyMatch(Entry::wasGivenUp);
   }
 
   /** An agent that has been stopped can still be killed during its cleanup. */
@@ -297,6 +331,7 @@ final class PlayedAgent {
     if (!(thrown instanceof Thrown
         || thrown instanceof SyncFailedException
         || stop
+        || hasTimedOut()
         || end == End.KILLED)) {
       unexpected = thrown;
     }
@@ -326,7 +361,7 @@ final class PlayedAgent {
             && thrown instanceof SyncFailedException wait
             && wait.result().outcome().ofGeneration();
     endAs(passedOn || thrown instanceof InterruptedException ? End.STOPPED : End.FAILED);
-    return cutShort && end == End.FAILED ? new Thrown() : thrown;
+    return cutShort && end == End.FAILED && !hasTimedOut() ? new Thrown() : thrown;
   }
 
   /** {@code executeAll} interrupts in real time, which must not move an agent out of turn. */
@@ -372,6 +407,7 @@ final class PlayedAgent {
 
     @Override
     protected Map<String, Object> run() throws Exception {
+      execution = this;
       PlayedAgent.this.run();
       return Map.of();
     }
@@ -393,6 +429,8 @@ final class PlayedAgent {
           meet(barrier, main);
         }
       }
+    } catch (Canceled e) {
+      // The agent returns without the result.
     } catch (Exception e) {
       throw endWith(e);
     }
@@ -406,6 +444,8 @@ final class PlayedAgent {
       main.steps.add(barrier);
       try {
         meet((Meet) nextStep(), main);
+      } catch (Canceled e) {
+        break;
       } catch (Exception e) {
         throw endWith(e);
       }
@@ -441,12 +481,12 @@ final class PlayedAgent {
     lane.call = call;
     try {
       if (script.style().isJava()) {
-        meetInJava(barrier, entry);
+        meetInJava(barrier, lane, entry);
       } else {
         meetInScript(barrier, client, entry);
       }
     } catch (SyncFailedException e) {
-      if (lane == main) {
+      if (lane == main && entry.withdrawn == null) {
         errors.add(WaitError.of(entry, e));
       }
       throw e;
@@ -456,17 +496,68 @@ final class PlayedAgent {
     }
   }
 
-  private void meetInJava(Meet barrier, Entry entry) throws Exception {
+  private void meetInJava(Meet barrier, Lane lane, Entry entry) throws Exception {
     SyncOptions.Builder options = SyncOptions.builder().timeout(barrier.timeout()).payload(start);
     barrier.atLeast().ifPresent(options::atLeast);
-    var result =
-        process
-            .synchronizer()
-            .joinOrCreateSyncPoint(barrier.syncId(), name, barrier.team(), options.build())
-            .get();
+    boolean timed = polls && lane == main;
+    Subclass own = execution;
+    // An execution withdraws only the pending calls that were made through its agent.
+    CompletableFuture<SyncResult> future =
+        timed && own != null
+            ? own.syncWithAgents(barrier.syncId(), barrier.team(), options.build())
+            : process
+                .synchronizer()
+                .joinOrCreateSyncPoint(barrier.syncId(), name, barrier.team(), options.build());
+    lane.future = future;
+    SyncResult result;
+    try {
+      result = timed ? poll(future) : future.get();
+    } catch (CancellationException e) {
+      throw gaveUpBy == Way.CANCEL ? new Canceled() : e;
+    } catch (TimeoutException e) {
+      entry.timeout = e;
+      if (own == null) {
+        // Other agents may keep the process alive, and the arrival with it.
+        future.cancel(false);
+      }
+      throw e;
+    } catch (ExecutionException e) {
+      if (e.getCause() instanceof TimeoutException timeout) {
+        entry.timeout = timeout;
+      }
+      throw e;
+    } finally {
+      lane.future = null;
+    }
+    if (result.outcome() == SyncOutcome.WITHDRAWN) {
+      entry.withdrawn = result;
+      result.orThrow();
+    }
+    if (isInGroup()
+        && cutShort
+        && end == End.STOPPED
+        && result.outcome() == SyncOutcome.AGENT_LOST) {
+      // executeAll may end the wait for a stopped teammate before the interrupt does.
+      throw new InterruptedException();
+    }
     entry.result = Result.of(result);
     if (!barrier.optional()) {
       result.orThrow();
+    } else if (cutShort) {
+      throw new InterruptedException();
+    }
+  }
+
+  private SyncResult poll(CompletableFuture<SyncResult> future) throws Exception {
+    while (true) {
+      boolean last = gaveUpBy == Way.GET_TIMEOUT;
+      try {
+        return future.get(5, TimeUnit.MILLISECONDS);
+      } catch (TimeoutException e) {
+        if (last) {
+          throw e;
+        }
+      }
     }
   }
 
@@ -496,9 +587,45 @@ final class PlayedAgent {
   void doom(End how) {
     cutShort = true;
     endAs(how);
+    if (how == End.STOPPED) {
+      gaveUpAt = ledger.now();
+    }
     if (how == End.KILLED) {
       process.kill();
       Optional.ofNullable(main.call).ifPresent(it -> it.client().kill());
+    }
+  }
+
+  /** Decides that the agent gives up. This does not end its wait yet. */
+  void doom(Way way) {
+    gaveUpAt = ledger.now();
+    doom(way.isTimeout() ? End.FAILED : way == Way.CANCEL ? End.RETURNED : End.STOPPED);
+  }
+
+  /** Returns whether the agent's own thread is waiting for a future. */
+  boolean hasFuture() {
+    return main.future != null;
+  }
+
+  /** Ends the wait of a doomed agent. */
+  void giveUp(Way way) {
+    CompletableFuture<SyncResult> future = main.future;
+    gaveUpBy = way;
+    switch (way) {
+      case SIGNAL -> {
+        Call call = main.call;
+        // The exec of a script outlives it, to record its end.
+        Client signaled = script.style().isJava() ? process : call == null ? null : call.client();
+        Optional.ofNullable(signaled).flatMap(PlayedSession::of).ifPresent(PlayedSession::exit);
+      }
+      case CLOSE -> process.end();
+      case CANCEL -> Optional.ofNullable(future).ifPresent(it -> it.cancel(true));
+      case OR_TIMEOUT -> {
+        if (future != null) {
+          var unused = future.orTimeout(1, TimeUnit.MILLISECONDS);
+        }
+      }
+      case INTERRUPT, GET_TIMEOUT -> {}
     }
   }
 

@@ -1,5 +1,6 @@
 package io.agentsync.cli.diagnosis;
 
+import io.agentsync.cli.diagnosis.GiveUp.Way;
 import io.agentsync.cli.diagnosis.PlayedAgent.Call;
 import io.agentsync.cli.diagnosis.PlayedAgent.Client;
 import io.agentsync.cli.diagnosis.PlayedAgent.End;
@@ -12,6 +13,7 @@ import io.agentsync.cli.diagnosis.RandomProgram.Style;
 import io.agentsync.cli.testing.QuickStore;
 import io.agentsync.cli.testing.SwitchedEngine;
 import io.agentsync.cli.testing.Tool;
+import io.agentsync.internal.diagnosis.RootCauses;
 import io.agentsync.internal.evidence.Diagnoser;
 import io.agentsync.internal.evidence.Registries;
 import io.agentsync.internal.evidence.RelatedSyncPoints;
@@ -34,10 +36,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,7 +58,8 @@ import java.util.function.Predicate;
 /**
  * Plays the runs of a {@link RandomProgram} in one store, one step at a time and in a random order,
  * and has {@link ClaimCheck} judge the diagnosis after each step. After each run, {@link
- * OutcomeCheck} judges the {@link Ledger}, and {@link FailureCheck} what the user is shown.
+ * OutcomeCheck} judges the {@link Ledger}, and {@link FailureCheck} and {@link GivingUpCheck} what
+ * the user is shown.
  */
 final class ProgramPlayer implements AutoCloseable {
 
@@ -65,6 +71,14 @@ final class ProgramPlayer implements AutoCloseable {
   private static final Duration PAUSE = Duration.ofSeconds(40);
 
   private static final Duration STEP = Duration.ofMillis(100);
+
+  /** Long enough that every waiting process checks for a cause. */
+  private static final Duration UNTIL_CHECK = Duration.ofSeconds(4);
+
+  /** Something that the test does while agents give up. */
+  private interface Stage {
+    void run() throws Exception;
+  }
 
   private final Path directory;
   private final Random random;
@@ -92,6 +106,8 @@ final class ProgramPlayer implements AutoCloseable {
   private final List<String> log = new ArrayList<>();
   private List<PlayedAgent> agents = List.of();
   private PlayedGroup group = new PlayedGroup(List.of());
+
+  private LiveCauses live = new LiveCauses(List.of());
 
   /** The first deadline of a waiting call, as of the last check. */
   private Instant nextDeadline = Instant.MAX;
@@ -128,6 +144,15 @@ final class ProgramPlayer implements AutoCloseable {
     agents = cast(program);
     group = new PlayedGroup(agents);
     played.addAll(agents);
+    live = new LiveCauses(agents);
+    GiveUp giveUp = program.giveUp().orElse(null);
+    Deque<Stage> stages = new ArrayDeque<>();
+    if (giveUp != null) {
+      log.add(giveUp.toString());
+      for (PlayedAgent agent : agents) {
+        agent.polls = giveUp.way() == Way.GET_TIMEOUT;
+      }
+    }
     int stepsToPause = random.nextInt(12);
     while (!agents.stream().allMatch(it -> it.finished)) {
       List<Runnable> moves = moves(program.fault());
@@ -135,6 +160,13 @@ final class ProgramPlayer implements AutoCloseable {
       if (!nextDeadline.isAfter(ledger.now().plus(STEP))) {
         // A step would race with that deadline.
         pass(STEP);
+      } else if (!stages.isEmpty()) {
+        stages.remove().run();
+      } else if (giveUp != null
+          && agents.stream().anyMatch(ProgramPlayer::isWaiting)
+          && (moves.isEmpty() || stepsTaken() >= giveUp.afterSteps())) {
+        stages.addAll(stagesOf(giveUp, program, firstFault));
+        giveUp = null;
       } else if (cut.isPresent() && (moves.isEmpty() || stepsTaken() >= cut.get().afterSteps())) {
         step(() -> cutShort(cut.get().kind()));
       } else if (moves.isEmpty()) {
@@ -150,12 +182,144 @@ final class ProgramPlayer implements AutoCloseable {
     for (String syncId : ledger.syncIds()) {
       outcomes.computeIfAbsent(syncId, id -> new OutcomeCheck(id, ledger, played)).checkStart();
     }
-    if (firstFault && program.cut().isEmpty()) {
+    if (firstFault && program.cut().filter(it -> it.kind() != Cut.Kind.STOP).isEmpty()) {
       new FailureCheck(program, agents, ledger, Tool.on(directory).by(time)).check();
     }
+    checkGivingUp(program, firstFault);
     Duration pause = RandomProgram.pick(BETWEEN_RUNS, random);
     log.add(pause.toSeconds() + "s pass");
     time.advance(pause);
+  }
+
+  private void checkGivingUp(RandomProgram program, boolean firstFault) {
+    if (agents.stream().anyMatch(it -> it.gaveUpAt.isBefore(Instant.MAX))) {
+      new GivingUpCheck(program, agents, ledger, live, Tool.on(directory).by(time))
+          .check(read(), firstFault);
+    }
+  }
+
+  private List<Stage> stagesOf(GiveUp how, RandomProgram program, boolean firstFault) {
+    List<Stage> stages = new ArrayList<>(keepWaiting(how.patience()));
+    if (how.lateStep()) {
+      stages.add(() -> takeLateStep(program.fault()));
+    }
+    stages.add(() -> step(() -> giveUp(firstToGiveUp(how), how.way())));
+    if (how.othersAfter().isPresent()) {
+      stages.addAll(keepWaiting(how.othersAfter().get()));
+      stages.add(() -> step(() -> giveUp(those(ProgramPlayer::hasAnyWait), how.way())));
+      stages.add(
+          () -> {
+            // The agents that were missing are still hanging.
+            if (waitingCalls().isEmpty()) {
+              checkGivingUp(program, firstFault);
+            }
+            step(() -> giveUp(those(any -> true), Way.SIGNAL));
+          });
+    }
+    return stages;
+  }
+
+  private List<Stage> keepWaiting(Duration pause) {
+    if (pause.compareTo(UNTIL_CHECK) < 0) {
+      return pause.isZero() ? List.of() : List.of(() -> pass(pause));
+    } else if (pause.compareTo(UNTIL_CHECK.multipliedBy(2)) < 0) {
+      return List.of(() -> letAllCheck(pause));
+    }
+    return List.of(() -> pass(pause.minus(UNTIL_CHECK)), () -> letAllCheck(UNTIL_CHECK));
+  }
+
+  /** Lets time pass, and waits until each waiting process has checked for its cause. */
+  private void letAllCheck(Duration pause) throws Exception {
+    List<Call> waiting = waitingCalls();
+    awaitCauses();
+    pass(pause);
+    awaitCauses();
+    // A check may have come before or after the end of another wait.
+    if (waiting.equals(waitingCalls())) {
+      live.checkedByAll(ledger.now());
+    }
+  }
+
+  private void awaitCauses() throws Exception {
+    for (Client client : waitingCalls().stream().map(Call::client).distinct().toList()) {
+      Optional<PlayedSession> session = PlayedSession.of(client);
+      if (session.isPresent()) {
+        session.get().awaitCauses();
+      }
+    }
+  }
+
+  private void takeLateStep(Fault fault) throws Exception {
+    List<Runnable> moves = moves(fault);
+    if (!moves.isEmpty()) {
+      live.forgetLastCheck();
+      step(RandomProgram.pick(moves, random));
+    }
+  }
+
+  private List<PlayedAgent> firstToGiveUp(GiveUp how) {
+    return switch (how.first()) {
+      case ALL -> those(any -> true);
+      case ALL_WAITING -> those(ProgramPlayer::isWaiting);
+      case ONE_WAITING -> oneOf(those(ProgramPlayer::isWaiting));
+      case ONE_MISSING -> oneOf(those(it -> it.started && !isWaiting(it)));
+    };
+  }
+
+  private List<PlayedAgent> oneOf(List<PlayedAgent> some) {
+    return some.isEmpty() ? some : List.of(RandomProgram.pick(some, random));
+  }
+
+  private List<PlayedAgent> those(Predicate<PlayedAgent> wanted) {
+    return agents.stream().filter(it -> !it.finished).filter(wanted).toList();
+  }
+
+  private static boolean isWaiting(PlayedAgent agent) {
+    return agent.main.call != null;
+  }
+
+  private static boolean hasAnyWait(PlayedAgent agent) {
+    return isWaiting(agent) || agent.background.call != null;
+  }
+
+  /** Lets agents give up together. An agent that cannot do so in the wanted way is stopped. */
+  private void giveUp(List<PlayedAgent> chosen, Way wanted) {
+    allHealthy = false;
+    agents.forEach(it -> it.dawdled |= !it.finished && !it.main.busy);
+    Map<PlayedAgent, Way> ways = new LinkedHashMap<>();
+    // The end of one agent under executeAll races with whatever another one does.
+    PlayedAgent ofGroup =
+        chosen.stream().filter(it -> it.isInGroup() && it.hasFuture()).findFirst().orElse(null);
+    for (PlayedAgent agent : chosen) {
+      Way way = agent.script.style().isJava() ? wanted : Way.SIGNAL;
+      if (way.needsAFuture() && agent.isInGroup() && ofGroup != null) {
+        ways.put(ofGroup, way);
+      } else if (way.needsAFuture() && agent.hasFuture()) {
+        ways.put(agent, way);
+      } else if (way.endsTheProcess()) {
+        those(it -> it.process() == agent.process()).forEach(it -> ways.put(it, way));
+      } else {
+        those(it -> it == agent || (it.isInGroup() && agent.isInGroup()))
+            .forEach(it -> ways.put(it, Way.INTERRUPT));
+      }
+    }
+    ways.keySet().forEach(dieInNextWait::remove);
+    ways.keySet().stream().filter(it -> !it.started).forEach(it -> it.finished = true);
+    ways.keySet().removeIf(it -> !it.started);
+    List<PlayedAgent> asleep =
+        ways.keySet().stream()
+            .filter(it -> ways.get(it) == Way.INTERRUPT || !isWaiting(it))
+            .toList();
+    ways.forEach(
+        (agent, way) -> {
+          log.add(agent.name + " gives up by " + way);
+          agent.doom(way);
+        });
+    ways.forEach(PlayedAgent::giveUp);
+    asleep.stream().filter(it -> !it.isInGroup()).forEach(PlayedAgent::interrupt);
+    if (asleep.stream().anyMatch(PlayedAgent::isInGroup)) {
+      group.interrupt();
+    }
   }
 
   private List<PlayedAgent> cast(RandomProgram program) {
@@ -368,7 +532,9 @@ final class ProgramPlayer implements AutoCloseable {
     StoreView view = StoreView.of(store);
     Diagnoser diagnoser =
         new Diagnoser(points, new Registries(view, time).in(POINTS), id -> List.of(), time.now());
-    return new ClaimCheck(played, agents, points, allHealthy).faultsOf(diagnoser.ofOpenWaits());
+    RootCauses diagnosis = diagnoser.ofOpenWaits();
+    live.add(ledger.now(), diagnosis.rated());
+    return new ClaimCheck(played, agents, points, allHealthy).faultsOf(diagnosis);
   }
 
   /**

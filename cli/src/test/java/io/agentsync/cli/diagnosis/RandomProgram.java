@@ -1,5 +1,6 @@
 package io.agentsync.cli.diagnosis;
 
+import io.agentsync.cli.diagnosis.GiveUp.Way;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -20,13 +21,15 @@ import java.util.stream.Stream;
  * @param oneProcess whether the Java agents are threads of one process
  * @param culprit the agent that has the fault
  * @param cut what ends the program from outside, if anything does
+ * @param giveUp how its waits are given up, if they are
  */
 record RandomProgram(
     Map<String, Script> scripts,
     boolean oneProcess,
     Fault fault,
     String culprit,
-    Optional<Cut> cut) {
+    Optional<Cut> cut,
+    Optional<GiveUp> giveUp) {
 
   private static final List<Duration> TIMEOUTS =
       List.of(Duration.ofMinutes(1), Duration.ofMinutes(3), Duration.ofMinutes(10));
@@ -128,7 +131,17 @@ record RandomProgram(
    * @param suffix the end of its barriers' IDs, which tells its log lines from other programs'
    */
   private record Outline(
-      String suffix, int barriers, boolean background, boolean cleanup, boolean atLeast) {}
+      String suffix, int barriers, boolean background, boolean cleanup, boolean atLeast) {
+
+    static Outline of(String suffix, Random random) {
+      return new Outline(
+          suffix,
+          1 + random.nextInt(3),
+          random.nextInt(4) == 0,
+          random.nextInt(4) == 0,
+          random.nextInt(4) == 0);
+    }
+  }
 
   /** One version of a program, with its own team, timeout and order of barriers. */
   private record Plan(
@@ -172,13 +185,7 @@ record RandomProgram(
 
   /** Returns the runs that one store sees: a program, after none or some earlier runs of it. */
   static List<RandomProgram> runs(Random random, String suffix) {
-    Outline outline =
-        new Outline(
-            suffix,
-            1 + random.nextInt(3),
-            random.nextInt(4) == 0,
-            random.nextInt(4) == 0,
-            random.nextInt(4) == 0);
+    Outline outline = Outline.of(suffix, random);
     Plan plan = Plan.of(outline, random);
     Map<String, Style> styles = styles(outline, random);
     boolean cutShort = random.nextBoolean();
@@ -206,14 +213,48 @@ record RandomProgram(
     return withFault(fault, plan, styles, random);
   }
 
+  /** Returns a program that gives up, sometimes between other runs of it. */
+  static List<RandomProgram> runsThatGiveUp(Random random, String suffix) {
+    Outline outline = Outline.of(suffix, random);
+    Plan plan = Plan.of(outline, random);
+    Map<String, Style> styles = styles(outline, random);
+    styles.keySet().retainAll(plan.agents());
+    List<RandomProgram> runs = new ArrayList<>();
+    if (random.nextInt(6) == 0) {
+      runs.add(of(plan, styles, random.nextBoolean(), random));
+    }
+    RandomProgram run =
+        random.nextInt(3) == 0
+            ? withFault(Fault.LATE, plan, styles, random)
+            : of(plan, styles, random.nextInt(4) == 0, random);
+    boolean java = styles.values().stream().anyMatch(Style::isJava);
+    Way way = java ? pick(List.of(Way.values()), random) : Way.SIGNAL;
+    runs.add(run.with(GiveUp.of(way, run.steps(), random)));
+    if (random.nextInt(6) == 0) {
+      runs.add(of(plan, styles, true, random));
+    }
+    return runs;
+  }
+
+  RandomProgram with(GiveUp how) {
+    return new RandomProgram(scripts, oneProcess, fault, culprit, cut, Optional.of(how));
+  }
+
+  private int steps() {
+    return scripts.values().stream()
+        .mapToInt(it -> it.steps().size() - 1 + it.background().size() + it.cleanup().size())
+        .sum();
+  }
+
   private RandomProgram cutShort(Random random) {
-    int steps =
-        scripts.values().stream()
-            .mapToInt(it -> it.steps().size() - 1 + it.background().size() + it.cleanup().size())
-            .sum();
     Cut.Kind kind = random.nextBoolean() ? Cut.Kind.KILL : pick(List.of(Cut.Kind.values()), random);
     return new RandomProgram(
-        scripts, oneProcess, fault, culprit, Optional.of(new Cut(kind, 1 + random.nextInt(steps))));
+        scripts,
+        oneProcess,
+        fault,
+        culprit,
+        Optional.of(new Cut(kind, 1 + random.nextInt(steps()))),
+        giveUp);
   }
 
   private static Map<String, Style> styles(Outline outline, Random random) {
@@ -268,6 +309,7 @@ record RandomProgram(
         fault == Fault.ONE_THREAD || (!killed && random.nextBoolean()),
         fault,
         culprit,
+        Optional.empty(),
         Optional.empty());
   }
 
