@@ -90,6 +90,12 @@ class GeneratedProgramsTest {
     assertThat(violation(150_354, RandomProgram::runs)).isEmpty();
   }
 
+  /** In this program, an agent with two waits is held up in one of them, as its sample shows. */
+  @Test
+  void anAgentWithTwoWaitsIsNotBlamedWhileItIsBlocked() throws Exception {
+    assertThat(violation(170_237, RandomProgram::runs)).isEmpty();
+  }
+
   /** The small size is too small to meet each common fault in each style by chance. */
   @ParameterizedTest
   @MethodSource

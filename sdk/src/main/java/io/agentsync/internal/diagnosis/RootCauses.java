@@ -410,7 +410,10 @@ public final class RootCauses {
 
   private WaitAnalysis analysis(UnaryOperator<WaitingAgents> view) {
     List<WaitingAgents> waits =
-        points.values().stream().flatMap(it -> absent.waiting(it).stream()).map(view).toList();
+        points.values().stream()
+            .flatMap(at -> absent.waiting(at).map(it -> cycles.withBlocked(it, at)).stream())
+            .map(view)
+            .toList();
     Set<String> waiting = new HashSet<>();
     waits.forEach(each -> waiting.addAll(each.waiting()));
     Set<String> gone = new HashSet<>();

@@ -44,6 +44,16 @@ public record Cycles(LastSeenIndex lastSeenIndex, Instant horizon) {
         : Proof.MAY_CONTINUE;
   }
 
+  /** An agent with two waits counts as free to continue, unless a sample shows it blocked. */
+  public WaitingAgents withBlocked(WaitingAgents wait, Facts at) {
+    Set<String> inWait =
+        wait.waiting().stream()
+            .filter(it -> waitsOf(it).size() > 1)
+            .filter(it -> threadOf(it, at, List.of()) == ExecutingThread.IN_WAIT)
+            .collect(Collectors.toSet());
+    return inWait.isEmpty() ? wait : wait.knowing(inWait, Set.of());
+  }
+
   private static Set<String> having(ExecutingThread place, Map<String, ExecutingThread> threads) {
     return threads.keySet().stream()
         .filter(it -> threads.get(it) == place)
