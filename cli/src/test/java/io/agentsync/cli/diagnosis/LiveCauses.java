@@ -123,8 +123,11 @@ final class LiveCauses {
     Instant before = checks.lower(first);
     boolean knewBefore =
         before != null && before.plus(BETWEEN_CHECKS).isAfter(first) && !at(before, call).isEmpty();
+    // If nothing else is missing, an agent that has given up elsewhere is all there is to say.
+    List<Root> possible = causes.isEmpty() ? found : causes;
     return new Knowledge(
-        knewBefore || !causes.isEmpty(), Stream.concat(causes.stream(), earlier.stream()).toList());
+        knewBefore || !causes.isEmpty(),
+        Stream.concat(possible.stream(), earlier.stream()).toList());
   }
 
   /** Leaves out the death of a waiting agent, which does not hold up the wait. */

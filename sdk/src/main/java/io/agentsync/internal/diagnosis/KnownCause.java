@@ -1,6 +1,7 @@
 package io.agentsync.internal.diagnosis;
 
 import io.agentsync.internal.diagnosis.reason.EarlierWait.Withdrew;
+import io.agentsync.internal.diagnosis.reason.EndedAgent;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.Exited;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.Left;
 import io.agentsync.internal.diagnosis.reason.Reason;
@@ -53,6 +54,7 @@ public record KnownCause(RootCause cause, Severity severity, Instant foundAt) {
     boolean stopped =
         (reason instanceof Left left
                 && (left.how() == Left.How.INTERRUPTED || left.how() == Left.How.STOPPED))
+            || (reason instanceof EndedAgent ended && ended.clue().gaveUp())
             || (reason instanceof Exited exit && ExitCodes.isRequestToStop(exit.code()));
     return reason.sign().at().filter(any -> stopped);
   }

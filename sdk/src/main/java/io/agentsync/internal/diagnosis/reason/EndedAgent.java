@@ -187,6 +187,8 @@ public sealed interface EndedAgent extends Reason {
       EARLY,
       /** It arrived in an earlier generation, and finished then. */
       AFTER_ARRIVING,
+      /** It arrived in this generation, but gave up and left. */
+      AFTER_WITHDRAWING,
       /** It was told to stop. */
       INTERRUPTED,
       /** It was a worker that would have delivered, had it not been stopped. */

@@ -175,6 +175,8 @@ record FactReader(CauseFacts facts) {
       return Left.How.INTERRUPTED;
     } else if (has(Fact.GENERATION)) {
       return Left.How.AFTER_ARRIVING;
+    } else if (has(Fact.OUTCOME)) {
+      return Left.How.AFTER_WITHDRAWING;
     }
     return has(Fact.FINISHED) ? Left.How.FINISHED : Left.How.EARLY;
   }

@@ -92,6 +92,7 @@ record FactWriter(CauseFacts bare) {
       return switch (it.how()) {
         case EARLY -> sign(it);
         case AFTER_ARRIVING -> sign(it).with(Fact.GENERATION, it.generation());
+        case AFTER_WITHDRAWING -> sign(it).with(Fact.OUTCOME, SyncOutcome.WITHDRAWN);
         case INTERRUPTED -> sign(it).with(Fact.INTERRUPTED, true);
         case STOPPED -> sign(it).with(Fact.STOPPED, true);
         case FINISHED -> sign(it).with(Fact.FINISHED, true);

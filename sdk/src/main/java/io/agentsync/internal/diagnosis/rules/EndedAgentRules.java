@@ -181,6 +181,12 @@ final class EndedAgentRules {
       reason =
           new Left(
               sign, Left.How.AFTER_ARRIVING, agent.at().isPhase() ? 0 : arrived.get().number());
+    } else if (agent
+        .seenHere()
+        .flatMap(LastSeen::generation)
+        .flatMap(it -> it.left(agent.id()))
+        .isPresent()) {
+      reason = new Left(sign, Left.How.AFTER_WITHDRAWING, 0);
     }
     return Optional.of(agent.warning(reason));
   }

@@ -72,9 +72,8 @@ record EarlierWaitText(CauseText text) {
             text.first(), reason.generation(), reason.syncId(), text.when(reason.at())),
         Advice.manual(
             text.givenUp()
-                ? Text.of("Start the agents closer together, or let them wait longer")
-                : Text.format(
-                    "Make sure that %s %s not canceled while waiting", text.agents(), text.are())));
+                ? "Start the agents closer together, or let them wait longer"
+                : "Find out why that wait was given up"));
   }
 
   private Wording waitedUntilTheEnd(GoneOn reason) {

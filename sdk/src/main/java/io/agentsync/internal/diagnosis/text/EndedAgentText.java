@@ -162,6 +162,11 @@ public record EndedAgentText(CauseText text) {
                           : "generation " + reason.generation())),
               deregistered,
               rejoins() ? Text.of("Restart ", toRestart()) : ifMeantToComeBack());
+      case AFTER_WITHDRAWING ->
+          new Wording(
+              text.headline("gave up waiting and left"),
+              deregistered,
+              Text.of("Restart ", toRestart()));
       case EARLY ->
           new Wording(
               text.headline("left without " + text.kind().arriving()),

@@ -15,7 +15,11 @@ import io.agentsync.model.text.FreeText;
 import io.agentsync.model.text.Phrases;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -42,13 +46,18 @@ public final class LastLook {
   private static final Duration BETWEEN_LARGE_LISTS = Duration.ofMillis(250);
 
   private final JournalName point;
+  private Instant listedAt = Instant.EPOCH;
   private volatile @Nullable State state;
   private volatile @Nullable Looks looks;
   private volatile @Nullable Message message;
 
-  /** The open generation, as far as another thread needs to know it. */
+  /**
+   * The open generation, as far as another thread needs to know it.
+   *
+   * @param left when each agent that has given up did so last
+   */
   private record State(
-      String nonce, Instant began, Set<String> missing, Set<String> neverArrived, Moment at) {}
+      String nonce, Instant began, Set<String> missing, Map<String, Instant> left) {}
 
   /** A cause, and the agents that were missing when it was last confirmed. */
   private record Look(KnownCause cause, Set<String> missing, Instant confirmed) {}
@@ -60,8 +69,7 @@ public final class LastLook {
    */
   private record Looks(String nonce, Look latest, Optional<Look> beforeStop) {}
 
-  private record Message(
-      Set<String> awaited, Optional<Look> look, Set<String> missing, String text) {}
+  private record Message(State state, Optional<Look> look, String text) {}
 
   LastLook(JournalName point) {
     this.point = point;
@@ -74,15 +82,19 @@ public final class LastLook {
     if (small
         || last == null
         || !last.nonce.equals(open.nonce())
-        || last.at.elapsedUntil(now).compareTo(BETWEEN_LARGE_LISTS) >= 0) {
-      state = stateOf(open, now);
+        || Duration.between(listedAt, now.wall()).abs().compareTo(BETWEEN_LARGE_LISTS) >= 0) {
+      state = stateOf(open);
+      listedAt = now.wall();
     }
   }
 
-  private static State stateOf(Generation wait, Moment now) {
+  private static State stateOf(Generation wait) {
     Set<String> missing = wait.missing();
-    Set<String> awaited = wait.givenUp().isPresent() ? wait.neverArrived() : missing;
-    return new State(wait.nonce(), wait.openedAt().wall(), missing, awaited, now);
+    Map<String, Instant> left = new HashMap<>();
+    for (String agent : wait.givenUp().map(it -> it.waited().keySet()).orElse(Set.of())) {
+      wait.left(agent).ifPresent(it -> left.put(agent, it.wall()));
+    }
+    return new State(wait.nonce(), wait.openedAt().wall(), missing, left);
   }
 
   /** Forgets a generation that has ended, so that the next call does not take it for its own. */
@@ -145,7 +157,7 @@ public final class LastLook {
     if (looks == null) {
       return Optional.empty();
     }
-    State current = stateOf(wait, now);
+    State current = stateOf(wait);
     return lookAt(current, now.wall(), stoppingFor).flatMap(it -> stillTrue(it, current));
   }
 
@@ -164,30 +176,42 @@ public final class LastLook {
 
   private static Optional<GaveUp> stillTrue(Look look, State wait) {
     Set<String> arrived = new HashSet<>(look.missing);
-    arrived.removeAll(wait.missing);
+    // An agent that has arrived since the look may have withdrawn again.
+    arrived.removeIf(
+        it ->
+            wait.missing.contains(it)
+                && !wait.left.getOrDefault(it, Instant.MIN).isAfter(look.confirmed));
     return look.cause.stored().afterArrivalOf(arrived);
   }
 
-  /** Says whom the calls are waiting for, and why. The words are reused until that changes. */
+  /** Says whom the calls are waiting for, and why. The words are reused until that may change. */
   public String stillWaiting(Instant now) {
-    String place = "Still waiting at " + SyncSpaces.scopeOf(point.space()).inLog(point.id());
     State wait = state;
     if (wait == null) {
-      return place + ".";
+      return place() + ".";
     }
-    Set<String> awaited = wait.neverArrived.isEmpty() ? wait.missing : wait.neverArrived;
     Optional<Look> look = lookAt(wait, now, Duration.ZERO);
     Message last = message;
-    if (last == null || !last.equals(new Message(awaited, look, wait.missing, last.text))) {
-      String cause =
-          look.flatMap(it -> stillTrue(it, wait))
-              .map(it -> Desertions.inWords(it, SyncSpaces.scopeOf(point.space())))
-              .map(it -> " Cause: " + FreeText.inOneLine(it + "."))
-              .orElse("");
-      String whom = awaited.isEmpty() ? "" : " for " + Phrases.some(awaited);
-      last = new Message(awaited, look, wait.missing, place + whom + "." + cause);
+    if (last == null || !last.state.equals(wait) || !last.look.equals(look)) {
+      last = new Message(wait, look, words(wait, look));
       message = last;
     }
     return last.text;
+  }
+
+  private String words(State wait, Optional<Look> look) {
+    List<String> neverArrived =
+        wait.missing.stream().filter(it -> !wait.left.containsKey(it)).toList();
+    Collection<String> awaited = neverArrived.isEmpty() ? wait.missing : neverArrived;
+    String cause =
+        look.flatMap(it -> stillTrue(it, wait))
+            .map(it -> Desertions.inWords(it, SyncSpaces.scopeOf(point.space())))
+            .map(it -> " Cause: " + FreeText.inOneLine(it + "."))
+            .orElse("");
+    return place() + (awaited.isEmpty() ? "" : " for " + Phrases.some(awaited)) + "." + cause;
+  }
+
+  private String place() {
+    return "Still waiting at " + SyncSpaces.scopeOf(point.space()).inLog(point.id());
   }
 }

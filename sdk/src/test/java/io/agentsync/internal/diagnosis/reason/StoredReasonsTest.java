@@ -132,6 +132,8 @@ class StoredReasonsTest {
         new Left(SIGN, Left.How.INTERRUPTED, 0),
         new Left(SIGN, Left.How.AFTER_ARRIVING, 3),
         new Left(SIGN, Left.How.FINISHED, 0),
+        new Left(SIGN, Left.How.AFTER_WITHDRAWING, 0),
+        new Failed(TEXT, SIGN, new ErrorClue(Optional.empty(), ErrorClue.Stderr.NONE, true)),
         new ExitLoop(3, SIGN, LATER),
         new DiedWaiting(TEAM),
         new Busy(Timing.IN_TIME, WORK),

@@ -77,6 +77,14 @@ class LastLookTest {
   }
 
   @Test
+  void sp21_alsoIfThatAgentHasWithdrawnAgain() throws Exception {
+    find(4, busy("asking"));
+    arrive("editor", 5);
+    assertThat(giveUp("editor", 6)).isEmpty();
+    assertThat(giveUp("ann", 7)).isEmpty();
+  }
+
+  @Test
   void sp21_anotherAgentsArrivalOnlyDropsTheNoteOnTheOthers() throws Exception {
     find(4, busy("asking").withOthers(Optional.of(Text.of("bob (making progress)"))));
     arrive("bob", 5);
