@@ -3,7 +3,6 @@ package io.agentsync.model.report;
 import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.SyncFailedException;
 import java.util.List;
-import java.util.concurrent.TimeoutException;
 
 /**
  * Says whether an agent's exception is its own, or comes from one of its waits. The exception of a
@@ -18,15 +17,15 @@ public enum FailureOrigin {
   /** Its command has exited, and an exit code does not show why. */
   UNKNOWN;
 
+  private static final String TIMEOUT = "java.util.concurrent.TimeoutException";
+
   /** Reads the origin from what was stored with an agent's failure. */
   public static FailureOrigin of(ErrorDetail detail) {
     String root = detail.rootException().orElse("");
     if (root.equals(SyncFailedException.class.getName())) {
       return FAILED_WAIT;
     }
-    return root.equals(TimeoutException.class.getName()) && detail.errorLine().isEmpty()
-        ? GAVE_UP
-        : OWN;
+    return root.equals(TIMEOUT) && detail.errorLine().isEmpty() ? GAVE_UP : OWN;
   }
 
   /** Returns what to store for {@link #FAILED_WAIT}. */
@@ -36,6 +35,6 @@ public enum FailureOrigin {
 
   /** Returns what to store for {@link #GAVE_UP}. */
   public static ErrorDetail gaveUp(List<String> frames) {
-    return ErrorDetail.stored("", "", false, TimeoutException.class.getName(), frames);
+    return ErrorDetail.stored("", "", false, TIMEOUT, frames);
   }
 }
