@@ -189,10 +189,37 @@ class GivenUpWaitTest {
 
   @Test
   void sp21_theCauseOfAnAgentThatHasGivenUpElsewhereIsPassedOn() {
+    CompletableFuture<SyncResult> ann = waitAt("p", "ann", Set.of("ann", "bob"));
     knowing(STEP, waitAt("q", "bob", Set.of("bob", "editor"))).cancel(false);
-    knowing(STEP, waitAt("p", "ann", Set.of("ann", "bob"))).cancel(false);
+    knowing(STEP, ann).cancel(false);
     assertThat(sync.diagnoseSyncIssues("p").causes().get(0).waits())
         .containsExactly("bob waited at q for editor", "ann waited at p for bob");
+  }
+
+  @Test
+  void sp21_aNewWaitDoesNotInheritTheCauseOfAnEarlierStart() {
+    desertADeadlock();
+    time.advance(Duration.ofSeconds(2));
+
+    knowing("Cause", waitAt("p", "ann", Set.of("ann", "bob"))).cancel(false);
+
+    assertThat(sync.diagnoseSyncIssues("p").causes())
+        .singleElement()
+        .returns(CauseKind.GONE_ON, Cause::kind);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"ann, 30", "bob, 1"})
+  void sp06_aDeclaredSyncPointShowsOnlyItsLastWait(String next, int secondsLater) {
+    sync.createSyncPoint("p", TRIO, SyncOptions.builder().timeout(TIMEOUT).build());
+    knowing("Cause", waitAt("p", "ann", TRIO)).cancel(false);
+    time.advance(Duration.ofSeconds(secondsLater));
+
+    CompletableFuture<SyncResult> wait = waitAt("p", next, TRIO);
+    time.advance(Duration.ofSeconds(2));
+    wait.cancel(false);
+
+    assertThat(run("diagnose p").out()).contains("\n" + next + " gave up after waiting 2s for");
   }
 
   @ParameterizedTest

@@ -53,8 +53,15 @@ record GivingUp(Facts here, Function<String, Facts> points, AbsentAgents absent)
     return left.syncId().equals(point.status().syncId()) && left.generation().orElseThrow().open();
   }
 
-  /** Returns the cause that the agent has stored, unless it blames an agent that has come since. */
+  /**
+   * Returns the cause that the agent has stored, unless it blames an agent that has come since. A
+   * wait that was given up before this one began may belong to an earlier start, whose fault has
+   * been fixed.
+   */
   private Optional<KnownCause> passedOn(LastSeen left, Root root) {
+    if (here.arrivals().values().stream().allMatch(left.at()::isBefore)) {
+      return Optional.empty();
+    }
     return left.generation()
         .flatMap(Generation::givenUp)
         .flatMap(GivenUpWaits::cause)

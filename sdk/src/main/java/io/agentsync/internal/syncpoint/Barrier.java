@@ -98,7 +98,9 @@ public final class Barrier extends Generation {
   }
 
   private void noteReturn(Arrive arrival) {
-    if (givenUp != null && claims.inOrder().size() == 1 && givenUp.areOverAt(arrival)) {
+    if (givenUp != null
+        && claims.inOrder().size() == 1
+        && !givenUp.areContinuedBy(arrival, withdrawalOf(arrival.agent()))) {
       givenUp = null;
     } else if (givenUp != null) {
       givenUp.noteArrival(arrival.agent());

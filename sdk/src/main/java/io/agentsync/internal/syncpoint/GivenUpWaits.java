@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * (SP-6, SP-21). This is only for reports, and decides no outcome.
  */
 public final class GivenUpWaits {
-  /** A declared generation can be deserted many times. After this pause, a new wait begins. */
-  private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
+  /** A caller that polls is back within this time. */
+  private static final Duration LONGEST_PAUSE = Duration.ofSeconds(10);
 
   private final Map<String, Duration> waited = new TreeMap<>();
   private Moment last;
@@ -58,9 +58,15 @@ public final class GivenUpWaits {
     }
   }
 
-  /** Returns whether an arrival in the empty generation comes too late to continue these waits. */
-  boolean areOverAt(Arrive next) {
-    return last.elapsedUntil(next.at()).compareTo(LONGEST_PAUSE) > 0;
+  /**
+   * Returns whether an arrival in the empty generation continues these waits. A declared generation
+   * can be deserted many times, and only a caller that polls does not begin a new wait.
+   *
+   * @param earlier the same agent's last withdrawal
+   */
+  boolean areContinuedBy(Arrive next, Optional<Withdrawal> earlier) {
+    return earlier.filter(it -> it.session().equals(next.session())).isPresent()
+        && last.elapsedUntil(next.at()).compareTo(LONGEST_PAUSE) <= 0;
   }
 
   /** Returns how long each agent had waited in all, by name. */

@@ -95,6 +95,7 @@ class LastLookTest {
 
   @Test
   void sp21_aStoredCauseIsOutdatedOnceItsAgentArrives() throws Exception {
+    arrive("bob", 1);
     find(4, busy("asking"));
     assertThat(giveUp("ann", 5)).isPresent();
     arrive("editor", 6);
