@@ -45,6 +45,10 @@ record ExpectedAlarms(Plot plot) {
     }
 
     boolean isShownBy(MailLine line) {
+      if (kind == Kind.HANG && line.text().contains("keeps crashing")) {
+        // A crash loop can end while its agent hangs, and each has its own alarm.
+        return false;
+      }
       return culprits.stream().anyMatch(line::blames)
           || (kind == Kind.QUIET_TEAM && line.isAboutAQuietTeam())
           || (kind == Kind.ABORTED_WAIT && line.isAboutAnAbort());

@@ -74,7 +74,7 @@ class TeamAnswersTest {
           classes  | archived | wait collect --job j      | collect job j round 1
           classes  | archived | diagnose collect          | round 1 is the last one
           classes  | working  | diagnose collect#1        | The latest wait at collect is in round 2
-          commands | stopped  | diagnose collect          | remained in round 2 start the members
+          commands | stopped  | diagnose collect          | for publisher and scorer start the members
           commands | stopped  | force collect             | nobody is waiting in round 2
           """)
   void theAnswerFitsATeam(String kind, String state, String command, String expected)

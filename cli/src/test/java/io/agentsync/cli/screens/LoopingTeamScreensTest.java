@@ -215,7 +215,7 @@ class LoopingTeamScreensTest {
 
     assertThat(words(state.take(poll()).changes()))
         .extracting(it -> it.split(" ", 2)[0])
-        .containsExactly("x", "ABORTED");
+        .containsExactly("x", "ABORTED:");
   }
 
   @Test
