@@ -96,6 +96,12 @@ class GeneratedProgramsTest {
     assertThat(violation(170_237, RandomProgram::runs)).isEmpty();
   }
 
+  /** In this program, other agents lose one that {@code executeAll} has stopped after a failure. */
+  @Test
+  void theLossOfAStoppedTeammateIsBlamedOnTheFailure() throws Exception {
+    assertThat(violation(270_475, RandomProgram::runs)).isEmpty();
+  }
+
   /** The small size is too small to meet each common fault in each style by chance. */
   @ParameterizedTest
   @MethodSource

@@ -246,6 +246,41 @@ class GivenUpWaitTest {
   }
 
   @Test
+  void aStopDuringTheCleanupOfAFailedAgentKeepsItsFailure() {
+    AgentSynchronizer own = open();
+    SynchronizedAgent ann =
+        new SynchronizedAgent("ann", own) {
+          @Override
+          protected boolean validateConfig() {
+            return true;
+          }
+
+          @Override
+          protected Map<String, Object> run() {
+            throw new IllegalStateException("no quota");
+          }
+
+          @Override
+          protected void cleanup() {
+            own.close();
+          }
+        };
+
+    assertThat(catchThrowable(ann::execute)).hasMessage("no quota");
+    assertThat(run("stats --check").out()).contains("no quota", "UNHEALTHY");
+  }
+
+  @Test
+  void sp21_anAgentThatHasGivenUpIsTheCauseIfNobodyElseIsMissing() {
+    CompletableFuture<SyncResult> bob = waitAt("p", "bob", TRIO);
+    waitAt("p", "ann", TRIO).cancel(false);
+    var unused = waitAt("p", "editor", TRIO);
+    time.advance(Duration.ofSeconds(30));
+
+    assertThat(timeoutOf(knowing("Cause", bob))).hasMessageContaining("ann arrived earlier");
+  }
+
+  @Test
   void theRegistryPointsToTheAgentThatHasHeldUpTheOthers() {
     annEndsWithTheTimeout(PAIR);
     assertThat(run("registry").err())

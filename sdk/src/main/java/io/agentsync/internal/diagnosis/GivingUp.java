@@ -39,7 +39,9 @@ record GivingUp(Facts here, Function<String, Facts> points, AbsentAgents absent)
               .toList();
       if (left.isEmpty() || left.size() < root.cause().agents().size()) {
         causes.add(own);
-      } else if (left.stream().noneMatch(it -> isOpenAt(it, missedAt))) {
+      } else if (left.stream().anyMatch(it -> isOpenAt(it, missedAt))) {
+        lastResort.add(own);
+      } else {
         passedOn(left.get(0), root).ifPresentOrElse(causes::add, () -> lastResort.add(own));
       }
     }

@@ -46,6 +46,7 @@ public final class AgentLease implements Withdrawable, AutoCloseable {
   private volatile boolean withdrawn;
   private volatile boolean returned;
   private volatile boolean cutShort;
+  private volatile boolean failed;
   private volatile @Nullable Thread thread;
   private final Set<String> teams = new CopyOnWriteArraySet<>();
 
@@ -161,6 +162,7 @@ public final class AgentLease implements Withdrawable, AutoCloseable {
 
   /** Sets the status ERROR, unless another process has taken the agent over. */
   public void fail(String error, ErrorDetail detail) {
+    failed = true;
     agents.leased().failIfHeld(agent, error, detail);
   }
 
@@ -246,6 +248,10 @@ public final class AgentLease implements Withdrawable, AutoCloseable {
   @Override
   public void withdraw() {
     withdrawn = true;
+    if (failed) {
+      // A stop during the cleanup must not erase the failure that has led to it.
+      return;
+    }
     noteStop();
     recordStop();
     deregister();

@@ -26,6 +26,7 @@ import io.agentsync.journal.JournalName;
 import io.agentsync.model.Moment;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -215,7 +216,12 @@ public final class GenerationMonitor {
     if (lost != null) {
       return Optional.of(
           LostAgentMonitor.explained(
-              lost, fits -> causes.ofEnd(open, now.wall(), fits.and(it -> explains(it, lost)))));
+              lost,
+              fits ->
+                  causes.ofEnd(
+                      open,
+                      now.wall(),
+                      fits.and(it -> explains(it, lost) || hasStopped(it, lost, open)))));
     }
     return failFast
         ? deadlock(open, now)
@@ -235,6 +241,14 @@ public final class GenerationMonitor {
                 cause.agents().stream(),
                 cause.waits().stream().flatMap(wait -> wait.arrived().stream()))
             .anyMatch(lost.agents()::contains);
+  }
+
+  /** Returns whether a cause is the failure after which {@code executeAll} stopped a lost agent. */
+  private static boolean hasStopped(RootCause cause, Lost lost, Barrier open) {
+    return open.failedCall()
+        .filter(it -> !Collections.disjoint(it.agents(), lost.agents()))
+        .filter(it -> !Collections.disjoint(it.cause().agents(), cause.agents()))
+        .isPresent();
   }
 
   /** Returns the record that ends a generation in which agents wait for each other. */
