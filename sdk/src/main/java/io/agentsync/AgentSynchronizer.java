@@ -74,8 +74,13 @@ import org.jspecify.annotations.Nullable;
  * UnreadableSyncPointException} if all of its records are damaged.
  *
  * <p><b>Thread safety.</b> This class is thread-safe, and any number of agents can share one
- * instance. Futures complete on threads that other agents depend on, so run dependent stages that
- * block on your own executor.
+ * instance. *
+ *
+ * <p><b>Stages.</b> A stage of any future of this library may block, wait at another sync point or
+ * close the synchronizer. Up to 2,000 such stages run at a time, on daemon threads that {@link
+ * #close} neither waits for nor interrupts. As with any {@link CompletableFuture}, a stage that is
+ * added after the wait has ended runs on the calling thread, unless you use an {@code Async}
+ * method.
  */
 public final class AgentSynchronizer implements AutoCloseable {
 

@@ -145,9 +145,9 @@ public final class Gathering<T> {
    * of the wait, the callback has received every entry of {@link Gathered#values} once, even if the
    * gather fails.
    *
-   * <p>The callback runs on the waiting thread or, with {@link #awaitAsync}, on the default
-   * executor of {@link CompletableFuture}, one call at a time. If it throws an exception, the wait
-   * ends with that exception, and the results stay in the store.
+   * <p>The callback runs on the waiting thread or, with {@link #awaitAsync}, on a thread of the
+   * library, one call at a time. If it throws an exception, the wait ends with that exception, and
+   * the results stay in the store.
    */
   public Gathering<T> onResult(BiConsumer<String, ? super T> callback) {
     lead.onResult(callback);

@@ -147,7 +147,11 @@ public abstract class SynchronizedAgent {
    */
   protected void cleanup() throws Exception {}
 
-  /** Returns the role shown in the registry. The default is the simple name of the class. */
+  /**
+   * Returns the role shown in the registry. The default is the simple name of the class. If the
+   * agent is already registered, a role, capabilities or metadata that are left at their default
+   * stay as they were registered.
+   */
   protected String role() {
     return getClass().getSimpleName();
   }
@@ -410,6 +414,11 @@ public abstract class SynchronizedAgent {
     @Override
     public String role() {
       return SynchronizedAgent.this.role();
+    }
+
+    @Override
+    public String defaultRole() {
+      return SynchronizedAgent.this.getClass().getSimpleName();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.agentsync.model;
 
+import io.agentsync.model.text.Frames;
 import io.agentsync.model.text.FreeText;
 import java.util.List;
 import java.util.Optional;
@@ -110,7 +111,7 @@ public record ThreadEvidence(
     return "; other threads in its JVM are computing (" + example + shown(busyThreads.get(0)) + ")";
   }
 
-  /** Messages reserve the word "waiting" for a wait at a sync point. */
+  /** Messages reserve the word "waiting" for a wait at a sync point, or for its stages. */
   private String activity() {
     return switch (state) {
       case COMPUTING -> "is computing" + place();
@@ -122,7 +123,8 @@ public record ThreadEvidence(
       case WAITING ->
           isIdle()
               ? "has finished its task without closing the agent, and is idle"
-              : "is blocked" + place();
+              : (Frames.areInOurFuture(frames) ? "is waiting for a future" : "is blocked")
+                  + place();
       case AT_SYNC_POINT -> "is waiting at a sync point" + place();
       case ENDED -> "has ended without closing the agent";
     };

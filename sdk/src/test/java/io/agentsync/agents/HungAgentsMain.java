@@ -20,6 +20,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -83,6 +84,14 @@ public final class HungAgentsMain {
       case "future" -> new FutureTask<>(() -> "").get();
       case "queue" -> new LinkedBlockingQueue<>().take();
       case "latch" -> new CountDownLatch(1).await();
+      case "stage" ->
+          sync.joinOrCreateSyncPoint("alone", agent.name(), Set.of(agent.name()))
+              .thenRunAsync(unchecked(() -> Thread.sleep(LONG.toMillis())))
+              .get();
+      case "derived" ->
+          sync.joinOrCreateSyncPoint("other", "other", Set.of("absent"), LONG)
+              .thenRun(() -> {})
+              .get();
       case "process" -> new ProcessBuilder("cat").start().waitFor();
       case "pipe" -> new ProcessBuilder("cat").start().getInputStream().read();
       case "stdin" ->

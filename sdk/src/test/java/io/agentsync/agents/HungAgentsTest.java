@@ -52,7 +52,8 @@ class HungAgentsTest {
         new Jvm(
             directory,
             "http url socket future queue latch process pipe stdin file sleep poll monitors behind"
-                + " locks trylock return handover pooled-meet pooled-async pooled-return forked-meet",
+                + " locks trylock return handover pooled-meet pooled-async pooled-return forked-meet"
+                + " stage derived",
             "-Djava.util.concurrent.ForkJoinPool.common.parallelism=2");
   }
 
@@ -70,6 +71,8 @@ class HungAgentsTest {
     "future, is blocked in Future.get",
     "queue, is blocked in LinkedBlockingQueue.take",
     "latch, is blocked in CountDownLatch.await",
+    "stage, is waiting for a future in CompletableFuture.get",
+    "derived, is waiting at a sync point in CompletableFuture.get",
     "process, is blocked in Process.waitFor",
     "file, is blocked on a lock in FileChannel.lock",
     "sleep, is blocked in Thread.sleep",

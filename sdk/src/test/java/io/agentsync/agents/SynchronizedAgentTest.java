@@ -341,6 +341,50 @@ class SynchronizedAgentTest {
   }
 
   @Test
+  void anExecutionKeepsTheRegisteredValuesThatItsClassLeavesAtTheDefault() throws Exception {
+    sync.registry().registerAgent("a", "parser", List.of("parse"), Map.of("zone", "eu"));
+
+    assertThat(new Described(sync, Set.of()).execute())
+        .isEqualTo(Map.of("seen", List.of("parser", Set.of("parse"), Map.of("zone", "eu"))));
+  }
+
+  @Test
+  void whatItsClassSetsReplacesTheRegisteredValue() throws Exception {
+    sync.registry().registerAgent("a", "", List.of("parse"));
+
+    assertThat(new Described(sync, Set.of("score")).execute())
+        .isEqualTo(Map.of("seen", List.of("Described", Set.of("score"), Map.of())));
+  }
+
+  /** Returns what the registry shows of it. */
+  private static final class Described extends SynchronizedAgent {
+    private final AgentSynchronizer sync;
+    private final Set<String> capabilities;
+
+    Described(AgentSynchronizer sync, Set<String> capabilities) {
+      super("a", sync);
+      this.sync = sync;
+      this.capabilities = capabilities;
+    }
+
+    @Override
+    protected boolean validateConfig() {
+      return true;
+    }
+
+    @Override
+    protected Set<String> syncCapabilities() {
+      return capabilities;
+    }
+
+    @Override
+    protected Map<String, Object> run() {
+      var own = sync.registry().getAgent("a").orElseThrow();
+      return Map.of("seen", List.of(own.role(), own.syncCapabilities(), own.metadata()));
+    }
+  }
+
+  @Test
   void onlyOneExecutionAtATime() throws Exception {
     CountDownLatch running = new CountDownLatch(1);
     CountDownLatch end = new CountDownLatch(1);

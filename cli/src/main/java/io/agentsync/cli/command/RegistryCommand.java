@@ -49,7 +49,7 @@ import picocli.CommandLine.Option;
         Problems come first. Agents that have ended in a job or run without an open wait come last.
         An agent that is alive gets a check mark only if it has not failed, stalled, been suspended or asked for input.
         The agents that the library starts for a job are shown as its program and its running workers.
-        With -v, each has a row under its stored name.
+        With -v, each has a row under its stored name, and roles and capabilities are shown at any width.
         In a run, `registry` shows the agents that were registered in it, are named after it, or
         are part of its waits.
         """)
@@ -58,8 +58,8 @@ final class RegistryCommand extends Subcommand<ExitCode> {
   @Option(
       names = "--capability",
       paramLabel = "NAME",
-      description = "Show only agents that have this capability.")
-  Optional<String> capability = Optional.empty();
+      description = "Show only agents that have all of these capabilities, separated by commas.")
+  List<String> capabilities = List.of();
 
   @Option(
       names = "--status",
@@ -129,7 +129,8 @@ final class RegistryCommand extends Subcommand<ExitCode> {
                   past,
                   ScopeLabels.of(waits, own, call.answers().style()),
                   brief ? selection.names() : ShownNames.STORED,
-                  brief ? selection.queued() : 0));
+                  brief ? selection.queued() : 0,
+                  call.verbose()));
       if (shown.isEmpty()) {
         EmptyReport empty = new EmptyReport(call, synchronizer);
         call.messages()
@@ -257,6 +258,14 @@ final class RegistryCommand extends Subcommand<ExitCode> {
     AgentInfo agent = entry.info();
     return (statuses.isEmpty() || statuses.stream().anyMatch(it -> it.selects(entry)))
         && (liveness.isEmpty() || liveness.contains(agent.liveness()))
-        && capability.map(agent.syncCapabilities()::contains).orElse(true);
+        && capabilities.stream().allMatch(it -> hasAll(agent.syncCapabilities(), it));
+  }
+
+  /** The name of a capability may itself contain a comma, so the list cannot just be split. */
+  private static boolean hasAll(Set<String> own, String list) {
+    return own.contains(list)
+        || own.stream()
+            .anyMatch(
+                it -> list.startsWith(it + ",") && hasAll(own, list.substring(it.length() + 1)));
   }
 }

@@ -64,7 +64,7 @@ class AdviceTest {
     run("arrive p --agent a --with b");
 
     assertThat(refusal("sync p --agent b --with a,c"))
-        .contains("If generation 1 of p has the right team, restart only b.");
+        .contains("If generation 1 of p has the right team, have b repeat this call with it.");
     run("sync p --agent b --with a");
   }
 
@@ -96,7 +96,7 @@ class AdviceTest {
       String advice = refusal("arrive p --agent b --with a,c");
       assertThat(advice).contains("declare p again with createSyncPoint");
       assertThat(tool.run("diagnose").out())
-          .contains(advice.substring(advice.indexOf("If gen"), advice.indexOf(": sync-diag")));
+          .contains(advice.substring(advice.indexOf("Otherwise"), advice.indexOf(": sync-diag")));
 
       paste(advice);
       assertThat(refusal("arrive p --agent b --with a,c"))

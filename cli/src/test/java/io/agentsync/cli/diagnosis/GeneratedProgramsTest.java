@@ -37,8 +37,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Plays random programs whose truth is known. {@link ClaimCheck} compares the diagnosis with that
  * truth, {@link OutcomeCheck} the outcomes, and {@link FailureCheck} what a user sees after a
- * failure. {@link GivingUpCheck} does the same after a wait was given up. To repeat one program,
- * pass its seed, and {@code -Dagentsync.programs=1}.
+ * failure. {@link GivingUpCheck} does the same after a wait was given up. Every third program
+ * chains its work. To repeat one program, pass its seed, and {@code -Dagentsync.programs=1}.
  */
 @Tag("needs-time")
 @DisabledOnOs(OS.WINDOWS)
@@ -149,6 +149,26 @@ class GeneratedProgramsTest {
                     .map(way -> Arguments.of(style, way)));
   }
 
+  /** Without a registry, no wait loses an agent in real time, so a seed decides every outcome. */
+  @ParameterizedTest
+  @EnumSource(names = {"NONE", "NEVER_STARTED", "LATE", "THROWS", "LEAVES", "WRONG_ORDER"})
+  void aProgramHasTheSameOutcomes_whetherItBlocksOrChains(Fault fault) throws Exception {
+    for (long seed = TestSize.SEED; seed <= TestSize.SEED + PROGRAMS / 100; seed++) {
+      assertThat(outcomes(seed, fault, true))
+          .as("seed %d", seed)
+          .isEqualTo(outcomes(seed, fault, false));
+    }
+  }
+
+  private List<String> outcomes(long seed, Fault fault, boolean chains) throws Exception {
+    Random random = random(seed);
+    try (ProgramPlayer player =
+        new ProgramPlayer(directory.resolve(seed + "-" + chains), random, chains)) {
+      player.play(RandomProgram.inOneStyle(Style.PLAIN, fault, random, ""));
+      return player.outcomes();
+    }
+  }
+
   /** A change to the generator changes every program, and could leave CI without some fault. */
   @Test
   void theProgramsOfCiHaveEveryFault_afterAnEarlierRun() {
@@ -188,7 +208,8 @@ class GeneratedProgramsTest {
   private Optional<String> violation(
       long seed, BiFunction<Random, String, List<RandomProgram>> runs) throws Exception {
     Random random = random(seed);
-    try (ProgramPlayer player = new ProgramPlayer(directory.resolve("s" + seed), random)) {
+    try (ProgramPlayer player =
+        new ProgramPlayer(directory.resolve("s" + seed), random, seed % 3 == 0)) {
       players.add(player);
       try {
         for (RandomProgram run :

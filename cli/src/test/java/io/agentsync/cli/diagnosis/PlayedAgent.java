@@ -185,6 +185,10 @@ final class PlayedAgent {
   /** Whether the agent calls {@code get} with a timeout, again and again until it gives up. */
   volatile boolean polls;
 
+  /** Whether the agent chains its work to each wait, instead of blocking on it. */
+  volatile boolean chains;
+
+  private volatile PlayedStage stage = new PlayedStage();
   private volatile @Nullable Subclass execution;
 
   volatile @Nullable Throwable unexpected;
@@ -340,6 +344,7 @@ final class PlayedAgent {
   private void finish() {
     // As if the program had a shutdownNow for its other thread.
     interruptAndAwait(background);
+    stage.end();
     finished = true;
     main.busy = false;
   }
@@ -502,12 +507,14 @@ final class PlayedAgent {
     boolean timed = polls && lane == main;
     Subclass own = execution;
     // An execution withdraws only the pending calls that were made through its agent.
-    CompletableFuture<SyncResult> future =
-        timed && own != null
-            ? own.syncWithAgents(barrier.syncId(), barrier.team(), options.build())
-            : process
-                .synchronizer()
-                .joinOrCreateSyncPoint(barrier.syncId(), name, barrier.team(), options.build());
+    Supplier<CompletableFuture<SyncResult>> call =
+        () ->
+            timed && own != null
+                ? own.syncWithAgents(barrier.syncId(), barrier.team(), options.build())
+                : process
+                    .synchronizer()
+                    .joinOrCreateSyncPoint(barrier.syncId(), name, barrier.team(), options.build());
+    CompletableFuture<SyncResult> future = chains && lane == main ? chained(call) : call.get();
     lane.future = future;
     SyncResult result;
     try {
@@ -546,6 +553,12 @@ final class PlayedAgent {
     } else if (cutShort) {
       throw new InterruptedException();
     }
+  }
+
+  private CompletableFuture<SyncResult> chained(Supplier<CompletableFuture<SyncResult>> call) {
+    CompletableFuture<SyncResult> wait = stage.arrive(call);
+    stage = new PlayedStage();
+    return stage.follow(wait);
   }
 
   private SyncResult poll(CompletableFuture<SyncResult> future) throws Exception {

@@ -82,6 +82,7 @@ final class ProgramPlayer implements AutoCloseable {
 
   private final Path directory;
   private final Random random;
+  private final boolean chains;
   private final ManualTime time = new ManualTime();
   private final JournalStore store;
   private final Ledger ledger = new Ledger(time);
@@ -115,7 +116,11 @@ final class ProgramPlayer implements AutoCloseable {
   private boolean allHealthy = true;
   private boolean hasTimedOut;
 
-  ProgramPlayer(Path directory, Random random) throws IOException {
+  /**
+   * @param chains whether the Java agents chain their work to their waits
+   */
+  ProgramPlayer(Path directory, Random random, boolean chains) throws IOException {
+    this.chains = chains;
     QuickStore.create(directory);
     this.directory = directory;
     this.random = random;
@@ -128,6 +133,11 @@ final class ProgramPlayer implements AutoCloseable {
     return String.join("; ", log);
   }
 
+  /** Returns what each execution has got at its barriers. */
+  List<String> outcomes() {
+    return played.stream().map(it -> it.name + " " + it.end + " " + it.results().toList()).toList();
+  }
+
   /** Takes a line that any program of this JVM has logged. */
   void readLogLine(String line) {
     ledger.readLogLine(line);
@@ -135,14 +145,15 @@ final class ProgramPlayer implements AutoCloseable {
 
   void play(RandomProgram program) throws Exception {
     log.add(
-        "%nRUN with %s of %s, one process: %s"
-            .formatted(program.fault(), program.culprit(), program.oneProcess()));
+        "%nRUN with %s of %s, one process: %s, chained: %s"
+            .formatted(program.fault(), program.culprit(), program.oneProcess(), chains));
     boolean firstFault = allHealthy;
     allHealthy &= program.fault() == Fault.NONE;
     hasTimedOut = false;
     ledger.beginStart();
     agents = cast(program);
     group = new PlayedGroup(agents);
+    agents.forEach(it -> it.chains = chains && program.fault() != Fault.ONE_THREAD);
     played.addAll(agents);
     live = new LiveCauses(agents);
     GiveUp giveUp = program.giveUp().orElse(null);

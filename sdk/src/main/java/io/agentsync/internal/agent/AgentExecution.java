@@ -37,6 +37,8 @@ public final class AgentExecution {
 
     String role();
 
+    String defaultRole();
+
     Set<String> capabilities();
 
     Map<String, String> metadata();
@@ -245,6 +247,7 @@ public final class AgentExecution {
             .lease(
                 agent.name(),
                 agent.role(),
+                agent.defaultRole(),
                 agent.capabilities(),
                 agent.metadata(),
                 !teammates.equals(Teammates.NONE));

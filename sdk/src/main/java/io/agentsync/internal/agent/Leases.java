@@ -17,17 +17,24 @@ import java.util.function.UnaryOperator;
 /** Registers the agents that this process runs. Closing the context ends their leases. */
 public record Leases(ScopeContext context) {
 
-  /** Registers an agent for one execution in this process, alone or together with others. */
+  /**
+   * Registers an agent for one execution in this process, alone or together with others. An
+   * existing registration keeps the values that the agent leaves at their default.
+   */
   public AgentLease lease(
       String agentId,
       String role,
+      String defaultRole,
       Set<String> capabilities,
       Map<String, String> metadata,
       boolean together) {
     Profile profile =
-        profile(role, capabilities, metadata)
+        profile(defaultRole.equals(role) ? "" : role, capabilities, metadata)
             .assigned(Optional.of(new Assignment(context.run(), Optional.empty(), together)));
-    return context.session().lease(context.handle(), agentId, earlier -> profile);
+    Profile fallback = profile(role, Set.of(), Map.of());
+    return context
+        .session()
+        .lease(context.handle(), agentId, earlier -> profile.or(earlier).or(fallback));
   }
 
   /** Like the other form, but keeps the existing metadata and any value that is empty here. */

@@ -39,7 +39,7 @@ final class ExpectedSpecs {
     if (options.atLeast().isPresent()) {
       spec.requireAtLeast(options.atLeast().get());
     }
-    return spec;
+    return agents.contains(agent) ? spec : spec.withCallerAdded();
   }
 
   /** Like {@link #of}, for an agent that does not wait. Returns empty if it names no agents. */

@@ -187,6 +187,7 @@ public final class SyncRecordCodec {
               in.agent("agent"),
               in.optionalId("session"),
               in.agents("expected"),
+              Boolean.TRUE.equals(in.find("listed")),
               in.moment());
       case "withdraw" ->
           new Withdraw(
@@ -348,6 +349,7 @@ public final class SyncRecordCodec {
     } else if (record instanceof Mismatch it) {
       begin(out, "mismatch", it.op(), it.generation(), it.nonce());
       out.put("agent", it.agent()).put("session", it.session()).put("expected", it.expected());
+      out.putIfTrue("listed", it.listed());
       out.at(it.at());
     } else if (record instanceof Withdraw it) {
       begin(out, "withdraw", it.op(), it.generation(), it.nonce());

@@ -309,7 +309,8 @@ public final class FailedWaits {
       return Explanation.of(own.cause(), own.words(), scope, List.of(advice), own.key());
     }
     boolean stranger =
-        !result.required().contains(call.agent())
+        !call.listsItself()
+            && !result.required().contains(call.agent())
             && state.generations().stream()
                 .noneMatch(it -> it.completed() && it.arrived().contains(call.agent()));
     RootCause root =
@@ -323,7 +324,7 @@ public final class FailedWaits {
     TeamChange change = new TeamChange(call.syncId(), number, scope, state.boundSpec().isPresent());
     Advice advice =
         open.isPresent()
-            ? change.afterRefusal(text, refusal)
+            ? change.afterRefusal(text, refusal, false)
             : change.withoutOpenGeneration(
                 text,
                 refusal,

@@ -8,6 +8,7 @@ import io.agentsync.internal.diagnosis.facts.Spellings;
 import io.agentsync.internal.diagnosis.reason.Activity.Outlook;
 import io.agentsync.internal.diagnosis.reason.AfterRestart;
 import io.agentsync.internal.diagnosis.reason.EarlierWait.Latecomer;
+import io.agentsync.internal.diagnosis.reason.EarlierWait.Refusal;
 import io.agentsync.internal.diagnosis.reason.Reason;
 import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.Busy;
@@ -500,7 +501,8 @@ public final class RootCauses {
   /** Notes what a restart would do, if the advice may be to restart the agents. */
   private Root withRestart(Root root) {
     RootCause cause = root.cause();
-    if (!AfterRestart.mattersFor(cause.reason())) {
+    boolean refused = cause.reason() instanceof Refusal && !point(root.where().syncId()).isPhase();
+    if (!refused && !AfterRestart.mattersFor(cause.reason())) {
       // Even without a restart, the advice must not ask a team to retry, which it does by itself.
       return point(root.where().syncId()).past().usage().phase().isPresent()
           ? new Root(root.where(), cause.with(AfterRestart.REJOINS), root.severity())

@@ -64,7 +64,8 @@ final class AgentHistory {
         stop.at(),
         Optional.empty(),
         Optional.empty(),
-        Optional.of(new AgentStop(List.of(), false)));
+        Optional.of(new AgentStop(List.of(), false)),
+        false);
   }
 
   List<RegistrationPeriod> periods() {
@@ -120,15 +121,16 @@ final class AgentHistory {
         Optional.of(known.firstEntry().getValue().at().wall()).filter(time -> !registered);
     Optional<AgentFailure> thrown = known.firstEntry().getValue().failure();
     boolean stopped = known.firstEntry().getValue().stop().filter(it -> !it.exited()).isPresent();
+    boolean byAnother = known.firstEntry().getValue().byAnother();
     Optional<Instant> failed = Optional.empty();
     for (AgentState.Change change : known.values()) {
       Registration agent = change.registration().orElse(null);
       if (agent != null && agent.status() != AgentStatus.ERROR) {
-        return new AgentEnd(departed, failed, agent.action(), thrown, stopped);
+        return new AgentEnd(departed, failed, agent.action(), thrown, stopped, byAnother);
       }
       failed = agent == null ? failed : Optional.of(change.at().wall());
     }
-    return new AgentEnd(departed, failed, Optional.empty(), thrown, stopped);
+    return new AgentEnd(departed, failed, Optional.empty(), thrown, stopped, byAnother);
   }
 
   /** Returns the last registration up to a time, even if it had ended. */

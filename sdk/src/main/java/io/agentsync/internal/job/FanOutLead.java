@@ -6,11 +6,13 @@ import io.agentsync.internal.delivery.FailureLog;
 import io.agentsync.internal.lead.GatherLead;
 import io.agentsync.internal.lead.GatherOwner;
 import io.agentsync.internal.naming.WorkerNames;
+import io.agentsync.internal.session.AwaitedFuture;
 import io.agentsync.internal.session.context.Ticker;
 import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.internal.syncpoint.InputUpdate;
 import io.agentsync.internal.syncpoint.LeadOperation.Request;
 import io.agentsync.internal.thread.LogContext;
+import io.agentsync.internal.thread.StagePool;
 import io.agentsync.model.GatherFailedException;
 import io.agentsync.model.Gathered;
 import io.agentsync.model.ResultType;
@@ -43,7 +45,7 @@ final class FanOutLead<T> implements GatherOwner {
   private final FanOutWork work;
   private final InputUpdate inputs;
   private final boolean replaces;
-  private final Executor steps;
+  private final LogContext logging = LogContext.ofThisThread();
   private final BlockingQueue<Runnable> forCaller = new LinkedBlockingQueue<>();
 
   private CompletableFuture<?> lastStep = CompletableFuture.completedFuture(true);
@@ -59,16 +61,17 @@ final class FanOutLead<T> implements GatherOwner {
     this.replaces = replaces;
     this.work = work;
     this.inputs = InputUpdate.of(List.copyOf(work.tasks().keySet()), work.displayNames());
-    LogContext logging = LogContext.ofThisThread();
-    this.steps = step -> addStep(logging.around(step));
+
     this.gatherLead =
         new GatherLead<>(job.context, gatherId, WorkerNames.ofLead(gatherId), type, this);
     gatherLead.from(work.tasks().keySet());
   }
 
   /** Runs the steps in order, whether or not the previous one has failed. */
-  private synchronized void addStep(Runnable step) {
-    lastStep = lastStep.handle((value, failure) -> true).thenRunAsync(step, FanOutTeam.CHORES);
+  private synchronized void addStep(Runnable step, boolean withCallback) {
+    Executor threads = GatherOwner.super.steps(withCallback && !blocking);
+    lastStep =
+        lastStep.handle((value, failure) -> true).thenRunAsync(logging.around(step), threads);
   }
 
   /** Saves the lead its own read, if the caller has just looked for the gather. */
@@ -145,7 +148,7 @@ final class FanOutLead<T> implements GatherOwner {
       // As a step of its own, this comes after the observers have been told.
       outcome
           .minimalCompletionStage()
-          .whenCompleteAsync((value, failure) -> forCaller.add(() -> over = true), steps);
+          .whenCompleteAsync((value, failure) -> forCaller.add(() -> over = true), steps(false));
     }
     return outcome;
   }
@@ -198,12 +201,8 @@ final class FanOutLead<T> implements GatherOwner {
   @Override
   public void begun(CompletableFuture<?> wait) {
     FanOutTeam own = team.orElseThrow();
-    // A derived future would count as a waiter, and keep the wait from being withdrawn.
-    wait.minimalCompletionStage().whenComplete((value, failure) -> own.end());
-    job.context
-        .handle()
-        .workers()
-        .afterDrain(wait, () -> wait.completeExceptionally(gatherLead.stopped()));
+    AwaitedFuture.beforeStages(wait).whenComplete((value, failure) -> own.end());
+    job.context.handle().workers().afterDrain(wait, () -> stop(wait));
     try {
       own.launch(this::ranInline);
     } catch (RuntimeException | Error e) {
@@ -217,6 +216,14 @@ final class FanOutLead<T> implements GatherOwner {
     }
   }
 
+  private void stop(CompletableFuture<?> wait) {
+    if (blocking) {
+      wait.completeExceptionally(gatherLead.stopped());
+    } else {
+      AwaitedFuture.failInBackground(wait, gatherLead.stopped());
+    }
+  }
+
   private void ranInline(String worker, StoredPayload result) {
     if (blocking) {
       gatherLead.passOn(worker, result);
@@ -225,8 +232,20 @@ final class FanOutLead<T> implements GatherOwner {
   }
 
   @Override
-  public Executor steps() {
-    return steps;
+  public Executor steps(boolean withCallback) {
+    return step -> addStep(step, withCallback);
+  }
+
+  /** The future of a caller that blocks has no stages. */
+  @Override
+  public Executor completion() {
+    return task -> {
+      if (blocking) {
+        task.run();
+      } else {
+        StagePool.SHARED.execute(logging.around(task));
+      }
+    };
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.agentsync.internal.job;
 import io.agentsync.internal.agent.FutureResults;
 import io.agentsync.internal.agent.Need;
 import io.agentsync.internal.follow.AgentJournals;
+import io.agentsync.internal.lead.GatherOwner;
 import io.agentsync.internal.naming.WorkerNames;
 import io.agentsync.internal.session.AgentLease;
 import io.agentsync.internal.session.RunningWorkers;
@@ -12,7 +13,6 @@ import io.agentsync.internal.session.context.Ticker;
 import io.agentsync.internal.synchronizer.ResumedJobs;
 import io.agentsync.internal.synchronizer.ScopeContext;
 import io.agentsync.internal.syncpoint.StoredFailure;
-import io.agentsync.internal.thread.LimitedPool;
 import io.agentsync.internal.thread.LogContext;
 import io.agentsync.internal.thread.Threads;
 import io.agentsync.model.Arguments;
@@ -45,12 +45,6 @@ import org.slf4j.LoggerFactory;
 final class FanOutTeam implements Need {
 
   static final int MOST_THREADS = 256;
-
-  /**
-   * Does the brief work of all fan-outs, such as passing results to a lead. The common pool may be
-   * full of workers or leads.
-   */
-  static final Executor CHORES = new LimitedPool("agent-sync-leads", 16);
 
   private static final Logger LOG = LoggerFactory.getLogger(LoggerNames.FAN_OUT);
 
@@ -364,7 +358,7 @@ final class FanOutTeam implements Need {
       awaitWrites();
       if (storeIsFailing.getAsBoolean()) {
         // Each withdrawal would wait for the store.
-        CHORES.execute(() -> WorkerReleases.withdrawWaits(workers));
+        GatherOwner.CHORES.execute(() -> WorkerReleases.withdrawWaits(workers));
       } else {
         WorkerReleases.withdrawWaits(workers);
       }

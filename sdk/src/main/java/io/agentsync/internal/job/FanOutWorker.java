@@ -8,6 +8,7 @@ import io.agentsync.internal.agent.WorkerBlock;
 import io.agentsync.internal.command.CommandFailure;
 import io.agentsync.internal.delivery.Courier;
 import io.agentsync.internal.delivery.FailureLog;
+import io.agentsync.internal.lead.GatherOwner;
 import io.agentsync.internal.registry.AgentFailure;
 import io.agentsync.internal.sampling.HungThread;
 import io.agentsync.internal.session.AgentLease;
@@ -291,7 +292,7 @@ final class FanOutWorker {
             Optional.ofNullable(ifStuck.getAndSet(null)).ifPresent(Runnable::run);
           }
         };
-    FanOutTeam.CHORES.execute(logging.around(report));
+    GatherOwner.CHORES.execute(logging.around(report));
     timedOut = Optional.of(reported);
     interrupted = true;
     thread.interrupt();

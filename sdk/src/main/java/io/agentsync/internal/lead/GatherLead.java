@@ -331,7 +331,8 @@ public final class GatherLead<T> {
         owner.prepare(request),
         // The owner may just have changed this option.
         options.build().lossGrace(),
-        owner.steps(),
+        owner.steps(stream.isPresent()),
+        owner.completion(),
         owner::begun,
         success -> stream.orElseThrow().pass(readable(success)));
   }

@@ -3,6 +3,8 @@ package io.agentsync.internal.lead;
 import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.internal.syncpoint.InputUpdate;
 import io.agentsync.internal.syncpoint.LeadOperation.Request;
+import io.agentsync.internal.thread.LimitedPool;
+import io.agentsync.internal.thread.StagePool;
 import io.agentsync.model.SyncResult;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -10,6 +12,10 @@ import java.util.concurrent.Executor;
 
 /** The agent or fan-out on whose behalf a {@code Gathering} waits. */
 public interface GatherOwner {
+  /**
+   * Does the library's brief work for all leads. The common pool may be full of workers or leads.
+   */
+  Executor CHORES = new LimitedPool("agent-sync-leads", 16);
 
   /**
    * Called before each wait, once its options have been checked. Returns the request to make, or
@@ -33,9 +39,18 @@ public interface GatherOwner {
     return InputUpdate.NONE;
   }
 
-  /** Returns the executor for the callback and the end of an asynchronous wait. */
-  default Executor steps() {
-    return new CompletableFuture<>().defaultExecutor();
+  /**
+   * Returns the executor for the steps of an asynchronous wait.
+   *
+   * @param withCallback whether they pass results to the application's code, which may block
+   */
+  default Executor steps(boolean withCallback) {
+    return withCallback ? StagePool.SHARED : CHORES;
+  }
+
+  /** Returns the executor that completes the future of such a wait. */
+  default Executor completion() {
+    return StagePool.SHARED;
   }
 
   /** Explains a mismatch in the owner's terms, if it has its own. */

@@ -5,6 +5,7 @@ import io.agentsync.internal.registry.AgentRecord.Head;
 import io.agentsync.internal.registry.AgentRecord.Register;
 import io.agentsync.internal.registry.AgentRecord.Removed;
 import io.agentsync.internal.state.JournalState;
+import io.agentsync.internal.state.OperationWriters;
 import io.agentsync.model.Moment;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -40,12 +41,14 @@ public final class AgentState implements JournalState<AgentRecord> {
    * @param registration the registration after it; empty if it has ended
    * @param failure the exception with which it has ended, if any
    * @param stop present if it has ended because the agent was stopped
+   * @param byAnother whether it was ended by another process than the one that had registered it
    */
   public record Change(
       Moment at,
       Optional<Registration> registration,
       Optional<AgentFailure> failure,
-      Optional<AgentStop> stop) {}
+      Optional<AgentStop> stop,
+      boolean byAnother) {}
 
   private final List<Change> changes = new ArrayList<>();
   private final Map<String, Fate> fates = new HashMap<>();
@@ -72,7 +75,9 @@ public final class AgentState implements JournalState<AgentRecord> {
                 at,
                 after,
                 deregistered().flatMap(Deregister::failure),
-                deregistered().flatMap(Deregister::stop)));
+                deregistered().flatMap(Deregister::stop),
+                after.isEmpty()
+                    && !OperationWriters.areSame(before.orElseThrow().op(), last().orElse(""))));
       }
     }
   }

@@ -1,5 +1,6 @@
 package io.agentsync.internal.sampling;
 
+import io.agentsync.internal.thread.StagePool;
 import io.agentsync.model.Moment;
 import io.agentsync.model.TimeSource;
 import java.time.Duration;
@@ -51,6 +52,10 @@ final class AgentProgress {
   private long changes;
   private Thread thread = Thread.currentThread();
   private boolean pinned;
+
+  /** The stage that last called the agent. Once it is over, its thread works for other agents. */
+  private Optional<StagePool.Stage> stage = Optional.empty();
+
   private Moment at;
   private Moment reportedAt;
   private boolean waiting;
@@ -67,6 +72,7 @@ final class AgentProgress {
   /** Keeps the calling thread as the agent's thread, whichever threads call the agent later. */
   synchronized void pin() {
     thread = Thread.currentThread();
+    stage = Optional.empty();
     pinned = true;
   }
 
@@ -84,7 +90,10 @@ final class AgentProgress {
       longestStepNanos = Math.max(longestStepNanos, now.nanos() - at.nanos());
     }
     waiting = false;
-    thread = pinned ? thread : Thread.currentThread();
+    if (!pinned) {
+      stage = StagePool.current();
+      thread = stage.isPresent() ? thread : Thread.currentThread();
+    }
     at = now;
     changes++;
   }
@@ -136,7 +145,18 @@ final class AgentProgress {
   }
 
   synchronized Snapshot snapshot() {
+    Thread ofStage = stage.flatMap(StagePool.Stage::thread).orElse(null);
+    if (stage.isPresent() && ofStage == null) {
+      stage = Optional.empty();
+      changes++;
+    }
     return new Snapshot(
-        changes, thread, at, reportedAt, waiting, steps, Duration.ofNanos(longestStepNanos));
+        changes,
+        ofStage == null ? thread : ofStage,
+        at,
+        reportedAt,
+        waiting,
+        steps,
+        Duration.ofNanos(longestStepNanos));
   }
 }

@@ -298,7 +298,8 @@ final class AgentWatch {
   private void whileStalled(Optional<ThreadDump> dump, JvmLoad jvm) {
     Optional<ThreadEvidence> evidence =
         !sampling || calls.thread().isAlive()
-            ? dump.flatMap(it -> indirect.read(it, cpu, jvm))
+            ? dump.flatMap(
+                it -> indirect.read(it, DerivedWaits.awaitsStages(calls.thread()), cpu, jvm))
             : Optional.of(StackReader.withoutStack(calls.thread(), State.ENDED, 0));
     if (evidence.isEmpty()) {
       // Do not let readers assume progress until the next dump, unless that would hide a lack of

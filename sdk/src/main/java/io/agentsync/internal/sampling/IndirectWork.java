@@ -25,9 +25,11 @@ final class IndirectWork {
   /**
    * Interprets the next dump of an agent's thread. Returns nothing if the thread may only have been
    * caught between two pauses of a polling loop, which is neither progress nor being blocked.
+   *
+   * @param awaitsStages whether the thread is blocked on a future whose wait is over
    */
-  Optional<ThreadEvidence> read(ThreadDump dump, CpuMeter cpu, JvmLoad jvm) {
-    ThreadEvidence seen = readIndirect(dump, cpu, jvm);
+  Optional<ThreadEvidence> read(ThreadDump dump, boolean awaitsStages, CpuMeter cpu, JvmLoad jvm) {
+    ThreadEvidence seen = readIndirect(dump, awaitsStages, cpu, jvm);
     boolean ranBefore = ran;
     ran = StackReader.isRunning(dump) && !cpu.isHeldByJvm();
     if (!ran
@@ -41,8 +43,12 @@ final class IndirectWork {
         : Optional.empty();
   }
 
-  private ThreadEvidence readIndirect(ThreadDump dump, CpuMeter cpu, JvmLoad jvm) {
+  private ThreadEvidence readIndirect(
+      ThreadDump dump, boolean awaitsStages, CpuMeter cpu, JvmLoad jvm) {
     ThreadEvidence seen = StackReader.read(dump, cpu.mayBeComputing(), jvm.gcPercent());
+    if (awaitsStages && seen.state() == State.AT_SYNC_POINT) {
+      seen = StackReader.revised(seen, State.WAITING, List.of());
+    }
     List<StackTraceElement> call = StackReader.inLibrary(dump);
     boolean receivedBefore = received;
     // A stream has to be steady to count, but may then pause as long as any other work.

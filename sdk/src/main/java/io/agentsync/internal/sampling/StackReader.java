@@ -1,5 +1,6 @@
 package io.agentsync.internal.sampling;
 
+import io.agentsync.internal.thread.StagePool;
 import io.agentsync.model.ThreadEvidence;
 import io.agentsync.model.ThreadEvidence.State;
 import io.agentsync.model.text.FreeText;
@@ -70,7 +71,9 @@ final class StackReader {
         own.map(frame -> method(frame) + position(frame)),
         stack.stream().limit(MOST_FRAMES).map(StackReader::qualified).toList(),
         dump.lockOwners().stream().limit(MOST_OWNERS).map(StackReader::shorten).toList(),
-        KnownCode.POOL.isIn(stack) ? Optional.of(poolOf(shorten(dump.name()))) : Optional.empty(),
+        KnownCode.POOL.isIn(stack) && !StagePool.owns(dump.name())
+            ? Optional.of(poolOf(shorten(dump.name())))
+            : Optional.empty(),
         gcPercent);
   }
 

@@ -1,6 +1,8 @@
 package io.agentsync.internal.session;
 
+import io.agentsync.internal.sampling.DerivedWaits;
 import io.agentsync.internal.sampling.FutureWait.Use;
+import io.agentsync.internal.thread.StagePool;
 import io.agentsync.internal.thread.Threads;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -27,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * A future that is canceled when nothing is waiting for it anymore. Threads wait for it in {@link
  * #get()} and {@link #join}; so do the futures derived from it by {@link #thenApply} and the like.
  */
-class AwaitedFuture<T> extends CompletableFuture<T> implements Threads.Wait {
+public class AwaitedFuture<T> extends CompletableFuture<T> implements Threads.Wait {
 
   private final @Nullable AwaitedFuture<?> source;
 
@@ -46,11 +48,99 @@ class AwaitedFuture<T> extends CompletableFuture<T> implements Threads.Wait {
   /** Null until the first is derived: most callers only block. */
   private volatile @Nullable Set<AwaitedFuture<?>> derived;
 
+  /** Null until the library asks for it. See {@link #beforeStages}. */
+  private volatile @Nullable CompletableFuture<T> outcome;
+
   /**
    * @param source the future that this one is derived from; null if none
    */
   AwaitedFuture(@Nullable AwaitedFuture<?> source) {
     this.source = source;
+  }
+
+  /**
+   * Returns a stage for the library's own reactions to the end of a future, such as withdrawing an
+   * arrival. They come before the application's stages, which may block, and do not count as
+   * waiting for the future.
+   */
+  public static <T> CompletionStage<T> beforeStages(CompletableFuture<T> future) {
+    return future instanceof AwaitedFuture<T> ours
+        ? ours.outcome()
+        : future.minimalCompletionStage();
+  }
+
+  /** Fails a future without running the application's stages on the calling thread. */
+  public static void failInBackground(CompletableFuture<?> future, Throwable failure) {
+    if (future instanceof AwaitedFuture<?> ours && !ours.isDone()) {
+      ours.outcome().completeExceptionally(failure);
+    }
+    StagePool.SHARED.execute(() -> future.completeExceptionally(failure));
+  }
+
+  private CompletableFuture<T> outcome() {
+    CompletableFuture<T> own;
+    synchronized (threads) {
+      if (outcome != null) {
+        return outcome;
+      }
+      own = new CompletableFuture<>();
+      outcome = own;
+    }
+    relayTo(own);
+    return own;
+  }
+
+  /** A future runs its newest stage first, so this is repeated just before it is completed. */
+  private void relayTo(@Nullable CompletableFuture<T> own) {
+    if (own != null && !own.isDone()) {
+      minimalCompletionStage()
+          .whenComplete(
+              (value, failure) -> {
+                if (failure == null) {
+                  own.complete(value);
+                } else {
+                  own.completeExceptionally(failure);
+                }
+              });
+    }
+  }
+
+  /** Lets the library react to a value with which another thread is going to complete this. */
+  final void announce(T value) {
+    CompletableFuture<T> own = outcome;
+    if (own != null) {
+      own.complete(value);
+    }
+  }
+
+  /** Returns whether this is done, or is about to be completed in the background. */
+  final boolean isDecided() {
+    CompletableFuture<T> own = outcome;
+    return isDone() || (own != null && own.isDone());
+  }
+
+  @Override
+  public boolean complete(T value) {
+    relayTo(outcome);
+    return super.complete(value);
+  }
+
+  @Override
+  public boolean completeExceptionally(Throwable cause) {
+    relayTo(outcome);
+    return super.completeExceptionally(cause);
+  }
+
+  @Override
+  public boolean cancel(boolean mayInterruptIfRunning) {
+    relayTo(outcome);
+    return super.cancel(mayInterruptIfRunning);
+  }
+
+  /** The common pool has too few threads for stages that block. */
+  @Override
+  public final Executor defaultExecutor() {
+    return StagePool.SHARED;
   }
 
   /** Says what this future is waiting for, if it stands for a wait that is not over. */
@@ -60,22 +150,32 @@ class AwaitedFuture<T> extends CompletableFuture<T> implements Threads.Wait {
 
   /** A polling loop calls this all the time, so it takes no lock of a worker and reads nothing. */
   private TimeoutException timedOut() {
+    return pendingWait().map(WaitTimeouts::create).orElseGet(TimeoutException::new);
+  }
+
+  /** Describes the wait that holds up this future. Without one, only stages are left. */
+  private Optional<String> pendingWait() {
     AwaitedFuture<?> first = this;
     Set<AwaitedFuture<?>> seen = new HashSet<>();
     for (AwaitedFuture<?> next = awaited; next != null && seen.add(next); next = next.awaited) {
       first = next;
     }
-    return first.stillWaiting().map(WaitTimeouts::create).orElseGet(TimeoutException::new);
+    return first.stillWaiting();
   }
 
   /** Blocks for at most the given number of nanoseconds; returns whether the future is done. */
   boolean block(long nanos) throws InterruptedException {
+    if (source != null) {
+      DerivedWaits.begin(() -> pendingWait().isEmpty());
+    }
     try {
       super.get(nanos, TimeUnit.NANOSECONDS);
     } catch (ExecutionException | CancellationException e) {
       return true;
     } catch (TimeoutException e) {
       return false;
+    } finally {
+      DerivedWaits.end();
     }
     return true;
   }
@@ -270,7 +370,7 @@ class AwaitedFuture<T> extends CompletableFuture<T> implements Threads.Wait {
   private void awaitedBy(AwaitedFuture<?> next) {
     next.awaited = this;
     derivedFutures().add(next);
-    next.minimalCompletionStage().whenComplete((value, failure) -> stoppedWaiting(next));
+    beforeStages(next).whenComplete((value, failure) -> stoppedWaiting(next));
   }
 
   private void stoppedWaiting(AwaitedFuture<?> next) {
@@ -347,7 +447,8 @@ class AwaitedFuture<T> extends CompletableFuture<T> implements Threads.Wait {
                 completion.run();
               }
               return null;
-            });
+            },
+            StagePool.SHARED);
     return this;
   }
 

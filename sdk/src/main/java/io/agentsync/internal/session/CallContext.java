@@ -3,7 +3,6 @@ package io.agentsync.internal.session;
 import io.agentsync.internal.session.agents.RegisteredAgents;
 import io.agentsync.internal.session.worker.Notifications;
 import io.agentsync.model.TimeSource;
-import java.util.concurrent.Executor;
 
 /**
  * The parts of a session that a waiting call reports to.
@@ -11,7 +10,6 @@ import java.util.concurrent.Executor;
  * @param work withdraws the call when its owner is closed
  * @param notifications listens for as long as any call waits
  * @param agents shows other processes where the agent is waiting
- * @param callbacks completes the futures for which no thread blocks
  * @param unnamed warns about payloads that the call did not expect
  */
 record CallContext(
@@ -19,6 +17,5 @@ record CallContext(
     OngoingWork work,
     Notifications notifications,
     RegisteredAgents agents,
-    Executor callbacks,
     UnnamedPayloads unnamed,
     PendingWithdrawals withdrawals) {}

@@ -21,6 +21,7 @@ import java.util.function.Function;
  *
  * @param lossGrace how long a worker has to be gone before it is lost; empty to wait for it anyway
  * @param executor runs the steps of a wait with a future
+ * @param completion completes that future, and so runs its stages
  * @param begun receives a future once the wait has begun. Canceling it makes the lead give up.
  * @param onResult receives results before the end, one at a time, if the request asks for them. If
  *     it throws an exception, the lead gives up.
@@ -29,6 +30,7 @@ public record LeadCall(
     LeadOperation.Request request,
     Optional<Duration> lossGrace,
     Executor executor,
+    Executor completion,
     Consumer<CompletableFuture<?>> begun,
     Consumer<Success> onResult) {
 
@@ -81,7 +83,7 @@ public record LeadCall(
       SyncPointWorker worker,
       StoreHandle owner,
       Function<Optional<Answer>, T> finish) {
-    CompletableFuture<T> future =
+    AwaitedFuture<T> future =
         new AwaitedFuture<>(null) {
           @Override
           Optional<String> stillWaiting() {
@@ -90,7 +92,7 @@ public record LeadCall(
                 : Optional.of(worker.stillWaiting());
           }
         };
-    Steps steps = new Steps(future, executor);
+    Steps<T> steps = new Steps<>(future, this);
     LeadWait wait =
         new LeadWait(
             context,
@@ -99,8 +101,8 @@ public record LeadCall(
             lossGrace,
             news ->
                 steps.add(
-                    () -> news.stream().takeWhile(any -> !future.isDone()).forEach(onResult)));
-    wait.whenOver(() -> steps.add(() -> future.complete(finish.apply(wait.answer()))));
+                    () -> news.stream().takeWhile(any -> !future.isDecided()).forEach(onResult)));
+    wait.whenOver(() -> steps.add(() -> steps.complete(finish.apply(wait.answer()))));
     wait.begin(owner);
     wait.endWith(future);
     begun.accept(future);
@@ -108,31 +110,34 @@ public record LeadCall(
     return future;
   }
 
-  /**
-   * Runs the steps toward a future in order, until it is done. They may block, so they do not use
-   * the session's one thread for callbacks.
-   */
-  private static final class Steps {
-    private final CompletableFuture<?> future;
-    private final Executor executor;
+  /** Runs the steps toward a future in order, until its outcome is known. */
+  private static final class Steps<T> {
+    private final AwaitedFuture<T> future;
+    private final LeadCall call;
     private CompletableFuture<?> last = CompletableFuture.completedFuture(true);
+    private volatile boolean failed;
 
-    Steps(CompletableFuture<?> future, Executor executor) {
-      this.executor = executor;
+    Steps(AwaitedFuture<T> future, LeadCall call) {
       this.future = future;
+      this.call = call;
     }
 
     synchronized void add(Runnable step) {
-      last = last.thenRunAsync(() -> run(step), executor);
+      last = last.thenRunAsync(() -> run(step), call.executor);
+    }
+
+    void complete(T value) {
+      call.completion.execute(() -> future.complete(value));
     }
 
     private void run(Runnable step) {
       try {
-        if (!future.isDone()) {
+        if (!failed && !future.isDecided()) {
           step.run();
         }
       } catch (Throwable failure) {
-        future.completeExceptionally(failure);
+        failed = true;
+        call.completion.execute(() -> future.completeExceptionally(failure));
       }
     }
   }

@@ -88,8 +88,7 @@ public final class RunningWorkers {
       missed = draining && running.isEmpty();
       afterDrain.add(action);
     }
-    // A derived future would count as a waiter.
-    unless.minimalCompletionStage().whenComplete((value, failure) -> forget(action));
+    AwaitedFuture.beforeStages(unless).whenComplete((value, failure) -> forget(action));
     if (missed) {
       action.run();
     }

@@ -7,7 +7,6 @@ import io.agentsync.internal.follow.ActivityLog;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.NamesInUse;
 import io.agentsync.internal.registry.Profile;
-import io.agentsync.internal.session.agents.ActivityTracker;
 import io.agentsync.internal.session.agents.RegisteredAgents;
 import io.agentsync.internal.session.context.ClockInquiries;
 import io.agentsync.internal.session.context.SessionClock;
@@ -40,7 +39,6 @@ import io.agentsync.internal.syncpoint.RepairOperation;
 import io.agentsync.internal.syncpoint.Spec;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.thread.BestEffort;
-import io.agentsync.internal.thread.Threads;
 import io.agentsync.internal.view.CombinedStore;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
@@ -65,7 +63,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -99,7 +96,7 @@ public final class StoreSession {
   private final CallContext calls;
   private final CleanupAnswers answers;
   private final CauseListeners causeListeners = new CauseListeners();
-  private final ExecutorService callbacks = Threads.executor(ActivityTracker.CALLBACKS);
+
   private final @Nullable SessionClock clock;
   private final ReentrantLock closing = new ReentrantLock();
   private final GatherDeadlines gatherDeadlines;
@@ -161,7 +158,6 @@ public final class StoreSession {
             work,
             notifications,
             agents,
-            callbacks,
             new UnnamedPayloads(),
             new PendingWithdrawals(this::run));
 
@@ -620,7 +616,7 @@ public final class StoreSession {
         all.run(gatherDeadlines::close);
         all.run(workers::releaseAll);
         all.run(this::endSession);
-        all.run(callbacks::shutdown);
+
         all.throwLast();
       }
     } finally {

@@ -11,6 +11,8 @@ import io.agentsync.internal.syncpoint.JoinOperation.FindGeneration;
 import io.agentsync.internal.syncpoint.JoinRequest;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.WithdrawalReason;
+import io.agentsync.internal.thread.StagePool;
+import io.agentsync.internal.thread.Threads;
 import io.agentsync.journal.JournalName;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Moment;
@@ -44,9 +46,8 @@ import org.jspecify.annotations.Nullable;
  * The future result of one arrival at a sync point. Canceling or completing the future before the
  * generation ends withdraws the arrival (SP-6).
  *
- * <p>A thread that is blocked on the future is woken directly. Dependent futures complete on a
- * dedicated callback thread, or on the thread of a caller that asks for the result, so that a slow
- * callback cannot delay other agents.
+ * <p>A thread that is blocked on the future is woken directly. Stages run on the thread of a caller
+ * that asks for the result, or else in the {@link StagePool}.
  */
 public final class SyncFuture extends AwaitedFuture<SyncResult>
     implements PendingOperation.Sink<SyncResult>,
@@ -186,10 +187,18 @@ public final class SyncFuture extends AwaitedFuture<SyncResult>
     worker.cancel(operation);
   }
 
+  /** Leaves the future's stages to another thread, so that they cannot hold up a close. */
   @Override
   public void withdraw() {
     beginWithdrawal();
-    blockUninterruptibly();
+    if (caller != null) {
+      blockUninterruptibly();
+      return;
+    }
+    Threads.uninterruptibly(Long.MAX_VALUE, settled::await);
+    if (completion instanceof Completion outcome) {
+      announce(outcome.result);
+    }
   }
 
   public JournalName point() {
@@ -372,7 +381,7 @@ public final class SyncFuture extends AwaitedFuture<SyncResult>
     }
     // A thread that is blocked here completes the future when it wakes.
     if (blocked.get() == 0 && caller == null) {
-      context.callbacks().execute(how);
+      StagePool.SHARED.execute(how);
     }
   }
 
@@ -447,7 +456,8 @@ public final class SyncFuture extends AwaitedFuture<SyncResult>
             completed.set(true);
           }
         };
-    withdraw();
+    beginWithdrawal();
+    blockUninterruptibly();
     completeIfSettled();
     return completed.get();
   }

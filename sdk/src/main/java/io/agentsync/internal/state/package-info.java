@@ -1,6 +1,6 @@
 /**
- * The interface that the state of a sync point and the state of an agent have in common. It lets
- * the {@code follow} package read, close and rotate both kinds of journal with the same code.
+ * What the state of a sync point and the state of an agent have in common. Their interface lets the
+ * {@code follow} package read, close and rotate both kinds of journal with the same code.
  */
 @NullMarked
 package io.agentsync.internal.state;

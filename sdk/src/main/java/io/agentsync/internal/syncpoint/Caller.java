@@ -11,6 +11,9 @@ public record Caller(Kind kind, long thread) {
   public static final Caller SCRIPT = new Caller(Kind.SCRIPT, 0);
   public static final Caller ASYNC_LEAD = new Caller(Kind.ASYNC_LEAD, 0);
 
+  /** A stage of a future continues what the agent's thread has begun, on any free thread. */
+  public static final Caller STAGE = new Caller(Kind.THREAD, 0);
+
   /** The kinds of caller. */
   public enum Kind {
     UNKNOWN,

@@ -38,6 +38,7 @@ public record CauseFacts(
       List.of(
           Fact.OTHERS,
           Fact.MARKS,
+          Fact.LACKED,
           Fact.ACTION,
           Fact.STALL,
           Fact.FRAME,
@@ -117,7 +118,10 @@ public record CauseFacts(
     STYLE,
     TOGETHER,
     UNTRIED,
-    GAVE_UP
+    GAVE_UP,
+    PASSED,
+    PASSED_POINT,
+    LACKED
   }
 
   /** The agents that wait at a sync point, and those that they wait for. */

@@ -380,7 +380,14 @@ public abstract sealed class Generation permits Barrier, Gather {
 
   Mismatch mismatchOf(Arrive record, Spec view) {
     return new Mismatch(
-        record.op(), number, nonce, record.agent(), record.session(), view.required(), record.at());
+        record.op(),
+        number,
+        nonce,
+        record.agent(),
+        record.session(),
+        view.required(),
+        false,
+        record.at());
   }
 
   void announce() {

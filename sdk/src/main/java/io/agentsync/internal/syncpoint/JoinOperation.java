@@ -154,6 +154,7 @@ public interface JoinOperation extends WaitingOperation<SyncResult> {
               request.agent(),
               request.session(),
               request.expected(),
+              request.listsItself(),
               now);
       return generation.mismatches().stream().anyMatch(mismatch::sameAs)
           ? new Step.Done<>(result)

@@ -80,6 +80,11 @@ public record JoinRequest(
     return view.map(Spec::required).orElseGet(() -> Set.of(agent));
   }
 
+  /** Returns whether the caller has named its own agent in its list. */
+  public boolean listsItself() {
+    return view.isPresent() && !view.get().isCallerAdded();
+  }
+
   /** Returns the arrival that makes another one needless: it stays, and says the same. */
   Optional<Arrive> madeEarlier(Generation open) {
     return session.isPresent()

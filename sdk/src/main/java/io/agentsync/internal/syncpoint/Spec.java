@@ -22,6 +22,9 @@ public final class Spec {
   private final CompletionRule rule;
   private final Duration timeout;
 
+  /** Only for the diagnosis, so two specs can be equal although they differ in this. */
+  private final boolean callerAdded;
+
   /** Remembers the last spec that implied this one. A race only costs another comparison. */
   private @Nullable Spec impliedBy;
 
@@ -35,6 +38,7 @@ public final class Spec {
     this.required = Names.sorted(required);
     this.rule = rule;
     this.timeout = timeout;
+    this.callerAdded = false;
     if (required.isEmpty()) {
       throw new InvalidRequestException(
           "The set of required agents is empty. Specify at least one agent.");
@@ -51,6 +55,24 @@ public final class Spec {
     this.required = Names.sorted(workers);
     this.rule = CompletionRule.ALL;
     this.timeout = timeout;
+    this.callerAdded = false;
+  }
+
+  private Spec(Spec view) {
+    this.required = view.required;
+    this.rule = view.rule;
+    this.timeout = view.timeout;
+    this.impliedBy = view.impliedBy;
+    this.callerAdded = true;
+  }
+
+  /** Returns this view for a caller whose own list lacks its name. */
+  public Spec withCallerAdded() {
+    return new Spec(this);
+  }
+
+  boolean isCallerAdded() {
+    return callerAdded;
   }
 
   /** Returns the spec of a gather, which may not know any of its workers yet. */

@@ -208,6 +208,7 @@ public sealed interface SyncRecord
    * Shows that an agent was refused because it expected other agents or another quorum.
    *
    * @param expected the agents that it expected, sorted
+   * @param listed whether the caller is known to have named the agent in that list itself
    */
   record Mismatch(
       String op,
@@ -216,11 +217,19 @@ public sealed interface SyncRecord
       String agent,
       Optional<String> session,
       Set<String> expected,
+      boolean listed,
       Moment at)
       implements SyncRecord {
 
     public Mismatch {
       expected = Names.sorted(expected);
+    }
+
+    /**
+     * Returns whether the caller has named both agents, so that neither is a typo for the other.
+     */
+    public boolean listsBeside(String other) {
+      return listed && expected.contains(other);
     }
 
     @Override

@@ -106,7 +106,7 @@ public final class LimitedPool implements Executor {
     return queue.poll();
   }
 
-  private static void run(Runnable task) {
+  static void run(Runnable task) {
     Thread thread = Thread.currentThread();
     try {
       task.run();
@@ -118,9 +118,14 @@ public final class LimitedPool implements Executor {
   private synchronized void watch() {
     if (!watched && !queue.isEmpty()) {
       long before = taken;
-      var unused = TIMER.schedule(() -> check(before), STALL.toNanos(), TimeUnit.NANOSECONDS);
+      later(() -> check(before), STALL);
       watched = true;
     }
+  }
+
+  /** Runs a check on the timer that all pools share. */
+  static void later(Runnable check, Duration delay) {
+    var unused = TIMER.schedule(check, delay.toNanos(), TimeUnit.NANOSECONDS);
   }
 
   private void check(long takenBefore) {

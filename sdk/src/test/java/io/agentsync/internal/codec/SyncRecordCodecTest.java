@@ -77,7 +77,7 @@ class SyncRecordCodecTest {
         new Abort("o", 1, "n", "ops", Optional.empty(), AT),
         new Abort(
             "o", 1, "n", "agent-sync", Optional.of("r"), Set.of("c", "d"), Optional.empty(), AT),
-        new Mismatch("o", 1, "n", "a", Optional.of("s"), Set.of("a", "z"), AT),
+        new Mismatch("o", 1, "n", "a", Optional.of("s"), Set.of("a", "z"), true, AT),
         new Ended(
             "o",
             1,

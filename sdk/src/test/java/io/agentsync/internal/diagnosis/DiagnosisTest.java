@@ -175,7 +175,8 @@ class DiagnosisTest {
   @Test
   void aMismatchShowsBothSets() {
     ended(SyncOutcome.COMPLETED, "a", "b", "c");
-    mismatches = List.of(new Mismatch("m", 1, "n", "d", Optional.empty(), Set.of("a", "d"), THEN));
+    mismatches =
+        List.of(new Mismatch("m", 1, "n", "d", Optional.empty(), Set.of("a", "d"), false, THEN));
 
     assertThat(codes()).containsExactly("mismatched-sets");
     assertThat(finding("mismatched-sets").agents()).containsExactly("d");
@@ -363,6 +364,7 @@ class DiagnosisTest {
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
+            false,
             false);
       }
 

@@ -95,7 +95,8 @@ class NothingAfterTheEndTest {
                 Optional.empty(),
                 records.tick());
         case MISMATCH ->
-            new Mismatch("k-mismatch", 1, "a1", "x", Optional.empty(), Set.of("x"), records.tick());
+            new Mismatch(
+                "k-mismatch", 1, "a1", "x", Optional.empty(), Set.of("x"), false, records.tick());
         case ENDED ->
             new Ended(
                 "k-ended",

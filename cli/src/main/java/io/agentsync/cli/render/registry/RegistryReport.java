@@ -28,14 +28,18 @@ import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -47,6 +51,7 @@ import java.util.stream.Stream;
  * @param problems what could not be read
  * @param past the agents that finished jobs and runs have left behind
  * @param queued the number of workers that have no row because they have not started
+ * @param verbose whether roles and capabilities get further lines if their columns do not fit
  */
 public record RegistryReport(
     String store,
@@ -58,7 +63,8 @@ public record RegistryReport(
     Set<ScopedName> past,
     ScopeLabels labels,
     ShownNames names,
-    long queued)
+    long queued,
+    boolean verbose)
     implements Report {
 
   private static final Comparator<AgentEntry> PROBLEMS_FIRST =
@@ -69,6 +75,8 @@ public record RegistryReport(
 
   private static final Comparator<AgentEntry> LATEST_FIRST =
       Comparator.comparing((AgentEntry agent) -> agent.info().lastSeen()).reversed();
+
+  private static final Set<String> PROFILE = Set.of("ROLE", "CAPABILITIES");
 
   /** A name up to this width is never shortened while a column can be dropped instead. */
   private static final int WHOLE_NAME = 48;
@@ -110,7 +118,8 @@ public record RegistryReport(
         Set.of(),
         ScopeLabels.WHOLE,
         ShownNames.STORED,
-        0);
+        0,
+        false);
   }
 
   /** Sorts the agents: those with problems come first. */
@@ -153,7 +162,11 @@ public record RegistryReport(
         .limit(agents.size() > ONE_SCREEN ? BusyStore.EXAMPLES : ONE_SCREEN)
         .forEach(rows::add);
     List<String> table = Table.of(columns, rows).lines(style, dispensable());
-    lines.addAll(table.subList(0, firstPast));
+    if (verbose && !showsProfiles(table, rows)) {
+      columns.removeIf(it -> PROFILE.contains(it.header()));
+      table = withProfiles(Table.of(columns, rows).lines(style, dispensable()), rows, style);
+    }
+    table.subList(0, firstPast).forEach(it -> it.lines().forEach(lines::add));
     if (summary) {
       String note = "and %d more agents that are no longer running (use -o plain to see all)";
       lines.addAll(
@@ -163,15 +176,57 @@ public record RegistryReport(
     lines.addAll(pastSection(table.subList(firstPast, table.size()), style));
     lines.add("");
     lines.addAll(evidence(style));
+    String header = table.get(0);
     List<String> dropped =
-        columns.stream().map(Column::header).filter(name -> !table.get(0).contains(name)).toList();
+        columns.stream().map(Column::header).filter(name -> !header.contains(name)).toList();
     if (!dropped.isEmpty()) {
-      String note = "Not shown: %s (use --json to see all)";
+      String note =
+          Collections.disjoint(dropped, PROFILE)
+              ? "Not shown: %s (use --json to see all)"
+              : "Not shown: %s (-v shows roles and capabilities, --json all)";
       lines.addAll(
           style.wrap(style.paint(Tone.MUTED, note.formatted(Phrases.listOr("none", dropped)))));
     }
     lines.addAll(style.wrap(style.plain(counts())));
     return lines;
+  }
+
+  /** Returns whether a table has every role and capability in full. */
+  private boolean showsProfiles(List<String> table, List<AgentEntry> rows) {
+    return IntStream.range(0, rows.size())
+        .allMatch(
+            i ->
+                profile(rows.get(i)).entrySet().stream()
+                    .allMatch(
+                        it ->
+                            table.get(0).contains(it.getKey())
+                                && it.getValue().stream().allMatch(table.get(i + 1)::contains)));
+  }
+
+  /** Adds the role and the capabilities of each agent to its row, as further lines. */
+  private List<String> withProfiles(List<String> table, List<AgentEntry> rows, TextStyle style) {
+    List<String> longer = new ArrayList<>(List.of(table.get(0)));
+    for (int i = 0; i < rows.size(); i++) {
+      List<String> row = new ArrayList<>(List.of(table.get(i + 1)));
+      profile(rows.get(i))
+          .forEach(
+              (column, values) -> {
+                String line =
+                    "  " + column.toLowerCase(Locale.ROOT) + ": " + String.join(", ", values);
+                row.addAll(style.wrap(style.plain(line), 4));
+              });
+      longer.add(String.join("\n", row));
+    }
+    return longer;
+  }
+
+  /** Returns an agent's role and capabilities by their columns, as far as it has any. */
+  private Map<String, Collection<String>> profile(AgentEntry agent) {
+    Map<String, Collection<String>> values = new LinkedHashMap<>();
+    values.put("ROLE", role(agent).isEmpty() ? List.of() : List.of(role(agent)));
+    values.put("CAPABILITIES", agent.info().syncCapabilities());
+    values.values().removeIf(Collection::isEmpty);
+    return values;
   }
 
   private boolean isPast(AgentEntry agent) {
@@ -197,7 +252,7 @@ public record RegistryReport(
         new ArrayList<>(
             style.wrap(
                 style.paint(Tone.MUTED, "Ended, with no agent waiting in their job or run:")));
-    lines.addAll(rows);
+    rows.forEach(it -> it.lines().forEach(lines::add));
     if (rows.size() < past.size()) {
       lines.addAll(
           style.wrap(

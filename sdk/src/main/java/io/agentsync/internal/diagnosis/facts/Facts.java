@@ -208,15 +208,18 @@ public record Facts(
    * @param action its last action before that
    * @param thrown the exception of its block, if that ended the registration
    * @param stopped whether it was told to stop
+   * @param byAnother whether another process, such as an operator's, has deregistered it
    */
   public record AgentEnd(
       Optional<Instant> departed,
       Optional<Instant> failed,
       Optional<String> action,
       Optional<AgentFailure> thrown,
-      boolean stopped) {
+      boolean stopped,
+      boolean byAnother) {
     public static final AgentEnd NONE =
-        new AgentEnd(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), false);
+        new AgentEnd(
+            Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), false, false);
   }
 
   public Instant now() {

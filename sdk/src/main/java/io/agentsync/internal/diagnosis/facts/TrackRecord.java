@@ -59,6 +59,7 @@ public record TrackRecord(
    * @param declared whether a declaration binds its team
    * @param completed how many generations have completed, archived ones included
    * @param latest the last time that each agent has passed, unless that is archived
+   * @param lastCompleted the latest generation that has completed, unless it is archived
    * @param phase the open generation, if the sync point is a phase of a team
    * @param round the round of the newest generation at a phase, even if it has ended
    */
@@ -68,12 +69,13 @@ public record TrackRecord(
       boolean declared,
       long completed,
       Map<String, Pass> latest,
+      Optional<Generation> lastCompleted,
       Optional<PhaseAttempt> phase,
       Optional<Long> round) {
     public static final Usage NONE = ended(Optional.empty());
 
     private static Usage ended(Optional<Long> round) {
-      return new Usage(Map.of(), 1, false, 0, Map.of(), Optional.empty(), round);
+      return new Usage(Map.of(), 1, false, 0, Map.of(), Optional.empty(), Optional.empty(), round);
     }
 
     /**
@@ -239,6 +241,9 @@ public record TrackRecord(
             point.boundSpec().isPresent(),
             point.completed(),
             latest,
+            point.generations().stream()
+                .filter(Generation::completed)
+                .reduce((earlier, later) -> later),
             phase,
             phase.map(PhaseAttempt::round));
     // The attempts at a phase are one wait, and a member that has missed one catches up by itself.

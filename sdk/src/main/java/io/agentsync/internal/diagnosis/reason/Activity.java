@@ -2,6 +2,7 @@ package io.agentsync.internal.diagnosis.reason;
 
 import io.agentsync.model.ProcessEvidence;
 import io.agentsync.model.ThreadEvidence;
+import io.agentsync.model.text.Frames;
 
 /** What a running agent is doing instead of arriving. */
 public enum Activity {
@@ -20,6 +21,8 @@ public enum Activity {
   SLEEP(Outlook.SLOW_OR_HUNG),
   WAITING(Outlook.SLOW_OR_HUNG),
   SYNC_POINT(Outlook.SLOW_OR_HUNG),
+  /** Its wait is over, and its thread is waiting for the stages that follow. */
+  STAGES(Outlook.SLOW_OR_HUNG),
   THREAD_ENDED(Outlook.BLOCKED),
   GARBAGE_COLLECTION(Outlook.BLOCKED),
   LOCK(Outlook.BLOCKED),
@@ -79,7 +82,7 @@ public enum Activity {
       case NETWORK -> NETWORK;
       case LOCK -> LOCK;
       case DEADLOCKED -> DEADLOCKED;
-      case WAITING -> WAITING;
+      case WAITING -> Frames.areInOurFuture(thread.frames()) ? STAGES : WAITING;
       case AT_SYNC_POINT -> SYNC_POINT;
       case ENDED -> THREAD_ENDED;
     };

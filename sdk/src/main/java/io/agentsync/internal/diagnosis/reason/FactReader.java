@@ -168,6 +168,12 @@ record FactReader(CauseFacts facts) {
         .map(it -> new Guess(it, facts.get(Fact.ABOUT).orElse(""), number(Fact.FIGURE).orElse(0L)));
   }
 
+  Optional<OldTeam> oldTeam() {
+    return has(Fact.PASSED_POINT) && has(Fact.LACKED)
+        ? time(Fact.PASSED).map(it -> new OldTeam(text(Fact.PASSED_POINT), it, names(Fact.LACKED)))
+        : Optional.empty();
+  }
+
   private Left.How departure() {
     if (has(Fact.STOPPED)) {
       return Left.How.STOPPED;

@@ -36,6 +36,7 @@ import java.util.stream.Stream;
  * @param failures the note on the missing agents' own failures, if the reason is something else
  * @param style how the agents that have to change are written
  * @param together whether the agents run under {@code Agents.executeAll}
+ * @param oldTeam present if they have just passed without some of the waiting agents
  */
 public record RootCause(
     Reason reason,
@@ -50,7 +51,8 @@ public record RootCause(
     Optional<Guess> hint,
     Optional<Text> failures,
     Style style,
-    boolean together) {
+    boolean together,
+    Optional<OldTeam> oldTeam) {
 
   /** Says how many of the first waits are in another run, or outside any run. */
   public record ForeignWaits(long count, Optional<String> run) {}
@@ -74,7 +76,8 @@ public record RootCause(
         Optional.empty(),
         Optional.empty(),
         Style.UNKNOWN,
-        false);
+        false,
+        Optional.empty());
   }
 
   /** Merges the causes that share a reason, and keeps their order. */
@@ -140,6 +143,7 @@ public record RootCause(
         reason.getClass(),
         kind(),
         reason.key(),
+        oldTeam,
         hint.filter(it -> it.kind() != Guess.Kind.PASSED_ON));
   }
 
@@ -212,6 +216,10 @@ public record RootCause(
     return edit(it -> it.firstPoint = Optional.of(syncId));
   }
 
+  public RootCause with(OldTeam passed) {
+    return edit(it -> it.oldTeam = Optional.of(passed));
+  }
+
   public RootCause with(Style written) {
     return edit(it -> it.style = written);
   }
@@ -238,7 +246,8 @@ public record RootCause(
         it.hint,
         it.failures,
         it.style,
-        it.together);
+        it.together,
+        it.oldTeam);
   }
 
   private final class Draft {
@@ -254,5 +263,6 @@ public record RootCause(
     Optional<Text> failures = failures();
     Style style = style();
     boolean together = together();
+    Optional<OldTeam> oldTeam = oldTeam();
   }
 }

@@ -54,6 +54,9 @@ public final class StoredReasons {
             .with(Fact.STYLE, unless(Style.UNKNOWN, cause.style()))
             .with(Fact.TOGETHER, FactWriter.ifTrue(cause.together()))
             .with(Fact.FIRST, cause.firstPoint())
+            .with(Fact.PASSED, cause.oldTeam().map(OldTeam::passed))
+            .with(Fact.PASSED_POINT, cause.oldTeam().map(OldTeam::syncId))
+            .with(Fact.LACKED, cause.oldTeam().map(it -> it.lacked().joined()))
             .with(Fact.GUESS, hint.map(it -> word(it.kind())))
             .with(Fact.ABOUT, hint.map(Guess::about).filter(it -> !it.isEmpty()))
             .with(Fact.FIGURE, hint.map(Guess::figure).filter(it -> it != 0))
@@ -92,7 +95,8 @@ public final class StoredReasons {
         in.hint(),
         facts.get(Fact.FAILURES).map(it -> MarkedText.read(it, Optional.empty())),
         in.constant(Fact.STYLE, Style.values()).orElse(Style.UNKNOWN),
-        facts.get(Fact.TOGETHER).isPresent());
+        facts.get(Fact.TOGETHER).isPresent(),
+        in.oldTeam());
   }
 
   /** Returns the cause for the {@code abort} record of a wait whose job is canceled (JOB-5). */

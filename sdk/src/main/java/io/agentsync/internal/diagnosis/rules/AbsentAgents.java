@@ -149,7 +149,10 @@ public final class AbsentAgents {
     if (isAbout(agent, found)) {
       found = refined(agent, found, ending);
     }
-    found = isAbout(agent, found) ? withHint(agent, found) : found.with(agent.present()::updated);
+    found =
+        isAbout(agent, found)
+            ? withHint(agent, withOldTeam(agent, found))
+            : found.with(agent.present()::updated);
     return GatherRules.labeled(agent, withOwnFailure(agent, found))
         .with(it -> it.togetherIf(at::isExecutedTogether));
   }
@@ -162,6 +165,15 @@ public final class AbsentAgents {
     return REFINEMENTS.stream()
         .flatMap(it -> it.apply(agent, found, ending).stream())
         .findFirst()
+        .orElse(found);
+  }
+
+  private static Absence withOldTeam(MissingAgent agent, Absence found) {
+    if (!(found.reason() instanceof RunningAgent || found.reason() instanceof Left)) {
+      return found;
+    }
+    return EarlierWaitRules.passedWithOldTeam(agent)
+        .map(passed -> found.with(cause -> cause.with(passed)))
         .orElse(found);
   }
 

@@ -2,6 +2,7 @@ package io.agentsync.internal.diagnosis.rules;
 
 import io.agentsync.internal.diagnosis.facts.Facts;
 import io.agentsync.internal.diagnosis.facts.Facts.AgentEnd;
+import io.agentsync.internal.diagnosis.facts.Facts.SessionProcess;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.Died;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.Exited;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.Failed;
@@ -15,6 +16,7 @@ import io.agentsync.internal.diagnosis.reason.Reason;
 import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.internal.diagnosis.rules.LastSeenIndex.LastSeen;
 import io.agentsync.internal.diagnosis.text.OtherAgentsText;
+import io.agentsync.internal.registry.AgentProcess;
 import io.agentsync.internal.registry.Assignment;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.syncpoint.Generation;
@@ -166,6 +168,15 @@ final class EndedAgentRules {
             .withTime(left)
             .withAction(end.action())
             .withStall(LastStall.ofDeparture(agent));
+    Optional<Registration> removed =
+        end.byAnother() ? agent.at().registry().registration(agent.id()) : Optional.empty();
+    Optional<Reason> failure = removed.flatMap(it -> failureBeforeRemoval(agent, it));
+    if (failure.isPresent()) {
+      return Optional.of(
+          agent.present().ranEarlier(left)
+              ? agent.warning(new Left(sign, Left.How.FINISHED, 0))
+              : agent.error(failure.get()));
+    }
     Optional<Assignment> work = agent.at().registry().assignment(agent.id());
     Optional<Generation> arrived =
         agent.seenHere().flatMap(LastSeen::generation).filter(it -> !it.open());
@@ -177,6 +188,9 @@ final class EndedAgentRules {
       reason = new Left(sign, Left.How.FINISHED, 0);
     } else if (end.stopped()) {
       reason = new Left(sign, Left.How.INTERRUPTED, 0);
+    } else if (removed.flatMap(Registration::session).isPresent()) {
+      // A Java agent that has finished deregisters itself.
+      reason = new Left(sign);
     } else if (arrived.isPresent()) {
       reason =
           new Left(
@@ -189,5 +203,27 @@ final class EndedAgentRules {
       reason = new Left(sign, Left.How.AFTER_WITHDRAWING, 0);
     }
     return Optional.of(agent.warning(reason));
+  }
+
+  /** Returns how an agent had died or failed, before an operator or a cleanup deregistered it. */
+  private static Optional<Reason> failureBeforeRemoval(MissingAgent agent, Registration last) {
+    AgentEnd end = agent.end();
+    SessionProcess process =
+        last.evidenceSession().map(agent.at().registry()::processOf).orElse(SessionProcess.UNKNOWN);
+    LastSign sign =
+        LastSign.NONE
+            .withProcess(last.process().map(AgentProcess::label).or(process::label))
+            .withAction(end.action());
+    if (end.failed().isPresent()) {
+      LastSign failed = sign.withTime(end.failed().get());
+      return Optional.of(
+          last.action()
+              .flatMap(StoredReasons::exitCode)
+              .<Reason>map(code -> new Exited(code, failed, Optional.empty(), last.detail()))
+              .orElseGet(() -> new Failed(last.action(), failed, ErrorClue.of(last.detail()))));
+    }
+    return process.state() == LastProcess.KILLED && !last.endsWithClient()
+        ? Optional.of(Died.silently(sign))
+        : Optional.empty();
   }
 }

@@ -3,6 +3,7 @@ package io.agentsync.internal.diagnosis.rules;
 import io.agentsync.internal.diagnosis.facts.Facts;
 import io.agentsync.internal.diagnosis.facts.Facts.AgentEnd;
 import io.agentsync.internal.diagnosis.facts.Facts.SessionProcess;
+import io.agentsync.internal.diagnosis.facts.TrackRecord.Pass;
 import io.agentsync.internal.diagnosis.reason.Reason;
 import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.reason.Style;
@@ -162,6 +163,11 @@ record MissingAgent(
   /** Returns the previous generation, if the agent was in it, and that still says where it is. */
   Optional<Generation> previous() {
     return at.past().previous().filter(it -> it.hasSeen(id) && present().includes(it));
+  }
+
+  /** Returns when the agent last passed this sync point. */
+  Optional<Pass> lastPass() {
+    return Optional.ofNullable(at.past().usage().latest().get(id)).filter(present()::includes);
   }
 
   /** Returns the agent's refused arrival in this generation. */

@@ -3,6 +3,7 @@ package io.agentsync.internal.diagnosis.rules;
 import io.agentsync.internal.diagnosis.facts.Facts;
 import io.agentsync.internal.diagnosis.facts.Facts.AgentEnd;
 import io.agentsync.internal.diagnosis.facts.Facts.SessionProcess;
+import io.agentsync.internal.diagnosis.facts.TrackRecord.Pass;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.Died;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.Exited;
 import io.agentsync.internal.diagnosis.reason.LastProcess;
@@ -147,6 +148,12 @@ public final class Present {
    */
   boolean includes(LastSeen seen) {
     return !seen.at().isAfter(agent.horizon()) && !hasStartedSince(seen.at());
+  }
+
+  /** Returns whether the agent has passed a barrier in its last start. */
+  boolean includes(Pass pass) {
+    return wasRunningAt(pass.at())
+        || (!hasStartedSince(pass.at()) && isRecent(pass.completed(), agent.waitBegan()));
   }
 
   /** Returns whether the agent has been neither restarted nor accepted since a refusal. */

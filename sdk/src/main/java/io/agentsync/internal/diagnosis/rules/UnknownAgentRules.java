@@ -150,7 +150,13 @@ public final class UnknownAgentRules {
   /** Applies if an agent outside the team has a similar name, or was refused in its place. */
   static Optional<Absence> typo(MissingAgent agent) {
     SyncStatus here = agent.here();
-    Predicate<String> stranger = other -> !here.required().contains(other);
+    Predicate<String> stranger =
+        other ->
+            !here.required().contains(other)
+                && agent
+                    .past()
+                    .refusals()
+                    .noneMatch(it -> it.agent().equals(other) && it.listsBeside(agent.id()));
     Predicate<String> known =
         other ->
             agent.other(other).registered().isPresent()
@@ -167,7 +173,7 @@ public final class UnknownAgentRules {
     return agent
         .past()
         .refusals()
-        .filter(it -> !here.required().contains(it.agent()))
+        .filter(it -> !here.required().contains(it.agent()) && !it.listsBeside(agent.id()))
         .filter(it -> mayBeMeant(agent.id(), it.agent(), here.missing()))
         // If it expected the missing agent, its own name is the suspect.
         .filter(

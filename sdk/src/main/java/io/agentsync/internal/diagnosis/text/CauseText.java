@@ -6,6 +6,7 @@ import io.agentsync.internal.diagnosis.reason.EndedAgent;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.ArrivedFailed;
 import io.agentsync.internal.diagnosis.reason.Guess;
 import io.agentsync.internal.diagnosis.reason.NameList;
+import io.agentsync.internal.diagnosis.reason.OldTeam;
 import io.agentsync.internal.diagnosis.reason.Reason;
 import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.reason.RootCause.ForeignWaits;
@@ -91,6 +92,7 @@ public record CauseText(
   private Wording wording() {
     Wording alone = wording(cause.reason());
     Wording usual = cause.together() ? new ProgramAdvice(this).withoutRestart(alone) : alone;
+    usual = usual.and(cause.oldTeam().map(this::passed).orElse(Text.EMPTY));
     Text failures = cause.failures().map(it -> Text.of("; ", it)).orElse(Text.EMPTY);
     Guess guess = cause.guess().orElse(null);
     if (guess == null) {
@@ -100,6 +102,12 @@ public record CauseText(
     return guess.kind() == Guess.Kind.PASSED_ON
         ? new GuessText(this, usual.and(failures)).with(guess)
         : new GuessText(this, usual).with(guess).and(failures);
+  }
+
+  private Text passed(OldTeam team) {
+    return Text.format(
+        "; %s already passed %s%s, with a team that lacks %s",
+        agents(), team.syncId(), when(Optional.of(team.passed())), some(team.lacked()));
   }
 
   private Wording wording(Reason reason) {

@@ -141,7 +141,8 @@ record EarlierWaitText(CauseText text) {
         text.headline(text.were() + " refused for expecting a different " + what),
         evidence,
         Text.format(
-            "Give every agent the same %s and restart %s", disputedSetting(reason), text.agents()));
+            "Give every agent the same %s and restart %s",
+            disputedSetting(reason), text.toRestart(text.agents())));
   }
 
   private Text difference(TeamMismatch reason) {

@@ -204,6 +204,8 @@ record ProgressText(CauseText text, Work work) {
       case WAITING -> Text.format("Check what is holding up %s", text.again());
       case SYNC_POINT ->
           "Find out where that thread is waiting. If it runs several agents, give each agent its own thread, as Agents.executeAll does";
+      case STAGES ->
+          "Check the stages that follow the wait, such as thenApply. A thread dump shows them in the threads agent-sync-stages";
       case THREAD_ENDED ->
           Text.of(
               "Unless another thread has taken over, find out why the thread ended and restart ",

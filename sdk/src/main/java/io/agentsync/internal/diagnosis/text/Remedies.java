@@ -153,7 +153,8 @@ public final class Remedies {
               status.syncId(), status.generation(), point.scope(), point.past().usage().declared());
       Advice remedy;
       if (reason instanceof Refusal refusal && hasRefused(point, missing)) {
-        remedy = change.afterRefusal(cause, refusal);
+        boolean isFirstWait = !cause.concernsWholeTeam() && cause.cause().firstPoint().isEmpty();
+        remedy = change.afterRefusal(cause, refusal, isFirstWait);
       } else if (reason instanceof SpellingOfWaiter && !point.quorum()) {
         String words = "%s To let the open generation complete, excuse the name %s:";
         remedy =

@@ -40,8 +40,12 @@ public record TeamChange(String syncId, long generation, Scope scope, boolean de
     return SAME.formatted(EarlierWaitText.disputedSetting(refusal));
   }
 
-  /** Returns the advice for agents that the open generation has refused. */
-  public Advice afterRefusal(CauseText cause, Refusal refusal) {
+  /**
+   * Returns the advice for agents that the open generation has refused.
+   *
+   * @param isFirstWait whether the other sync points have been read, and show no earlier meeting
+   */
+  public Advice afterRefusal(CauseText cause, Refusal refusal, boolean isFirstWait) {
     String setting = EarlierWaitText.disputedSetting(refusal);
     if (refusal instanceof TeamMismatch teams && areSeparate(teams)) {
       return Advice.manual(
@@ -62,7 +66,9 @@ public record TeamChange(String syncId, long generation, Scope scope, boolean de
               setting,
               cause.cause().together()
                   ? "run the program again"
-                  : Text.of("restart only ", cause.agents())),
+                  : isFirstWait
+                      ? Text.of("restart only ", cause.agents())
+                      : Text.format("have %s repeat this call with it", cause.agents())),
           setting);
     }
     Text typo =

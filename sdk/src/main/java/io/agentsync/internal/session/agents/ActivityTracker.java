@@ -7,6 +7,7 @@ import io.agentsync.internal.registry.ActivitySample;
 import io.agentsync.internal.sampling.SampledAgents;
 import io.agentsync.internal.syncpoint.Caller;
 import io.agentsync.internal.syncpoint.Caller.Kind;
+import io.agentsync.internal.thread.StagePool;
 import io.agentsync.journal.JournalName;
 import io.agentsync.model.TimeSource;
 import java.util.Map;
@@ -17,9 +18,6 @@ import java.util.concurrent.ConcurrentHashMap;
  * waits and their samples.
  */
 public final class ActivityTracker {
-
-  /** The name of the threads that complete the futures of waits. */
-  public static final String CALLBACKS = "agent-sync-callbacks";
 
   private final TimeSource time;
   private final Heartbeats heartbeats;
@@ -66,11 +64,11 @@ public final class ActivityTracker {
 
   /** Describes the calling thread, which is making an agent arrive. */
   public Caller caller(JournalName agent) {
+    if (StagePool.current().isPresent()) {
+      return Caller.STAGE;
+    }
     Thread calling = Thread.currentThread();
-    // A callback on one of the library's threads only continues what the agent's thread has begun.
-    boolean background =
-        !executing.getOrDefault(agent, calling).equals(calling)
-            && !calling.getName().startsWith(CALLBACKS);
+    boolean background = !executing.getOrDefault(agent, calling).equals(calling);
     return new Caller(background ? Kind.BACKGROUND_THREAD : Kind.THREAD, calling.getId());
   }
 

@@ -25,10 +25,4 @@ public final class OperationIds {
   public boolean isOwn(String id) {
     return id.startsWith(prefix);
   }
-
-  /** Returns whether one process has written two records, even if its session expired between. */
-  public static boolean haveSameWriter(String one, String other) {
-    int end = one.lastIndexOf('-');
-    return end > 0 && end == other.lastIndexOf('-') && one.regionMatches(0, other, 0, end);
-  }
 }

@@ -5,7 +5,7 @@ import io.agentsync.internal.registry.Boots;
 import io.agentsync.internal.registry.Ending;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.registry.RegistrationPeriod;
-import io.agentsync.internal.session.context.OperationIds;
+import io.agentsync.internal.state.OperationWriters;
 import io.agentsync.internal.syncpoint.Barrier;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
@@ -144,7 +144,7 @@ public final class RestartRule {
     }
     Registration newest = all.get(latestStart(all, evidence)).last();
     return precedes(arrival.at(), newest.since(), own)
-        && !OperationIds.haveSameWriter(arrival.op(), newest.op());
+        && !OperationWriters.areSame(arrival.op(), newest.op());
   }
 
   private boolean isDead(Arrive arrival) {
@@ -261,7 +261,7 @@ public final class RestartRule {
       RegistrationPeriod before, Registration next, Evidence evidence) {
     Registration held = before.last();
     if (held.session().isPresent()) {
-      return next.session().isPresent() && OperationIds.haveSameWriter(held.op(), next.op());
+      return next.session().isPresent() && OperationWriters.areSame(held.op(), next.op());
     }
     if (next.profile().isDetached()) {
       return true;

@@ -1,0 +1,70 @@
+package io.agentsync.cli.agents;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.agentsync.AgentSynchronizer;
+import io.agentsync.cli.testing.Tool;
+import io.agentsync.model.AgentStatus;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** How {@code registry} finds and shows roles and capabilities. */
+class CapabilitiesTest {
+  @TempDir Path store;
+
+  @BeforeEach
+  void register() {
+    try (AgentSynchronizer sync = AgentSynchronizer.open(store)) {
+      sync.registry().registerUnattended("ann", "data_processor", List.of("search", "shell"));
+      sync.registry().registerUnattended("bob", "", List.of("search", "read,write"));
+      sync.registry().updateAgentStatus("ann", AgentStatus.ACTIVE, "reading the input files");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          search            | ann bob
+          shell,search      | ann
+          read,write        | bob
+          read,write,search | bob
+          read              | ''
+          search,fly        | ''
+          """)
+  void aListFindsTheAgentsThatHaveAllOfIt(String list, String found) {
+    assertThat(
+            String.join(
+                " ",
+                Tool.on(store)
+                    .run("registry", "--capability", list, "--json")
+                    .json()
+                    .findValuesAsString("id")))
+        .isEqualTo(found);
+  }
+
+  @Test
+  void verboseShowsRolesAndCapabilitiesOnANarrowScreen() {
+    Tool.Ran screen = narrow().run("registry", "-v");
+
+    assertThat(screen.out()).contains("role: data_processor", "capabilities: search, shell");
+    assertThat(screen.lines()).allMatch(it -> it.length() <= 80 || it.startsWith("Store"));
+  }
+
+  @Test
+  void thePlainScreenSaysSo() {
+    assertThat(narrow().run("registry").out()).contains("Not shown: ", "-v shows roles");
+  }
+
+  private Tool narrow() {
+    return Tool.in(Map.of("AGENT_SYNC_STORE", store.toString(), "COLUMNS", "80", "NO_COLOR", "1"))
+        .onTerminal();
+  }
+}

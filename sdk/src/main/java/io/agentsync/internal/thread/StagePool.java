@@ -1,0 +1,171 @@
+package io.agentsync.internal.thread;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the stages that applications add to the library's futures. Most stages return immediately,
+ * and one thread is enough for them. But a stage may also call a model, or wait for a stage that is
+ * queued behind it.
+ *
+ * <p>So a task goes to an idle thread or into the queue, and a timer watches the queue. If a task
+ * has stayed there for a whole tick in which few tasks have finished, the pool adds threads, and
+ * twice as many in each further tick. This class is thread-safe.
+ */
+public final class StagePool implements Executor {
+  /** The manual states this limit. */
+  private static final int MOST_THREADS = 2_000;
+
+  /** Long enough that a pause of the JVM adds only one thread. */
+  private static final Duration TICK = Duration.ofMillis(40);
+
+  /** A thread that finishes this many tasks in a tick is not blocked. */
+  private static final int QUICK_TASKS = 10;
+
+  private static final String NAME = "agent-sync-stages";
+  private static final ThreadLocal<Stage> CURRENT = new ThreadLocal<>();
+
+  /** The pool of the whole JVM. */
+  public static final StagePool SHARED =
+      new StagePool(MOST_THREADS, check -> LimitedPool.later(check, TICK));
+
+  /** One task, for those that need to know whether a thread is still running it. */
+  public static final class Stage {
+    private volatile @Nullable Thread thread = Thread.currentThread();
+
+    /** Returns the thread, until the task is over. */
+    public Optional<Thread> thread() {
+      return Optional.ofNullable(thread);
+    }
+  }
+
+  private final int limit;
+  private final Executor nextTick;
+  private final Runnable drain = this::drain;
+  private final ThreadPoolExecutor threads =
+      PoolThreads.install(
+          NAME,
+          new ThreadPoolExecutor(
+              0, Integer.MAX_VALUE, 0, TimeUnit.SECONDS, new SynchronousQueue<>()));
+
+  private final Queue<Runnable> queue = new ArrayDeque<>();
+  private int busy;
+  private long taken;
+  private long finished;
+  private int growth = 1;
+  private boolean watched;
+  private boolean warned;
+
+  StagePool(int limit, Executor nextTick) {
+    this.limit = limit;
+    this.nextTick = nextTick;
+  }
+
+  /** Returns the task that the calling thread is running, if it is a thread of such a pool. */
+  public static Optional<Stage> current() {
+    return owns(Thread.currentThread().getName())
+        ? Optional.ofNullable(CURRENT.get())
+        : Optional.empty();
+  }
+
+  /** Returns whether a thread with this name belongs to such a pool. */
+  public static boolean owns(String thread) {
+    return thread.equals(NAME);
+  }
+
+  @Override
+  public synchronized void execute(Runnable task) {
+    queue.add(task);
+    // Only a thread that is waiting for work takes this offer.
+    if (busy < limit && threads.getQueue().offer(drain)) {
+      busy++;
+    } else if (busy == 0) {
+      addThread();
+    } else {
+      watch();
+    }
+  }
+
+  private void addThread() {
+    threads.execute(drain);
+    busy++;
+  }
+
+  private void drain() {
+    for (Runnable task = next(false); task != null; task = next(true)) {
+      run(task);
+    }
+  }
+
+  private synchronized @Nullable Runnable next(boolean afterTask) {
+    finished += afterTask ? 1 : 0;
+    if (queue.isEmpty()) {
+      busy--;
+      return null;
+    }
+    taken++;
+    return queue.poll();
+  }
+
+  private static void run(Runnable task) {
+    Stage stage = new Stage();
+    CURRENT.set(stage);
+    try {
+      LimitedPool.run(task);
+    } finally {
+      stage.thread = null;
+      CURRENT.remove();
+      // One agent's interrupt must not reach the stage of another.
+      boolean unused = Thread.interrupted();
+    }
+  }
+
+  private void watch() {
+    if (!watched && !queue.isEmpty()) {
+      long due = taken + queue.size();
+      long before = finished;
+      nextTick.execute(() -> check(due, before));
+      watched = true;
+    }
+  }
+
+  /**
+   * Adds threads if the last tick has left tasks in the queue because others have blocked.
+   *
+   * @param due how many tasks have been taken once those of the last tick have left the queue
+   */
+  private synchronized void check(long due, long finishedBefore) {
+    watched = false;
+    watch();
+    if (taken >= due || finished - finishedBefore >= (long) QUICK_TASKS * growth) {
+      growth = 1;
+      return;
+    }
+    if (busy >= limit) {
+      warnOnce();
+      return;
+    }
+    for (int more = Math.min(Math.min(growth, queue.size()), limit - busy); more > 0; more--) {
+      addThread();
+    }
+    growth = Math.min(2 * growth, limit);
+  }
+
+  private void warnOnce() {
+    if (!warned) {
+      warned = true;
+      LoggerFactory.getLogger(StagePool.class)
+          .warn(
+              "{} stages of agent-sync's futures are running, which is the limit. Further stages wait until one of them returns. To run more, give an executor of your own to thenApplyAsync and the like.",
+              limit);
+    }
+  }
+}
