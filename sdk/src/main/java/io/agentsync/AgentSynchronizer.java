@@ -74,7 +74,7 @@ import org.jspecify.annotations.Nullable;
  * UnreadableSyncPointException} if all of its records are damaged.
  *
  * <p><b>Thread safety.</b> This class is thread-safe, and any number of agents can share one
- * instance. *
+ * instance.
  *
  * <p><b>Stages.</b> A stage of any future of this library may block, wait at another sync point or
  * close the synchronizer. Up to 2,000 such stages run at a time, on daemon threads that {@link

@@ -37,7 +37,7 @@ public final class StagePool implements Executor {
   public static final StagePool SHARED =
       new StagePool(MOST_THREADS, check -> LimitedPool.later(check, TICK));
 
-  /** One task, for those that need to know whether a thread is still running it. */
+  /** One task. The sampler needs to know when its thread has moved on to another agent. */
   public static final class Stage {
     private volatile @Nullable Thread thread = Thread.currentThread();
 
@@ -130,9 +130,9 @@ public final class StagePool implements Executor {
 
   private void watch() {
     if (!watched && !queue.isEmpty()) {
-      long due = taken + queue.size();
+      long submitted = taken + queue.size();
       long before = finished;
-      nextTick.execute(() -> check(due, before));
+      nextTick.execute(() -> check(submitted, before));
       watched = true;
     }
   }
@@ -140,12 +140,12 @@ public final class StagePool implements Executor {
   /**
    * Adds threads if the last tick has left tasks in the queue because others have blocked.
    *
-   * @param due how many tasks have been taken once those of the last tick have left the queue
+   * @param submitted the number of tasks that had been submitted when the tick began
    */
-  private synchronized void check(long due, long finishedBefore) {
+  private synchronized void check(long submitted, long finishedBefore) {
     watched = false;
     watch();
-    if (taken >= due || finished - finishedBefore >= (long) QUICK_TASKS * growth) {
+    if (taken >= submitted || finished - finishedBefore >= (long) QUICK_TASKS * growth) {
       growth = 1;
       return;
     }
