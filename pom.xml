@@ -349,8 +349,11 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <!-- Most tests finish before the C2 compiler would pay off. -->
-            <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Djava.awt.headless=true ${argLine}</argLine>
+            <!--
+              Most tests finish before the C2 compiler would pay off. On two cores, futures would not use the common pool, but a new
+              thread for each task, which hides that a task blocks.
+            -->
+            <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Djava.awt.headless=true -Djava.util.concurrent.ForkJoinPool.common.parallelism=3 ${argLine}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <useModulePath>false</useModulePath>
             <!-- The tests must not use the developer's stores, caches or settings. TestHomeTest checks this. -->

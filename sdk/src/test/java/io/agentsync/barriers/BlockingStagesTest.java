@@ -15,6 +15,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -23,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A stage that blocks delays no other agent. */
+/** A stage that blocks delays no other agent. The build gives the common pool three threads. */
 @Timeout(60)
 class BlockingStagesTest {
   private static final Set<String> PAIR = Set.of("ann", "bob");
@@ -34,6 +36,7 @@ class BlockingStagesTest {
     BARRIER,
     ASYNC_STAGE,
     OR_TIMEOUT,
+    COPY,
     GATHER,
     FAN_OUT
   }
@@ -42,7 +45,6 @@ class BlockingStagesTest {
 
   private final CountDownLatch release = new CountDownLatch(1);
 
-  /** The common pool may have any size, so the tests check that no stage runs there. */
   private final Set<String> names = ConcurrentHashMap.newKeySet();
 
   private AgentSynchronizer sync;
@@ -61,7 +63,7 @@ class BlockingStagesTest {
   @ParameterizedTest
   @EnumSource
   void allStagesRunTogether(Kind kind) throws Exception {
-    int agents = 24;
+    int agents = 64;
     CountDownLatch running = new CountDownLatch(agents);
     List<Runnable> ends = new ArrayList<>();
     for (int i = 0; i < agents; i++) {
@@ -87,15 +89,38 @@ class BlockingStagesTest {
           .fanOut(id, List.of("a"), String.class, (worker, input) -> answer.get())
           .awaitAsync();
     }
-    CompletableFuture<SyncResult> wait = waitAt(id, "ann");
+    CompletableFuture<SyncResult> wait =
+        kind == Kind.COPY ? waitAt(id, "ann").copy() : waitAt(id, "ann");
     ends.add(
         () -> {
           var unused =
-              kind == Kind.OR_TIMEOUT
+              kind == Kind.OR_TIMEOUT || kind == Kind.COPY
                   ? wait.orTimeout(1, TimeUnit.MILLISECONDS)
                   : waitAt(id, "bob");
         });
     return kind == Kind.ASYNC_STAGE ? wait.thenApplyAsync(it -> it) : wait;
+  }
+
+  @Test
+  void aThousandQuickStagesShareAFewThreads() throws Exception {
+    Set<Thread> earlier = Thread.getAllStackTraces().keySet();
+    Set<String> team =
+        IntStream.rangeClosed(0, 1000).mapToObj(i -> "a" + i).collect(Collectors.toSet());
+    List<CompletableFuture<Thread>> stages = new ArrayList<>();
+    for (int i = 1; i <= 1000; i++) {
+      stages.add(
+          sync.joinOrCreateSyncPoint("p", "a" + i, team).thenApply(any -> Thread.currentThread()));
+    }
+
+    sync.meet("p", "a0", team);
+
+    // The pool hands tasks to any idle thread, so those of earlier tests do not count.
+    assertThat(
+            stages.stream()
+                .map(CompletableFuture::join)
+                .distinct()
+                .filter(it -> !earlier.contains(it)))
+        .hasSizeLessThan(50);
   }
 
   @Test

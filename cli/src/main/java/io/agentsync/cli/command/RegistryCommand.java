@@ -57,7 +57,7 @@ final class RegistryCommand extends Subcommand<ExitCode> {
 
   @Option(
       names = "--capability",
-      paramLabel = "NAME",
+      paramLabel = "NAME,...",
       description = "Show only agents that have all of these capabilities, separated by commas.")
   List<String> capabilities = List.of();
 

@@ -109,6 +109,33 @@ public final class Table {
    * @param dispensable the headers of the columns that may be dropped, the least useful first
    */
   public List<String> lines(TextStyle style, String... dispensable) {
+    Layout layout = layout(style, dispensable);
+    StringBuilder line = new StringBuilder();
+    return rows.stream().map(row -> line(row, layout.columns, layout.widths, style, line)).toList();
+  }
+
+  /** Returns whether {@link #lines} neither drops nor shortens any of the given columns. */
+  public boolean fits(Set<String> headers, TextStyle style, String... dispensable) {
+    Layout layout = layout(style, dispensable);
+    int[] whole = layout(style.unlimited(false)).widths;
+    return IntStream.range(0, whole.length)
+        .filter(column -> headers.contains(header(column)))
+        .allMatch(
+            column -> layout.columns.contains(column) && layout.widths[column] >= whole[column]);
+  }
+
+  /** The columns that are shown, and the width of every column. */
+  private static final class Layout {
+    final List<Integer> columns;
+    final int[] widths;
+
+    Layout(List<Integer> columns, int[] widths) {
+      this.columns = columns;
+      this.widths = widths;
+    }
+  }
+
+  private Layout layout(TextStyle style, String... dispensable) {
     List<Integer> columns = new ArrayList<>();
     for (int i = 0; i < rows.get(0).size(); i++) {
       columns.add(i);
@@ -129,8 +156,7 @@ public final class Table {
       }
       shorten(columns, widths, room);
     }
-    StringBuilder line = new StringBuilder();
-    return rows.stream().map(row -> line(row, columns, widths, style, line)).toList();
+    return new Layout(columns, widths);
   }
 
   /**

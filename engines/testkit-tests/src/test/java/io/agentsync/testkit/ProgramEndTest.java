@@ -87,6 +87,15 @@ class ProgramEndTest {
   }
 
   @Test
+  void theThreadOfAStageEndsWithTheProgram() throws Exception {
+    assertThat(run("stage")).isEqualTo("agent-sync-stages");
+    run("close");
+    group.interrupt();
+
+    assertThat(survivors(group)).isEmpty();
+  }
+
+  @Test
   void anUnclosedSessionEndsWithTheProgram() throws Exception {
     run("agent");
 
@@ -226,6 +235,12 @@ class ProgramEndTest {
               .joinOrCreateSyncPoint("p", "a", Set.of("a", "b"), Duration.ofMillis(100))
               .get(30, TimeUnit.SECONDS)
               .outcome();
+        }
+        case "stage" -> {
+          return sync()
+              .joinOrCreateSyncPoint("p", "a", Set.of("a"))
+              .thenApplyAsync(any -> Thread.currentThread().getName())
+              .get();
         }
         case "late thread" -> {
           return Threads.daemon("late", this::sync);

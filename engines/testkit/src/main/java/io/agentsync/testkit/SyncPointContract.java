@@ -49,6 +49,22 @@ public interface SyncPointContract extends StoreOfTest {
     }
   }
 
+  /** A stage that blocks delays no other agent, so stages can meet at the next sync point. */
+  @Test
+  default void stagesMayBlock() throws Exception {
+    Set<String> team = Set.of("a", "b", "c", "d", "e", "f");
+    try (AgentSynchronizer sync = synchronizer()) {
+      List<CompletableFuture<SyncResult>> chains = new ArrayList<>();
+      for (String agent : team) {
+        chains.add(
+            sync.joinOrCreateSyncPoint("p", agent, team)
+                .thenApplyAsync(first -> sync.joinOrCreateSyncPoint("q", agent, team).join()));
+      }
+
+      assertThat(chains).allMatch(it -> it.join().success());
+    }
+  }
+
   /** A wait for a deregistered agent ends after the grace period. */
   @Test
   default void sp13_aDeregisteredAgentIsLost() throws Exception {

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * A future that is canceled when nothing is waiting for it anymore. Threads wait for it in {@link
  * #get()} and {@link #join}; so do the futures derived from it by {@link #thenApply} and the like.
  */
-public class AwaitedFuture<T> extends CompletableFuture<T> implements Threads.Wait {
+public class AwaitedFuture<T> extends PooledFuture<T> implements Threads.Wait {
 
   private final @Nullable AwaitedFuture<?> source;
 
@@ -91,17 +91,10 @@ public class AwaitedFuture<T> extends CompletableFuture<T> implements Threads.Wa
   }
 
   /** A future runs its newest stage first, so this is repeated just before it is completed. */
-  private void relayTo(@Nullable CompletableFuture<T> own) {
+  private void relayFirst() {
+    CompletableFuture<T> own = outcome;
     if (own != null && !own.isDone()) {
-      minimalCompletionStage()
-          .whenComplete(
-              (value, failure) -> {
-                if (failure == null) {
-                  own.complete(value);
-                } else {
-                  own.completeExceptionally(failure);
-                }
-              });
+      relayTo(own);
     }
   }
 
@@ -121,26 +114,20 @@ public class AwaitedFuture<T> extends CompletableFuture<T> implements Threads.Wa
 
   @Override
   public boolean complete(T value) {
-    relayTo(outcome);
+    relayFirst();
     return super.complete(value);
   }
 
   @Override
   public boolean completeExceptionally(Throwable cause) {
-    relayTo(outcome);
+    relayFirst();
     return super.completeExceptionally(cause);
   }
 
   @Override
   public boolean cancel(boolean mayInterruptIfRunning) {
-    relayTo(outcome);
+    relayFirst();
     return super.cancel(mayInterruptIfRunning);
-  }
-
-  /** The common pool has too few threads for stages that block. */
-  @Override
-  public final Executor defaultExecutor() {
-    return StagePool.SHARED;
   }
 
   /** Says what this future is waiting for, if it stands for a wait that is not over. */
@@ -149,7 +136,8 @@ public class AwaitedFuture<T> extends CompletableFuture<T> implements Threads.Wa
   }
 
   /** A polling loop calls this all the time, so it takes no lock of a worker and reads nothing. */
-  private TimeoutException timedOut() {
+  @Override
+  final TimeoutException timedOut() {
     return pendingWait().map(WaitTimeouts::create).orElseGet(TimeoutException::new);
   }
 
@@ -214,22 +202,6 @@ public class AwaitedFuture<T> extends CompletableFuture<T> implements Threads.Wa
       threads.remove(Thread.currentThread());
     }
     return super.join();
-  }
-
-  /** Returns an independent future: cancelling it does not cancel this one. */
-  @Override
-  public final CompletableFuture<T> copy() {
-    return minimalCompletionStage().toCompletableFuture();
-  }
-
-  @Override
-  public final CompletableFuture<T> orTimeout(long timeout, TimeUnit unit) {
-    return after(timeout, unit, () -> completeExceptionally(timedOut()));
-  }
-
-  @Override
-  public final CompletableFuture<T> completeOnTimeout(T value, long timeout, TimeUnit unit) {
-    return after(timeout, unit, () -> complete(value));
   }
 
   @Override
@@ -433,23 +405,6 @@ public class AwaitedFuture<T> extends CompletableFuture<T> implements Threads.Wa
     if (!isDone()) {
       cancel(false);
     }
-  }
-
-  /** Uses a copy: Java's timer is a derived future itself, and would count as waiting. */
-  @SuppressWarnings("FutureReturnValueIgnored") // The callback completes this future.
-  private CompletableFuture<T> after(long timeout, TimeUnit unit, Runnable completion) {
-    copy()
-        .orTimeout(timeout, unit)
-        .exceptionallyAsync(
-            // Withdrawing writes to the store, and the JVM has one thread for all its timers.
-            failure -> {
-              if (!isDone()) {
-                completion.run();
-              }
-              return null;
-            },
-            StagePool.SHARED);
-    return this;
   }
 
   /** Blocks until the future is done, and keeps an interrupt for later. */

@@ -2,6 +2,7 @@ package io.agentsync.internal.thread;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.internal.session.PrintedWarnings;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
@@ -69,6 +70,23 @@ class StagePoolTest {
     started.acquire(5);
 
     assertThat(threads).hasSize(LIMIT);
+  }
+
+  @Test
+  void theLimitIsWarnedOfOnce() throws Exception {
+    assertThat(PrintedWarnings.outputOf(StagePoolTest.class).lines())
+        .filteredOn(it -> it.startsWith("WARN"))
+        .singleElement()
+        .asString()
+        .startsWith("WARN 100 stages of agent-sync's futures are running, which is the limit.");
+  }
+
+  /** Keeps a pool at its limit for three ticks. */
+  public static void main(String[] args) throws Exception {
+    StagePoolTest test = new StagePoolTest();
+    test.submitBlocking(LIMIT + 5);
+    test.started.acquire();
+    test.growBy(1, 2, 4, 8, 16, 32, 36, 0, 0, 0);
   }
 
   @Test

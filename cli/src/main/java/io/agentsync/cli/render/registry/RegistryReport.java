@@ -28,18 +28,15 @@ import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -75,8 +72,6 @@ public record RegistryReport(
 
   private static final Comparator<AgentEntry> LATEST_FIRST =
       Comparator.comparing((AgentEntry agent) -> agent.info().lastSeen()).reversed();
-
-  private static final Set<String> PROFILE = Set.of("ROLE", "CAPABILITIES");
 
   /** A name up to this width is never shortened while a column can be dropped instead. */
   private static final int WHOLE_NAME = 48;
@@ -161,10 +156,13 @@ public record RegistryReport(
         .sorted(LATEST_FIRST)
         .limit(agents.size() > ONE_SCREEN ? BusyStore.EXAMPLES : ONE_SCREEN)
         .forEach(rows::add);
-    List<String> table = Table.of(columns, rows).lines(style, dispensable());
-    if (verbose && !showsProfiles(table, rows)) {
-      columns.removeIf(it -> PROFILE.contains(it.header()));
-      table = withProfiles(Table.of(columns, rows).lines(style, dispensable()), rows, style);
+    Table whole = Table.of(columns, rows);
+    List<String> table = whole.lines(style, dispensable());
+    if (verbose && !whole.fits(ProfileLines.COLUMNS, style, dispensable())) {
+      columns.removeIf(it -> ProfileLines.COLUMNS.contains(it.header()));
+      table =
+          ProfileLines.addTo(
+              Table.of(columns, rows).lines(style, dispensable()), rows, this::role, style);
     }
     table.subList(0, firstPast).forEach(it -> it.lines().forEach(lines::add));
     if (summary) {
@@ -181,7 +179,7 @@ public record RegistryReport(
         columns.stream().map(Column::header).filter(name -> !header.contains(name)).toList();
     if (!dropped.isEmpty()) {
       String note =
-          Collections.disjoint(dropped, PROFILE)
+          Collections.disjoint(dropped, ProfileLines.COLUMNS)
               ? "Not shown: %s (use --json to see all)"
               : "Not shown: %s (-v shows roles and capabilities, --json all)";
       lines.addAll(
@@ -189,44 +187,6 @@ public record RegistryReport(
     }
     lines.addAll(style.wrap(style.plain(counts())));
     return lines;
-  }
-
-  /** Returns whether a table has every role and capability in full. */
-  private boolean showsProfiles(List<String> table, List<AgentEntry> rows) {
-    return IntStream.range(0, rows.size())
-        .allMatch(
-            i ->
-                profile(rows.get(i)).entrySet().stream()
-                    .allMatch(
-                        it ->
-                            table.get(0).contains(it.getKey())
-                                && it.getValue().stream().allMatch(table.get(i + 1)::contains)));
-  }
-
-  /** Adds the role and the capabilities of each agent to its row, as further lines. */
-  private List<String> withProfiles(List<String> table, List<AgentEntry> rows, TextStyle style) {
-    List<String> longer = new ArrayList<>(List.of(table.get(0)));
-    for (int i = 0; i < rows.size(); i++) {
-      List<String> row = new ArrayList<>(List.of(table.get(i + 1)));
-      profile(rows.get(i))
-          .forEach(
-              (column, values) -> {
-                String line =
-                    "  " + column.toLowerCase(Locale.ROOT) + ": " + String.join(", ", values);
-                row.addAll(style.wrap(style.plain(line), 4));
-              });
-      longer.add(String.join("\n", row));
-    }
-    return longer;
-  }
-
-  /** Returns an agent's role and capabilities by their columns, as far as it has any. */
-  private Map<String, Collection<String>> profile(AgentEntry agent) {
-    Map<String, Collection<String>> values = new LinkedHashMap<>();
-    values.put("ROLE", role(agent).isEmpty() ? List.of() : List.of(role(agent)));
-    values.put("CAPABILITIES", agent.info().syncCapabilities());
-    values.values().removeIf(Collection::isEmpty);
-    return values;
   }
 
   private boolean isPast(AgentEntry agent) {
