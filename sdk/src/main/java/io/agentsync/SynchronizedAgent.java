@@ -7,6 +7,7 @@ import io.agentsync.internal.barrier.Barriers;
 import io.agentsync.internal.barrier.PhaseWaits;
 import io.agentsync.internal.lead.GatherLead;
 import io.agentsync.internal.session.SyncFuture;
+import io.agentsync.internal.session.context.AgentObjects;
 import io.agentsync.model.AgentConflictException;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Arguments;
@@ -17,6 +18,7 @@ import io.agentsync.model.ResultType;
 import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.Timeouts;
+import java.lang.ref.Reference;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -88,6 +90,9 @@ public abstract class SynchronizedAgent {
   /** If a subclass overrides it, {@link #meet} must call the override and wait for its future. */
   private final boolean overridesSyncWithAgents = overridesSyncWithAgents(getClass());
 
+  /** Lets a restart be recognized without {@link #execute}. Null in a job or run. */
+  private final @Nullable Object presence;
+
   private volatile @Nullable AgentExecution execution;
 
   private volatile RegistrationRetries retries = RegistrationRetries.NONE;
@@ -102,6 +107,8 @@ public abstract class SynchronizedAgent {
   protected SynchronizedAgent(String name, AgentSynchronizer synchronizer) {
     this.name = Names.require("agent ID", name);
     this.synchronizer = Arguments.require("synchronizer", synchronizer);
+    this.presence =
+        synchronizer.run().isEmpty() ? AgentObjects.hold(synchronizer.location(), name) : null;
   }
 
   /**
@@ -232,6 +239,7 @@ public abstract class SynchronizedAgent {
     CompletableFuture<SyncResult> call =
         synchronizer.joinOrCreateSyncPoint(syncId, name, agents, options);
     results.remember(syncId, call);
+    Reference.reachabilityFence(presence);
     return call;
   }
 
@@ -253,10 +261,13 @@ public abstract class SynchronizedAgent {
   public SyncResult meet(String syncId, Set<String> agents, SyncOptions options)
       throws InterruptedException {
     SyncOptions blocking = Arguments.require("options", options).whileBlocking();
-    return overridesSyncWithAgents
-        ? SyncFuture.resultOf(syncWithAgents(syncId, agents, blocking), name, syncId)
-        : new Barriers(synchronizer.context)
-            .meet(syncId, name, agents, blocking, call -> results.remember(syncId, call));
+    SyncResult result =
+        overridesSyncWithAgents
+            ? SyncFuture.resultOf(syncWithAgents(syncId, agents, blocking), name, syncId)
+            : new Barriers(synchronizer.context)
+                .meet(syncId, name, agents, blocking, call -> results.remember(syncId, call));
+    Reference.reachabilityFence(presence);
+    return result;
   }
 
   /**

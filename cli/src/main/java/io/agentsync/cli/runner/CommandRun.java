@@ -68,6 +68,7 @@ public final class CommandRun {
   private final Optional<ExecJob> job;
   private final CompletableFuture<Process> started = new CompletableFuture<>();
   private final StopSignal signal;
+  private final LeftoverSyncs syncs = new LeftoverSyncs();
   private Optional<ExecWorker> worker = Optional.empty();
   private boolean wasStopped;
 
@@ -122,6 +123,7 @@ public final class CommandRun {
               .gatherId()
               .map(id -> new ExecWorker(call, synchronizer, id, agent, settings, result, stderr));
       call.prepareEnvironment(builder.environment(), agent);
+      syncs.mark(builder.environment());
       job.ifPresent(it -> it.prepare(builder));
       if (settings.keepsStderr()) {
         stderr.attachTo(builder);
@@ -143,6 +145,7 @@ public final class CommandRun {
       Optional<Stop> stop = await(process, registration);
       Moment exit = call.time().now();
       wasStopped = stop.isPresent();
+      endLeftoverSyncs(process.exitValue(), exit);
       finishOutput(process, wasStopped);
       if (wasStopped || (signal.name().isPresent() && leavesUndone())) {
         ExitCode stored =
@@ -241,6 +244,14 @@ public final class CommandRun {
     // No heartbeat may follow the record of the end.
     heartbeats.join();
     return stop;
+  }
+
+  private void endLeftoverSyncs(int code, Moment exit) throws InterruptedException {
+    if (StopSignal.isRequest(code) || signal.explains(code, exit)) {
+      syncs.stop();
+    } else if (ExitCodes.isSignal(code)) {
+      syncs.kill();
+    }
   }
 
   /** Reads the rest of the output, after stopping the writers that a signal has left behind. */

@@ -60,10 +60,15 @@ public final class StopSignal {
 
   /** Returns whether a command was stopped. If its exit code suggests that, this waits briefly. */
   boolean hasStopped(Process ended) throws InterruptedException {
-    if (ExitCodes.signalName(ended.exitValue()).filter(REQUESTS::contains).isPresent()) {
+    if (isRequest(ended.exitValue())) {
       return received.await(DELAY.toMillis(), TimeUnit.MILLISECONDS);
     }
     return name().isPresent();
+  }
+
+  /** Returns whether an exit code stands for a signal that asks a command to stop. */
+  static boolean isRequest(int code) {
+    return ExitCodes.signalName(code).filter(REQUESTS::contains).isPresent();
   }
 
   /** Waits briefly for a signal that may have reached a failed command first. */

@@ -1,5 +1,6 @@
 package io.agentsync.postgresql;
 
+import io.agentsync.internal.engine.ExpiringSessions;
 import io.agentsync.internal.engine.IdentifiedStore;
 import io.agentsync.internal.engine.NamePruningStore;
 import io.agentsync.internal.engine.ReplacingStore;
@@ -8,6 +9,9 @@ import io.agentsync.journal.Contents;
 import io.agentsync.journal.Journal;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
+import io.agentsync.journal.JournalStore.Life;
+import io.agentsync.journal.JournalStore.Session;
+import io.agentsync.journal.JournalStore.SessionInfo;
 import io.agentsync.journal.Listing;
 import io.agentsync.journal.Notifier;
 import io.agentsync.journal.PrunedHistory;
@@ -40,6 +44,7 @@ import java.util.stream.IntStream;
  */
 final class PostgresStore
     implements JournalStore,
+        ExpiringSessions,
         IdentifiedStore,
         NamePruningStore,
         ReplacingStore,
@@ -79,6 +84,11 @@ final class PostgresStore
   @Override
   public String location() {
     return tables.location();
+  }
+
+  @Override
+  public Duration sessionTimeout() {
+    return shared.database.location.sessionTimeout();
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.agentsync.zookeeper;
 
+import io.agentsync.internal.engine.ExpiringSessions;
 import io.agentsync.internal.engine.IdentifiedStore;
 import io.agentsync.internal.engine.LaggingStore;
 import io.agentsync.internal.engine.NamePruningStore;
@@ -8,6 +9,9 @@ import io.agentsync.journal.Contents;
 import io.agentsync.journal.Journal;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
+import io.agentsync.journal.JournalStore.Life;
+import io.agentsync.journal.JournalStore.Session;
+import io.agentsync.journal.JournalStore.SessionInfo;
 import io.agentsync.journal.Listing;
 import io.agentsync.journal.Notifier;
 import io.agentsync.journal.PrunedHistory;
@@ -37,6 +41,7 @@ import java.util.stream.Collectors;
  */
 final class ZooKeeperStore
     implements JournalStore,
+        ExpiringSessions,
         IdentifiedStore,
         LaggingStore,
         NamePruningStore,
@@ -143,6 +148,11 @@ final class ZooKeeperStore
   @Override
   public Optional<Journal> open(JournalName name) {
     return journals.open(name).map(Journal.class::cast);
+  }
+
+  @Override
+  public Duration sessionTimeout() {
+    return client.sessionTimeout();
   }
 
   @Override

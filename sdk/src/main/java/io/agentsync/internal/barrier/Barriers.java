@@ -1,9 +1,9 @@
 package io.agentsync.internal.barrier;
 
-import io.agentsync.internal.diagnosis.text.DeadArrivals;
+import io.agentsync.internal.diagnosis.text.OldArrivals;
 import io.agentsync.internal.follow.KeptRounds;
+import io.agentsync.internal.follow.SignsOfLifeReader;
 import io.agentsync.internal.session.ArrivalLog.Call;
-import io.agentsync.internal.session.watch.RestartEvidence;
 import io.agentsync.internal.synchronizer.ScopeContext;
 import io.agentsync.internal.syncpoint.DeclareOperation;
 import io.agentsync.internal.syncpoint.Gather;
@@ -13,7 +13,6 @@ import io.agentsync.internal.syncpoint.Spec;
 import io.agentsync.internal.syncpoint.WithdrawOperation;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
-import io.agentsync.journal.JournalStore.Life;
 import io.agentsync.model.Arguments;
 import io.agentsync.model.Names;
 import io.agentsync.model.SpecConflictException;
@@ -56,20 +55,21 @@ public final class Barriers {
           : context
               .session()
               .findInMemory(
-                  point, state -> state.open().flatMap(it -> withDeadArrivals(declare, it)))
+                  point, state -> state.open().flatMap(it -> withOldArrivals(declare, it)))
               .orElse(conflict);
     }
   }
 
   /** Returns the conflict with a generation in which dead agents have arrived (SP-26). */
-  private Optional<SpecConflictException> withDeadArrivals(
+  private Optional<SpecConflictException> withOldArrivals(
       DeclareOperation declare, Generation open) {
-    RestartEvidence evidence = new RestartEvidence(context.store(), open.claims());
-    Set<String> agents = open.died(session -> evidence.lifeOf(session) == Life.DEAD);
+    SignsOfLifeReader sessions = new SignsOfLifeReader(context.store());
+    sessions.prefetch(open.claims().stream().flatMap(it -> it.session().stream()).toList());
+    Set<String> agents = open.died(sessions.ofArrivals()::isDead);
     if (agents.isEmpty()) {
       return Optional.empty();
     }
-    DeadArrivals dead = new DeadArrivals(declare.syncId(), open.number(), agents);
+    OldArrivals dead = new OldArrivals(declare.syncId(), open.number(), agents, true);
     Text repair = context.audience().text(List.of(dead.repair(false)));
     return Optional.of(declare.conflictWith(open.spec(), "\n" + dead.fact() + ". " + repair));
   }

@@ -2,6 +2,7 @@ package io.agentsync.internal.barrier;
 
 import io.agentsync.internal.diagnosis.FailedWaits;
 import io.agentsync.internal.follow.AgentReader;
+import io.agentsync.internal.follow.ArrivalProcesses;
 import io.agentsync.internal.follow.PhaseMarks;
 import io.agentsync.internal.follow.PhaseResults;
 import io.agentsync.internal.follow.SignsOfLifeReader;
@@ -15,7 +16,6 @@ import io.agentsync.internal.syncpoint.Operation;
 import io.agentsync.internal.syncpoint.Operation.Step;
 import io.agentsync.internal.syncpoint.PhaseCount;
 import io.agentsync.internal.syncpoint.PhaseCount.OpenAttempt;
-import io.agentsync.internal.view.StoreView;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Cause;
 import io.agentsync.model.SyncFailedException;
@@ -177,15 +177,16 @@ record TeamFinder(ScopeContext context, String agent, List<String> phases, Set<S
    * new team until its deadline.
    */
   private boolean isLeftOver(OpenAttempt open) {
-    return hasOnlyDeadArrivals(open)
+    return hasOnlyOldArrivals(open)
         && open.required().stream()
             .flatMap(member -> running(member).stream())
             .allMatch(it -> it.since().wall().isAfter(open.openedAt()));
   }
 
-  boolean hasOnlyDeadArrivals(OpenAttempt open) {
-    SignsOfLifeReader sessions = new SignsOfLifeReader(StoreView.of(context.store()));
-    return open.arrivals().stream().allMatch(it -> it.session().filter(sessions::dead).isPresent());
+  boolean hasOnlyOldArrivals(OpenAttempt open) {
+    ArrivalProcesses processes = new SignsOfLifeReader(context.store()).ofArrivals();
+    return open.arrivals().stream()
+        .allMatch(it -> it.session().filter(processes::isDead).isPresent());
   }
 
   Optional<Registration> running(String member) {

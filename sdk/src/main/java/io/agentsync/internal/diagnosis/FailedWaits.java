@@ -16,7 +16,7 @@ import io.agentsync.internal.diagnosis.rules.JournalCauses;
 import io.agentsync.internal.diagnosis.rules.LatecomerRules;
 import io.agentsync.internal.diagnosis.rules.UnknownAgentRules;
 import io.agentsync.internal.diagnosis.text.CauseText;
-import io.agentsync.internal.diagnosis.text.DeadArrivals;
+import io.agentsync.internal.diagnosis.text.OldArrivals;
 import io.agentsync.internal.diagnosis.text.OtherAgentsText;
 import io.agentsync.internal.diagnosis.text.Remedies;
 import io.agentsync.internal.diagnosis.text.TeamChange;
@@ -294,7 +294,7 @@ public final class FailedWaits {
       SyncResult result,
       SyncPoint state,
       Scope scope,
-      Optional<DeadArrivals> dead,
+      Optional<OldArrivals> dead,
       Predicate<String> isExecutedTogether,
       Instant now) {
     Refusal refusal = Refusal.of(NameList.of(call.expected()), NameList.of(result.required()));

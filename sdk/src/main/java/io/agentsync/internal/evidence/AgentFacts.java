@@ -365,7 +365,7 @@ public final class AgentFacts implements Facts.Registry {
     Map<String, List<String>> duplicates = new TreeMap<>();
     sessions.forEach(
         (agent, its) -> {
-          List<String> living = its.size() < 2 ? List.of() : statuses.living(its);
+          List<String> living = its.size() < 2 ? List.of() : statuses.ofArrivals().living(its);
           if (living.size() > 1) {
             duplicates.put(agent, living);
           }
@@ -379,7 +379,7 @@ public final class AgentFacts implements Facts.Registry {
         List.of(),
         () ->
             statuses
-                .watched(session)
+                .watched(statuses.ofArrivals().latest(session))
                 .map(it -> new Facts.SessionProcess(stateOf(it), statuses.process(session)))
                 .orElse(new Facts.SessionProcess(LastProcess.ENDED, Optional.empty())),
         Facts.SessionProcess.UNKNOWN);
@@ -395,7 +395,7 @@ public final class AgentFacts implements Facts.Registry {
 
   @Override
   public Set<String> died(Generation generation) {
-    return generation.died(statuses::dead);
+    return generation.died(this::isDead);
   }
 
   @Override
@@ -416,7 +416,7 @@ public final class AgentFacts implements Facts.Registry {
           return queued.stream()
               .flatMap(
                   it ->
-                      statuses.living(List.of(it.session())).stream()
+                      statuses.ofArrivals().living(List.of(it.session())).stream()
                           .map(process -> new NextRun(process, Sleeps.skip(it.since(), now))))
               .toList();
         },
@@ -461,7 +461,7 @@ public final class AgentFacts implements Facts.Registry {
   }
 
   boolean isDead(String session) {
-    return statuses.dead(session);
+    return statuses.ofArrivals().isDead(session);
   }
 
   @Override

@@ -65,6 +65,7 @@ final class AgentHistory {
         Optional.empty(),
         Optional.empty(),
         Optional.of(new AgentStop(List.of(), false)),
+        false,
         false);
   }
 

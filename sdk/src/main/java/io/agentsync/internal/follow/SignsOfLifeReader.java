@@ -201,12 +201,9 @@ public final class SignsOfLifeReader {
                 registration.since().until(heartbeat.at()).filter(Duration::isNegative).isEmpty());
   }
 
-  /** Returns the processes of the sessions that are alive. */
-  public List<String> living(Collection<String> sessions) {
-    return sessions.stream()
-        .filter(session -> life(session) == Life.ALIVE)
-        .map(session -> process(session).orElse("session " + session))
-        .toList();
+  /** Returns the view that follows a process from an expired session into its next one. */
+  public ArrivalProcesses ofArrivals() {
+    return new ArrivalProcesses(this, !store.onOneMachine());
   }
 
   /** Returns whether the sessions that were asked about are still as they were. */
@@ -216,12 +213,7 @@ public final class SignsOfLifeReader {
     return lives.entrySet().stream().allMatch(it -> it.getValue() == words(now.life(it.getKey())));
   }
 
-  /** Returns whether a session is proven dead. */
-  public boolean dead(String session) {
-    return lifeOf(session) == SessionLife.DEAD;
-  }
-
-  private SessionLife lifeOf(String session) {
+  SessionLife lifeOf(String session) {
     return lives.computeIfAbsent(session, id -> words(life(id)));
   }
 
@@ -239,18 +231,21 @@ public final class SignsOfLifeReader {
     return found;
   }
 
-  private Optional<SessionInfo> info(String session) {
-    return fetched.containsKey(session) ? fetched.get(session) : listed(session);
+  /** Returns a session unless it has left no trace. */
+  public Optional<SessionInfo> info(String session) {
+    return fetched.containsKey(session)
+        ? fetched.get(session)
+        : Optional.ofNullable(all().get(session));
   }
 
-  private Optional<SessionInfo> listed(String session) {
+  Map<String, SessionInfo> all() {
     Map<String, SessionInfo> known = traces;
     if (known == null) {
       known =
           store.sessions().stream().collect(Collectors.toMap(SessionInfo::id, Function.identity()));
       traces = known;
     }
-    return Optional.ofNullable(known.get(session));
+    return known;
   }
 
   private static SessionLife words(Life life) {

@@ -29,7 +29,6 @@ import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
-import io.agentsync.journal.JournalStore.Life;
 import io.agentsync.journal.Space;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Liveness;
@@ -345,7 +344,7 @@ public record JobReopening(
     return gather.open()
         && gather.claims().stream()
             .flatMap(claim -> claim.session().stream())
-            .anyMatch(session -> store.probe(session) == Life.ALIVE);
+            .anyMatch(new SignsOfLifeReader(store).ofArrivals()::isAlive);
   }
 
   /** Begins further attempts if one record could not name all the results to drop. */

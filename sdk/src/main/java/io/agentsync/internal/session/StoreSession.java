@@ -17,6 +17,7 @@ import io.agentsync.internal.session.watch.AgentLives;
 import io.agentsync.internal.session.watch.CauseListeners;
 import io.agentsync.internal.session.watch.DeadlockScanner;
 import io.agentsync.internal.session.watch.Monitors;
+import io.agentsync.internal.session.watch.ProcessStart;
 import io.agentsync.internal.session.watch.SessionJobs;
 import io.agentsync.internal.session.watch.TakenNames;
 import io.agentsync.internal.session.worker.Notifications;
@@ -169,7 +170,14 @@ public final class StoreSession {
             : new ClockInquiries(context, clock, notifications, agents.held()::reserveSlot);
     Monitors monitors =
         new Monitors(
-            context, start, lives, deadlocks, inquiries, explainer, causeListeners, inUse::size);
+            context,
+            new ProcessStart(context, start, agents.held().takeovers(), inquiries),
+            lives,
+            deadlocks,
+            inquiries,
+            explainer,
+            causeListeners,
+            inUse::size);
     this.workers = new SyncPointWorkers(context, inUse, mode, monitors, jobs, notifications);
     this.answers = new CleanupAnswers(context, this::releaseUnused, agents.held()::reserveSlot);
     notifications.listenFor(NamesInUse.QUESTION, answers::planAnswer);

@@ -1,12 +1,12 @@
 package io.agentsync.internal.inspect.cleanup;
 
+import io.agentsync.internal.follow.SignsOfLifeReader;
 import io.agentsync.internal.syncpoint.Deadline;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.FanOutStages;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.journal.JournalStore;
-import io.agentsync.journal.JournalStore.Life;
 import io.agentsync.model.Durations;
 import io.agentsync.model.Moment;
 import java.time.Duration;
@@ -33,7 +33,7 @@ record UncollectedGathers(JournalStore store, Optional<Duration> maxAge, Moment 
     return open.deadlines().stream().allMatch(this::passedInAnotherBoot)
         && open.claims().stream()
             .flatMap(claim -> claim.session().stream())
-            .noneMatch(session -> store.probe(session) == Life.ALIVE);
+            .noneMatch(new SignsOfLifeReader(store).ofArrivals()::isAlive);
   }
 
   /** Such a deadline starts over in each process that reads it (SP-11), so no cleanup ends it. */

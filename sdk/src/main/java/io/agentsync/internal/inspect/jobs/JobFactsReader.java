@@ -106,7 +106,7 @@ final class JobFactsReader {
     boolean canceled = jobs.cancellation(scope).isPresent();
     List<JobWait> judged = new ArrayList<>();
     for (Subject wait : waits) {
-      JobWait it = wait.forJudge(canceled, time.now(), sessions::dead);
+      JobWait it = wait.forJudge(canceled, time.now(), sessions.ofArrivals()::isDead);
       judged.add(it.with(afterCleanup(it.status(), () -> isArchived.test(wait.name()))));
     }
     JobFacts facts = new JobFacts(canceled, jobs.isCleanedUp(scope), judged, agents);

@@ -49,6 +49,7 @@ public final class HeldAgents {
   private final Session session;
   private final Successors successors;
   private final SlotPool slots = new SlotPool();
+  private final Takeovers takeovers = new Takeovers();
   private final ReentrantLock moving = new ReentrantLock();
   private volatile String heldBy;
 
@@ -106,15 +107,20 @@ public final class HeldAgents {
     int slot = slots.take();
     boolean used = false;
     try {
-      Optional<Holder> holder = Optional.of(new Holder(session.id(), slot));
+      Optional<Holder> holder =
+          Optional.of(new Holder(session.id(), slot, takeovers.isWaitingFor(agent)));
       Registration made = transactions.register(agent, holder, process, profile);
       used = made.slot().filter(taken -> taken == slot).isPresent();
       if (used) {
         // Only a new registration takes a new slot, so the earlier one has ended.
         earlier.ifPresent(ended -> forget(agent, ended));
       }
+      takeovers.registered(agent, made);
       beginHolding(agent, made);
       return made;
+    } catch (AgentConflictException e) {
+      takeovers.refused(agent);
+      throw e;
     } finally {
       if (!used) {
         slots.free(slot);
@@ -151,6 +157,10 @@ public final class HeldAgents {
     peers.listenForAgents(heartbeats::doubt);
     heartbeats.hold(agent, made);
     own.add(agent, made);
+  }
+
+  public Takeovers takeovers() {
+    return takeovers;
   }
 
   /** Returns whether this session holds an agent, without reading the store. */

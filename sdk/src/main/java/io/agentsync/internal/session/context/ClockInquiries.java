@@ -45,6 +45,7 @@ public final class ClockInquiries {
   /** Enough for a process 20 ms away to answer. */
   private static final Duration PAUSE = Duration.ofMillis(150);
 
+  private final SessionContext context;
   private final Ticker ticker;
   private final SessionClock time;
   private final JournalStore store;
@@ -68,6 +69,7 @@ public final class ClockInquiries {
    * @param slots reserves a note of the session
    */
   public ClockInquiries(SessionContext context, SessionClock time, Peers peers, IntSupplier slots) {
+    this.context = context;
     this.time = time;
     this.ticker = context.ticker();
     this.store = context.store();
@@ -90,6 +92,13 @@ public final class ClockInquiries {
     open.add(inquiry);
     planRound(Duration.ZERO);
     return inquiry.jump();
+  }
+
+  /** Begins to ask some sessions for any answer, for a limited time. */
+  public LifeInquiry askForLife(Set<String> sessions, Duration limit) {
+    LifeInquiry inquiry = new LifeInquiry(context, peers, time.thread, sessions, limit);
+    time.thread.execute(inquiry::round);
+    return inquiry;
   }
 
   private void planRound(Duration delay) {

@@ -1,7 +1,7 @@
 package io.agentsync.internal.session.watch;
 
 import io.agentsync.internal.diagnosis.reason.RootCause;
-import io.agentsync.internal.diagnosis.text.DeadArrivals;
+import io.agentsync.internal.diagnosis.text.OldArrivals;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.JoinRequest;
 import io.agentsync.internal.syncpoint.Replays;
@@ -36,7 +36,7 @@ public final class ArrivalWarnings {
   private final Supplier<Audience> audience;
 
   /** The dead arrivals that this process has last warned of, by the nonce of their generation. */
-  private Map<String, DeadArrivals> warnedOf = Map.of();
+  private Map<String, OldArrivals> warnedOf = Map.of();
 
   private boolean replayLogged;
 
@@ -51,17 +51,13 @@ public final class ArrivalWarnings {
     this.audience = audience;
   }
 
-  public RestartMonitor restarts() {
-    return restarts;
-  }
-
-  /** Warns once if a call has met dead arrivals that may be from an earlier start (SP-26). */
-  public void warnOfDeadArrivals(JoinRequest call, SyncPoint state, long number) {
+  /** Warns once if a call has met arrivals that may be from an earlier start (SP-26). */
+  public void warnOfOldArrivals(JoinRequest call, SyncPoint state, long number) {
     Generation generation = state.generation(number).orElse(null);
     if (generation == null || warnedOf.containsKey(generation.nonce())) {
       return;
     }
-    DeadArrivals dead = restarts.metBy(call, state, number).orElse(null);
+    OldArrivals dead = restarts.metBy(call, state, number).orElse(null);
     if (dead == null) {
       return;
     }
@@ -73,10 +69,15 @@ public final class ArrivalWarnings {
     }
   }
 
+  /** Returns the dead arrivals in a generation that has refused a call. */
+  Optional<OldArrivals> deadArrivalsMetBy(JoinRequest call, SyncPoint state, long number) {
+    return restarts.metBy(call, state, number).filter(OldArrivals::dead);
+  }
+
   /** Adds to the cause of a timeout that its deadline may belong to an earlier start. */
-  Optional<RootCause> withDeadArrivals(Optional<RootCause> cause, Generation generation) {
-    DeadArrivals dead = warnedOf.get(generation.nonce());
-    return dead == null ? cause : cause.map(it -> it.guessing(dead.guess()));
+  Optional<RootCause> withOldArrivals(Optional<RootCause> cause, Generation generation) {
+    OldArrivals old = warnedOf.get(generation.nonce());
+    return old == null || !old.dead() ? cause : cause.map(it -> it.guessing(old.guess()));
   }
 
   /**

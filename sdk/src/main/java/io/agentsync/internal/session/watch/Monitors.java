@@ -4,7 +4,6 @@ import io.agentsync.internal.evidence.WaitExplainer;
 import io.agentsync.internal.session.context.ClockInquiries;
 import io.agentsync.internal.session.context.SessionContext;
 import io.agentsync.journal.JournalName;
-import io.agentsync.model.Moment;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -19,11 +18,11 @@ public final class Monitors {
   private final WaitExplainer explainer;
   private final CauseListeners listeners;
   private final IntSupplier pointsInUse;
-  private final Moment began;
+  private final ProcessStart start;
 
   public Monitors(
       SessionContext context,
-      Moment began,
+      ProcessStart start,
       AgentLives lives,
       DeadlockScanner deadlocks,
       @Nullable ClockInquiries inquiries,
@@ -31,7 +30,7 @@ public final class Monitors {
       CauseListeners listeners,
       IntSupplier pointsInUse) {
     this.context = context;
-    this.began = began;
+    this.start = start;
     this.lives = lives;
     this.deadlocks = deadlocks;
     this.inquiries = inquiries;
@@ -40,11 +39,15 @@ public final class Monitors {
     this.pointsInUse = pointsInUse;
   }
 
-  public WaitCauses causesAt(JournalName point, LongSupplier spareNanos) {
+  public RestartMonitor restartsAt(JournalName point) {
+    return new RestartMonitor(context, point, start);
+  }
+
+  public WaitCauses causesAt(JournalName point, RestartMonitor restarts, LongSupplier spareNanos) {
     return new WaitCauses(
         context,
         point,
-        new RestartMonitor(context.store(), point, began),
+        restarts,
         explainer,
         listeners,
         pointsInUse,

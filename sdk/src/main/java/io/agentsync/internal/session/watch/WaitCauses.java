@@ -10,7 +10,7 @@ import io.agentsync.internal.diagnosis.reason.RunningAgent.Unexamined;
 import io.agentsync.internal.diagnosis.reason.Style;
 import io.agentsync.internal.diagnosis.rules.Interruptions;
 import io.agentsync.internal.diagnosis.rules.JournalCauses;
-import io.agentsync.internal.diagnosis.text.DeadArrivals;
+import io.agentsync.internal.diagnosis.text.OldArrivals;
 import io.agentsync.internal.evidence.SharedNews;
 import io.agentsync.internal.evidence.WaitExplainer;
 import io.agentsync.internal.evidence.WaitExplainer.Answer;
@@ -256,7 +256,7 @@ public final class WaitCauses {
     Optional<RootCause> found =
         open instanceof Gather gather ? ofGather(gather, deadline) : ofBarrier(open, deadline);
     if (pause.isEmpty()) {
-      return warnings.withDeadArrivals(found, open);
+      return warnings.withOldArrivals(found, open);
     }
     Set<String> own =
         open.claims().stream()
@@ -395,7 +395,7 @@ public final class WaitCauses {
   public SyncResult explain(
       SyncResult result, @Nullable JoinRequest call, SyncPoint state, Moment now) {
     if (call != null && result.outcome().ofGeneration()) {
-      warnings.warnOfDeadArrivals(call, state, result.generation());
+      warnings.warnOfOldArrivals(call, state, result.generation());
     }
     Generation generation = state.generation(result.generation()).orElse(null);
     if (generation != null && !generation.open()) {
@@ -497,7 +497,7 @@ public final class WaitCauses {
     Function<RootCause, Explained> ofCall =
         facts -> new Explained(FailedWaits.ofCall(facts, result, scope, now.wall()), false);
     if (call != null && result.outcome() == SyncOutcome.MISMATCH) {
-      Optional<DeadArrivals> dead = warnings.restarts().metBy(call, state, result.generation());
+      Optional<OldArrivals> dead = warnings.deadArrivalsMetBy(call, state, result.generation());
       Explanation refusal =
           FailedWaits.ofRefusal(call, result, state, scope, dead, executesTogether, now.wall());
       return Optional.of(new Explained(refusal.to(audience()), false));
@@ -525,7 +525,7 @@ public final class WaitCauses {
               .or(() -> Optional.of(FailedWaits.ofTimeout(point.id(), scope, state, ended)));
     }
     if (end.outcome() == SyncOutcome.TIMED_OUT) {
-      cause = warnings.withDeadArrivals(cause, ended);
+      cause = warnings.withOldArrivals(cause, ended);
     }
     Optional<Duration> pause =
         call != null && end.outcome() == SyncOutcome.TIMED_OUT

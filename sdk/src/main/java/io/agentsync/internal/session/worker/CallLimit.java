@@ -93,6 +93,14 @@ final class CallLimit implements TimeLimit {
     return (time.compareTo(LONGEST) > 0 ? LONGEST : time).toNanos();
   }
 
+  @Override
+  public synchronized Duration untilHalfway(Optional<Duration> ofSpec) {
+    if (request != null && request.timeout().isEmpty() && request.view().isEmpty()) {
+      timeout = ofSpec.orElse(timeout);
+    }
+    return Duration.ofNanos(start + nanos(timeout) / 2 - ticker.nanos());
+  }
+
   /** Returns when the call has to end; empty if it has no limit at the moment. */
   synchronized OptionalLong due() {
     OptionalLong due = earlier(byTimeout(), givenUp);

@@ -16,6 +16,7 @@ import io.agentsync.internal.syncpoint.LeadOperation;
 import io.agentsync.internal.syncpoint.Operation;
 import io.agentsync.internal.syncpoint.Operation.Step;
 import io.agentsync.internal.syncpoint.RefusedArrival;
+import io.agentsync.internal.syncpoint.Spec;
 import io.agentsync.internal.syncpoint.Success;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord;
@@ -37,6 +38,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -70,6 +72,9 @@ final class OperationRunner implements LocalOperations {
    * is empty.
    */
   private final Map<Long, List<PendingOperation<?>>> waiting = new HashMap<>();
+
+  /** Calls that take no step until a hold has ended (SP-26). */
+  private final List<PendingOperation<?>> held = new ArrayList<>();
 
   /** Saves each arrival a scan of all waiting operations, since few callers use failFast. */
   private boolean failFastUsed;
@@ -186,11 +191,47 @@ final class OperationRunner implements LocalOperations {
       active.add(operation);
       others.remove(operation);
       waiting.remove(operation.waitsFor(), List.of());
+    } else if (held.contains(operation)) {
+      active.add(operation);
+      held.remove(operation);
     }
   }
 
+  /** Holds back the calls of some agents that have yet to choose their generation. */
+  void hold(Set<String> agents) {
+    for (PendingOperation<?> call : List.copyOf(active)) {
+      if (call.newCall().filter(it -> agents.contains(it.agent())).isPresent()
+          && !call.isAbandoned()) {
+        held.add(call);
+        active.remove(call);
+        call.limit().markUnderway();
+      }
+    }
+  }
+
+  void releaseHeld() {
+    if (anyHeld()) {
+      active.addAll(held);
+      held.clear();
+    }
+  }
+
+  boolean anyHeld() {
+    return !held.isEmpty();
+  }
+
+  boolean areAllHeld() {
+    return anyHeld() && active.isEmpty() && waiting.isEmpty();
+  }
+
+  /** Returns the time until the first held call has used up half of its timeout. */
+  Duration timeToHold() {
+    Optional<Duration> ofSpec = journal.state().newestSpec().map(Spec::timeout);
+    return Collections.min(held.stream().map(it -> it.limit().untilHalfway(ofSpec)).toList());
+  }
+
   boolean isEmpty() {
-    return active.isEmpty() && waiting.isEmpty();
+    return active.isEmpty() && waiting.isEmpty() && held.isEmpty();
   }
 
   @Override
@@ -210,23 +251,14 @@ final class OperationRunner implements LocalOperations {
 
   /** Returns the calls that have yet to choose their generation. */
   List<JoinRequest> newCalls() {
-    List<JoinRequest> calls = new ArrayList<>();
-    for (PendingOperation<?> pending : active) {
-      Operation<?> call =
-          pending.operation() instanceof ArriveOperation arrive
-              ? arrive.join()
-              : pending.operation();
-      if (call instanceof JoinOperation.FindGeneration find) {
-        calls.add(find.request());
-      }
-    }
-    return calls;
+    return active.stream().flatMap(it -> it.newCall().stream()).toList();
   }
 
-  /** Returns the active and the waiting operations. */
+  /** Returns the active, the waiting and the held operations. */
   List<PendingOperation<?>> all() {
     List<PendingOperation<?>> all = new ArrayList<>(active);
     waiting.values().forEach(all::addAll);
+    all.addAll(held);
     return all;
   }
 
@@ -390,7 +422,7 @@ final class OperationRunner implements LocalOperations {
       } else {
         operation.waitAt(step);
         if (operation.operation() instanceof JoinOperation.AwaitOutcome arrived) {
-          causes.warnings().warnOfDeadArrivals(arrived.request(), point, arrived.waitsFor());
+          causes.warnings().warnOfOldArrivals(arrived.request(), point, arrived.waitsFor());
         }
         waiting.putIfAbsent(operation.waitsFor(), new ArrayList<>());
         waitingFor(operation.waitsFor()).add(operation);
@@ -437,7 +469,7 @@ final class OperationRunner implements LocalOperations {
       explained = Optional.of(causes.explain(result, null, journal.state(), now));
     } else if (value instanceof SyncStatus status
         && operation.operation() instanceof ArriveOperation arrive) {
-      causes.warnings().warnOfDeadArrivals(arrive.request(), point, status.generation());
+      causes.warnings().warnOfOldArrivals(arrive.request(), point, status.generation());
       causes.warnings().warnOfReplay(arrive.request(), status.generation(), journal.state());
     }
     outcomes.complete(operation, (T) explained);
@@ -552,6 +584,7 @@ final class OperationRunner implements LocalOperations {
 
   /** Lets all operations start over, in another journal. */
   void restart() {
+    releaseHeld();
     for (long generation : List.copyOf(waiting.keySet())) {
       resume(generation);
     }

@@ -10,6 +10,7 @@ import io.agentsync.internal.syncpoint.GatherRecord.Start;
 import io.agentsync.internal.syncpoint.JoinOperation;
 import io.agentsync.internal.syncpoint.JoinOperation.FindGeneration;
 import io.agentsync.internal.syncpoint.JoinOperation.WithdrawArrival;
+import io.agentsync.internal.syncpoint.JoinRequest;
 import io.agentsync.internal.syncpoint.LeadOperation;
 import io.agentsync.internal.syncpoint.Operation;
 import io.agentsync.internal.syncpoint.Operation.Step;
@@ -215,6 +216,12 @@ public final class PendingOperation<T> implements Runnable {
     return operation instanceof JoinOperation join && waitsFor() == 0
         ? Optional.of(join.request().agent())
         : Optional.empty();
+  }
+
+  /** Returns the request of a call that has yet to choose its generation. */
+  Optional<JoinRequest> newCall() {
+    Operation<?> call = operation instanceof ArriveOperation arrive ? arrive.join() : operation;
+    return call instanceof FindGeneration find ? Optional.of(find.request()) : Optional.empty();
   }
 
   Operation<T> operation() {

@@ -12,6 +12,7 @@ import io.agentsync.internal.session.context.Ticker;
 import io.agentsync.internal.session.watch.GenerationMonitor;
 import io.agentsync.internal.session.watch.LastLook;
 import io.agentsync.internal.session.watch.Monitors;
+import io.agentsync.internal.session.watch.RestartMonitor;
 import io.agentsync.internal.session.watch.SessionJobs;
 import io.agentsync.internal.session.watch.WaitCauses;
 import io.agentsync.internal.syncpoint.CancelOperation;
@@ -144,7 +145,8 @@ public final class SyncPointWorker {
     this.past = new PastGenerations(store, point, this::readHistory);
     this.lock = new TurnLock(this, notifications);
     this.turns = mode.turnsOf(this, lock, journal, past);
-    WaitCauses causes = monitors.causesAt(point, turns::spareNanos);
+    RestartMonitor restarts = monitors.restartsAt(point);
+    WaitCauses causes = monitors.causesAt(point, restarts, turns::spareNanos);
     this.lastLook = causes.lastLook();
     this.monitor = monitors.monitorAt(point, causes, turns::spareNanos);
     this.outcomes = new OutcomePublisher(context, notifications, point, journal);
@@ -156,7 +158,8 @@ public final class SyncPointWorker {
     this.operations =
         new OperationRunner(
             journal, outcomes, rotation, past, causes, ids, sharedIds, results, job);
-    this.freshStart = new FreshStart(context, journal, operations, causes.warnings().restarts());
+    this.freshStart =
+        new FreshStart(context, journal, operations, restarts, monitor.deadlines(), this::poll);
     this.outage = new StoreOutage(journal, operations, monitor.deadlines());
     this.now = time.now();
   }
@@ -419,8 +422,7 @@ public final class SyncPointWorker {
           now = time.now();
         }
         moveToNextJournal();
-        if (freshStart.isDue()) {
-          freshStart.withdrawLeftovers();
+        if (freshStart.prepareArrivals()) {
           now = time.now();
         }
         endGenerationIfDue();
@@ -448,6 +450,7 @@ public final class SyncPointWorker {
       if (e instanceof StoreException && !(e instanceof StoreBusyException)) {
         noteFailure();
       }
+      operations.releaseHeld();
       outage.failed(e, longWait, time.now());
     }
   }
@@ -527,7 +530,9 @@ public final class SyncPointWorker {
    * Ends the open generation if its job is canceled, it is overdue, or it can no longer complete.
    */
   private void endGenerationIfDue() {
-    Generation open = isIdle() ? null : journal.state().open().orElse(null);
+    // The deadline may be that of an earlier start, whose arrivals are about to be withdrawn.
+    Generation open =
+        isIdle() || operations.areAllHeld() ? null : journal.state().open().orElse(null);
     CancelOperation cancel = job.cancel();
     if (open != null && cancel != null) {
       journal.appendAndRead(List.of(cancel.abort(open, ids.next(), now)));
@@ -565,13 +570,19 @@ public final class SyncPointWorker {
     awaited = !isIdle();
     hasGather = point.space().inJob() && journal.state().gather().isPresent();
     nextPoll = ticker.nextTick();
-    Duration due = awaited ? outage.untilDue(journal.state(), time.now()).orElse(null) : null;
-    if (due != null && due.toSeconds() <= 0) {
+    if (awaited && !operations.areAllHeld()) {
+      outage.untilDue(journal.state(), time.now()).ifPresent(this::pollWithin);
+    }
+    freshStart.untilEndOfHold().ifPresent(this::pollWithin);
+    turns.afterTurn(journal.state(), outage);
+    job.afterTurn(!operations.isEmpty());
+  }
+
+  private void pollWithin(Duration due) {
+    if (due.toSeconds() <= 0) {
       long pause = Math.max(SHORTEST_PAUSE_NANOS, due.toNanos());
       nextPoll = Math.min(ticker.nanos() + pause, nextPoll);
     }
-    turns.afterTurn(journal.state(), outage);
-    job.afterTurn(!operations.isEmpty());
   }
 
   /**

@@ -3,6 +3,7 @@ package io.agentsync.internal.session.worker;
 import io.agentsync.internal.syncpoint.Operation.Step;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import java.time.Duration;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +17,15 @@ public interface TimeLimit {
   /** Returns the step to take in place of an append; null if the call must not arrive anymore. */
   default <T> Step.@Nullable Append<T> admit(Step.Append<T> step, SyncPoint point) {
     return step;
+  }
+
+  /**
+   * Returns the time until a call that has not arrived has used up half of its timeout.
+   *
+   * @param ofSpec the timeout that applies if the call has none of its own
+   */
+  default Duration untilHalfway(Optional<Duration> ofSpec) {
+    return Duration.ZERO;
   }
 
   /** Notes whether the call waits for the history to be read. */

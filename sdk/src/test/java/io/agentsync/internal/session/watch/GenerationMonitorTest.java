@@ -8,6 +8,7 @@ import io.agentsync.internal.session.ManualClock;
 import io.agentsync.internal.session.ScriptedStore;
 import io.agentsync.internal.session.StoreContent;
 import io.agentsync.internal.session.TestProcess;
+import io.agentsync.internal.session.agents.Takeovers;
 import io.agentsync.internal.session.context.SessionContext;
 import io.agentsync.internal.session.context.SessionLimits;
 import io.agentsync.internal.session.context.Ticker;
@@ -43,11 +44,13 @@ class GenerationMonitorTest {
   private final ManualClock time = new ManualClock("boot");
   private final JournalStore store = new ScriptedStore().plain();
   private final DeadlockScanner scanner = new DeadlockScanner(store, time, Ticker.SYSTEM);
+  private final SessionContext context =
+      SessionContext.of(
+          store, store.openSession(time.now()), time, Ticker.SYSTEM, SessionLimits.standard());
   private final Monitors monitors =
       new Monitors(
-          SessionContext.of(
-              store, store.openSession(time.now()), time, Ticker.SYSTEM, SessionLimits.standard()),
-          time.now(),
+          context,
+          new ProcessStart(context, time.now(), new Takeovers(), null),
           new AgentLives(store, time, Ticker.SYSTEM),
           scanner,
           null,
@@ -57,7 +60,8 @@ class GenerationMonitorTest {
   private final GenerationMonitor monitor =
       monitors.monitorAt(
           TestProcess.POINT,
-          monitors.causesAt(TestProcess.POINT, () -> Long.MAX_VALUE),
+          monitors.causesAt(
+              TestProcess.POINT, monitors.restartsAt(TestProcess.POINT), () -> Long.MAX_VALUE),
           () -> Long.MAX_VALUE);
 
   @BeforeEach

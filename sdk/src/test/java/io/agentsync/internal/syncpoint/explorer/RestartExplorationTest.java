@@ -52,6 +52,44 @@ class RestartExplorationTest {
     assertThat(explore(wholeTeam(options))).containsExactly("COMPLETED [a2, b2, c2]");
   }
 
+  static Stream<Set<Option>> otherStarts() {
+    return Stream.of(
+        Set.of(Option.WAITED),
+        Set.of(Option.OBJECTS),
+        Set.of(Option.SERVER),
+        Set.of(Option.SERVER, Option.DECLARED),
+        Set.of(Option.SERVER, Option.WAITED),
+        Set.of(Option.SERVER, Option.OBJECTS),
+        Set.of(Option.SERVER, Option.OVERDUE));
+  }
+
+  @ParameterizedTest
+  @MethodSource("otherStarts")
+  void sp26_anyRestartedPairMeetsOnlyItself(Set<Option> options) {
+    assertThat(explore(pair(options))).containsExactly("COMPLETED [a2, b2]");
+  }
+
+  @Test
+  void sp26_onAServer_aTeamOfThreeMeetsOnlyItself() {
+    assertThat(explore(wholeTeam(Set.of(Option.SERVER)))).containsExactly("COMPLETED [a2, b2, c2]");
+  }
+
+  @Test
+  void sp26_onAServer_aSurvivorEndsTheHold() {
+    assertThat(explore(withSurvivor(Set.of(Option.SERVER)))).contains("COMPLETED [a2, b1, c1]");
+  }
+
+  @Test
+  void sp26_aHoldThatRunsOutIsFollowedByAWarning() {
+    assertThat(explore(pair(Set.of(Option.SERVER, Option.HOLD_RUNS_OUT))))
+        .contains("COMPLETED [a1, b2] warned");
+  }
+
+  @Test
+  void sp26_withoutTheHold_aNewStartPassesEarly() {
+    breaks(NO_SILENT_PASS, pair(Set.of(Option.SERVER, Option.NO_HOLD)));
+  }
+
   @Test
   void sp26_aNewStartMayHaveAnotherTeam() {
     assertThat(explore(killed(Set.of()).plus(Role.NEW, "ab", "ab")))
@@ -162,6 +200,13 @@ class RestartExplorationTest {
     return RestartWorld.of(options).plus(Role.KILLED_WAITING, "ab", "abc");
   }
 
+  private static RestartWorld pair(Set<Option> options) {
+    return RestartWorld.of(options)
+        .plus(Role.KILLED_WAITING, "a", "ab")
+        .plus(Role.KILLED_WORKING, "b", "ab")
+        .plus(Role.NEW, "ab", "ab");
+  }
+
   private static RestartWorld wholeTeam(Set<Option> options) {
     return killed(options).plus(Role.KILLED_WORKING, "c", "abc").plus(Role.NEW, "abc", "abc");
   }
@@ -218,8 +263,7 @@ class RestartExplorationTest {
     if (caller.role().isNew() && result.success()) {
       boolean metDead =
           world.callers().stream()
-              .anyMatch(
-                  it -> it.state() == Simple.DEAD && result.payloads().containsValue(it.session()));
+              .anyMatch(it -> it.isKilled() && result.payloads().containsValue(it.session()));
       require(!metDead || returned.warned(), NO_SILENT_PASS, world);
     }
     if (caller.role() == Role.SURVIVOR) {

@@ -1,10 +1,11 @@
 package io.agentsync.internal.syncpoint.explorer;
 
-import static io.agentsync.internal.session.watch.TestEvidence.at;
+import static io.agentsync.internal.restart.TestEvidence.at;
 
 import io.agentsync.internal.codec.SyncRecordCodec;
-import io.agentsync.internal.session.watch.RestartRule;
-import io.agentsync.internal.session.watch.TestEvidence;
+import io.agentsync.internal.registry.SignsOfLife.SessionLife;
+import io.agentsync.internal.restart.RestartRule;
+import io.agentsync.internal.restart.TestEvidence;
 import io.agentsync.internal.syncpoint.Barrier;
 import io.agentsync.internal.syncpoint.CompletionRule;
 import io.agentsync.internal.syncpoint.Deadline;
@@ -24,7 +25,6 @@ import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.internal.syncpoint.SyncRecord.Declare;
 import io.agentsync.internal.syncpoint.SyncRecord.Head;
 import io.agentsync.internal.syncpoint.SyncRecord.Withdraw;
-import io.agentsync.journal.JournalStore.Life;
 import io.agentsync.model.ArrivalStatus;
 import io.agentsync.model.Moment;
 import io.agentsync.model.SyncResult;
@@ -45,17 +45,27 @@ import java.util.stream.Stream;
 record RestartWorld(Set<Option> options, RecordSequence journal, List<Caller> callers) {
 
   private static final Moment FIRST_START = at(0);
+  private static final Moment BEFORE_OLD_ARRIVALS = at(5);
   private static final Moment OLD_ARRIVALS = at(10);
   private static final Moment SECOND_START = at(100);
   private static final Moment NOW = at(200);
 
-  /** The circumstances of a scenario. The last four break the rule on purpose. */
+  /** The circumstances of a scenario. The last five break the rule on purpose. */
   enum Option {
     DECLARED,
     OVERDUE,
     AT_LEAST_TWO,
     /** Each new process may be killed once between two withdrawals, and is then restarted. */
     CRASH,
+    /** The sessions of killed processes look alive, and expire in any order. */
+    SERVER,
+    /** A hold may reach its limit at any time. */
+    HOLD_RUNS_OUT,
+    /** New processes have waited for their names since before the old arrivals. */
+    WAITED,
+    /** No process registers, but each new one holds an object for every agent. */
+    OBJECTS,
+    NO_HOLD,
     NO_RULE,
     ABORTS,
     IGNORES_SURVIVORS,
@@ -85,7 +95,19 @@ record RestartWorld(Set<Option> options, RecordSequence journal, List<Caller> ca
     STARTING,
     READING,
     DISCONNECTED,
+    /** It has been killed, but its session has not expired. */
+    UNEXPIRED,
     DEAD
+  }
+
+  /** Waits until one of some sessions answers, or all have expired. */
+  record Holding(Set<String> sessions) implements State {}
+
+  /** How a process's only hold has ended. */
+  enum Hold {
+    NONE,
+    SETTLED,
+    UNPROVEN
   }
 
   record Judging(RecordSequence read) implements State {}
@@ -106,14 +128,11 @@ record RestartWorld(Set<Option> options, RecordSequence journal, List<Caller> ca
       State state,
       JoinOperation call,
       Optional<List<Arrive>> suspects,
-      int written) {
+      int written,
+      Hold hold) {
 
     String agent() {
       return call.request().agent();
-    }
-
-    Moment began() {
-      return role.isNew() ? SECOND_START : FIRST_START;
     }
 
     String op(int offset) {
@@ -121,15 +140,23 @@ record RestartWorld(Set<Option> options, RecordSequence journal, List<Caller> ca
     }
 
     Caller in(State next) {
-      return new Caller(session, role, next, call, suspects, written);
+      return new Caller(session, role, next, call, suspects, written, hold);
     }
 
     Caller calling(Operation<?> next) {
-      return new Caller(session, role, state, (JoinOperation) next, suspects, written);
+      return new Caller(session, role, state, (JoinOperation) next, suspects, written, hold);
     }
 
     Caller suspecting(List<Arrive> dead) {
-      return new Caller(session, role, state, call, Optional.of(dead), written);
+      return new Caller(session, role, state, call, Optional.of(dead), written, hold);
+    }
+
+    Caller after(Hold end) {
+      return new Caller(session, role, Simple.READING, call, suspects, written, end);
+    }
+
+    boolean isKilled() {
+      return state == Simple.DEAD || state == Simple.UNEXPIRED;
     }
 
     Caller appending(List<SyncRecord> records) {
@@ -139,7 +166,8 @@ record RestartWorld(Set<Option> options, RecordSequence journal, List<Caller> ca
           new Appending(records),
           call,
           suspects,
-          written + (records.get(0) instanceof Arrive ? 1 : 0));
+          written + (records.get(0) instanceof Arrive ? 1 : 0),
+          hold);
     }
   }
 
@@ -178,13 +206,15 @@ record RestartWorld(Set<Option> options, RecordSequence journal, List<Caller> ca
             true);
     State state =
         switch (role) {
-          case KILLED_WAITING, KILLED_WORKING -> Simple.DEAD;
+          case KILLED_WAITING, KILLED_WORKING ->
+              options.contains(Option.SERVER) ? Simple.UNEXPIRED : Simple.DEAD;
           case CUT_OFF -> Simple.DISCONNECTED;
           case SURVIVOR, UNREGISTERED -> Simple.READING;
           case NEW, NEW_AFTER_CRASH -> Simple.STARTING;
         };
     Caller caller =
-        new Caller(session, role, state, new FindGeneration(request), Optional.empty(), 1);
+        new Caller(
+            session, role, state, new FindGeneration(request), Optional.empty(), 1, Hold.NONE);
     RestartWorld world =
         new RestartWorld(
             options, journal, Stream.concat(callers.stream(), Stream.of(caller)).toList());
@@ -211,12 +241,17 @@ record RestartWorld(Set<Option> options, RecordSequence journal, List<Caller> ca
         next.add(with(judge(caller, judging.read().fold())));
       } else if (caller.state() instanceof Appending appending) {
         next.addAll(append(caller, appending.records()));
+      } else if (caller.state() instanceof Holding holding) {
+        endsOf(holding).forEach(end -> next.add(with(caller.after(end))));
+      } else if (caller.state() == Simple.UNEXPIRED) {
+        next.add(with(caller.in(Simple.DEAD)));
       } else if (caller.state() == Simple.READING && hasNews(caller)) {
         next.add(with(caller.in(new Judging(journal))));
       } else if (caller.state() == Simple.DISCONNECTED
           || (caller.state() == Simple.STARTING && isFree(caller))) {
         next.add(with(caller.in(Simple.READING)));
-      } else if (caller.state() == Simple.STARTING) {
+      } else if (caller.state() == Simple.STARTING
+          && namesakes(caller).noneMatch(Caller::isKilled)) {
         // Its predecessor has reconnected first, and keeps the agent.
         next.add(
             new RestartWorld(
@@ -231,9 +266,35 @@ record RestartWorld(Set<Option> options, RecordSequence journal, List<Caller> ca
     return next;
   }
 
+  private List<Hold> endsOf(Holding holding) {
+    List<Caller> asked =
+        callers.stream().filter(it -> holding.sessions().contains(it.session())).toList();
+    if (asked.stream().allMatch(RestartWorld::hasExpired)
+        || asked.stream().anyMatch(it -> !it.isKilled() && !hasExpired(it))) {
+      return List.of(Hold.SETTLED);
+    }
+    return options.contains(Option.HOLD_RUNS_OUT) ? List.of(Hold.UNPROVEN) : List.of();
+  }
+
+  private static boolean hasExpired(Caller caller) {
+    return caller.state() == Simple.DEAD || caller.state() == Simple.DISCONNECTED;
+  }
+
+  private Moment registeredAt(Caller caller) {
+    return caller.role() == Role.NEW_AFTER_CRASH
+        ? NOW
+        : caller.role().isNew() ? SECOND_START : FIRST_START;
+  }
+
+  private Moment began(Caller caller) {
+    if (!caller.role().isNew()) {
+      return FIRST_START;
+    }
+    return options.contains(Option.WAITED) ? BEFORE_OLD_ARRIVALS : SECOND_START;
+  }
+
   private boolean isFree(Caller caller) {
-    return namesakes(caller)
-        .allMatch(it -> it.state() == Simple.DEAD || it.state() == Simple.DISCONNECTED);
+    return options.contains(Option.OBJECTS) || namesakes(caller).allMatch(RestartWorld::hasExpired);
   }
 
   /** Returns the other processes of an agent. */
@@ -292,7 +353,7 @@ record RestartWorld(Set<Option> options, RecordSequence journal, List<Caller> ca
         || !applies(open, caller)) {
       return step(caller, point);
     }
-    RestartRule rule = new RestartRule(point, open, caller.began(), evidence());
+    RestartRule rule = new RestartRule(point, open, began(caller), evidence(caller));
     Caller judged = caller.suspecting(rule.toWarnOf(caller.agent()));
     List<SyncRecord> records = new ArrayList<>();
     for (Arrive dead : rule.toWithdraw(List.of(caller.agent()))) {
@@ -302,11 +363,21 @@ record RestartWorld(Set<Option> options, RecordSequence journal, List<Caller> ca
               ? new Abort(op, open.number(), open.nonce(), caller.agent(), Optional.empty(), NOW)
               : Withdraw.afterRestart(open, dead, op, NOW));
     }
-    return records.isEmpty() ? step(judged, point) : judged.appending(records);
+    if (!records.isEmpty()) {
+      return judged.appending(records);
+    }
+    boolean mayHold =
+        options.contains(Option.SERVER)
+            && !options.contains(Option.NO_HOLD)
+            && caller.hold() == Hold.NONE;
+    return (mayHold ? rule.doubt(List.of(caller.agent())) : Optional.<RestartRule.Doubt>empty())
+        .map(it -> caller.in(new Holding(it.sessions())))
+        .orElseGet(() -> step(judged, point));
   }
 
   private boolean applies(Barrier generation, Caller caller) {
-    return !options.contains(Option.NO_RULE) && RestartRule.mayApply(generation, caller.began());
+    return !options.contains(Option.NO_RULE)
+        && RestartRule.mayApply(generation, caller.role().isNew() ? SECOND_START : FIRST_START);
   }
 
   private Caller step(Caller caller, SyncPoint point) {
@@ -317,7 +388,7 @@ record RestartWorld(Set<Option> options, RecordSequence journal, List<Caller> ca
     }
     boolean replaced =
         superseded(caller, point)
-            .filter(own -> RestartRule.isReplaced(own, caller.began(), evidence()))
+            .filter(own -> RestartRule.isReplaced(own, began(caller), evidence(caller)))
             .isPresent();
     JoinOperation call = replaced ? caller.call().givenUp() : caller.call();
     Step<SyncResult> step = call.next(point, NOW, caller.op(0));
@@ -337,32 +408,40 @@ record RestartWorld(Set<Option> options, RecordSequence journal, List<Caller> ca
         returned,
         new FindGeneration(call.request()),
         Optional.empty(),
-        0);
+        0,
+        Hold.NONE);
   }
 
   private boolean warns(Caller caller, SyncPoint point, Barrier met) {
+    if (caller.hold() == Hold.UNPROVEN
+        && met.claims().stream().anyMatch(it -> it.at().equals(OLD_ARRIVALS))) {
+      return true;
+    }
     return applies(met, caller)
         && caller
             .suspects()
             .orElseGet(
                 () ->
-                    new RestartRule(point, met, caller.began(), evidence())
+                    new RestartRule(point, met, began(caller), evidence(caller))
                         .toWarnOf(caller.agent()))
             .stream()
             .anyMatch(met::counts);
   }
 
-  private TestEvidence evidence() {
-    TestEvidence evidence = new TestEvidence();
+  private TestEvidence evidence(Caller own) {
+    TestEvidence evidence = new TestEvidence(own.session());
     for (Caller it : callers) {
       boolean dead =
-          it.state() == Simple.DEAD
-              || it.state() == Simple.DISCONNECTED
+          hasExpired(it)
               || (it.role() == Role.SURVIVOR && options.contains(Option.IGNORES_SURVIVORS));
-      evidence.session(it.session(), it.began(), dead ? Life.DEAD : Life.ALIVE);
-      if (it.role() != Role.UNREGISTERED && it.state() != Simple.STARTING) {
-        evidence.register(
-            it.agent(), it.session(), it.role() == Role.NEW_AFTER_CRASH ? NOW : it.began());
+      evidence.session(it.session(), began(it), dead ? SessionLife.DEAD : SessionLife.ALIVE);
+      if (options.contains(Option.WAITED) && it.role().isNew()) {
+        evidence.refuse(it.session());
+      }
+      if (options.contains(Option.OBJECTS)) {
+        evidence.createObject(it.agent());
+      } else if (it.role() != Role.UNREGISTERED && it.state() != Simple.STARTING) {
+        evidence.register(it.agent(), it.session(), registeredAt(it));
       }
       if (it.role() == Role.CUT_OFF
           && !dead

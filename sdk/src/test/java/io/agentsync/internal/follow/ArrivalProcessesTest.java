@@ -1,7 +1,8 @@
-package io.agentsync.internal.session.watch;
+package io.agentsync.internal.follow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.internal.registry.SignsOfLife.SessionLife;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.JournalStore.Holder;
 import io.agentsync.journal.JournalStore.Life;
@@ -14,19 +15,29 @@ import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class RestartEvidenceTest {
+class ArrivalProcessesTest {
 
   /** A restarted container has the same host and process ID, but a later start. */
   @ParameterizedTest
-  @CsvSource({"1, 0, true", "1, 5, false", "2, 0, false"})
-  void sp26_anExpiredSessionHasEndedProperlyIfItsReplacementHas(
-      long pid, long began, boolean ended) {
+  @CsvSource({"1, 0, next", "1, 5, expired", "2, 0, expired"})
+  void sp26_aProcessIsFollowedIntoTheSessionThatItHasEnded(long pid, long began, String latest) {
     JournalStore store =
         serverWith(
             List.of(
                 dead("expired", 1, at(0), Optional.empty()), dead("next", pid, at(began), at(9))));
 
-    assertThat(new RestartEvidence(store, List.of()).hasEndedProperly("expired")).isEqualTo(ended);
+    assertThat(new SignsOfLifeReader(store).ofArrivals().latest("expired")).isEqualTo(latest);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"ALIVE, ALIVE", "UNKNOWN, UNKNOWN", "DEAD, DEAD"})
+  void sp26_aProcessThatHasReconnectedHasTheLifeOfItsNewSession(Life next, SessionLife expected) {
+    SessionInfo old = dead("expired", 1, at(0), Optional.empty());
+    JournalStore store =
+        serverWith(
+            List.of(old, new SessionInfo("next", old.began(), old.ended(), old.holder(), next)));
+
+    assertThat(new SignsOfLifeReader(store).ofArrivals().lifeOf("expired")).isEqualTo(expected);
   }
 
   private static SessionInfo dead(
@@ -46,6 +57,12 @@ class RestartEvidenceTest {
             (proxy, method, arguments) ->
                 switch (method.getName()) {
                   case "sessions" -> sessions;
+                  case "probe" ->
+                      sessions.stream()
+                          .filter(it -> it.id().equals(arguments[0]))
+                          .findAny()
+                          .orElseThrow()
+                          .life();
                   case "onOneMachine" -> false;
                   default -> throw new UnsupportedOperationException(method.getName());
                 });

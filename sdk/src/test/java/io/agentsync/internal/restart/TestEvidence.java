@@ -1,4 +1,4 @@
-package io.agentsync.internal.session.watch;
+package io.agentsync.internal.restart;
 
 import io.agentsync.internal.registry.AgentFailure;
 import io.agentsync.internal.registry.AgentProcess;
@@ -11,30 +11,41 @@ import io.agentsync.internal.registry.AgentStop;
 import io.agentsync.internal.registry.Profile;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.registry.RegistrationPeriod;
-import io.agentsync.journal.JournalStore.Life;
+import io.agentsync.internal.registry.SignsOfLife.SessionLife;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Domain;
 import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.Moment;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
 /** The registry and the sessions that {@link RestartRule} sees, built from real records. */
-public final class TestEvidence implements RestartRule.Evidence {
+public final class TestEvidence implements RestartFacts {
 
   static final Domain HERE = new Domain("boot-1", Optional.empty());
   private static final Profile PROFILE = new Profile("", Set.of(), Map.of());
 
   private final Map<String, AgentState> agents = new HashMap<>();
-  private final Map<String, Life> lives = new HashMap<>();
+  private final Map<String, SessionLife> lives = new HashMap<>();
   private final Map<String, Moment> starts = new HashMap<>();
   private final Map<String, String> writers = new HashMap<>();
-  private final Map<AgentProcess, Life> processes = new HashMap<>();
+  private final Map<AgentProcess, SessionLife> processes = new HashMap<>();
+  private final Set<String> ended = new HashSet<>();
+  private final Set<String> refused = new HashSet<>();
+  private final Set<String> objects = new HashSet<>();
+  private final Map<String, Moment> heartbeats = new HashMap<>();
+  private final String own;
   private int records;
+
+  /** Creates what the process with the given session knows. */
+  public TestEvidence(String own) {
+    this.own = own;
+  }
 
   public static Moment at(long seconds) {
     return at(seconds, HERE);
@@ -45,16 +56,35 @@ public final class TestEvidence implements RestartRule.Evidence {
   }
 
   /** Adds a session, or changes its life. */
-  public void session(String id, Moment began, Life life) {
+  public void session(String id, Moment began, SessionLife life) {
     starts.put(id, began);
     lives.put(id, life);
   }
 
   /** Gives the process of an expired session a new one. */
   public void reconnect(String expired, String next) {
-    session(next, starts.get(expired), Life.ALIVE);
-    lives.put(expired, Life.ALIVE);
+    session(next, starts.get(expired), SessionLife.ALIVE);
+    lives.put(expired, SessionLife.ALIVE);
     writers.put(next, expired);
+  }
+
+  /** Notes that a session has been refused the name that it registers next. */
+  public void refuse(String session) {
+    refused.add(session);
+  }
+
+  /** Gives the own process a {@code SynchronizedAgent}. */
+  public void createObject(String agent) {
+    objects.add(agent);
+  }
+
+  void beat(String session, Moment at) {
+    heartbeats.put(session, at);
+  }
+
+  void endProperly(String session) {
+    ended.add(session);
+    lives.put(session, SessionLife.DEAD);
   }
 
   public void register(String agent, String session, Moment at) {
@@ -62,7 +92,7 @@ public final class TestEvidence implements RestartRule.Evidence {
   }
 
   /** Registers an agent as {@code exec} does: first as its starter, and then as the command. */
-  void exec(String agent, long seconds, Life life) {
+  void exec(String agent, long seconds, SessionLife life) {
     for (boolean starter : List.of(true, false)) {
       AgentProcess process = new AgentProcess(processes.size(), 1, HERE, "ns", "host", starter);
       processes.put(process, life);
@@ -77,12 +107,28 @@ public final class TestEvidence implements RestartRule.Evidence {
     Optional<String> replaces = state.registration().map(Registration::op);
     state.accept(
         new Register(
-            op, state.nextNumber(), replaces, session, Optional.empty(), process, PROFILE, at));
+            op,
+            state.nextNumber(),
+            replaces,
+            session,
+            Optional.empty(),
+            process,
+            PROFILE,
+            at,
+            session.filter(refused::remove).isPresent()));
   }
 
   void deregister(
       String agent, Moment at, Optional<AgentFailure> failure, Optional<AgentStop> stop) {
-    stateOf(agent).accept(new Deregister(nextOp("end"), current(agent), at, failure, stop));
+    String op = nextOp(current(agent).replaceFirst("-.*", ""));
+    stateOf(agent).accept(new Deregister(op, current(agent), at, failure, stop));
+  }
+
+  public void deregisterAsOperator(String agent, Moment at) {
+    stateOf(agent)
+        .accept(
+            new Deregister(
+                nextOp("operator"), current(agent), at, Optional.empty(), Optional.empty()));
   }
 
   void reportError(String agent, Moment at, boolean stopped) {
@@ -116,12 +162,12 @@ public final class TestEvidence implements RestartRule.Evidence {
   }
 
   @Override
-  public Life lifeOf(String session) {
-    return lives.getOrDefault(session, Life.UNKNOWN);
+  public SessionLife lifeOf(String session) {
+    return lives.getOrDefault(session, SessionLife.UNKNOWN);
   }
 
   @Override
-  public Life lifeOf(Registration registration) {
+  public SessionLife lifeOf(Registration registration) {
     return registration.session().isPresent()
         ? lifeOf(registration.session().get())
         : processes.get(registration.process().orElseThrow());
@@ -135,5 +181,25 @@ public final class TestEvidence implements RestartRule.Evidence {
   @Override
   public List<RegistrationPeriod> registrationsOf(String agent) {
     return RegistrationPeriod.of(List.of(stateOf(agent)));
+  }
+
+  @Override
+  public boolean hasEndedProperly(String session) {
+    return ended.contains(session);
+  }
+
+  @Override
+  public boolean isOwn(String session) {
+    return writers.getOrDefault(session, session).equals(own);
+  }
+
+  @Override
+  public boolean hasObjectFor(String agent) {
+    return objects.contains(agent);
+  }
+
+  @Override
+  public Moment lastSeen(String agent, Registration registration) {
+    return registration.session().map(heartbeats::get).orElse(registration.lastSeen());
   }
 }

@@ -1,11 +1,12 @@
-package io.agentsync.internal.session.watch;
+package io.agentsync.internal.restart;
 
-import static io.agentsync.internal.session.watch.TestEvidence.at;
+import static io.agentsync.internal.restart.TestEvidence.at;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.internal.registry.AgentFailure;
 import io.agentsync.internal.registry.AgentStop;
 import io.agentsync.internal.registry.Boots;
+import io.agentsync.internal.registry.SignsOfLife.SessionLife;
 import io.agentsync.internal.syncpoint.Barrier;
 import io.agentsync.internal.syncpoint.CompletionRule;
 import io.agentsync.internal.syncpoint.ExpectedSpec;
@@ -14,7 +15,6 @@ import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.internal.syncpoint.SyncRecord.Head;
 import io.agentsync.internal.syncpoint.SyncRecord.Withdraw;
-import io.agentsync.journal.JournalStore.Life;
 import io.agentsync.model.ArrivalStatus;
 import io.agentsync.model.Domain;
 import io.agentsync.model.Moment;
@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -49,7 +50,7 @@ class RestartRuleTest {
       new Spec(Set.of("a", "b", "c"), CompletionRule.ALL, Duration.ofMinutes(10));
 
   private final SyncPoint point = SyncPoint.startingAt(Head.FIRST);
-  private final TestEvidence evidence = new TestEvidence();
+  private final TestEvidence evidence = new TestEvidence("b2");
 
   @ParameterizedTest(name = "{0}")
   @CsvSource(
@@ -113,7 +114,7 @@ class RestartRuleTest {
       not proven dead           | SILENT    | a1 arrives 10, a1 vanishes 11
       reconnected               | SILENT    | a1 arrives 10, a1 reconnects 11
       without a session         | SILENT    | a1 posts 10
-      at the caller's start     | SILENT    | a1 arrives 50
+      at the caller's start     | WARNS     | a1 arrives 50
       another one is alive      | WARNS     | a1 arrives 10, c2 arrives 11
       another has no session    | WARNS     | a1 arrives 10, c1 posts 11
       another follows the start | WARNS     | a1 arrives 10, c1 arrives 60
@@ -174,6 +175,89 @@ class RestartRuleTest {
         .isEqualTo(expected);
   }
 
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      both objects          | WITHDRAWS | a1 arrives 10, a1 embodies 50, b2 embodies 50
+      its own old arrival   | WITHDRAWS | a1 arrives 10, b1 arrives 11, b2 embodies 50
+      only the caller's     | WARNS     | a1 arrives 10, b2 embodies 50
+      a plain call          | WARNS     | a1 arrives 10, a1 embodies 50
+      a teammate survives   | WARNS     | c2 registers 1, a1 arrives 10, a1 embodies 50, b2 embodies 50
+      beside a live arrival | WARNS     | a1 arrives 10, c2 arrives 11, a1 embodies 50, b2 embodies 50
+      """)
+  void sp26_agentObjectsStandInForRegistrations(String name, Verdict expected, String steps) {
+    assertThat(verdictAfter(steps)).as(name).isEqualTo(expected);
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      killed                   | WITHDRAWS | b1 registers 1, b1 evicted 20
+      before the first arrival | WARNS     | b1 registers 1, b1 evicted 9
+      it has ended properly    | WARNS     | b1 registers 1, b1 evicted 20, b1 exits 21
+      it is still running      | WARNS     | b3 registers 1, b3 evicted 20
+      it has left no trace     | WARNS     | b1 registers 1, b1 evicted 20, b1 vanishes 21
+      """)
+  void sp26_aPredecessorThatAnOperatorHasDeregisteredMayHaveDied(
+      String name, Verdict expected, String steps) {
+    assertThat(verdictAfter("a1 arrives 10, " + steps + ", b2 registers 51"))
+        .as(name)
+        .isEqualTo(expected);
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      it was refused             | WITHDRAWS | b1 registers 1, b2 waits 51, b2 registers 70
+      its predecessor arrived    | WITHDRAWS | b1 registers 1, b1 arrives 61, b2 registers 70
+      its predecessor was seen   | WITHDRAWS | b1 registers 1, b1 beats 55, b2 registers 70
+      its predecessor registered | WITHDRAWS | b1 registers 55, b2 registers 70
+      the death has no time      | WARNS     | b1 registers 1, b2 registers 70
+      its predecessor had left   | SILENT    | b1 registers 1, b1 finishes 40, b2 registers 70
+      it has no predecessor      | SILENT    | b2 registers 70
+      it took over earlier       | SILENT    | b1 registers 1, b2 waits 51, b2 registers 55
+      a teammate has waited too  | WITHDRAWS | b1 registers 55, b2 registers 70, c1 registers 1, c2 waits 50, c2 registers 70
+      a teammate is waiting      | WITHDRAWS | b1 registers 55, b2 registers 70, c1 registers 1, c2 waits 50
+      a teammate was only slow   | WARNS     | b1 registers 55, b2 registers 70, c1 registers 1, c2 begins 50, c2 registers 70
+      """)
+  void sp26_aSuccessorStartsWhenItTakesTheName(String name, Verdict expected, String steps) {
+    assertThat(verdictAfter("a1 arrives 60, " + steps)).as(name).isEqualTo(expected);
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      an unexpired arrival      | a2    | b1 registers 1, a2 arrives 10
+      an unexpired teammate     | c2    | b1 registers 1, c2 registers 1, a1 arrives 10
+      both                      | a2 c2 | b1 registers 1, c2 registers 1, a2 arrives 10
+      the previous generation   | c2    | b1 registers 1, a1 arrives 1, b1 arrives 2, c2 arrives 3, a1 arrives 10
+      an evicted predecessor    | b3    | b3 registers 1, a1 arrives 10, b3 evicted 20
+      all have expired          |       | b1 registers 1, a1 arrives 10
+      no restart                |       | a2 arrives 10
+      a newer arrival           |       | b1 registers 1, a2 arrives 60
+      an arrival that stays     |       | b1 registers 1, a2 arrives 10, c1 posts 11
+      a visible command         |       | b1 registers 1, c2 execs 1, a2 arrives 10
+      a teammate that is new    | a2    | b1 registers 1, a2 arrives 10, c2 registers 30
+      """)
+  void sp26_onlyUnexpiredSessionsLeaveADoubt(String name, @Nullable String sessions, String steps) {
+    play("b2 begins 50, " + steps + ", b2 registers 51");
+
+    assertThat(
+            new RestartRule(point, open(), at(50), evidence)
+                .doubt(List.of("b"))
+                .map(it -> String.join(" ", it.sessions())))
+        .as(name)
+        .isEqualTo(Optional.ofNullable(sessions));
+  }
+
   static Stream<Arguments> clocks() {
     Domain here = TestEvidence.HERE;
     Domain other = new Domain("boot-2", Optional.empty());
@@ -220,7 +304,7 @@ class RestartRuleTest {
 
   private Verdict verdict(Moment began) {
     RestartRule rule = new RestartRule(point, open(), began, evidence);
-    if (RestartRule.mayApply(open(), began) && !rule.toWithdraw(List.of("b")).isEmpty()) {
+    if (!rule.toWithdraw(List.of("b")).isEmpty()) {
       return Verdict.WITHDRAWS;
     }
     return rule.toWarnOf("b").isEmpty() ? Verdict.SILENT : Verdict.WARNS;
@@ -238,18 +322,23 @@ class RestartRuleTest {
     long second = at.wall().getEpochSecond();
     String op = session + "-" + second;
     if (evidence.startOf(session).isEmpty()) {
-      evidence.session(session, at, session.endsWith("1") ? Life.DEAD : Life.ALIVE);
+      evidence.session(session, at, session.endsWith("1") ? SessionLife.DEAD : SessionLife.ALIVE);
     }
     switch (verb) {
       case "begins" -> {}
       case "registers" -> evidence.register(agent, session, at);
       case "execs" -> evidence.exec(agent, second, evidence.lifeOf(session));
       case "vanishes" ->
-          evidence.session(session, evidence.startOf(session).orElseThrow(), Life.UNKNOWN);
+          evidence.session(session, evidence.startOf(session).orElseThrow(), SessionLife.UNKNOWN);
       case "reconnects" -> {
         evidence.reconnect(session, session + "again");
         evidence.register(agent, session + "again", at);
       }
+      case "waits" -> evidence.refuse(session);
+      case "beats" -> evidence.beat(session, at);
+      case "exits" -> evidence.endProperly(session);
+      case "embodies" -> evidence.createObject(agent);
+      case "evicted" -> evidence.deregisterAsOperator(agent, at);
       case "finishes" -> evidence.deregister(agent, at, Optional.empty(), Optional.empty());
       case "stops" ->
           evidence.deregister(

@@ -16,10 +16,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Words the arrivals of dead agents that still count, although they may be left over from an
- * earlier start of the team (SP-26).
+ * Words the arrivals that still count, although they may be left over from an earlier start of the
+ * team (SP-26).
+ *
+ * @param dead whether their processes are known to have died
  */
-public record DeadArrivals(String syncId, long generation, Set<String> agents) {
+public record OldArrivals(String syncId, long generation, Set<String> agents, boolean dead) {
 
   static final String IF_RESTARTED = "If you restarted the whole team, ";
 
@@ -27,11 +29,12 @@ public record DeadArrivals(String syncId, long generation, Set<String> agents) {
   public Text fact() {
     return Text.format(
         agents.size() == 1
-            ? "%s arrived at %s#%d from a process that has died, but its arrival still counts"
-            : "%s arrived at %s#%d from processes that have died, but each arrival still counts",
+            ? "%s arrived at %s#%d from a process that has %s, but its arrival still counts"
+            : "%s arrived at %s#%d from processes that have %s, but each arrival still counts",
         Text.agents(agents),
         syncId,
-        generation);
+        generation,
+        dead ? "died" : "not answered in time");
   }
 
   /** Returns the advice while the generation is open. */
@@ -52,11 +55,11 @@ public record DeadArrivals(String syncId, long generation, Set<String> agents) {
             : Advice.manual(
                 IF_RESTARTED
                     + "this wait has ended too early, with the old payloads, so stop all agents and start them again.");
-    Text evidence = Text.format("%s's process started later", Text.agent(caller));
+    Text evidence = Text.format("%s started later", Text.agent(caller));
     CauseWords words = new CauseWords(fact(), evidence, List.of());
     return Explanation.of(
         words.toCause(
-            CauseKind.DIED_WAITING,
+            dead ? CauseKind.DIED_WAITING : CauseKind.SILENT,
             Severity.WARNING,
             Optional.empty(),
             agents,
@@ -71,7 +74,7 @@ public record DeadArrivals(String syncId, long generation, Set<String> agents) {
         toString());
   }
 
-  /** Returns the guess for the cause of a timeout or a mismatch in this generation. */
+  /** Returns the guess for the cause of a timeout or a mismatch, if the processes are dead. */
   public Guess guess() {
     return new Guess(Guess.Kind.EARLIER_START, Collections.min(agents), agents.size() - 1L);
   }
