@@ -7,6 +7,7 @@ import io.agentsync.cli.diagnosis.GiveUp.Way;
 import io.agentsync.cli.diagnosis.RandomProgram.Cut;
 import io.agentsync.cli.diagnosis.RandomProgram.Fault;
 import io.agentsync.cli.diagnosis.RandomProgram.Style;
+import io.agentsync.cli.testing.LogTap;
 import io.agentsync.cli.testing.TestSize;
 import java.nio.file.Path;
 import java.time.Duration;

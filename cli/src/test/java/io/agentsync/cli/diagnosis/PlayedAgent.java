@@ -191,6 +191,9 @@ final class PlayedAgent {
   private volatile PlayedStage stage = new PlayedStage();
   private volatile @Nullable Subclass execution;
 
+  /** The object of an agent that calls without {@code execute}. */
+  volatile @Nullable SynchronizedAgent unexecuted;
+
   volatile @Nullable Throwable unexpected;
 
   /** The process of a Java agent, or the {@code exec} of a script. */
@@ -320,7 +323,11 @@ final class PlayedAgent {
       switch (script.style()) {
         case EXECUTE -> new Subclass().execute();
         case EXEC -> underExec();
-        case PLAIN, SCRIPT -> runAndCleanUp();
+        case PLAIN -> {
+          unexecuted = new Subclass();
+          runAndCleanUp();
+        }
+        case SCRIPT -> runAndCleanUp();
         case EXECUTE_ALL -> throw new AssertionError(name + " was started without its group");
       }
     } catch (Exception | AssertionError e) {

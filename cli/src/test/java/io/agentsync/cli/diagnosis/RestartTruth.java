@@ -44,10 +44,19 @@ record RestartTruth(List<Entry> open, Entry call, List<PlayedAgent> played) {
   }
 
   private boolean isProvenRestart() {
-    return call.agent.isRegisteredAt(call.arrived)
-        && open.stream().allMatch(it -> it.agent.start < call.agent.start)
-        && (open.stream().anyMatch(this::hasSuccessor)
-            || predecessor().filter(this::wasCutShort).isPresent());
+    return open.stream().allMatch(it -> it.agent.start < call.agent.start)
+        && (open.stream().anyMatch(this::hasObjectBesideTheCaller)
+            || (call.agent.isRegisteredAt(call.arrived)
+                && (open.stream().anyMatch(this::hasSuccessor)
+                    || predecessor().filter(this::wasCutShort).isPresent())));
+  }
+
+  private boolean hasObjectBesideTheCaller(Entry arrival) {
+    return call.agent.script.style().isJava()
+        && played.stream()
+            .filter(it -> it.process() == call.agent.process() && it.unexecuted != null)
+            .anyMatch(
+                it -> it.name.equals(arrival.agent.name) && it.startedAt.isBefore(call.arrived));
   }
 
   private boolean hasSuccessor(Entry arrival) {

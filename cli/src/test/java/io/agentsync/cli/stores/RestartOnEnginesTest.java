@@ -1,20 +1,28 @@
 package io.agentsync.cli.stores;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.SynchronizedAgent;
 import io.agentsync.cli.testing.LocalEnsemble;
 import io.agentsync.cli.testing.LocalPostgres;
+import io.agentsync.cli.testing.LogTap;
 import io.agentsync.cli.testing.Tool;
+import io.agentsync.internal.follow.SyncPointReader;
+import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.Engines;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.JournalStore.Life;
 import io.agentsync.journal.JournalStore.SessionInfo;
+import io.agentsync.model.AgentConflictException;
 import io.agentsync.model.Durability;
 import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncResult;
+import io.agentsync.model.text.Scope;
 import java.io.IOException;
+import java.lang.ref.Reference;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -24,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterAll;
@@ -42,6 +51,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RestartOnEnginesTest {
 
   private static final Set<String> TEAM = Set.of("a", "b", "c");
+  private static final Map<String, Object> ALL_NEW = Map.of("a", "new", "b", "new", "c", "new");
 
   @Nested
   class InADirectory extends OnAnyEngine {
@@ -50,6 +60,28 @@ class RestartOnEnginesTest {
     @Override
     String newLocation(Duration sessionTimeout) {
       return directory.resolve("store").toString();
+    }
+
+    @Test
+    void sp26_aProgramWithoutExecuteStartsAfresh() throws Exception {
+      kill(startWaiting(expiring, "old", "a"));
+      AgentSynchronizer restarted = closeLater(AgentSynchronizer.open(location));
+      List<Member> members = TEAM.stream().map(it -> new Member(it, restarted)).toList();
+
+      Future<SyncResult> first = arrive(restarted, "new", "b", "c", "a");
+
+      assertThat(first.get().payloads()).isEqualTo(ALL_NEW);
+      Reference.reachabilityFence(members);
+    }
+
+    @Test
+    void sp26_aPredecessorThatAnOperatorHasDeregisteredHasDiedToo() throws Exception {
+      kill(startWaiting(expiring, "old", "a", "b"));
+      deregister("a", "b");
+
+      Future<SyncResult> first = arrive(closeLater(register(location, "b")), "new", "b", "c", "a");
+
+      assertThat(first.get().payloads()).isEqualTo(ALL_NEW);
     }
   }
 
@@ -115,7 +147,7 @@ class RestartOnEnginesTest {
 
       Future<SyncResult> first = arrive(restarted, "new", "b", "c", "a");
 
-      assertThat(first.get().payloads()).isEqualTo(Map.of("a", "new", "b", "new", "c", "new"));
+      assertThat(first.get().payloads()).isEqualTo(ALL_NEW);
     }
 
     @Test
@@ -129,9 +161,29 @@ class RestartOnEnginesTest {
       assertThat(last.get().payloads()).isEqualTo(Map.of("a", "old", "b", "new", "c", "old"));
     }
 
+    @Test
+    void sp26_aSuccessorThatHasWaitedForItsNameStartsAfresh() throws Exception {
+      AgentSynchronizer successor = closeLater(register(location, "d"));
+      Process old = startWaiting(expiring, "old", "a", "b");
+      assertThatThrownBy(() -> successor.registry().registerAgent("b", "worker", List.of()))
+          .isInstanceOf(AgentConflictException.class);
+      kill(old);
+      successor.registry().registerAgent("b", "worker", List.of());
+
+      Future<SyncResult> first = arrive(successor, "new", "b", "c", "a");
+
+      assertThat(first.get().payloads()).isEqualTo(ALL_NEW);
+    }
+
+    void deregister(String... agents) {
+      for (String agent : agents) {
+        assertThat(Tool.in(Map.of("AGENT_SYNC_STORE", location)).run("deregister", agent).code())
+            .isZero();
+      }
+    }
+
     /** Starts a process that registers agents, and returns when the first of them has arrived. */
-    private Process startWaiting(String where, String payload, String... agents)
-        throws IOException {
+    Process startWaiting(String where, String payload, String... agents) throws IOException {
       List<String> command = new ArrayList<>(Tool.java(Program.class.getName()));
       command.addAll(List.of(where, payload, String.join(",", agents)));
       Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
@@ -142,7 +194,7 @@ class RestartOnEnginesTest {
       return process;
     }
 
-    private void kill(Process process) throws InterruptedException {
+    void kill(Process process) throws InterruptedException {
       process.destroyForcibly().waitFor();
       awaitDeath(process.pid());
     }
@@ -165,6 +217,7 @@ class RestartOnEnginesTest {
   }
 
   abstract static class OnAServer extends OnAnyEngine {
+    private static final Duration MINUTE = Duration.ofMinutes(1);
     private static final long OWN_PID = ProcessHandle.current().pid();
     private Relay link;
 
@@ -206,6 +259,126 @@ class RestartOnEnginesTest {
       assertThat(other).isNotDone();
     }
 
+    @Test
+    void sp26_aWaiterThatHasReconnectedIsStillPartOfADeadlock() throws Exception {
+      link = closeLater(new Relay(expiring));
+      AgentSynchronizer sync = closeLater(register(link.location(), "a", "b"));
+      SyncOptions blocking = options("old").blocking(true).build();
+      var unused = sync.joinOrCreateSyncPoint("p", "a", Set.of("a", "b"), blocking);
+      unused = sync.joinOrCreateSyncPoint("q", "b", Set.of("a", "b"), blocking);
+      await(() -> sync.listActiveSyncPoints().size() == 2);
+      link.cut();
+      awaitDeath(OWN_PID);
+      link.heal();
+      Tool tool = Tool.in(Map.of("AGENT_SYNC_STORE", location));
+      await(() -> tool.run("registry", "--liveness", "alive", "-o", "plain").lines().size() == 2);
+
+      assertThat(tool.run("diagnose", "p").out()).contains("deadlock: ");
+    }
+
+    @Test
+    void sp26_aRestartedCallerWaitsForTheOldSessionsToExpire() throws Exception {
+      cutOffUnexpired(location.replace("session-timeout=30s", "session-timeout=6s"), MINUTE);
+
+      Future<SyncResult> first = arrive(closeLater(register(location, "b")), "new", "b", "c", "a");
+
+      assertThat(first.get().payloads()).isEqualTo(ALL_NEW);
+    }
+
+    @Test
+    void sp26_aSurvivorsAnswerEndsTheHold() throws Exception {
+      AgentSynchronizer survivor =
+          closeLater(register(closeLater(new Relay(location)).location(), "c"));
+      cutOffUnexpired(location, MINUTE);
+      List<String> log = new CopyOnWriteArrayList<>();
+      closeLater(new LogTap(log::add));
+
+      Future<SyncResult> held = arrive(closeLater(register(location, "b")), "new", "b");
+      var unused = arrive(survivor, "old", "c");
+
+      assertThat(held.get().payloads()).containsEntry("a", "old");
+      assertThat(log).noneMatch(it -> it.contains("still counts"));
+    }
+
+    @Test
+    void sp26_aHoldEndsAfterHalfOfTheTimeout_withAWarningThatClaimsNoDeath() throws Exception {
+      cutOffUnexpired(location, MINUTE);
+      List<String> log = new CopyOnWriteArrayList<>();
+      closeLater(new LogTap(log::add));
+
+      SyncResult result =
+          closeLater(register(location, "b"))
+              .meet("p", "b", TEAM, options("new").timeout(Duration.ofSeconds(3)).build());
+
+      assertThat(result.arrived()).containsExactly("a", "b");
+      assertThat(log)
+          .filteredOn(it -> it.contains("still counts"))
+          .singleElement()
+          .asString()
+          .contains("a arrived at p#1 from a process that has not answered in time");
+    }
+
+    @Test
+    void sp26_aHoldEndsInTimeForTheDeadlineOfAWaiterThatMayBeAlive() throws Exception {
+      cutOffUnexpired(location, Duration.ofSeconds(8));
+      AgentSynchronizer restarted = closeLater(register(location, "b"));
+
+      SyncResult result = restarted.meet("p", "b", TEAM, options("new").build());
+
+      assertThat(result.generation()).isEqualTo(1);
+      assertThat(result.arrived()).containsExactly("a", "b");
+    }
+
+    @Test
+    void sp26_aHeldCallCanBeGivenUp_andTheNextOneIsHeldToo() throws Exception {
+      cutOffUnexpired(location, MINUTE);
+      AgentSynchronizer restarted = closeLater(register(location, "b"));
+
+      for (int call = 0; call < 2; call++) {
+        assertThat(
+                restarted
+                    .joinOrCreateSyncPoint("p", "b", TEAM, options("new").build())
+                    .cancel(false))
+            .isTrue();
+      }
+
+      assertThat(
+              new SyncPointReader(store)
+                  .read(SyncSpaces.syncPoints(Scope.NONE).journal("p"))
+                  .orElseThrow()
+                  .state()
+                  .open()
+                  .orElseThrow()
+                  .left("b"))
+          .isEmpty();
+    }
+
+    @Test
+    void sp26_aHoldDelaysNoOtherCall() throws Exception {
+      cutOffUnexpired(location, MINUTE);
+      AgentSynchronizer restarted = closeLater(register(location, "b"));
+      Future<SyncResult> held =
+          restarted.joinOrCreateSyncPoint("p", "b", TEAM, options("new").build());
+
+      assertThat(restarted.meet("q", "b", Set.of("b")).success()).isTrue();
+      restarted.abortSync("p", "enough");
+
+      assertThat(held).isNotDone();
+    }
+
+    /** Lets a arrive from a process that then looks killed, and frees the names a and b. */
+    private void cutOffUnexpired(String where, Duration timeout) throws Exception {
+      link = closeLater(new Relay(where));
+      AgentSynchronizer old = closeLater(register(link.location(), "a", "b"));
+      var unused =
+          old.joinOrCreateSyncPoint("p", "a", TEAM, options("old").timeout(timeout).build());
+      await(() -> !old.listActiveSyncPoints().isEmpty());
+      link.cut();
+      // Closing takes less time with a connection.
+      closeLater(link::heal);
+      deregister("a", "b");
+    }
+
     /** Cuts off a session with the agents a and b while a is waiting, and returns that wait. */
     private Future<SyncResult> waitUntilExpired() throws Exception {
       link = closeLater(new Relay(expiring));
@@ -230,6 +403,27 @@ class RestartOnEnginesTest {
     }
   }
 
+  /** An agent that is never executed. */
+  private static final class Member extends SynchronizedAgent {
+    Member(String name, AgentSynchronizer sync) {
+      super(name, sync);
+    }
+
+    @Override
+    protected boolean validateConfig() {
+      return true;
+    }
+
+    @Override
+    protected Map<String, Object> run() {
+      return Map.of();
+    }
+  }
+
+  private static SyncOptions.Builder options(String payload) {
+    return SyncOptions.builder().timeout(Duration.ofMinutes(1)).waitForLost().payload(payload);
+  }
+
   private static AgentSynchronizer register(String location, String... agents) {
     AgentSynchronizer sync = AgentSynchronizer.open(location);
     for (String agent : agents) {
@@ -241,8 +435,7 @@ class RestartOnEnginesTest {
   /** Lets agents arrive one after the other, and returns the first one's wait. */
   private static Future<SyncResult> arrive(AgentSynchronizer sync, String payload, String... agents)
       throws InterruptedException {
-    SyncOptions options =
-        SyncOptions.builder().timeout(Duration.ofMinutes(1)).waitForLost().payload(payload).build();
+    SyncOptions options = options(payload).build();
     List<Future<SyncResult>> waits = new ArrayList<>();
     for (String agent : agents) {
       Future<SyncResult> waiting = sync.joinOrCreateSyncPoint("p", agent, TEAM, options);

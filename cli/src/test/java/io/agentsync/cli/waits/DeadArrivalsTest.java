@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What callers are told about the arrival of ann, who was killed while she was waiting. */
 @Timeout(60)
 @Tag("needs-time")
-class OldArrivalsTest {
+class DeadArrivalsTest {
 
   private static final String IF_RESTARTED = "If you restarted the whole team, ";
 

@@ -55,13 +55,13 @@ public final class Barriers {
           : context
               .session()
               .findInMemory(
-                  point, state -> state.open().flatMap(it -> withOldArrivals(declare, it)))
+                  point, state -> state.open().flatMap(it -> withDeadArrivals(declare, it)))
               .orElse(conflict);
     }
   }
 
   /** Returns the conflict with a generation in which dead agents have arrived (SP-26). */
-  private Optional<SpecConflictException> withOldArrivals(
+  private Optional<SpecConflictException> withDeadArrivals(
       DeclareOperation declare, Generation open) {
     SignsOfLifeReader sessions = new SignsOfLifeReader(context.store());
     sessions.prefetch(open.claims().stream().flatMap(it -> it.session().stream()).toList());

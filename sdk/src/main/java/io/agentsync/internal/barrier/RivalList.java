@@ -122,7 +122,7 @@ final class RivalList {
         }
       } else if (open.number() != refusedBy || open.arrivals().isEmpty() || isConfirmed(open)) {
         return;
-      } else if (waits.retrying(() -> finder.hasOnlyOldArrivals(open))) {
+      } else if (waits.retrying(() -> finder.hasOnlyDeadArrivals(open))) {
         waits.retrying(() -> finder.abort(phase, open, "every member with this list has died"));
         return;
       }

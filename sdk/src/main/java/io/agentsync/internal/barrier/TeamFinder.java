@@ -177,13 +177,13 @@ record TeamFinder(ScopeContext context, String agent, List<String> phases, Set<S
    * new team until its deadline.
    */
   private boolean isLeftOver(OpenAttempt open) {
-    return hasOnlyOldArrivals(open)
+    return hasOnlyDeadArrivals(open)
         && open.required().stream()
             .flatMap(member -> running(member).stream())
             .allMatch(it -> it.since().wall().isAfter(open.openedAt()));
   }
 
-  boolean hasOnlyOldArrivals(OpenAttempt open) {
+  boolean hasOnlyDeadArrivals(OpenAttempt open) {
     ArrivalProcesses processes = new SignsOfLifeReader(context.store()).ofArrivals();
     return open.arrivals().stream()
         .allMatch(it -> it.session().filter(processes::isDead).isPresent());

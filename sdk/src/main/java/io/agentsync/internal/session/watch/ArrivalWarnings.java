@@ -75,7 +75,7 @@ public final class ArrivalWarnings {
   }
 
   /** Adds to the cause of a timeout that its deadline may belong to an earlier start. */
-  Optional<RootCause> withOldArrivals(Optional<RootCause> cause, Generation generation) {
+  Optional<RootCause> withDeadArrivals(Optional<RootCause> cause, Generation generation) {
     OldArrivals old = warnedOf.get(generation.nonce());
     return old == null || !old.dead() ? cause : cause.map(it -> it.guessing(old.guess()));
   }

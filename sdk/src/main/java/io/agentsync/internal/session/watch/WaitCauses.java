@@ -256,7 +256,7 @@ public final class WaitCauses {
     Optional<RootCause> found =
         open instanceof Gather gather ? ofGather(gather, deadline) : ofBarrier(open, deadline);
     if (pause.isEmpty()) {
-      return warnings.withOldArrivals(found, open);
+      return warnings.withDeadArrivals(found, open);
     }
     Set<String> own =
         open.claims().stream()
@@ -525,7 +525,7 @@ public final class WaitCauses {
               .or(() -> Optional.of(FailedWaits.ofTimeout(point.id(), scope, state, ended)));
     }
     if (end.outcome() == SyncOutcome.TIMED_OUT) {
-      cause = warnings.withOldArrivals(cause, ended);
+      cause = warnings.withDeadArrivals(cause, ended);
     }
     Optional<Duration> pause =
         call != null && end.outcome() == SyncOutcome.TIMED_OUT

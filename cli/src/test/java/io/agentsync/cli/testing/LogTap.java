@@ -1,4 +1,4 @@
-package io.agentsync.cli.diagnosis;
+package io.agentsync.cli.testing;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -6,11 +6,11 @@ import java.io.PrintStream;
 import java.util.function.Consumer;
 
 /** Passes each message of the library's log to a reader too, until it is closed. */
-final class LogTap implements AutoCloseable {
+public final class LogTap implements AutoCloseable {
 
   private final PrintStream original = System.err;
 
-  LogTap(Consumer<String> reader) {
+  public LogTap(Consumer<String> reader) {
     System.setErr(
         new PrintStream(original, true, UTF_8) {
           @Override
