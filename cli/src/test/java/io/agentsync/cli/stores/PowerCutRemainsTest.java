@@ -6,9 +6,16 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.cli.testing.Tool.Ran;
+import io.agentsync.internal.view.SyncSpaces;
+import io.agentsync.journal.Engines;
+import io.agentsync.journal.Journal;
+import io.agentsync.journal.JournalStore;
+import io.agentsync.model.Durability;
+import io.agentsync.model.text.Scope;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.UserDefinedFileAttributeView;
 import java.time.Duration;
@@ -104,6 +111,41 @@ class PowerCutRemainsTest {
 
     assertThat(run("gather again --agent lead --from a --timeout 20s").code()).isZero();
     assertThat(run("stats --check").code()).isZero();
+  }
+
+  @Test
+  void w02_aHoleAtTheEndDoesNotBecomeDamageWhenAReaderFlushesItsJournal() throws Exception {
+    Path gather = store.resolve("runs/done/jobgathers/g.jsonl");
+    Loss.ZEROS_AT_THE_END.befall(gather);
+
+    flushAndEndTheLine(gather);
+
+    assertThat(run("stats --check").code()).isZero();
+  }
+
+  @Test
+  void w02_aLossAtTheEndIsStillReportedAfterAReaderHasFlushedItsJournal() throws Exception {
+    assumeTrue(hasAttributes(), "this file system has no extended attributes");
+    Path gather = store.resolve("runs/done/jobgathers/g.jsonl");
+    flushAndEndTheLine(gather);
+    byte[] bytes = Files.readAllBytes(gather);
+    Arrays.fill(bytes, bytes.length - 20, bytes.length, (byte) 0);
+    Files.write(gather, bytes);
+
+    flushAndEndTheLine(gather);
+
+    assertThat(run("stats --check").code()).isEqualTo(4);
+  }
+
+  /** Reads and flushes the gather, and then writes the line feed with which any append begins. */
+  private void flushAndEndTheLine(Path gather) throws IOException {
+    try (JournalStore engine = Engines.open(store.toString(), Durability.POWER);
+        Journal journal =
+            engine.open(SyncSpaces.gathers(Scope.ofJob("done")).journal("g")).orElseThrow()) {
+      journal.read();
+      journal.sync();
+    }
+    Files.writeString(gather, "\n", StandardOpenOption.APPEND);
   }
 
   @ParameterizedTest

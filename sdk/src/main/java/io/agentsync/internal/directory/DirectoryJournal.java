@@ -305,7 +305,13 @@ final class DirectoryJournal implements Journal {
       entrySynced = true;
     }
     // A hole stays in the file, and must not count as a loss once the journal is used again.
-    FlushMark.set(path, Math.min(position, firstHole));
+    FlushMark.set(path, Math.min(endOfRecords(), firstHole));
+  }
+
+  /** An unfinished line may be a hole too. Below the mark, it is a loss, which has to stay one. */
+  private long endOfRecords() {
+    long line = splitter.tailStart;
+    return line < position && line >= FlushMark.of(path) ? line : position;
   }
 
   private void syncContent() {
