@@ -14,12 +14,6 @@ final class StderrTail {
 
   private static final int END_OF_ENDLESS_LINE = 200;
 
-  /** Colors and cursor movements, titles and links, and character sets, as in ECMA-48. */
-  private static final Pattern ESCAPES =
-      Pattern.compile("\\e(?:\\[[0-?]*+[ -/]*+[@-~]|\\][^\\a\\e\\n]*+\\a?|[ -/]*+[0-~])");
-
-  private static final Pattern CONTROLS = Pattern.compile("[\\p{Cc}&&[^\\t]]++");
-
   /** These may quote an error, interrupt a stack trace, or push the real error out of sight. */
   private static final Pattern CONFIRMATIONS =
       Pattern.compile(Pattern.quote(StoredOutput.CONFIRMATION) + "[^\\n]*+\\n?");
@@ -47,19 +41,9 @@ final class StderrTail {
    * progress bar.
    */
   String text() {
-    StringBuilder text = new StringBuilder();
-    String raw = ESCAPES.matcher(CONFIRMATIONS.matcher(decode()).replaceAll("")).replaceAll("");
-    int start = 0;
-    while (start < raw.length()) {
-      int newline = raw.indexOf('\n', start);
-      int end = newline < 0 ? raw.length() : newline;
-      String line = raw.substring(start, end).stripTrailing();
-      text.append(CONTROLS.matcher(line.substring(line.lastIndexOf('\r') + 1)).replaceAll(""))
-          .append('\n');
-      start = end + 1;
-    }
+    String text = Redraws.lastState(CONFIRMATIONS.matcher(decode()).replaceAll(""));
     // A secret can be recognized only while it is whole, so this comes before any further cut.
-    return Secrets.mask(text.toString().stripTrailing());
+    return Secrets.mask(text.stripTrailing());
   }
 
   private synchronized String decode() {
@@ -68,7 +52,8 @@ final class StderrTail {
     }
     int at = (int) (total % SIZE);
     byte[] bytes = ByteBuffer.allocate(SIZE).put(ring, at, SIZE - at).put(ring, 0, at).array();
-    return withoutPartialLine(new String(bytes, StandardCharsets.UTF_8).stripTrailing());
+    return withoutPartialLine(
+        Redraws.withReturns(new String(bytes, StandardCharsets.UTF_8)).stripTrailing());
   }
 
   /** The first line may begin in the middle of a secret. */
@@ -78,7 +63,7 @@ final class StderrTail {
         return text.substring(i + 1);
       }
     }
-    String masked = Secrets.mask(ESCAPES.matcher(text).replaceAll(""));
+    String masked = Secrets.mask(Redraws.ESCAPES.matcher(text).replaceAll(""));
     return masked.length() < SIZE / 8
         ? ""
         : "..."

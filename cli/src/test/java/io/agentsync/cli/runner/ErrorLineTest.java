@@ -13,6 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ErrorLineTest {
 
@@ -49,6 +50,41 @@ class ErrorLineTest {
             + "  error: 'x',\n".repeat(5_000)
             + "}";
     assertThat(ErrorLine.of(tail(stderr), 1)).contains("Error: 429");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "\r",
+        "<G",
+        "<0G",
+        "<1G",
+        "<2K",
+        "<1000D",
+        "<u",
+        "\0338",
+        "<2D",
+        "\b\b",
+        "\n<A",
+        "\n<1F",
+        "\nmore\n<2A"
+      })
+  void aSpinnerLeavesOnlyItsLastState(String back) {
+    String frames = ("o " + back + "O " + back).repeat(150).replace("<", "\033[");
+
+    assertThat(tail("loading\n" + frames + "Error: no memory\n"))
+        .isEqualTo("loading\nError: no memory");
+  }
+
+  @Test
+  void aSpinnerThatFillsTheBufferLeavesOnlyItsLastState() {
+    assertThat(tail("\033[1Go".repeat(StderrTail.SIZE) + "\033[1GError: no memory\n"))
+        .isEqualTo("Error: no memory");
+  }
+
+  @Test
+  void aLineThatIsOnlyErasedIsKept() {
+    assertThat(tail("Error: no memory\033[2K\n\033[1A")).isEqualTo("Error: no memory");
   }
 
   @Test
