@@ -173,6 +173,16 @@ class FailedCallTest {
   }
 
   @Test
+  void aRerunClearsTheException_evenIfTheAgentThatThrewArrivesFirst() {
+    run("arrive p --agent cy --with ann,bob --timeout 1h");
+    bobThrowsWhileAnnWaits(TRIO);
+
+    var unused = sync.joinOrCreateSyncPoint("p", "bob", TRIO);
+
+    assertThat(run("diagnose p").out()).contains("ann").doesNotContain("no quota");
+  }
+
+  @Test
   void aGenerationThatLaterCompletesIsASuccess() {
     run("arrive p --agent cy --with ann,bob --timeout 1h");
     bobThrowsWhileAnnWaits(TRIO);

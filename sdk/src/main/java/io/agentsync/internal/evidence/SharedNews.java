@@ -3,6 +3,7 @@ package io.agentsync.internal.evidence;
 import io.agentsync.internal.view.RecentlyUsed;
 import io.agentsync.model.Cause;
 import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.SameReason;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -44,7 +45,7 @@ public final class SharedNews {
   public boolean claimCause(String syncId, String occasion, Explanation found, Instant now) {
     Cause cause = found.cause();
     List<?> event =
-        List.of(occasion, found.scope(), cause.kind(), cause.severity(), cause.agents());
+        List.of(occasion, found.scope(), SameReason.of(found), cause.severity(), cause.agents());
     return cause.agents().isEmpty() || claim(syncId, event, now);
   }
 }

@@ -464,7 +464,9 @@ public final class WaitCauses {
     Explanation found = explained.explanation();
     SyncOutcome outcome = result.outcome();
     Optional<String> opening = state.generation(result.generation()).map(Generation::nonce);
-    List<?> end = List.of(point, result.generation(), opening, outcome, found.cause().kind());
+    Set<String> refusedList = outcome == SyncOutcome.MISMATCH ? call.expected() : Set.of();
+    List<?> end =
+        List.of(point, result.generation(), opening, outcome, found.cause().kind(), refusedList);
     boolean onlyHere =
         result.success() || outcome == SyncOutcome.MISMATCH || outcome == SyncOutcome.ABORTED;
     SharedNews shared = listeners.news();
