@@ -246,6 +246,8 @@ class BoundedStoreTest {
     JournalName point = POINTS.journal("p");
     completeAsAnotherProcess(1);
     service.cleanup(CleanupOptions.COMPLETED);
+    // After a late notification, it would rightly remove the next journal as stale.
+    service.close();
     try (Journal journal = store.store.create(point)) {
       journal.append(List.of(SyncPointJournals.KIND.encode(SyncPointJournals.KIND.firstHead())));
     }

@@ -144,6 +144,7 @@ final class Site implements AutoCloseable {
       case "quits" -> quit(name);
       case "receives" -> agent(name).receive(argument);
       case "announces" -> agent(name).announce(Durations.parse(argument).orElseThrow());
+      case "reports" -> agent(name).report(argument);
       case "progresses" -> progressing.add(name);
       case "asks" -> ask(name);
       case "deadlocks" -> deadlock(name);

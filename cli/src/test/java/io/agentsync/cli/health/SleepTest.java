@@ -106,7 +106,7 @@ class SleepTest {
     play("indexer starts; indexer announces 5m");
     time.sleep(NIGHT);
     for (int i = 0; i < 5; i++) {
-      site.agent("indexer").report("step " + i);
+      play("indexer reports step" + i);
     }
 
     assertThat(run("registry -o json").json().findValue("longestEarlierStepSeconds").asDouble(-1))

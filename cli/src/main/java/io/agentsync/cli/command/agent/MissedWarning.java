@@ -71,7 +71,8 @@ final class MissedWarning implements AutoCloseable {
 
   private void checkDuringLongWait() {
     try {
-      if (!done.await(LONG_WAIT_MILLIS, TimeUnit.MILLISECONDS)) {
+      // A slow start or a hold (SP-26) can delay the arrival beyond the first check.
+      for (long pause = LONG_WAIT_MILLIS; !done.await(pause, TimeUnit.MILLISECONDS); pause *= 2) {
         print(missedBefore(0));
       }
     } catch (InterruptedException e) {
