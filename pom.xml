@@ -353,7 +353,10 @@
               Most tests finish before the C2 compiler would pay off. On two cores, futures would not use the common pool, but a new
               thread for each task, which hides that a task blocks.
             -->
-            <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Djava.awt.headless=true -Djava.util.concurrent.ForkJoinPool.common.parallelism=3 ${argLine}</argLine>
+            <argLine>
+              -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Djava.awt.headless=true -Djava.util.concurrent.ForkJoinPool.common.parallelism=3
+              -Dagentsync.torture=${agentsync.torture} -Dagentsync.seed=${agentsync.seed} ${argLine}
+            </argLine>
             <trimStackTrace>false</trimStackTrace>
             <useModulePath>false</useModulePath>
             <!-- The tests must not use the developer's stores, caches or settings. TestHomeTest checks this. -->
@@ -390,8 +393,6 @@
               <user.home>${test.home}</user.home>
               <!-- Only for Maven, Git and npm, when they fetch something that a test needs. -->
               <agentsync.developerHome>${user.home}</agentsync.developerHome>
-              <agentsync.torture>${agentsync.torture}</agentsync.torture>
-              <agentsync.seed>${agentsync.seed}</agentsync.seed>
             </systemPropertyVariables>
           </configuration>
         </plugin>

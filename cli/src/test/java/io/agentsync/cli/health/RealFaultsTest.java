@@ -102,7 +102,7 @@ class RealFaultsTest {
   @CsvSource({"DATABASE %s, 2", "ROLE CURRENT_USER IN DATABASE %s, 0"})
   void aDatabaseThatIsReadOnlyIsCritical_unlessThatIsOnlyTheCheckersRole(String target, int code)
       throws Exception {
-    LocalPostgres.run(
+    LocalPostgres.runOnOwnServer(
         location -> {
           Tool tool = Tool.in(Map.of("AGENT_SYNC_STORE", location));
           assertThat(tool.run("arrive", "p", "--agent", "a", "--with", "a").code()).isZero();

@@ -79,7 +79,7 @@ class DatabaseUrlToolTest {
 
   @Test
   void everySubcommandLogsIn_andNeitherShowsNorStoresThePassword() throws Exception {
-    LocalPostgres.run(
+    LocalPostgres.runOnOwnServer(
         location -> {
           String url = requirePassword(location);
           Tool tool = tool(url);

@@ -35,7 +35,6 @@ import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -87,23 +86,18 @@ class RestartOnEnginesTest {
 
   @Nested
   class OnPostgres extends OnAServer {
-    private static LocalPostgres server;
+    private static String database;
 
     @BeforeAll
-    static void startServer() throws Exception {
-      server = new LocalPostgres();
-    }
-
-    @AfterAll
-    static void stopServer() throws InterruptedException {
-      server.stop();
+    static void createDatabase() throws Exception {
+      database = LocalPostgres.newDatabase();
     }
 
     @Override
     String newLocation(Duration sessionTimeout) {
       String schema = "s" + UUID.randomUUID().toString().replace("-", "");
       return "%s?schema=%s&session-timeout=%ds"
-          .formatted(server.location(), schema, sessionTimeout.toSeconds());
+          .formatted(database, schema, sessionTimeout.toSeconds());
     }
   }
 

@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -26,12 +29,26 @@ public final class ReleasedBuild {
    * @param scratch an empty directory for the build. It should be outside the checkout, where tests
    *     that search the sources cannot find a second copy of them.
    */
-  public static Path jar(String commit, Path scratch) throws IOException, InterruptedException {
+  public static synchronized Path jar(String commit, Path scratch)
+      throws IOException, InterruptedException {
     Path jar = CACHE.resolve(commit).resolve(JAR);
     if (Files.exists(jar)) {
       return jar;
     }
     Installed.assumeInstalled("git", "tar", "mvn");
+    Path lock = Files.createDirectories(CACHE).resolve(commit + ".lock");
+    // The tests run in two JVMs, and the second one waits for the build of the first.
+    try (FileChannel channel =
+            FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        FileLock unused = channel.lock()) {
+      if (!Files.exists(jar)) {
+        build(commit, scratch);
+      }
+    }
+    return jar;
+  }
+
+  private static void build(String commit, Path scratch) throws IOException, InterruptedException {
     Path log = scratch.resolve("build.log");
     assumeTrue(
         run(Page.ROOT, log, List.of("git", "cat-file", "-e", commit + "^{commit}")) == 0,
@@ -51,7 +68,6 @@ public final class ReleasedBuild {
           source.resolve("cli/target").resolve(name), copy, StandardCopyOption.REPLACE_EXISTING);
       Files.move(copy, cache.resolve(name), StandardCopyOption.ATOMIC_MOVE);
     }
-    return jar;
   }
 
   private static List<String> maven() {
