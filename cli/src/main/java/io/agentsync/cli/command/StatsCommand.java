@@ -244,6 +244,7 @@ final class StatsCommand extends Subcommand<Object> {
               ? NagiosLine.of(
                   verdict(synchronizer, reports, diagnosis).problems(),
                   diagnosis.explanations(),
+                  missingStore(synchronizer, diagnosis),
                   call.now())
               : NagiosLine.unknown(diagnosis.problems().get(0).path() + " cannot be read");
     } catch (AgentSyncException | CommandException e) {
@@ -251,6 +252,12 @@ final class StatsCommand extends Subcommand<Object> {
     }
     call.answers().write(TextEscaper.message(line.text()) + "\n");
     return line.code();
+  }
+
+  private Optional<String> missingStore(AgentSynchronizer synchronizer, Diagnoses found) {
+    return EmptyReport.isEmpty(found) && !synchronizer.registry().storeExists()
+        ? Optional.of(synchronizer.location())
+        : Optional.empty();
   }
 
   /** Reads the roles of the agents that the statistics name. */

@@ -31,16 +31,20 @@ public record EmptyReport(Invocation call, AgentSynchronizer synchronizer) {
 
   /** Fails in that case, unless a script has written journals there by hand, without a store. */
   public void requireStore(Diagnoses found) {
-    if (found.points().isEmpty()
-        && found.problems().isEmpty()
-        && found.roster().agents().isEmpty()
-        && found.roster().problems().isEmpty()) {
+    if (isEmpty(found)) {
       noStore()
           .ifPresent(
               it -> {
                 throw new CommandException(ExitCode.STORE, it);
               });
     }
+  }
+
+  public static boolean isEmpty(Diagnoses found) {
+    return found.points().isEmpty()
+        && found.problems().isEmpty()
+        && found.roster().agents().isEmpty()
+        && found.roster().problems().isEmpty();
   }
 
   public CharSequence noSyncPoints() {

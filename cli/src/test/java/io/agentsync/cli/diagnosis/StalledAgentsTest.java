@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The story and the registry describe a stalled agent in the words of the diagnosis. */
 class StalledAgentsTest {
@@ -96,6 +97,15 @@ class StalledAgentsTest {
     run("arrive p --agent lead --with w --timeout 1s --run one");
     time.advance(Duration.ofSeconds(2));
     run("wait p --run one");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"diagnose", "diagnose p"})
+  void theVerdictSaysThatAnAgentWhichMissedItsDeadlineIsStillRunning(String command) {
+    block(ProcessEvidence.Wait.NETWORK);
+    missTheDeadline();
+
+    assertThat(run(command + " --run one")).contains("(w is still running)");
   }
 
   @ParameterizedTest

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -35,6 +36,16 @@ class CurrentHealthTest {
   @AfterEach
   void stop() {
     service.close();
+  }
+
+  @Test
+  void nagiosSaysWhereItHasFoundNoStore() {
+    Path state = directory.resolve("elsewhere");
+
+    Tool.Ran ran = Tool.in(Map.of("XDG_STATE_HOME", state.toString())).run("stats", "-o", "nagios");
+
+    assertThat(ran.code()).isZero();
+    assertThat(ran.out()).startsWith("AGENT-SYNC OK: no store at " + state);
   }
 
   private String mail() {

@@ -44,6 +44,7 @@ class StatsTest {
         .containsPattern("GENERATIONS +READY +SYNCING +COMPLETED +ERROR +SUCCESS\n")
         .containsPattern("\n4 +1 +0 +2 +1 +66\\.67%\n")
         .containsPattern("Wait time: median \\S+, p95 \\S+, max \\S+\n")
+        .containsPattern("Period: since the oldest recorded wait, \\S+ ago\n")
         .containsPattern("LAST TO ARRIVE +TIMES +TOTAL WAIT\nb +2 +\\S+\n")
         .contains(
             "1 registered agent: 1 ALIVE\nLast reported status: 1 ACTIVE\nCapabilities: review (1)\n")

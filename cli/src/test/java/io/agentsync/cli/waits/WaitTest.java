@@ -6,6 +6,8 @@ import io.agentsync.cli.testing.TestStore;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.cli.testing.Tool.Ran;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -44,6 +46,16 @@ class WaitTest {
     // The duration of this call says nothing about the generation.
     assertThat(bad.err()).startsWith("sync-diag: q timed out; missing: b\n");
     assertThat(bad.lines().get(1)).endsWith("TIMED_OUT");
+  }
+
+  @Test
+  void waitSaysHowOldAKnownOutcomeIs_unlessItsGenerationWasNamed() throws Exception {
+    points.completed("p");
+    Tool later = tool.at(Instant.now().plus(Duration.ofDays(7)).plusSeconds(1));
+
+    assertThat(later.run("wait", "p").err())
+        .contains("p#1 ended 7d ago, before this call", "wait 'p#2'");
+    assertThat(later.run("wait", "p#1").err()).isEmpty();
   }
 
   @Test

@@ -24,6 +24,7 @@ import java.util.TreeMap;
 /**
  * What one generation contributes to the {@link Statistics}.
  *
+ * @param began the first arrival, or else the end
  * @param waited the time from the first arrival to the end
  * @param openSince the first arrival, if agents are still waiting
  * @param partial whether it is a gather that has met only its minimum
@@ -34,6 +35,7 @@ public record CountedGeneration(
     Standing standing,
     SyncState state,
     Optional<SyncOutcome> outcome,
+    Optional<Instant> began,
     Optional<Duration> waited,
     Optional<Instant> openSince,
     Optional<Straggler> straggler,
@@ -63,6 +65,7 @@ public record CountedGeneration(
         standing,
         generation.state(),
         end.map(End::outcome),
+        began.or(() -> end.map(End::at)).map(Moment::wall),
         end.flatMap(it -> began.map(first -> first.elapsedUntil(it.at()))),
         // A gather stays open after its leads have gone, but then no one is waiting.
         began.filter(any -> end.isEmpty() && !generation.claims().isEmpty()).map(Moment::wall),

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Counts how generations ended, how long they took, and which agents arrived last. Generations may
@@ -52,6 +53,7 @@ public final class Statistics {
   private final Map<ScopedName, WaitHistory.Count> byWait = new HashMap<>();
   private final List<StageRun> runs = new ArrayList<>();
   private long partial;
+  private Optional<Instant> since = Optional.empty();
 
   /** Adds a generation. One that was called off counts only in {@link #with}. */
   public void add(ScopedName wait, CountedGeneration generation) {
@@ -73,6 +75,8 @@ public final class Statistics {
       partial += generation.partial() ? 1 : 0;
       byState.merge(generation.state(), 1L, Long::sum);
       generation.outcome().ifPresent(it -> byOutcome.merge(it, 1L, Long::sum));
+      since =
+          Stream.concat(since.stream(), generation.began().stream()).min(Comparator.naturalOrder());
       generation.waited().ifPresent(waits::add);
       generation.openSince().ifPresent(openSince::add);
       generation
@@ -92,6 +96,11 @@ public final class Statistics {
   /** Returns the number of generations with a standing. */
   public long with(Standing standing) {
     return byStanding.getOrDefault(standing, 0L);
+  }
+
+  /** Returns when the oldest generation that counts has begun. */
+  public Optional<Instant> since() {
+    return since;
   }
 
   /** Returns the number of gathers that have only met their minimum. */

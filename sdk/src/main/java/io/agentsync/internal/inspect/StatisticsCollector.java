@@ -95,6 +95,7 @@ public final class StatisticsCollector {
     return new WaitHistory(
         statistics.result(
             health, problems, failed.stream().map(WaitHistory.Failed::generation).toList()),
+        statistics.since(),
         statistics.with(Standing.CANCELED),
         statistics.with(Standing.ABANDONED),
         statistics.partial(),

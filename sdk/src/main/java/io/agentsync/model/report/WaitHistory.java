@@ -7,6 +7,7 @@ import io.agentsync.model.SyncStatistics;
 import io.agentsync.model.report.WaitStatus.Standing;
 import io.agentsync.model.text.Scope;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,6 +17,7 @@ import java.util.Set;
  * The generations of a store, a run or a job, including archived ones.
  *
  * @param statistics the numbers, which leave out canceled and abandoned generations
+ * @param since when the oldest generation in the statistics began
  * @param partial the completed gathers that have only met their minimum
  * @param byWait the generations of each sync point, including those that the timeline omits
  * @param failures the failures in the statistics, with their scopes
@@ -23,6 +25,7 @@ import java.util.Set;
  */
 public record WaitHistory(
     SyncStatistics statistics,
+    Optional<Instant> since,
     long canceled,
     long abandoned,
     long partial,

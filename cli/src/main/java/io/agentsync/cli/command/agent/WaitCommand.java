@@ -7,10 +7,12 @@ import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.GenerationId;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.Subcommand;
+import io.agentsync.cli.invocation.SuggestedCommand;
 import io.agentsync.cli.live.ReceiptReader;
 import io.agentsync.cli.render.JobAdvice;
 import io.agentsync.cli.render.agent.GatherReport;
 import io.agentsync.cli.render.agent.SyncReport;
+import io.agentsync.cli.text.TimeText;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Gathered;
 import io.agentsync.model.ReadOnlyStoreException;
@@ -43,6 +45,8 @@ import picocli.CommandLine.Parameters;
     description = "Wait for the outcome of a sync point or gather without arriving.",
     footer =
         """
+        If the latest generation has already ended, its outcome is returned immediately. To wait for
+        the next one, give its number, as in ID#2.
         Exits with 0 if the outcome is COMPLETED, PARTIAL or FORCED, and with 1 for any other outcome.
         Exits with 6 if the generation is still open when the timeout expires; you can then wait
         again. Interrupting the command does not affect the agents.
@@ -121,16 +125,39 @@ public final class WaitCommand extends Subcommand<ExitCode> {
       }
       Duration waited = maxWait.minus(rest.get());
       if (result.isPresent()) {
-        return print(
-            synchronizer,
-            reads,
-            SyncReport.of(synchronizer.location(), call.scope(), Optional.empty(), result.get()),
-            Optional.empty());
+        ExitCode code =
+            print(
+                synchronizer,
+                reads,
+                SyncReport.of(
+                    synchronizer.location(), call.scope(), Optional.empty(), result.get()),
+                Optional.empty());
+        noteIfOld(first, maxWait.minus(rest.get()));
+        return code;
       }
       if (waited.compareTo(maxWait) < 0) {
         throw interrupted(id);
       }
       return reportOpen(synchronizer, reads, first, waited);
+    }
+  }
+
+  /** Says if the outcome is from before this call, although the user may expect a new one. */
+  private void noteIfOld(SyncStatus first, Duration waited) {
+    Instant now = call.now();
+    Instant ended = first.endedAt().orElse(now);
+    if (!id.named() && gather.isEmpty() && ended.isBefore(now.minus(waited))) {
+      call.messages()
+          .printNote(
+              Text.format(
+                  "sync-diag: %s ended %s, before this call. To wait for the next generation: %s",
+                  new GenerationId(id.syncId(), first.generation()),
+                  TimeText.ago(ended, now),
+                  call.command(
+                      call.scope(),
+                      "wait",
+                      SuggestedCommand.shown(
+                          new GenerationId(id.syncId(), first.generation() + 1).toString()))));
     }
   }
 

@@ -101,7 +101,7 @@ public record DiagnosesReport(
     ShortScopes scopes = ShortScopes.of(points, style);
     boolean manyRuns = new BusyStore(points).hasManyRuns();
     List<Explanation> sorted = sections.sorted();
-    Optional<Text> running = new StillRunning(diagnoses, progress).remark(sorted);
+    Optional<Text> running = StillRunningRemark.of(sorted, diagnoses, progress);
     lines.addAll(
         quiet.isEmpty() && running.isEmpty() ? sections.allClear() : quiet.lines(most > 1, style));
     int full = Math.min(most, sorted.size());

@@ -15,6 +15,7 @@ import io.agentsync.model.SyncDiagnosis;
 import io.agentsync.model.report.Health;
 import io.agentsync.model.report.UnwritableStore;
 import io.agentsync.model.report.WaitDiagnosis;
+import io.agentsync.model.text.Text;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,7 +64,11 @@ public record DiagnosisReport(
     if (health.isPresent()) {
       verdict = verdict.counting(health.get());
     }
-    lines.addAll(style.wrap(style.paint(verdict.tone(), verdict.sentence())));
+    Text remark =
+        StillRunningRemark.of(diagnosis.explanations(), List.of(diagnosis), progress)
+            .orElse(Text.EMPTY);
+    lines.addAll(
+        style.wrap(style.paint(verdict.tone(), verdict.sentence() + style.names().show(remark))));
     return lines;
   }
 

@@ -67,6 +67,13 @@ record GenerationNumbers(WaitHistory history, SyncStatistics numbers, Map<String
                                 TimeText.exact(waits.median()),
                                 TimeText.exact(waits.p95()),
                                 TimeText.exact(waits.longest())))));
+    history
+        .since()
+        .ifPresent(
+            since ->
+                lines.add(
+                    style.plain(
+                        "Period: since the oldest recorded wait, " + TimeText.ago(since, now))));
     waitingSince.ifPresent(
         since -> lines.add(style.plain("Longest current wait: " + TimeText.since(since, now))));
     AgentLabels labels = AgentLabels.of(history, roles);

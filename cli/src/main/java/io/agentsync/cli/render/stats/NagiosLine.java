@@ -8,6 +8,7 @@ import io.agentsync.model.report.ScopedName;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -21,9 +22,16 @@ public record NagiosLine(int code, String text) {
 
   private static final List<String> STATES = List.of("OK", "WARNING", "CRITICAL", "UNKNOWN");
 
-  /** Returns the result for a store that could be read. */
+  /**
+   * Returns the result for a store that could be read.
+   *
+   * @param missing the location, if no store has been created there
+   */
   public static NagiosLine of(
-      List<HealthProblem> unhealthy, List<Explanation> causes, Instant now) {
+      List<HealthProblem> unhealthy,
+      List<Explanation> causes,
+      Optional<String> missing,
+      Instant now) {
     boolean critical = unhealthy.stream().anyMatch(each -> each.severity() == Severity.ERROR);
     int code = unhealthy.isEmpty() ? 0 : critical ? 2 : 1;
     String worst =
@@ -31,6 +39,7 @@ public record NagiosLine(int code, String text) {
             .filter(each -> !critical || each.severity() == Severity.ERROR)
             .findFirst()
             .map(each -> HealthRow.of(each, now).sentence())
+            .or(() -> missing.map("no store at %s, so nothing was checked"::formatted))
             .orElse("no problems found");
     String more = unhealthy.size() > 1 ? " (and %d more)".formatted(unhealthy.size() - 1) : "";
     return line(
