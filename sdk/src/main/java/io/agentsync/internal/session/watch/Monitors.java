@@ -52,8 +52,12 @@ public final class Monitors {
         listeners,
         pointsInUse,
         worker -> lives.isOwnWorker(worker, point),
-        agent -> lives.executesTogether(agent, point),
         spareNanos);
+  }
+
+  public ResultCauses resultsAt(JournalName point, WaitCauses causes) {
+    return new ResultCauses(
+        context, point, causes, listeners, agent -> lives.executesTogether(agent, point));
   }
 
   public GenerationMonitor monitorAt(

@@ -1,51 +1,25 @@
 package io.agentsync.internal.session.watch;
 
-import io.agentsync.internal.diagnosis.Desertions;
-import io.agentsync.internal.diagnosis.FailedWaits;
-import io.agentsync.internal.diagnosis.FailedWaits.Failure;
 import io.agentsync.internal.diagnosis.GatherOutcomes;
-import io.agentsync.internal.diagnosis.reason.EarlierWait.RunReused;
 import io.agentsync.internal.diagnosis.reason.RootCause;
-import io.agentsync.internal.diagnosis.reason.RunningAgent.Unexamined;
-import io.agentsync.internal.diagnosis.reason.Style;
 import io.agentsync.internal.diagnosis.rules.Interruptions;
-import io.agentsync.internal.diagnosis.rules.JournalCauses;
-import io.agentsync.internal.diagnosis.text.OldArrivals;
-import io.agentsync.internal.evidence.SharedNews;
 import io.agentsync.internal.evidence.WaitExplainer;
 import io.agentsync.internal.evidence.WaitExplainer.Answer;
 import io.agentsync.internal.evidence.WaitExplainer.Wait;
 import io.agentsync.internal.evidence.WorkerEvidence;
-import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.session.context.SessionContext;
-import io.agentsync.internal.syncpoint.Barrier;
-import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.FanOutStages;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.Generation;
-import io.agentsync.internal.syncpoint.GivenUpWaits;
-import io.agentsync.internal.syncpoint.JoinRequest;
-import io.agentsync.internal.syncpoint.PhaseAttempt;
-import io.agentsync.internal.syncpoint.RefusedArrival;
-import io.agentsync.internal.syncpoint.Replays;
-import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
-import io.agentsync.internal.syncpoint.WithdrawalReason.GaveUp;
 import io.agentsync.internal.thread.Threads;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
-import io.agentsync.model.AgentSyncException;
-import io.agentsync.model.Cause;
-import io.agentsync.model.CauseKind;
 import io.agentsync.model.Moment;
-import io.agentsync.model.SyncOutcome;
-import io.agentsync.model.SyncResult;
 import io.agentsync.model.report.Audience;
-import io.agentsync.model.report.Desertion;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.ShownNames;
-import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.Text;
 import java.time.Duration;
 import java.time.Instant;
@@ -59,7 +33,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -72,13 +45,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Reports why this process's agents are waiting at one sync point (SP-21).
  *
- * <ol>
- *   <li>While they wait, it asks {@link WaitExplainer} every few seconds and logs each new cause.
- *   <li>It asks once more just before the deadline, so that finding the cause does not delay the
- *       timeout.
- *   <li>It attaches the cause to the agents' results. For a caller that gives up, that is the cause
- *       from the {@link LastLook}.
- * </ol>
+ * <p>While they wait, it asks {@link WaitExplainer} every few seconds and logs each new cause. It
+ * asks once more just before the deadline, so that finding the cause does not delay the timeout.
  *
  * <p>This class is not thread-safe.
  */
@@ -125,7 +93,7 @@ public final class WaitCauses {
   private final CauseListeners listeners;
   private final IntSupplier pointsInUse;
   private final Predicate<String> isOwnWorker;
-  private final Predicate<String> executesTogether;
+
   private final LongSupplier spareNanos;
   private @Nullable ToldCauses log;
   private String nonce = "";
@@ -147,7 +115,6 @@ public final class WaitCauses {
       CauseListeners listeners,
       IntSupplier pointsInUse,
       Predicate<String> isOwnWorker,
-      Predicate<String> executesTogether,
       LongSupplier spareNanos) {
     this.context = context;
     this.point = SyncSpaces.syncPoint(point);
@@ -156,7 +123,7 @@ public final class WaitCauses {
     this.listeners = listeners;
     this.pointsInUse = pointsInUse;
     this.isOwnWorker = isOwnWorker;
-    this.executesTogether = executesTogether;
+
     this.spareNanos = spareNanos;
     this.lastLook = new LastLook(this.point);
     this.warnings = new ArrivalWarnings(this.point, restarts, listeners, this::audience);
@@ -245,7 +212,7 @@ public final class WaitCauses {
     listeners.at(point).forEach(each -> each.accept(causes, gather));
   }
 
-  private Audience audience() {
+  Audience audience() {
     return new Audience(
         Optional.of(store.location()), Optional.ofNullable(listeners.storeDescription()), false);
   }
@@ -310,7 +277,7 @@ public final class WaitCauses {
   }
 
   /** Returns the pause of this process that included a deadline. */
-  private Optional<Duration> pauseAt(Instant deadline) {
+  Optional<Duration> pauseAt(Instant deadline) {
     long nanos = context.ticker().nanos();
     long ago = Duration.between(deadline, context.time().now().wall()).toMillis();
     return context.pauses().at(nanos - TimeUnit.MILLISECONDS.toNanos(ago));
@@ -385,165 +352,5 @@ public final class WaitCauses {
         .filter(Objects::nonNull)
         .filter(answer -> answer.about().nonce().equals(wait.nonce()))
         .filter(answer -> answer.at().wallAfter(FRESH).isAfter(end));
-  }
-
-  /**
-   * Returns a result with its cause, if it has one, and logs that for an agent.
-   *
-   * @param call the call of the agent; null for an observer
-   */
-  public SyncResult explain(
-      SyncResult result, @Nullable JoinRequest call, SyncPoint state, Moment now) {
-    if (call != null && result.outcome().ofGeneration()) {
-      warnings.warnOfOldArrivals(call, state, result.generation());
-    }
-    Generation generation = state.generation(result.generation()).orElse(null);
-    if (generation != null && !generation.open()) {
-      lastLook.ended(generation);
-    }
-    if (result.outcome() == SyncOutcome.WITHDRAWN) {
-      return call != null && generation instanceof Barrier left
-          ? withdrawn(result, call, left, now)
-          : result;
-    }
-    if (result.outcome() == SyncOutcome.COMPLETED
-        && !result.late()
-        && generation != null
-        && !generation.hasRepeatedArrivals()) {
-      return result;
-    }
-    Explained explained = causeOf(result, call, state, now).orElse(null);
-    if (explained == null) {
-      return result;
-    }
-    Explanation found = explained.explanation();
-    Cause cause = found.cause();
-    boolean replay = cause.kind() == CauseKind.RUN_USED_AGAIN;
-    // A member logs the attempts that it repeats.
-    boolean repeated =
-        call != null
-            && call.membership().isPresent()
-            && PhaseAttempt.isRepeatedAfter(result.outcome());
-    if (call != null
-        && cause.urgent()
-        && !(replay && warnings.isReplayKnown())
-        && !repeated
-        && !listeners.isMuted(point)
-        && claimEnd(call, result, state, explained, now.wall())) {
-      if (replay) {
-        warnings.noteLoggedReplay();
-      }
-      LOG.warn(
-          "{} wait at {} ended with {}: {}",
-          context.names().whose(AgentJournals.at(point, call.agent())),
-          SyncSpaces.scopeOf(point.space()).inLog(point.id() + "#" + result.generation()),
-          result.outcome(),
-          ShownNames.of(found.scope(), Optional.empty()).show(Text.join(" ", found.summary())));
-    }
-    return result.withCause(cause);
-  }
-
-  /** Tells a caller that has given up what it was waiting for. That is no reason for a warning. */
-  private SyncResult withdrawn(SyncResult result, JoinRequest call, Barrier left, Moment now) {
-    if (left.givenUp().filter(it -> it.waited().containsKey(call.agent())).isEmpty()) {
-      return result;
-    }
-    Optional<GaveUp> cause =
-        left.givenUp()
-            .flatMap(GivenUpWaits::cause)
-            .or(() -> lastLook.known(left, now, Duration.ZERO));
-    Desertion wait =
-        Desertions.soFar(point.id(), SyncSpaces.scopeOf(point.space()), left, cause).to(audience());
-    listeners.at(point).forEach(each -> each.gaveUp(wait));
-    return wait.cause().map(it -> result.withCause(it.cause())).orElse(result);
-  }
-
-  /** Returns whether an agent logs how its wait has ended, for all whose waits have ended alike. */
-  private boolean claimEnd(
-      JoinRequest call, SyncResult result, SyncPoint state, Explained explained, Instant now) {
-    Explanation found = explained.explanation();
-    SyncOutcome outcome = result.outcome();
-    Optional<String> opening = state.generation(result.generation()).map(Generation::nonce);
-    Set<String> refusedList = outcome == SyncOutcome.MISMATCH ? call.expected() : Set.of();
-    List<?> end =
-        List.of(point, result.generation(), opening, outcome, found.cause().kind(), refusedList);
-    boolean onlyHere =
-        result.success() || outcome == SyncOutcome.MISMATCH || outcome == SyncOutcome.ABORTED;
-    SharedNews shared = listeners.news();
-    if (!shared.claim(call.agent(), end, now)) {
-      return false;
-    }
-    if (explained.unexamined()) {
-      // Many waits that time out together leave no time to look, and each misses another agent.
-      return shared.claim(point.id(), List.of(Unexamined.class, found.scope()), now);
-    }
-    return onlyHere || shared.claimCause(point.id(), outcome.name(), found, now);
-  }
-
-  /** Returns the error of an arrival that was refused, with the advice. */
-  public AgentSyncException explain(RefusedArrival refusal, SyncPoint state, Moment now) {
-    Cause cause =
-        causeOf(refusal.result(), refusal.request(), state, now)
-            .orElseThrow()
-            .explanation()
-            .cause();
-    return new AgentSyncException(refusal.getMessage() + ". " + cause.summary().get(1));
-  }
-
-  /** The explanation of a result, and whether it only says that there was no time to look. */
-  private record Explained(Explanation explanation, boolean unexamined) {}
-
-  private Optional<Explained> causeOf(
-      SyncResult result, @Nullable JoinRequest call, SyncPoint state, Moment now) {
-    Scope scope = SyncSpaces.scopeOf(point.space());
-    Function<RootCause, Explained> ofCall =
-        facts -> new Explained(FailedWaits.ofCall(facts, result, scope, now.wall()), false);
-    if (call != null && result.outcome() == SyncOutcome.MISMATCH) {
-      Optional<OldArrivals> dead = warnings.deadArrivalsMetBy(call, state, result.generation());
-      Explanation refusal =
-          FailedWaits.ofRefusal(call, result, state, scope, dead, executesTogether, now.wall());
-      return Optional.of(new Explained(refusal.to(audience()), false));
-    }
-    Generation ended = state.oldOutcomes().whole(result.generation()).orElse(null);
-    if (ended == null || !result.outcome().ofGeneration()) {
-      return Optional.empty();
-    }
-    End end = ended.end().orElseThrow();
-    if (call != null
-        && result.success()
-        && result.late()
-        && scope.run().isPresent()
-        && Replays.isReplay(call, ended, state, now)) {
-      return Optional.of(
-              RootCause.of(new RunReused(point.id(), Optional.of(end.due())), Set.of(call.agent()))
-                  .with(Style.of(call.caller())))
-          .map(ofCall);
-    }
-    Optional<RootCause> cause = JournalCauses.of(point.id(), ended);
-    if (cause.isEmpty() && end.outcome() == SyncOutcome.TIMED_OUT) {
-      // An older process has ended it, or one that knew no cause in time.
-      cause =
-          ofEnd(ended, end.due(), any -> true)
-              .or(() -> Optional.of(FailedWaits.ofTimeout(point.id(), scope, state, ended)));
-    }
-    if (end.outcome() == SyncOutcome.TIMED_OUT) {
-      cause = warnings.withDeadArrivals(cause, ended);
-    }
-    Optional<Duration> pause =
-        call != null && end.outcome() == SyncOutcome.TIMED_OUT
-            ? pauseAt(end.due())
-            : Optional.empty();
-    return cause
-        .map(facts -> facts.togetherIf(executesTogether))
-        .map(
-            facts ->
-                new Explained(
-                    Failure.of(point.id(), scope, ended, facts).explanation(pause).to(audience()),
-                    facts.reason() instanceof Unexamined))
-        .or(
-            () ->
-                call == null || result.late()
-                    ? Optional.empty()
-                    : AgentCopies.in(ended, store).map(ofCall));
   }
 }

@@ -3,6 +3,7 @@ package io.agentsync.internal.session.worker;
 import io.agentsync.internal.follow.JournalFollower;
 import io.agentsync.internal.session.context.OperationIds;
 import io.agentsync.internal.session.watch.LocalOperations;
+import io.agentsync.internal.session.watch.ResultCauses;
 import io.agentsync.internal.session.watch.WaitCauses;
 import io.agentsync.internal.syncpoint.ArriveOperation;
 import io.agentsync.internal.syncpoint.Barrier;
@@ -55,6 +56,7 @@ final class OperationRunner implements LocalOperations {
   private final JournalRotation rotation;
   private final PastGenerations past;
   private final WaitCauses causes;
+  private final ResultCauses resultCauses;
   private final OperationIds ids;
   private final SharedIds sharedIds;
   private final KeptResults results;
@@ -92,6 +94,7 @@ final class OperationRunner implements LocalOperations {
       JournalRotation rotation,
       PastGenerations past,
       WaitCauses causes,
+      ResultCauses resultCauses,
       OperationIds ids,
       SharedIds sharedIds,
       KeptResults results,
@@ -100,6 +103,7 @@ final class OperationRunner implements LocalOperations {
     this.results = results;
     this.sharedIds = sharedIds;
     this.causes = causes;
+    this.resultCauses = resultCauses;
     this.journal = journal;
     this.outcomes = outcomes;
     this.rotation = rotation;
@@ -432,7 +436,7 @@ final class OperationRunner implements LocalOperations {
     } catch (StoreUnreachableException e) {
       throw e;
     } catch (RefusedArrival e) {
-      outcomes.fail(operation, causes.explain(e, point, now));
+      outcomes.fail(operation, resultCauses.explain(e, point, now));
     } catch (AgentSyncException e) {
       outcomes.fail(operation, e);
     }
@@ -462,11 +466,11 @@ final class OperationRunner implements LocalOperations {
     operation.decided(value, point);
     Object explained = value;
     if (value instanceof SyncResult result && operation.operation() instanceof JoinOperation join) {
-      explained = causes.explain(result, join.request(), journal.state(), now);
+      explained = resultCauses.explain(result, join.request(), journal.state(), now);
 
     } else if (value instanceof Optional<?> seen
         && seen.orElse(null) instanceof SyncResult result) {
-      explained = Optional.of(causes.explain(result, null, journal.state(), now));
+      explained = Optional.of(resultCauses.explain(result, null, journal.state(), now));
     } else if (value instanceof SyncStatus status
         && operation.operation() instanceof ArriveOperation arrive) {
       causes.warnings().warnOfOldArrivals(arrive.request(), point, status.generation());

@@ -157,7 +157,16 @@ public final class SyncPointWorker {
     this.ids = context.ids();
     this.operations =
         new OperationRunner(
-            journal, outcomes, rotation, past, causes, ids, sharedIds, results, job);
+            journal,
+            outcomes,
+            rotation,
+            past,
+            causes,
+            monitors.resultsAt(point, causes),
+            ids,
+            sharedIds,
+            results,
+            job);
     this.freshStart =
         new FreshStart(context, journal, operations, restarts, monitor.deadlines(), this::poll);
     this.outage = new StoreOutage(journal, operations, monitor.deadlines());
