@@ -236,11 +236,14 @@ public abstract class SynchronizedAgent {
    */
   public CompletableFuture<SyncResult> syncWithAgents(
       String syncId, Set<String> agents, SyncOptions options) {
-    CompletableFuture<SyncResult> call =
-        synchronizer.joinOrCreateSyncPoint(syncId, name, agents, options);
-    results.remember(syncId, call);
-    Reference.reachabilityFence(presence);
-    return call;
+    try {
+      CompletableFuture<SyncResult> call =
+          synchronizer.joinOrCreateSyncPoint(syncId, name, agents, options);
+      results.remember(syncId, call);
+      return call;
+    } finally {
+      Reference.reachabilityFence(presence);
+    }
   }
 
   /**
@@ -261,13 +264,14 @@ public abstract class SynchronizedAgent {
   public SyncResult meet(String syncId, Set<String> agents, SyncOptions options)
       throws InterruptedException {
     SyncOptions blocking = Arguments.require("options", options).whileBlocking();
-    SyncResult result =
-        overridesSyncWithAgents
-            ? SyncFuture.resultOf(syncWithAgents(syncId, agents, blocking), name, syncId)
-            : new Barriers(synchronizer.context)
-                .meet(syncId, name, agents, blocking, call -> results.remember(syncId, call));
-    Reference.reachabilityFence(presence);
-    return result;
+    try {
+      return overridesSyncWithAgents
+          ? SyncFuture.resultOf(syncWithAgents(syncId, agents, blocking), name, syncId)
+          : new Barriers(synchronizer.context)
+              .meet(syncId, name, agents, blocking, call -> results.remember(syncId, call));
+    } finally {
+      Reference.reachabilityFence(presence);
+    }
   }
 
   /**

@@ -68,7 +68,7 @@ public final class CommandRun {
   private final Optional<ExecJob> job;
   private final CompletableFuture<Process> started = new CompletableFuture<>();
   private final StopSignal signal;
-  private final LeftoverSyncs syncs = new LeftoverSyncs();
+  private final LeftoverSyncs syncs;
   private Optional<ExecWorker> worker = Optional.empty();
   private boolean wasStopped;
 
@@ -83,6 +83,7 @@ public final class CommandRun {
     this.synchronizer = synchronizer;
     this.settings = settings;
     this.agent = settings.agent();
+    this.syncs = new LeftoverSyncs(agent, settings.gatherId().isPresent());
     this.result = result;
     this.stderr = stderr;
     this.job =

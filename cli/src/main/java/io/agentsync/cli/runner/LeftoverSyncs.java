@@ -33,10 +33,10 @@ import java.util.stream.Stream;
  */
 public final class LeftoverSyncs {
 
-  /** Holds the identity of {@code exec}, and an ID of its command. A nested one overwrites it. */
+  /** Holds the identity of {@code exec}, a random ID and the agent. A nested one overwrites it. */
   private static final String VARIABLE = "AGENT_SYNC_EXEC";
 
-  private static final char SEPARATOR = '#';
+  private static final String SEPARATOR = "#";
 
   /** Enough for a JVM that is just starting to withdraw. */
   private static final Duration TO_WITHDRAW = Duration.ofSeconds(5);
@@ -46,10 +46,19 @@ public final class LeftoverSyncs {
   private static final long WATCH_MILLIS = 200;
   private static final int KILLED = 137;
 
-  private final String mark =
-      ProcessTable.identity().orElse("") + SEPARATOR + ThreadLocalRandom.current().nextLong();
+  private final String mark;
 
-  LeftoverSyncs() {}
+  /**
+   * Prepares for one command.
+   *
+   * @param isWorker a worker counts as dead without its {@code exec}, even if its command is
+   *     running
+   */
+  LeftoverSyncs(String agent, boolean isWorker) {
+    String exec = isWorker ? "" : ProcessTable.identity().orElse("");
+    this.mark =
+        String.join(SEPARATOR, exec, Long.toString(ThreadLocalRandom.current().nextLong()), agent);
+  }
 
   /** Marks the environment of the command, before it is started. */
   void mark(Map<String, String> environment) {
@@ -102,17 +111,16 @@ public final class LeftoverSyncs {
    * @return an action that ends the watch
    */
   public static Runnable watchOwnCommand(Invocation call, AgentSynchronizer synchronizer) {
-    String mark = call.variable(VARIABLE).orElse("");
-    String agent = call.variable(Invocation.AGENT_VARIABLE).orElse("");
-    int end = mark.lastIndexOf(SEPARATOR);
-    if (end <= 0 || agent.isEmpty()) {
+    String[] parts = call.variable(VARIABLE).orElse("").split(SEPARATOR, 3);
+    if (parts.length < 3 || parts[0].isEmpty()) {
       return () -> {};
     }
+    String agent = parts[2];
     CountDownLatch done = new CountDownLatch(1);
     Thread thread =
         new Thread(
             () -> {
-              if (awaitDeath(mark.substring(0, end), synchronizer, agent, done)) {
+              if (awaitDeath(parts[0], synchronizer, agent, done)) {
                 call.messages()
                     .printError(
                         "the command of %s has died, so its sync ends too".formatted(agent));

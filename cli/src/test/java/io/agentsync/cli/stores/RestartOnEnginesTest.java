@@ -22,7 +22,6 @@ import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.text.Scope;
 import java.io.IOException;
-import java.lang.ref.Reference;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -32,9 +31,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -65,12 +66,13 @@ class RestartOnEnginesTest {
     void sp26_aProgramWithoutExecuteStartsAfresh() throws Exception {
       kill(startWaiting(expiring, "old", "a"));
       AgentSynchronizer restarted = closeLater(AgentSynchronizer.open(location));
-      List<Member> members = TEAM.stream().map(it -> new Member(it, restarted)).toList();
+      List<Member> members = Stream.of("b", "c", "a").map(it -> new Member(it, restarted)).toList();
 
-      Future<SyncResult> first = arrive(restarted, "new", "b", "c", "a");
+      SyncOptions options = options("new").build();
+      List<CompletableFuture<SyncResult>> calls =
+          members.stream().map(it -> it.syncWithAgents("p", TEAM, options)).toList();
 
-      assertThat(first.get().payloads()).isEqualTo(ALL_NEW);
-      Reference.reachabilityFence(members);
+      assertThat(calls).allMatch(it -> it.join().payloads().equals(ALL_NEW));
     }
 
     @Test

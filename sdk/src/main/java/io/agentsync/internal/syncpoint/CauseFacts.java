@@ -276,4 +276,9 @@ public record CauseFacts(
   public static int bytes(String text) {
     return text.chars().map(c -> c > '~' || c < ' ' ? 6 : c == '"' || c == '\\' ? 2 : 1).sum();
   }
+
+  /** Returns whether this is the failure of an agent that {@code executeAll} was running. */
+  boolean hasFailedUnderExecuteAll(String agent) {
+    return kind == CauseKind.FAILED && facts.containsKey(Fact.TOGETHER) && agents.contains(agent);
+  }
 }

@@ -1,7 +1,6 @@
 package io.agentsync.internal.syncpoint;
 
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
-import io.agentsync.model.CauseKind;
 import io.agentsync.model.Moment;
 import java.util.Collections;
 import java.util.Comparator;
@@ -27,11 +26,7 @@ public final class FailedCall {
 
   /** Returns whether an agent's new arrival shows that the program has been run again. */
   boolean isRetriedBy(String agent) {
-    boolean hasThrown =
-        cause.kind() == CauseKind.FAILED
-            && cause.get(CauseFacts.Fact.TOGETHER).isPresent()
-            && cause.agents().contains(agent);
-    return hasThrown || arrivals.containsKey(agent);
+    return arrivals.containsKey(agent) || cause.hasFailedUnderExecuteAll(agent);
   }
 
   public CauseFacts cause() {

@@ -2,7 +2,8 @@ package io.agentsync.internal.session.context;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.lang.ref.Reference;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -11,20 +12,20 @@ import org.junit.jupiter.api.Timeout;
 class AgentObjectsTest {
 
   private final String store = UUID.randomUUID().toString();
+  private final List<Object> held = new ArrayList<>();
 
   @Test
   void aNameIsKnownOnlyInItsStore() {
-    Object held = AgentObjects.hold(store, "a");
+    held.add(AgentObjects.hold(store, "a"));
 
     assertThat(AgentObjects.contains(store, "a")).isTrue();
     assertThat(AgentObjects.contains(store + "/other", "a")).isFalse();
-    Reference.reachabilityFence(held);
   }
 
   @Test
   void aNameStaysUntilItsLastObjectIsCollected() {
     AgentObjects.hold(store, "a");
-    Object held = AgentObjects.hold(store, "a");
+    held.add(AgentObjects.hold(store, "a"));
     AgentObjects.hold(store, "b");
 
     while (AgentObjects.contains(store, "b")) {
@@ -32,6 +33,6 @@ class AgentObjectsTest {
     }
 
     assertThat(AgentObjects.contains(store, "a")).isTrue();
-    Reference.reachabilityFence(held);
+    assertThat(AgentObjects.hold(store, "a")).isSameAs(held.get(0));
   }
 }
