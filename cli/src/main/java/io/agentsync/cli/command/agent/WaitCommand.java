@@ -132,7 +132,9 @@ public final class WaitCommand extends Subcommand<ExitCode> {
                 SyncReport.of(
                     synchronizer.location(), call.scope(), Optional.empty(), result.get()),
                 Optional.empty());
-        noteIfOld(first, maxWait.minus(rest.get()));
+        if (!result.get().canceled()) {
+          noteIfOld(first, maxWait.minus(rest.get()));
+        }
         return code;
       }
       if (waited.compareTo(maxWait) < 0) {
