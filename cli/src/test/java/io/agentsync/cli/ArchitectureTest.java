@@ -211,11 +211,14 @@ class ArchitectureTest {
                           .or(type(Location.class))
                           .or(type(DatabaseUrl.class)))));
 
+  /** A {@code sync} whose command was killed has to end as if it had been killed too. */
   @ArchTest
   static final ArchRule ONLY_MAIN_ENDS_THE_JVM =
       noClasses()
           .that()
           .doNotHaveFullyQualifiedName(Main.class.getName())
+          .and()
+          .doNotHaveSimpleName("LeftoverSyncs")
           .should()
           .callMethod(System.class, "exit", int.class)
           .orShould()

@@ -17,6 +17,7 @@ import io.agentsync.journal.JournalStore.Life;
 import io.agentsync.journal.JournalStore.SessionInfo;
 import io.agentsync.model.AgentConflictException;
 import io.agentsync.model.Durability;
+import io.agentsync.model.StoreUnreachableException;
 import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncResult;
@@ -316,7 +317,7 @@ class RestartOnEnginesTest {
 
     @Test
     void sp26_aHoldEndsInTimeForTheDeadlineOfAWaiterThatMayBeAlive() throws Exception {
-      cutOffUnexpired(location, Duration.ofSeconds(8));
+      cutOffUnexpired(location, Duration.ofSeconds(15));
       AgentSynchronizer restarted = closeLater(register(location, "b"));
 
       SyncResult result = restarted.meet("p", "b", TEAM, options("new").build());
@@ -370,9 +371,21 @@ class RestartOnEnginesTest {
           old.joinOrCreateSyncPoint("p", "a", TEAM, options("old").timeout(timeout).build());
       await(() -> !old.listActiveSyncPoints().isEmpty());
       link.cut();
-      // Closing takes less time with a connection.
-      closeLater(link::heal);
+      // Closing fails without a connection.
+      closeLater(
+          () -> {
+            link.heal();
+            await(() -> isConnected(old));
+          });
       deregister("a", "b");
+    }
+
+    private static boolean isConnected(AgentSynchronizer sync) {
+      try {
+        return sync.registry().storeExists();
+      } catch (StoreUnreachableException e) {
+        return false;
+      }
     }
 
     /** Cuts off a session with the agents a and b while a is waiting, and returns that wait. */

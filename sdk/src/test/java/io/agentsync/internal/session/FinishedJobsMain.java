@@ -5,6 +5,7 @@ import io.agentsync.AgentSynchronizer;
 import io.agentsync.SyncListener;
 import io.agentsync.internal.machine.SystemTime;
 import io.agentsync.internal.session.worker.SyncPointWorkers;
+import io.agentsync.internal.thread.StagePool;
 import io.agentsync.journal.Engines;
 import io.agentsync.model.Cause;
 import io.agentsync.model.Durability;
@@ -146,10 +147,18 @@ final class FinishedJobsMain {
             Duration.ZERO,
             Optional.empty());
     SyncPointWorkers workers = handle.session().workers;
-    for (int pauses = 0; pauses < 600 && !workers.all().isEmpty(); pauses++) {
+    for (int pauses = 0;
+        pauses < 600 && (!workers.all().isEmpty() || hasStageThreads());
+        pauses++) {
       workers.sweep();
       Thread.sleep(100);
     }
     handle.close();
+  }
+
+  /** A busy machine makes their pool grow, and they stay for ten seconds. */
+  private static boolean hasStageThreads() {
+    return Thread.getAllStackTraces().keySet().stream()
+        .anyMatch(it -> StagePool.owns(it.getName()));
   }
 }
