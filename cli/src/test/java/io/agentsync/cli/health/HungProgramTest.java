@@ -130,7 +130,8 @@ class HungProgramTest {
             .filter(it -> it.startsWith("    sync-diag stats"))
             .findFirst()
             .orElseThrow();
-    assertThat(after(3700, line.replace("    sync-diag ", "")).code()).isEqualTo(2);
+    String call = line.replace("    sync-diag ", "").replace("/srv/agents/shared-state", store);
+    assertThat(after(3700, call).code()).isEqualTo(2);
   }
 
   @Test
