@@ -63,7 +63,7 @@
     <!-- The size of the tests: "short" for every build, "full" in the torture profile. -->
     <agentsync.torture>short</agentsync.torture>
     <!-- A fixed seed keeps an old fault from blocking an unrelated change. -->
-    <agentsync.seed>1</agentsync.seed>
+    <default.seed>-Dagentsync.seed=1</default.seed>
     <!-- The home directory that the tests and their processes see. -->
     <test.home>${project.build.directory}${file.separator}test-home</test.home>
     <!-- Keeps the build's log readable; each test class's output is in target/surefire-reports. -->
@@ -353,10 +353,7 @@
               Most tests finish before the C2 compiler would pay off. On two cores, futures would not use the common pool, but a new
               thread for each task, which hides that a task blocks.
             -->
-            <argLine>
-              -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Djava.awt.headless=true -Djava.util.concurrent.ForkJoinPool.common.parallelism=3
-              -Dagentsync.torture=${agentsync.torture} -Dagentsync.seed=${agentsync.seed} ${argLine}
-            </argLine>
+            <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Djava.awt.headless=true -Djava.util.concurrent.ForkJoinPool.common.parallelism=3 ${default.seed} ${argLine}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <useModulePath>false</useModulePath>
             <!-- The tests must not use the developer's stores, caches or settings. TestHomeTest checks this. -->
@@ -394,6 +391,7 @@
               <user.home>${test.home}</user.home>
               <!-- Only for Maven, Git and npm, when they fetch something that a test needs. -->
               <agentsync.developerHome>${user.home}</agentsync.developerHome>
+              <agentsync.torture>${agentsync.torture}</agentsync.torture>
             </systemPropertyVariables>
           </configuration>
         </plugin>
@@ -773,6 +771,18 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <!-- Surefire passes a given seed on by itself, and warns if it is set twice. -->
+      <id>given-seed</id>
+      <activation>
+        <property>
+          <name>agentsync.seed</name>
+        </property>
+      </activation>
+      <properties>
+        <default.seed></default.seed>
+      </properties>
     </profile>
     <profile>
       <id>torture</id>
