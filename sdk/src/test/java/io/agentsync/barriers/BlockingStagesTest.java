@@ -114,7 +114,7 @@ class BlockingStagesTest {
 
     sync.meet("p", "a0", team);
 
-    // The pool hands tasks to any idle thread, so those of earlier tests do not count.
+    // The pool also reuses idle threads from earlier tests, so only new threads count.
     assertThat(
             stages.stream()
                 .map(CompletableFuture::join)

@@ -22,7 +22,7 @@ public interface RestartFacts {
   /** Returns whether a session has recorded its end, which a killed process cannot do. */
   boolean hasEndedProperly(String session);
 
-  /** Returns whether a session is that of the callers. */
+  /** Returns whether a session belongs to the callers' process. */
   boolean isOwn(String session);
 
   /** Returns whether the callers' process holds a {@code SynchronizedAgent} with a name. */

@@ -539,7 +539,7 @@ public final class SyncPointWorker {
    * Ends the open generation if its job is canceled, it is overdue, or it can no longer complete.
    */
   private void endGenerationIfDue() {
-    // The deadline may be that of an earlier start, whose arrivals are about to be withdrawn.
+    // The deadline may belong to an earlier start, whose arrivals are about to be withdrawn.
     Generation open =
         isIdle() || operations.areAllHeld() ? null : journal.state().open().orElse(null);
     CancelOperation cancel = job.cancel();
