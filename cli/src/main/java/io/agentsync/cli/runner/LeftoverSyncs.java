@@ -38,7 +38,7 @@ public final class LeftoverSyncs {
 
   private static final String SEPARATOR = "#";
 
-  /** Enough for a JVM that is just starting to withdraw. */
+  /** Long enough for a {@code sync} to withdraw, even if its JVM is still starting. */
   private static final Duration TO_WITHDRAW = Duration.ofSeconds(5);
 
   private static final Duration TO_DIE = Duration.ofSeconds(2);
@@ -71,7 +71,7 @@ public final class LeftoverSyncs {
     kill();
   }
 
-  /** Ends each {@code sync} as its command has ended, so that its arrival stays. */
+  /** Kills each {@code sync}, so that its arrival stays for any surviving teammates. */
   void kill() throws InterruptedException {
     signal(ProcessHandle::destroyForcibly, TO_DIE);
   }

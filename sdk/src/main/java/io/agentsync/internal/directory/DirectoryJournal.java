@@ -308,7 +308,9 @@ final class DirectoryJournal implements Journal {
     FlushMark.set(path, Math.min(endOfRecords(), firstHole));
   }
 
-  /** An unfinished line may be a hole too. Below the mark, it is a loss, which has to stay one. */
+  /**
+   * Keeps the mark before an unfinished line, which may be a hole. Lowering it would hide a loss.
+   */
   private long endOfRecords() {
     long line = splitter.tailStart;
     return line < position && line >= FlushMark.of(path) ? line : position;

@@ -161,7 +161,7 @@ public final class RestartRule {
     return suspicious ? dead : List.of();
   }
 
-  /** A death has no time, so a successor may have taken over even if no record proves that. */
+  /** No record has the time of a death, so a successor may have taken over without proof. */
   private boolean mayPrecede(Arrive arrival, String caller) {
     Succession own = successionOf(caller);
     boolean isSuccessor =

@@ -156,7 +156,7 @@ final class FinishedJobsMain {
     handle.close();
   }
 
-  /** A busy machine makes their pool grow, and they stay for ten seconds. */
+  /** On a busy machine the pool for stages grows, and its idle threads stay for ten seconds. */
   private static boolean hasStageThreads() {
     return Thread.getAllStackTraces().keySet().stream()
         .anyMatch(it -> StagePool.owns(it.getName()));
