@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.Agents;
 import io.agentsync.SynchronizedAgent;
+import io.agentsync.cli.testing.SituationMaker;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.model.ArrivalStatus;
 import io.agentsync.model.SyncOptions;
@@ -44,6 +45,17 @@ class ExecuteAllAdviceTest {
       assertThat(Tool.in(environment).run("diagnose", "p").out())
           .contains("Fix the error in bob, then " + advice)
           .doesNotContainIgnoringCase("restart");
+    }
+  }
+
+  @Test
+  void aWaitThatAnAgentLeavesBehindWhenItThrowsShowsThatException() {
+    try (AgentSynchronizer sync = whileAnnIsWaiting()) {
+      assertThatThrownBy(() -> Agents.executeAll(bobFailingWithAWaitAt("q", sync)))
+          .hasMessage("no quota");
+
+      assertThat(Tool.in(environment).run("diagnose", "q").out())
+          .contains("Fix the error in bob, then run the program again.");
     }
   }
 
@@ -138,6 +150,22 @@ class ExecuteAllAdviceTest {
         () -> {
           throw new IllegalStateException("no quota");
         });
+  }
+
+  private static SynchronizedAgent bobFailingWithAWaitAt(String syncId, AgentSynchronizer sync) {
+    return new SynchronizedAgent("bob", sync) {
+      @Override
+      protected boolean validateConfig() {
+        return true;
+      }
+
+      @Override
+      protected Map<String, Object> run() throws Exception {
+        var unused = syncWithAgents(syncId, Set.of("bob", "cy"));
+        SituationMaker.until("bob has arrived", () -> sync.listActiveSyncPoints().size() == 2);
+        throw new IllegalStateException("no quota");
+      }
+    };
   }
 
   private static SynchronizedAgent bob(AgentSynchronizer sync, Callable<?> work) {

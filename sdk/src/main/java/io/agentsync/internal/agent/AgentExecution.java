@@ -262,6 +262,7 @@ public final class AgentExecution {
     failed = true;
     // The teammates come first, because the registry can end their waits too.
     boolean stopped = teammates.threw(failure, wasStopped(failure));
+    inSpiteOf(failure, teammates::explainWithdrawals);
     inSpiteOf(failure, results::withdrawAll);
     inSpiteOf(failure, gathers::close);
     inSpiteOf(failure, () -> updateRegistry(failure, stopped));

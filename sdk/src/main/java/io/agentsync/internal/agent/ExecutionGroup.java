@@ -35,7 +35,8 @@ public final class ExecutionGroup {
 
   private final List<GroupMember> members = new ArrayList<>();
   private final GroupFailures failures = new GroupFailures();
-  private final HopelessWaits waits = new HopelessWaits(members);
+  private final WithdrawalReasons reasons = new WithdrawalReasons(members);
+  private final HopelessWaits waits = new HopelessWaits(members, reasons);
   private final InterruptedWaits interruptedWaits = new InterruptedWaits(members);
   private final GroupLog log = new GroupLog(failures);
   private final GroupStart start;
@@ -47,7 +48,8 @@ public final class ExecutionGroup {
     start = new GroupStart(agents.keySet());
     agents.forEach(
         (name, execute) ->
-            members.add(new GroupMember(name, execute, start, failures, changes::release)));
+            members.add(
+                new GroupMember(name, execute, start, failures, reasons, changes::release)));
   }
 
   /** Calls the {@code execute} method of each agent, and returns the results in the same order. */

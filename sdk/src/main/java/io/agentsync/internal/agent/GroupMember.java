@@ -1,6 +1,7 @@
 package io.agentsync.internal.agent;
 
 import io.agentsync.internal.agent.GroupFailures.Kind;
+import io.agentsync.internal.session.SyncFuture;
 import io.agentsync.internal.synchronizer.ScopeContext;
 import io.agentsync.internal.thread.LogContext;
 import io.agentsync.model.text.Throwables;
@@ -31,6 +32,7 @@ final class GroupMember implements Teammates {
   final Thread thread;
   private final GroupStart start;
   private final GroupFailures failures;
+  private final WithdrawalReasons reasons;
   private final Runnable onChange;
 
   private volatile Stage stage = Stage.STARTING;
@@ -47,10 +49,12 @@ final class GroupMember implements Teammates {
       Callable<Map<String, Object>> execute,
       GroupStart start,
       GroupFailures failures,
+      WithdrawalReasons reasons,
       Runnable onChange) {
     this.name = name;
     this.start = start;
     this.failures = failures;
+    this.reasons = reasons;
     this.onChange = onChange;
     this.thread = new Thread(LogContext.ofThisThread().around(() -> live(execute)), name);
   }
@@ -124,6 +128,11 @@ final class GroupMember implements Teammates {
   }
 
   @Override
+  public void explainWithdrawals() {
+    failures.first().ifPresent(first -> waits().forEach(wait -> reasons.attach(wait, first)));
+  }
+
+  @Override
   public synchronized boolean beginCleanup() {
     if (stage == Stage.STARTING) {
       return false;
@@ -160,15 +169,23 @@ final class GroupMember implements Teammates {
    * one.
    */
   List<CompletableFuture<?>> waitsAfterInterrupt(boolean cleanupsAreLate) {
-    ScopeContext place = context;
     AgentWaits led = gathers;
     boolean unwanted = told || cleanupInterrupted || (interrupted && cleanupsAreLate);
-    if (!unwanted || place == null || led == null || stage == Stage.ENDED) {
+    if (!unwanted || led == null || stage == Stage.ENDED) {
       return List.of();
     }
     List<CompletableFuture<?>> waits = new ArrayList<>(led.pending());
-    place.handle().present().ifPresent(it -> waits.addAll(it.waitsOf(place.scope(), name)));
+    waits.addAll(waits());
     return waits;
+  }
+
+  /** Returns the agent's pending waits at sync points. */
+  List<SyncFuture> waits() {
+    ScopeContext place = context;
+    if (place == null) {
+      return List.of();
+    }
+    return place.handle().present().map(it -> it.waitsOf(place.scope(), name)).orElse(List.of());
   }
 
   boolean isAtWork() {

@@ -5,7 +5,6 @@ import io.agentsync.internal.agent.GroupFailures.Kind;
 import io.agentsync.internal.agent.GroupMember.Stage;
 import io.agentsync.internal.diagnosis.FailedWaits;
 import io.agentsync.internal.diagnosis.reason.RootCause;
-import io.agentsync.internal.session.StoreSession;
 import io.agentsync.internal.session.SyncFuture;
 import io.agentsync.internal.synchronizer.ScopeContext;
 import io.agentsync.journal.JournalName;
@@ -35,9 +34,9 @@ final class HopelessWaits {
   /** The agents that this class has withdrawn from each sync point. They did arrive there. */
   private final Map<JournalName, Set<String>> withdrawnAt = new ConcurrentHashMap<>();
 
-  HopelessWaits(List<GroupMember> members) {
+  HopelessWaits(List<GroupMember> members, WithdrawalReasons reasons) {
     this.members = members;
-    this.reasons = new WithdrawalReasons(members);
+    this.reasons = reasons;
   }
 
   /**
@@ -48,11 +47,10 @@ final class HopelessWaits {
   void end(Failure failure, boolean cleanupsAreLate) {
     for (GroupMember member : members) {
       ScopeContext context = member.context();
-      StoreSession session = context == null ? null : context.handle().present().orElse(null);
-      if (context == null || session == null || member.stage() == Stage.ENDED) {
+      if (context == null || member.stage() == Stage.ENDED) {
         continue;
       }
-      for (SyncFuture wait : session.waitsOf(context.scope(), member.name)) {
+      for (SyncFuture wait : member.waits()) {
         reasons.attach(wait, failure);
         if ((member.hasThrown() && cleanupsAreLate)
             || wait.isHopelessWithout(goneFor(member, context, cleanupsAreLate))) {

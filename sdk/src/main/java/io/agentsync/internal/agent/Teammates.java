@@ -23,6 +23,9 @@ interface Teammates {
     return stopped;
   }
 
+  /** Lets the agent's pending waits record the failure. Call this before withdrawing them. */
+  default void explainWithdrawals() {}
+
   /** Reports that only the cleanup is left, and returns whether to call it. */
   default boolean beginCleanup() {
     return true;

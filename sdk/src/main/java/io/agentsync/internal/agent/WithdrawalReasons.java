@@ -23,7 +23,7 @@ import java.util.function.Function;
 /**
  * Decides what the withdrawals of an {@link ExecutionGroup} record about its failure (SP-21). Only
  * one generation of each sync point gets the cause, because every latecomer may open another, and
- * each would count as a failure.
+ * each would count as a failure. This class is thread-safe.
  */
 final class WithdrawalReasons {
 
@@ -38,7 +38,7 @@ final class WithdrawalReasons {
   }
 
   /** Lets a wait record the failure if it is withdrawn, be it as hopeless or by an interrupt. */
-  void attach(SyncFuture wait, Failure failure) {
+  synchronized void attach(SyncFuture wait, Failure failure) {
     Optional<WithdrawalReason> reason =
         reasons.computeIfAbsent(
             failure,
