@@ -35,6 +35,8 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -348,6 +350,41 @@ class RestartOnEnginesTest {
                   .orElseThrow()
                   .left("b"))
           .isEmpty();
+    }
+
+    /** The caller's session timeout is far shorter than that of the old session. */
+    @Test
+    void sp26_aHoldLastsOneSessionTimeout_overAllCallsThatGiveItUp() throws Exception {
+      cutOffUnexpired(location, MINUTE);
+      AgentSynchronizer restarted = closeLater(register(expiring, "b"));
+
+      Set<String> arrived = Set.of();
+      while (!arrived.contains("b")) {
+        Future<SyncResult> call =
+            restarted.joinOrCreateSyncPoint("p", "b", TEAM, options("new").build());
+        assertThatThrownBy(() -> call.get(1, TimeUnit.SECONDS))
+            .isInstanceOf(TimeoutException.class);
+        arrived = restarted.getSyncStatus("p").arrived();
+        call.cancel(false);
+      }
+
+      assertThat(arrived).containsExactly("a", "b");
+    }
+
+    /** That arrival would keep the old one from being withdrawn anyway. */
+    @Test
+    void sp26_aLaterArrivalEndsTheHoldBeforeTheOldSessionExpires() throws Exception {
+      cutOffUnexpired(location, MINUTE);
+      List<String> log = new CopyOnWriteArrayList<>();
+      closeLater(new LogTap(log::add));
+      AgentSynchronizer restarted = closeLater(register(location, "b"));
+      SyncOptions patient = options("new").timeout(Duration.ofHours(1)).build();
+      Future<SyncResult> held = restarted.joinOrCreateSyncPoint("p", "b", TEAM, patient);
+
+      Tool.in(Map.of("AGENT_SYNC_STORE", location)).run("arrive", "p", "--agent", "c");
+
+      assertThat(held.get().payloads()).containsEntry("a", "old");
+      assertThat(log).anyMatch(it -> it.contains("from a process that has not answered in time"));
     }
 
     @Test
