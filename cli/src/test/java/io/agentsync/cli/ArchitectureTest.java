@@ -218,7 +218,7 @@ class ArchitectureTest {
           .that()
           .doNotHaveFullyQualifiedName(Main.class.getName())
           .and()
-          .doNotHaveSimpleName("LeftoverSyncs")
+          .doNotHaveSimpleName("CommandWatch")
           .should()
           .callMethod(System.class, "exit", int.class)
           .orShould()

@@ -7,7 +7,7 @@ import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.Subcommand;
 import io.agentsync.cli.render.agent.SyncReport;
-import io.agentsync.cli.runner.LeftoverSyncs;
+import io.agentsync.cli.runner.CommandWatch;
 import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.report.Desertion;
@@ -100,7 +100,7 @@ public final class SyncCommand extends Subcommand<ExitCode> {
   }
 
   private SyncResult meet(AgentSynchronizer synchronizer, String agent, SyncOptions options) {
-    Runnable endWatch = LeftoverSyncs.watchOwnCommand(call, synchronizer);
+    Runnable endWatch = CommandWatch.start(call, synchronizer);
     try (WaitingNotice unused = WaitingNotice.start(call, synchronizer, id);
         MissedWarning warning = MissedWarning.start(call, synchronizer.admin(), id, agent)) {
       SyncResult result =
