@@ -246,11 +246,11 @@ final class Remarks {
     if (hasRound(facts)) {
       return Text.of(START_MEMBERS);
     }
-    return wait.neverArrived().isEmpty()
-        ? Text.of("start the agents closer together, or let them wait longer")
-        : Text.format(
-            "no cause is on record; if the next wait is stuck too, run diagnose while it lasts to see what is holding up %s",
-            Text.agents(wait.neverArrived()));
+    // The missing agents may only have given up too, so the advice names none.
+    return Text.of(
+        wait.neverArrived().isEmpty()
+            ? "start the agents closer together, or let them wait longer"
+            : "no cause is on record; if the next wait is stuck too, run diagnose while it lasts");
   }
 
   private static @Nullable Remark forcedThrough(Facts facts) {

@@ -138,6 +138,13 @@ public final class ResultCauses {
 
   /** Tells a caller that has given up what it was waiting for. That is no reason for a warning. */
   private SyncResult withdrawn(SyncResult result, JoinRequest call, Barrier left, Moment now) {
+    if (left.failedCall().filter(it -> it.agents().contains(call.agent())).isPresent()) {
+      RootCause failure = JournalCauses.ofFailedCall(point.id(), left).orElseThrow();
+      return result.withCause(
+          FailedWaits.ofCall(failure, result, SyncSpaces.scopeOf(point.space()), now.wall())
+              .to(causes.audience())
+              .cause());
+    }
     if (left.givenUp().filter(it -> it.waited().containsKey(call.agent())).isEmpty()) {
       return result;
     }
