@@ -1,6 +1,7 @@
 package io.agentsync.internal.diagnosis;
 
 import io.agentsync.internal.diagnosis.facts.Facts;
+import io.agentsync.internal.diagnosis.rules.Present;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Cause;
@@ -60,7 +61,7 @@ final class FailedAgents {
     return facts
         .registry()
         .agent(agent)
-        .map(it -> it.status() == AgentStatus.ERROR || it.registeredAt().isAfter(end))
+        .map(it -> it.status() == AgentStatus.ERROR || Present.hasStartedSince(end, it))
         .orElse(true);
   }
 }

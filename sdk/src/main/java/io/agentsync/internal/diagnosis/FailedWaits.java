@@ -216,9 +216,13 @@ public final class FailedWaits {
     Cause first = own.cause();
     Set<String> syncIds = new TreeSet<>();
     Set<String> blocked = new TreeSet<>();
+    Set<String> withdrawn = new TreeSet<>();
     for (Failure failure : same) {
       syncIds.add(failure.point().syncId());
       blocked.addAll(failure.point().arrived());
+      if (failure.withdrawn()) {
+        withdrawn.add(failure.point().syncId());
+      }
     }
     blocked.removeAll(first.agents());
     Set<String> alike = new TreeSet<>();
@@ -262,7 +266,8 @@ public final class FailedWaits {
             true);
     return Explanation.of(cause, words, own.scope(), remedies, own.key() + syncIds)
         .withGist(own.gist())
-        .withStop(own.stoppedAt());
+        .withStop(own.stoppedAt())
+        .withWithdrawalsFrom(withdrawn);
   }
 
   /** Explains a declared generation that is ready again because {@code executeAll} has failed. */
@@ -275,7 +280,9 @@ public final class FailedWaits {
     Instant at = call.at().wall();
     CauseText text =
         new CauseText(root, Severity.ERROR, scope, at, CauseText.Occasion.ENDED_BARRIER);
-    return Optional.of(cause(text, root.agents(), call.agents(), syncId, Optional.of(at)));
+    return Optional.of(
+        cause(text, root.agents(), call.agents(), syncId, Optional.of(at))
+            .withWithdrawalsFrom(Set.of(syncId)));
   }
 
   /** Explains a timeout from its journal alone, when there was no time to read anything else. */

@@ -7,6 +7,7 @@ import io.agentsync.internal.diagnosis.facts.AgentExit;
 import io.agentsync.internal.diagnosis.facts.Facts;
 import io.agentsync.internal.diagnosis.facts.Facts.AgentEnd;
 import io.agentsync.internal.diagnosis.reason.LastProcess;
+import io.agentsync.internal.diagnosis.rules.Present;
 import io.agentsync.internal.follow.ActivityReader;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.AgentReader;
@@ -202,7 +203,7 @@ public final class AgentFacts implements Facts.Registry {
   @Override
   public ErrorDetail printed(String id, Instant at) {
     return agent(id)
-        .filter(it -> !it.registeredAt().isAfter(at))
+        .filter(it -> !Present.hasStartedSince(at, it))
         .or(() -> at.equals(Instant.MAX) ? Optional.empty() : history(id).agent(id, at, agent(id)))
         .map(it -> activities(id).printed(it, at))
         .orElse(ErrorDetail.NONE);

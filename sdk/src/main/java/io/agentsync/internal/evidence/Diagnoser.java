@@ -11,8 +11,6 @@ import io.agentsync.internal.diagnosis.RootCauses;
 import io.agentsync.internal.diagnosis.SplitGather;
 import io.agentsync.internal.diagnosis.facts.Facts;
 import io.agentsync.internal.diagnosis.facts.TrackRecord;
-import io.agentsync.internal.diagnosis.reason.RootCause;
-import io.agentsync.internal.diagnosis.rules.JournalCauses;
 import io.agentsync.internal.diagnosis.rules.LastSeenIndex;
 import io.agentsync.internal.diagnosis.rules.LastSeenIndex.LastSeen;
 import io.agentsync.internal.diagnosis.rules.Present;
@@ -21,7 +19,6 @@ import io.agentsync.internal.judge.JobJudge;
 import io.agentsync.internal.judge.JobVerdict;
 import io.agentsync.internal.judge.JobWait;
 import io.agentsync.internal.registry.JobAgent;
-import io.agentsync.internal.syncpoint.Barrier;
 import io.agentsync.internal.syncpoint.DeadlineClock;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Gather;
@@ -71,6 +68,7 @@ public final class Diagnoser {
   private final Moment now;
   private final Map<String, Subject> byId = new HashMap<>();
   private final Hindsight hindsight = new Hindsight(this);
+  private final EndedWaits endedWaits = new EndedWaits(this, hindsight);
   private @Nullable LastSeenIndex lastSeenIndex;
   private @Nullable Teams teams;
   private @Nullable JobVerdict verdict;
@@ -160,7 +158,7 @@ public final class Diagnoser {
     List<Failure> failed = new ArrayList<>();
     Set<String> abandoned = new HashSet<>();
     for (Subject subject : subjects) {
-      failure(subject.decisive()).ifPresent(failed::add);
+      endedWaits.failure(subject.decisive()).ifPresent(failed::add);
       if (subject.decisive().gather().filter(Gather::abandoned).isPresent()) {
         abandoned.add(subject.name().id());
       }
@@ -173,25 +171,11 @@ public final class Diagnoser {
         new ArrayList<>(AbandonedGathers.withoutAlarms(causes, abandoned, inProgram(), agents));
     for (Subject subject : subjects) {
       all.addAll(lostLead(subject));
-      readyAgain(subject).filter(this::isStillFailed).ifPresent(all::add);
+      EndedWaits.stillFailed(subject, agents).ifPresent(all::add);
     }
     return all.isEmpty()
         ? all
         : AbandonedGathers.withoutAlarms(all, harmless(), inProgram(), agents);
-  }
-
-  private static Optional<Explanation> readyAgain(Subject subject) {
-    return subject
-        .newest()
-        .flatMap(it -> FailedWaits.ofReadyAgain(subject.name().id(), subject.scope(), it));
-  }
-
-  /** No cleanup removes a generation that is ready, so its failure lasts as long as its agent's. */
-  private boolean isStillFailed(Explanation failure) {
-    Instant at = failure.cause().since().orElseThrow();
-    return failure.cause().agents().stream()
-        .flatMap(it -> agents.agent(it).stream())
-        .anyMatch(it -> Facts.hasFailed(it) && !it.registeredAt().isAfter(at));
   }
 
   /** Finds the causes at the sync points that are open or damaged. */
@@ -289,10 +273,7 @@ public final class Diagnoser {
       return canceled.get().diagnose(facts(subject, cleanedUp), point, causes, audience);
     }
     // Failures with one cause are listed as one, but each has its own evidence.
-    List<Explanation> own =
-        new ArrayList<>(FailedWaits.explain(failure(subject.decisive()).stream().toList()));
-    readyAgain(subject).ifPresent(own::add);
-    own.addAll(beforeDesertion(subject));
+    List<Explanation> own = new ArrayList<>(endedWaits.explain(subject, now));
     causes.stream().filter(it -> !it.cause().over()).forEach(own::add);
     WaitDiagnosis found =
         Diagnosis.of(
@@ -300,19 +281,6 @@ public final class Diagnoser {
     return !found.healthy() && harmless().contains(subject.name().id())
         ? AbandonedGathers.withoutAlarms(found, inProgram(), agents)
         : found;
-  }
-
-  /**
-   * Explains the failure before a declared generation that was deserted (SP-6). No cleanup removes
-   * it.
-   */
-  private List<Explanation> beforeDesertion(Subject subject) {
-    if (!(subject.newest().orElse(null) instanceof Barrier newest
-        && newest.isReadyAfterDesertion())) {
-      return List.of();
-    }
-    return explainEarlier(
-        subject.past().previous().flatMap(it -> failure(Subject.of(subject.name(), it, now))));
   }
 
   private List<Remark> hints(Subject subject) {
@@ -339,21 +307,9 @@ public final class Diagnoser {
    * would act on the newest one instead.
    */
   public WaitDiagnosis diagnoseEarlier(Subject earlier, Audience audience) {
-    List<Explanation> own = explainEarlier(failure(earlier));
+    List<Explanation> own = endedWaits.explainEarlier(earlier);
     return Diagnosis.of(
         facts(earlier, false), describe(earlier, audience), own, List.of(), List.of(), audience);
-  }
-
-  private static List<Explanation> explainEarlier(Optional<Failure> failure) {
-    return FailedWaits.explain(failure.stream().toList()).stream()
-        .map(Explanation::withoutCommands)
-        .toList();
-  }
-
-  private Optional<Failure> failure(Subject subject) {
-    return subject.status().state() == SyncState.ERROR
-        ? subject.newest().flatMap(ended -> failure(subject.name(), ended, subject.past()))
-        : Optional.empty();
   }
 
   /**
@@ -361,22 +317,13 @@ public final class Diagnoser {
    * only facts up to its deadline count.
    */
   public Optional<Failure> failure(JournalName name, Generation ended, TrackRecord past) {
-    return JournalCauses.of(name.id(), ended)
-        .map(cause -> withProgram(cause, name, ended, past))
-        .or(() -> hindsight.of(name, ended, past))
-        .map(cause -> Failure.of(name.id(), SyncSpaces.scopeOf(name.space()), ended, cause));
+    return endedWaits.failure(name, ended, past);
   }
 
-  /** Only a stored cause says whether its agents were running under {@code executeAll}. */
-  private RootCause withProgram(
-      RootCause cause, JournalName name, Generation ended, TrackRecord past) {
-    End end = ended.end().orElseThrow();
-    if (end.cause().isPresent() || cause.agents().isEmpty() || ended instanceof Gather) {
-      return cause;
-    }
-    Facts then =
-        waiting(name, ended, past, registryAt(end.due(), ended), Optional.of(end.due()), Set.of());
-    return cause.togetherIf(then::isExecutedTogether);
+  /** Returns the facts about a generation as they were when it was due. */
+  Facts atEndOf(JournalName name, Generation ended, TrackRecord past) {
+    Instant due = ended.end().orElseThrow().due();
+    return waiting(name, ended, past, registryAt(due, ended), Optional.of(due), Set.of());
   }
 
   /**

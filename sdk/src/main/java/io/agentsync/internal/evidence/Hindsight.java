@@ -1,19 +1,16 @@
 package io.agentsync.internal.evidence;
 
 import io.agentsync.internal.diagnosis.facts.TrackRecord;
-import io.agentsync.internal.diagnosis.reason.EarlierWait.GoneOn;
 import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.journal.JournalName;
 import io.agentsync.model.SyncOutcome;
-import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 
 /**
  * Reconstructs the cause of a timeout that has none in its journal, from the facts up to its
@@ -31,20 +28,12 @@ final class Hindsight {
     this.diagnoser = diagnoser;
   }
 
-  /** If a missing agent gave up elsewhere during this wait, what held it up there is the cause. */
   Optional<RootCause> of(JournalName name, Generation ended, TrackRecord past) {
     End end = ended.end().orElse(null);
     if (end == null || end.outcome() != SyncOutcome.TIMED_OUT) {
       return Optional.empty();
     }
-    Function<Instant, Optional<RootCause>> asOf =
-        then -> diagnoser.around(name, ended, past, Optional.of(then)).ofFailure(name.id());
-    Optional<RootCause> last = asOf.apply(end.due());
-    return last.flatMap(Hindsight::gaveUpAt)
-        .filter(ended.openedAt().wall()::isBefore)
-        .filter(end.due()::isAfter)
-        .flatMap(asOf)
-        .or(() -> last);
+    return diagnoser.around(name, ended, past, Optional.of(end.due())).ofFailure(name.id());
   }
 
   /**
@@ -82,9 +71,5 @@ final class Hindsight {
     } finally {
       pending.clear();
     }
-  }
-
-  private static Optional<Instant> gaveUpAt(RootCause cause) {
-    return cause.reason() instanceof GoneOn gone ? gone.ended() : Optional.empty();
   }
 }

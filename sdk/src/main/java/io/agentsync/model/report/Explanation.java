@@ -3,14 +3,11 @@ package io.agentsync.model.report;
 import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Remedy;
-import io.agentsync.model.SyncOutcome;
-import io.agentsync.model.SyncStatus;
 import io.agentsync.model.text.CauseTraits;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.Text;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -27,6 +24,7 @@ import java.util.stream.Collectors;
  * @param stoppedAt when its agent has stopped, if the cause is only that it has stopped cleanly
  * @param runningAgain how long its agent has been running, if it keeps crashing or exiting
  * @param sleeps the machine's sleep since the agents began to wait
+ * @param withdrawnFrom the sync points whose waits {@code executeAll} has ended because of it
  */
 public record Explanation(
     Cause cause,
@@ -38,7 +36,8 @@ public record Explanation(
     String gist,
     Optional<Instant> stoppedAt,
     Optional<Duration> runningAgain,
-    Sleeps sleeps) {
+    Sleeps sleeps,
+    Set<String> withdrawnFrom) {
 
   /** An agent that has stopped cleanly within this time may only be restarting. */
   public static final Duration TIME_TO_RESTART = Duration.ofMinutes(1);
@@ -61,11 +60,13 @@ public record Explanation(
         gist,
         Optional.empty(),
         Optional.empty(),
-        Sleeps.NONE);
+        Sleeps.NONE,
+        Set.of());
   }
 
   public Explanation {
     advice = List.copyOf(advice);
+    withdrawnFrom = Set.copyOf(withdrawnFrom);
   }
 
   /** Gives a cause the remedies for some advice, without naming a store. */
@@ -112,7 +113,8 @@ public record Explanation(
         gist,
         stoppedAt,
         runningAgain,
-        sleeps);
+        sleeps,
+        withdrawnFrom);
   }
 
   public Explanation withoutCommands() {
@@ -128,22 +130,42 @@ public record Explanation(
 
   public Explanation withGist(String other) {
     return new Explanation(
-        cause, words, scope, advice, key, secondary, other, stoppedAt, runningAgain, sleeps);
+        cause,
+        words,
+        scope,
+        advice,
+        key,
+        secondary,
+        other,
+        stoppedAt,
+        runningAgain,
+        sleeps,
+        withdrawnFrom);
   }
 
   public Explanation withStop(Optional<Instant> at) {
     return new Explanation(
-        cause, words, scope, advice, key, secondary, gist, at, runningAgain, sleeps);
+        cause, words, scope, advice, key, secondary, gist, at, runningAgain, sleeps, withdrawnFrom);
   }
 
   public Explanation withRunningAgain(Optional<Duration> time) {
     return new Explanation(
-        cause, words, scope, advice, key, secondary, gist, stoppedAt, time, sleeps);
+        cause, words, scope, advice, key, secondary, gist, stoppedAt, time, sleeps, withdrawnFrom);
   }
 
   public Explanation with(Sleeps measured) {
     return new Explanation(
-        cause, words, scope, advice, key, secondary, gist, stoppedAt, runningAgain, measured);
+        cause,
+        words,
+        scope,
+        advice,
+        key,
+        secondary,
+        gist,
+        stoppedAt,
+        runningAgain,
+        measured,
+        withdrawnFrom);
   }
 
   /** Returns the time from which to measure how long the agents have been waiting. */
@@ -158,7 +180,17 @@ public record Explanation(
 
   public Explanation asSecondary() {
     return new Explanation(
-        cause, words, scope, advice, key, true, gist, stoppedAt, runningAgain, sleeps);
+        cause,
+        words,
+        scope,
+        advice,
+        key,
+        true,
+        gist,
+        stoppedAt,
+        runningAgain,
+        sleeps,
+        withdrawnFrom);
   }
 
   /** Returns whether the cause affects a wait. */
@@ -166,18 +198,24 @@ public record Explanation(
     return scope.equals(point.scope()) && cause.concerns(point.status());
   }
 
-  /**
-   * Returns whether {@code executeAll} has ended a wait because of this failure. Any other abort of
-   * a barrier has an actor, or is caused by an agent that has arrived.
-   */
+  public Explanation withWithdrawalsFrom(Set<String> syncIds) {
+    return new Explanation(
+        cause,
+        words,
+        scope,
+        advice,
+        key,
+        secondary,
+        gist,
+        stoppedAt,
+        runningAgain,
+        sleeps,
+        syncIds);
+  }
+
+  /** Returns whether {@code executeAll} has ended a wait because of this failure. */
   public boolean hasWithdrawnFrom(WaitStatus wait) {
-    SyncStatus status = wait.status();
-    return isFailure()
-        && concerns(wait)
-        && wait.gather().isEmpty()
-        && status.outcome().orElse(SyncOutcome.ABORTED) == SyncOutcome.ABORTED
-        && status.actor().isEmpty()
-        && Collections.disjoint(status.arrived(), cause.agents());
+    return isFailure() && concerns(wait) && withdrawnFrom.contains(wait.status().syncId());
   }
 
   public List<Action> actions() {

@@ -5,6 +5,8 @@ import io.agentsync.internal.diagnosis.reason.Traits.Trait;
 import io.agentsync.internal.syncpoint.ResultLimits.Limit;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.ErrorDetail;
+import io.agentsync.model.SyncFailedException;
+import io.agentsync.model.report.FailureOrigin;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -259,5 +261,18 @@ public sealed interface EndedAgent extends Reason {
 
   default ErrorClue clue() {
     return ErrorClue.NONE;
+  }
+
+  /**
+   * Returns whether the error is the agent's own, or comes from its wait at a barrier. A script's
+   * standard error and a stored cause show the latter only by the name of the exception.
+   */
+  default FailureOrigin origin() {
+    if (clue().gaveUp()) {
+      return FailureOrigin.GAVE_UP;
+    }
+    return gist().contains(SyncFailedException.class.getName())
+        ? FailureOrigin.FAILED_WAIT
+        : FailureOrigin.OWN;
   }
 }

@@ -59,10 +59,14 @@ public final class Present {
   static boolean hasStartedSince(Instant time, String agent, Facts at) {
     return at.registry()
         .agent(agent)
-        .map(AgentInfo::registeredAt)
-        .or(() -> at.registry().registration(agent).map(it -> it.since().wall()))
-        .filter(time::isBefore)
-        .isPresent();
+        .map(it -> hasStartedSince(time, it))
+        .or(() -> at.registry().registration(agent).map(it -> time.isBefore(it.since().wall())))
+        .orElse(false);
+  }
+
+  /** Returns whether an agent's present registration began after a time. */
+  public static boolean hasStartedSince(Instant time, AgentInfo agent) {
+    return time.isBefore(agent.registeredAt());
   }
 
   boolean hasStartedSince(Instant time) {

@@ -20,7 +20,7 @@ import io.agentsync.internal.diagnosis.reason.LastSign;
 import io.agentsync.internal.diagnosis.reason.Style;
 import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.internal.syncpoint.ResultLimits.Limit;
-import io.agentsync.model.SyncFailedException;
+import io.agentsync.model.report.FailureOrigin;
 import io.agentsync.model.text.ExitCodes;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.RateLimits;
@@ -44,8 +44,7 @@ public record EndedAgentText(CauseText text) {
       return died(it);
     } else if (reason instanceof CrashLoop it) {
       return crashLoop(it);
-    } else if (reason instanceof ReportedError it
-        && (isFromAWait(it.error()) || it.clue().gaveUp())) {
+    } else if (reason instanceof ReportedError it && isFromAWait(it)) {
       return failed(it, "failed", fixTheWait());
     } else if (reason instanceof Failed it) {
       return ownError(it);
@@ -91,8 +90,10 @@ public record EndedAgentText(CauseText text) {
   }
 
   /** The exception of a barrier names its own cause, which need not lie with the agent. */
-  private boolean isFromAWait(Optional<String> error) {
-    return !text.inGather() && error.orElse("").contains(SyncFailedException.class.getName());
+  private boolean isFromAWait(EndedAgent reason) {
+    FailureOrigin origin = reason.origin();
+    return origin == FailureOrigin.GAVE_UP
+        || (origin == FailureOrigin.FAILED_WAIT && !text.inGather());
   }
 
   private Text fixTheWait() {
@@ -252,7 +253,7 @@ public record EndedAgentText(CauseText text) {
     if (death instanceof Died it && it.orderly()) {
       what = "exited without " + text.kind().arriving();
       advice = afterLeaving();
-    } else if (death instanceof Died it && (isFromAWait(it.error()) || it.clue().gaveUp())) {
+    } else if (death instanceof Died it && isFromAWait(it)) {
       advice = fixTheWait();
     } else if (death.sign().point().isPresent()) {
       // Only the process of an arrival is known to have died.

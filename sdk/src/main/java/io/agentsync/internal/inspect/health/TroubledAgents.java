@@ -1,5 +1,6 @@
 package io.agentsync.internal.inspect.health;
 
+import io.agentsync.internal.diagnosis.rules.Present;
 import io.agentsync.internal.evidence.AgentFacts;
 import io.agentsync.internal.evidence.Subject;
 import io.agentsync.internal.inspect.ArchivedWaits;
@@ -225,7 +226,7 @@ final class TroubledAgents {
       return Concern.FAILS_ITS_JOB;
     }
     Instant notNeeded = abandoned.getOrDefault(agent.name(), Instant.MIN);
-    return agent.info().filter(it -> it.registeredAt().isAfter(notNeeded)).isPresent()
+    return agent.info().filter(it -> Present.hasStartedSince(notNeeded, it)).isPresent()
         ? Concern.UNHEALTHY
         : Concern.NONE;
   }
