@@ -1,6 +1,6 @@
 package io.agentsync.cli;
 
-import static io.agentsync.cli.testing.Installed.assumeInstalled;
+import static io.agentsync.testing.Installed.assumeInstalled;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.agentsync.cli.testing.Installed;
 import io.agentsync.cli.testing.Language;
 import io.agentsync.cli.testing.TestStore;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.cli.testing.Tool.Ran;
 import io.agentsync.model.SyncOptions;
+import io.agentsync.testing.Installed;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.SynchronizedAgentRegistry;
-import io.agentsync.internal.machine.NeedsProc;
 import io.agentsync.model.AgentConflictException;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
@@ -14,6 +13,7 @@ import io.agentsync.model.CauseKind;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.ManualTime;
 import io.agentsync.model.SyncOptions;
+import io.agentsync.testing.NeedsProc;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,5 +1,6 @@
 package io.agentsync.agents;
 
+import static io.agentsync.testing.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -23,7 +24,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -85,12 +85,6 @@ class RegistryOutageTest {
     fault = call -> {};
   }
 
-  private static void await(BooleanSupplier condition) throws InterruptedException {
-    while (!condition.getAsBoolean()) {
-      Thread.sleep(10);
-    }
-  }
-
   private Optional<AgentInfo> seen(String agent) {
     return other.registry().getAgent(agent);
   }
@@ -105,7 +99,7 @@ class RegistryOutageTest {
     begin(Fault.OUTAGE);
     marker.close();
     heal();
-    await(() -> seen("marker").isEmpty());
+    until(() -> seen("marker").isEmpty());
   }
 
   private SynchronizedAgent agent(Consumer<SynchronizedAgent> work) {
@@ -132,7 +126,7 @@ class RegistryOutageTest {
     agent.doing("writing", Duration.ofMinutes(1));
     heal();
 
-    await(() -> isDoing("a", "writing"));
+    until(() -> isDoing("a", "writing"));
   }
 
   @Test
@@ -159,7 +153,7 @@ class RegistryOutageTest {
     heal();
 
     assertThat(result).isEqualTo("done");
-    await(() -> seen("a").isEmpty());
+    until(() -> seen("a").isEmpty());
   }
 
   @Test
@@ -173,7 +167,7 @@ class RegistryOutageTest {
 
     assertThat(agent.execute()).containsKey("words");
     heal();
-    await(() -> seen("a").isEmpty());
+    until(() -> seen("a").isEmpty());
   }
 
   @Test
@@ -187,7 +181,7 @@ class RegistryOutageTest {
 
     assertThatThrownBy(agent::execute).hasMessage("no sources");
     heal();
-    await(() -> seen("a").orElseThrow().status() == AgentStatus.ERROR);
+    until(() -> seen("a").orElseThrow().status() == AgentStatus.ERROR);
   }
 
   @Test
@@ -199,7 +193,7 @@ class RegistryOutageTest {
     job.close();
     heal();
 
-    await(() -> other.job("j").synchronizer().registry().agents().isEmpty());
+    until(() -> other.job("j").synchronizer().registry().agents().isEmpty());
   }
 
   @Test
@@ -215,7 +209,7 @@ class RegistryOutageTest {
     assertThat(seen("a")).isPresent();
     heal();
 
-    await(() -> seen("a").isEmpty());
+    until(() -> seen("a").isEmpty());
   }
 
   @Test
@@ -311,8 +305,8 @@ class RegistryOutageTest {
     heal();
 
     SyncJob retry = other.job("j");
-    await(() -> retry.synchronizer().registry().agents().isEmpty());
-    await(
+    until(() -> retry.synchronizer().registry().agents().isEmpty());
+    until(
         () ->
             Contexts.of(retry.synchronizer()).gathers().read("g").orElseThrow().receipts().size()
                 == 2);

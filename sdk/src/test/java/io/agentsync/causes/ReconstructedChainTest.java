@@ -7,8 +7,7 @@ import io.agentsync.model.Cause;
 import io.agentsync.model.Durability;
 import io.agentsync.model.ManualTime;
 import io.agentsync.model.SyncOptions;
-import java.io.IOException;
-import java.nio.file.Files;
+import io.agentsync.testing.StoredCauses;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -65,12 +64,9 @@ class ReconstructedChainTest {
       }
     }
     for (int i = 1; i <= waits; i++) {
-      removeCause(store.resolve("syncpoints/" + id(i) + ".jsonl"));
+      Path journal = store.resolve("syncpoints/" + id(i) + ".jsonl");
+      StoredCauses.copyWithout(journal, journal);
     }
-  }
-
-  private static void removeCause(Path journal) throws IOException {
-    Files.writeString(journal, Files.readString(journal).replace("\"cause\"", "\"unknown\""));
   }
 
   private AgentSynchronizer open() {

@@ -10,6 +10,7 @@ import io.agentsync.model.ManualTime;
 import io.agentsync.model.SyncFailedException;
 import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncResult;
+import io.agentsync.testing.StoredCauses;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -89,9 +90,7 @@ class StoredCausesTest {
   void sp21_anEndWithoutACauseIsExplainedByWhatWasKnownAtItsDeadline() throws IOException {
     Cause told = timeOut().cause().orElseThrow();
     Path journal = directory.resolve("syncpoints/p.jsonl");
-    Files.writeString(
-        journal.resolveSibling("old.jsonl"),
-        Files.readString(journal).replace("\"cause\"", "\"unknown\""));
+    StoredCauses.copyWithout(journal, journal.resolveSibling("old.jsonl"));
     time.advance(Duration.ofSeconds(1));
     sync.registry().deregisterAgent("b");
 
@@ -125,9 +124,7 @@ class StoredCausesTest {
     timeOut();
     sync.arrive("p", "a", Set.of("b"), SyncOptions.none());
     Path journal = directory.resolve("syncpoints/p.jsonl");
-    Files.writeString(
-        journal.resolveSibling("old.jsonl"),
-        Files.readString(journal).replace("\"cause\"", "\"unknown\""));
+    StoredCauses.copyWithout(journal, journal.resolveSibling("old.jsonl"));
   }
 
   @Test

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.internal.session.PrintedWarnings;
 import io.agentsync.model.SyncOptions;
-import java.nio.file.Files;
+import io.agentsync.testing.StoredCauses;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;
@@ -55,6 +55,6 @@ class UnknownCausesLogTest {
       sync.arrive(id, agent, others, SyncOptions.none());
     }
     Path journal = store.resolve("syncpoints/" + id + ".jsonl");
-    Files.writeString(journal, Files.readString(journal).replace("\"cause\"", "\"unknown\""));
+    StoredCauses.copyWithout(journal, journal);
   }
 }

@@ -1,5 +1,6 @@
 package io.agentsync.use;
 
+import static io.agentsync.testing.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -61,7 +62,7 @@ class ProgressTest {
       Agent agent = off.agent("a").join();
       Instant joined = activity("a").lastProgress();
 
-      await(
+      until(
           () -> {
             agent.progress();
             return activity("a").lastProgress().isAfter(joined);
@@ -81,7 +82,7 @@ class ProgressTest {
         @Override
         protected Map<String, Object> run() throws Exception {
           Instant began = activity("a").lastProgress();
-          await(
+          until(
               () -> {
                 reportAgentProgress();
                 return activity("a").lastProgress().isAfter(began);
@@ -105,7 +106,7 @@ class ProgressTest {
                   String.class,
                   (me, input) -> {
                     Instant joined = registry.activity(me.name()).orElseThrow().lastProgress();
-                    await(
+                    until(
                         () -> {
                           me.progress();
                           return registry
@@ -180,7 +181,7 @@ class ProgressTest {
       FutureTask<?> execution = inThread(worker::execute);
 
       for (String agent : List.of("joined", "registered", "worker")) {
-        await(() -> sync.registry().activity(agent).flatMap(AgentActivity::thread).isPresent());
+        until(() -> sync.registry().activity(agent).flatMap(AgentActivity::thread).isPresent());
       }
 
       assertThat(activity("private").thread()).isEmpty();
@@ -196,7 +197,7 @@ class ProgressTest {
 
     inThread(() -> sync.meet("p", "a", Set.of("a"))).get();
 
-    await(() -> activity("a").thread().filter(it -> it.name().equals("helper")).isPresent());
+    until(() -> activity("a").thread().filter(it -> it.name().equals("helper")).isPresent());
   }
 
   private AgentActivity activity(String agent) {
@@ -207,12 +208,6 @@ class ProgressTest {
     FutureTask<?> task = new FutureTask<>(work);
     new Thread(task, "helper").start();
     return task;
-  }
-
-  private static void await(Callable<Boolean> condition) throws Exception {
-    while (!condition.call()) {
-      Thread.sleep(100);
-    }
   }
 
   private final class Worker extends SynchronizedAgent {

@@ -4,12 +4,12 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.internal.machine.NeedsProc;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Check;
 import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.ManualTime;
 import io.agentsync.model.SyncState;
+import io.agentsync.testing.NeedsProc;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.FileSystem;

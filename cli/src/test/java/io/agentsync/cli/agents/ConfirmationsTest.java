@@ -2,10 +2,10 @@ package io.agentsync.cli.agents;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.agentsync.cli.testing.NeedsProc;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.cli.testing.Tool.Ran;
 import io.agentsync.model.text.Text;
+import io.agentsync.testing.NeedsProc;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

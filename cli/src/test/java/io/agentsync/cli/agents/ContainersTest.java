@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.testing.Container;
-import io.agentsync.cli.testing.NeedsProc;
 import io.agentsync.cli.testing.SituationMaker;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.internal.machine.SystemTime;
@@ -13,6 +12,7 @@ import io.agentsync.model.Moment;
 import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncResult;
+import io.agentsync.testing.NeedsProc;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

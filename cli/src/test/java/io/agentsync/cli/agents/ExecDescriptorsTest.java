@@ -3,7 +3,7 @@ package io.agentsync.cli.agents;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.cli.testing.Checkout;
-import io.agentsync.cli.testing.NeedsProc;
+import io.agentsync.testing.NeedsProc;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;

@@ -1,14 +1,15 @@
 package io.agentsync.cli.agents;
 
+import static io.agentsync.testing.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.SynchronizedAgentRegistry;
-import io.agentsync.cli.testing.NeedsProc;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.model.AgentActivity;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.ProcessEvidence;
+import io.agentsync.testing.NeedsProc;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,9 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -56,14 +54,6 @@ class ExecEvidenceTest {
     return activity().flatMap(AgentActivity::processes).map(ProcessEvidence::describe);
   }
 
-  private static void await(BooleanSupplier fact) {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-    while (!fact.getAsBoolean()) {
-      assertThat(System.nanoTime() - end).isNegative();
-      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
-    }
-  }
-
   private Tool toolWith(String variable, String value) {
     return Tool.in(Map.of("AGENT_SYNC_STORE", store.toString(), variable, value));
   }
@@ -87,7 +77,7 @@ class ExecEvidenceTest {
     Process exec = new ProcessBuilder(Tool.command(store, "exec", "a", "--", "cat")).start();
     started.add(exec.toHandle());
 
-    await(() -> evidence().filter(it -> it.startsWith("cat")).isPresent());
+    until(() -> evidence().filter(it -> it.startsWith("cat")).isPresent());
     assertThat(evidence().orElseThrow()).endsWith("from its standard input, which is a pipe");
     exec.getOutputStream().close();
   }
@@ -102,7 +92,7 @@ class ExecEvidenceTest {
         new ProcessBuilder(Tool.command(store, "exec", "a", "--", "python3", "-c", script)).start();
     started.add(exec.toHandle());
 
-    await(() -> evidence().filter(it -> it.startsWith("cat")).isPresent());
+    until(() -> evidence().filter(it -> it.startsWith("cat")).isPresent());
     exec.descendants().forEach(started::add);
     assertThat(evidence().orElseThrow()).endsWith("is blocked on input from another process");
   }
@@ -120,7 +110,7 @@ class ExecEvidenceTest {
   void r02_theEndOfThatProcessIsNotADeath() throws IOException {
     launch(Tool.on(store), 0).destroyForcibly();
 
-    await(() -> agent().isEmpty());
+    until(() -> agent().isEmpty());
   }
 
   @Test

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.SynchronizedAgentRegistry;
 import io.agentsync.cli.testing.Checkout;
-import io.agentsync.cli.testing.NeedsProc;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.cli.testing.Tool.Ran;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Liveness;
+import io.agentsync.testing.NeedsProc;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

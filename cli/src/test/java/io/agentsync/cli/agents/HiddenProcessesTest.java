@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.agentsync.cli.testing.Container;
-import io.agentsync.cli.testing.NeedsProc;
 import io.agentsync.cli.testing.Tool;
+import io.agentsync.testing.NeedsProc;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.agentsync.cli.health.EndingCheck;
 import io.agentsync.cli.testing.Container;
-import io.agentsync.cli.testing.NeedsProc;
 import io.agentsync.cli.testing.SituationMaker;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.internal.machine.Machine;
+import io.agentsync.testing.NeedsProc;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;

@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.cli.testing.Checkout;
-import io.agentsync.cli.testing.Installed;
-import io.agentsync.cli.testing.NeedsProc;
-import io.agentsync.cli.testing.TestSize;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.cli.testing.Tool.Ran;
+import io.agentsync.testing.Installed;
+import io.agentsync.testing.NeedsProc;
+import io.agentsync.testing.TestSize;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;

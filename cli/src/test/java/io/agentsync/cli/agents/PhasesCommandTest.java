@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.Phases;
-import io.agentsync.cli.testing.Installed;
 import io.agentsync.cli.testing.QuickStore;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.cli.testing.Tool.Ran;
+import io.agentsync.testing.Installed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

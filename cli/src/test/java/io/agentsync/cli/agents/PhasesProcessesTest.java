@@ -1,11 +1,12 @@
 package io.agentsync.cli.agents;
 
+import static io.agentsync.testing.Eventually.until;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.agentsync.cli.testing.Installed;
-import io.agentsync.cli.testing.TestSize;
 import io.agentsync.cli.testing.Tool;
+import io.agentsync.testing.Installed;
+import io.agentsync.testing.TestSize;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,7 +14,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -60,14 +60,8 @@ class PhasesProcessesTest {
     return process;
   }
 
-  private static void await(Callable<Boolean> condition) throws Exception {
-    while (!condition.call()) {
-      Thread.sleep(20);
-    }
-  }
-
   private long hangingCommand() throws Exception {
-    await(() -> Files.exists(directory.resolve("pid")));
+    until(() -> Files.exists(directory.resolve("pid")));
     return Long.parseLong(Files.readString(directory.resolve("pid")).strip());
   }
 
@@ -83,7 +77,7 @@ class PhasesProcessesTest {
       throws Exception {
     Process killed = start("a", "tmp", "--with=a", "env", environment, "/bin/sh", "-c", HANG);
     long old = hangingCommand();
-    await(() -> recordsIn("tmp") > 0);
+    until(() -> recordsIn("tmp") > 0);
     killed.destroyForcibly().waitFor();
     assertThat(isRunning(old)).isTrue();
 
@@ -120,7 +114,7 @@ class PhasesProcessesTest {
     Process first = start("a", "tmp", "--with=a", "sh", "-c", HANG);
     long command = hangingCommand();
     Process second = start("a", "tmp", "--with=a", "--until=true", "false");
-    await(() -> Files.readString(directory.resolve("out")).contains("waiting for the name a"));
+    until(() -> Files.readString(directory.resolve("out")).contains("waiting for the name a"));
     assertThat(isRunning(command)).isTrue();
 
     first.toHandle().destroy();
@@ -137,7 +131,7 @@ class PhasesProcessesTest {
     String cause = "sleep (pid %d) is sleeping".formatted(hangingCommand());
     Tool tool = Tool.on(directory.resolve("store"));
 
-    await(() -> tool.run("diagnose").out().contains(cause));
+    until(() -> tool.run("diagnose").out().contains(cause));
 
     assertThat(tool.run("diagnose").out()).contains("x in round 1");
   }
@@ -146,7 +140,7 @@ class PhasesProcessesTest {
   void aMemberKeepsWaitingAfterItsTimeout() throws Exception {
     String twice = "--until=test $AGENT_SYNC_ROUND = 2";
     Process early = start("a", "tmp", "--with=b", "--timeout=1s", twice, "true");
-    await(() -> Files.readString(directory.resolve("out")).contains("keeps waiting at x"));
+    until(() -> Files.readString(directory.resolve("out")).contains("keeps waiting at x"));
 
     start("b", "tmp", "--with=a", twice, "true");
 
@@ -158,7 +152,7 @@ class PhasesProcessesTest {
     start("a", "tmp", "--with=b", "--job=j", "--timeout=5s", "true");
     start("b", "tmp", "--with=a", "--job=j", "sh", "-c", "sleep 2; echo Error: no key >&2; exit 1");
 
-    await(() -> Files.readString(directory.resolve("out")).contains("after attempt 1"));
+    until(() -> Files.readString(directory.resolve("out")).contains("after attempt 1"));
 
     assertThat(directory.resolve("out"))
         .content()
@@ -210,7 +204,7 @@ class PhasesProcessesTest {
 
   private Usage usageAtPause(Process member) throws Exception {
     Path pause = directory.resolve("pause");
-    await(() -> Files.exists(pause));
+    until(() -> Files.exists(pause));
     String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
     Process histogram = new ProcessBuilder(jcmd, "" + member.pid(), "GC.class_histogram").start();
     Matcher total =

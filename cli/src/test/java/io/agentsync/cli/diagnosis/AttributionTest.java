@@ -2,11 +2,11 @@ package io.agentsync.cli.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.agentsync.cli.testing.NeedsProc;
 import io.agentsync.cli.testing.SituationMaker;
-import io.agentsync.cli.testing.TestSize;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.model.SyncFailedException;
+import io.agentsync.testing.NeedsProc;
+import io.agentsync.testing.TestSize;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

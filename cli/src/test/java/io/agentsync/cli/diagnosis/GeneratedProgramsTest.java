@@ -8,7 +8,7 @@ import io.agentsync.cli.diagnosis.RandomProgram.Cut;
 import io.agentsync.cli.diagnosis.RandomProgram.Fault;
 import io.agentsync.cli.diagnosis.RandomProgram.Style;
 import io.agentsync.cli.testing.LogTap;
-import io.agentsync.cli.testing.TestSize;
+import io.agentsync.testing.TestSize;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -101,6 +101,18 @@ class GeneratedProgramsTest {
   @Test
   void theLossOfAStoppedTeammateIsBlamedOnTheFailure() throws Exception {
     assertThat(violation(270_475, RandomProgram::runs)).isEmpty();
+  }
+
+  /** In this program, an agent leaves a short wait for one that has only been stopped. */
+  @Test
+  void theAdviceForAWaitWithoutACauseBlamesNoAgent() throws Exception {
+    assertThat(violation(350_038, RandomProgram::runsThatGiveUp)).isEmpty();
+  }
+
+  /** In this program, agents are still waiting for a quorum after their teammate has thrown. */
+  @Test
+  void aWaitThatIsGivenUpAfterAFailureUnderExecuteAllHasThatCause() throws Exception {
+    assertThat(violation(350_080, RandomProgram::runsThatGiveUp)).isEmpty();
   }
 
   /** The small size is too small to meet each common fault in each style by chance. */

@@ -2,8 +2,8 @@ package io.agentsync.cli.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.agentsync.cli.testing.NeedsProc;
-import io.agentsync.cli.testing.ShortPath;
+import io.agentsync.testing.NeedsProc;
+import io.agentsync.testing.ShortPath;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

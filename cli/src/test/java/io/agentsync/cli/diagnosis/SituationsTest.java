@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.cli.diagnosis.Situation.Form;
 import io.agentsync.cli.testing.SituationMaker;
-import io.agentsync.cli.testing.TestSize;
 import io.agentsync.cli.testing.TestStore;
 import io.agentsync.cli.testing.Tool;
+import io.agentsync.testing.TestSize;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -13,6 +13,7 @@ import io.agentsync.model.Durability;
 import io.agentsync.model.ManualTime;
 import io.agentsync.model.ProcessEvidence;
 import io.agentsync.model.ThreadEvidence;
+import io.agentsync.testing.StoredCauses;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -140,10 +141,8 @@ class StalledAgentsTest {
     try (Stream<Path> files = Files.walk(directory)) {
       journal = files.filter(it -> it.endsWith("p.jsonl")).findFirst().orElseThrow();
     }
-    String records = Files.readString(journal);
-    assertThat(records).contains("\"observed\"");
-    Files.writeString(
-        journal.resolveSibling("q.jsonl"), records.replace("\"cause\"", "\"unknown\""));
+    assertThat(journal).content().contains("\"observed\"");
+    StoredCauses.copyWithout(journal, journal.resolveSibling("q.jsonl"));
 
     assertThat(run("diagnose --run one")).contains("p and q timed out", "1 error");
   }

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.Agent;
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.cli.testing.NeedsProc;
-import io.agentsync.cli.testing.ShortPath;
 import io.agentsync.cli.testing.SituationMaker;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.internal.follow.PhaseMarks;
@@ -14,6 +12,8 @@ import io.agentsync.journal.Engines;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.Durability;
 import io.agentsync.model.text.Scope;
+import io.agentsync.testing.NeedsProc;
+import io.agentsync.testing.ShortPath;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

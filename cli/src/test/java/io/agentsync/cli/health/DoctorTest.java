@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.cli.testing.ShortPath;
 import io.agentsync.cli.testing.TestStore;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.cli.testing.Tool.Ran;
 import io.agentsync.internal.machine.PlatformLimits;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.UnknownSyncPointException;
+import io.agentsync.testing.ShortPath;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,10 +2,10 @@ package io.agentsync.cli.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.agentsync.cli.testing.NeedsProc;
-import io.agentsync.cli.testing.ShortPath;
 import io.agentsync.cli.testing.SituationMaker;
 import io.agentsync.cli.testing.Tool;
+import io.agentsync.testing.NeedsProc;
+import io.agentsync.testing.ShortPath;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;

@@ -3,9 +3,9 @@ package io.agentsync.cli.health;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.cli.testing.Page;
-import io.agentsync.cli.testing.TestSize;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.model.ManualTime;
+import io.agentsync.testing.TestSize;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -6,7 +6,7 @@ import io.agentsync.cli.health.ExpectedAlarms.Fault;
 import io.agentsync.cli.health.ExpectedAlarms.Kind;
 import io.agentsync.cli.health.StoryRun.Property;
 import io.agentsync.cli.health.StoryRun.Violation;
-import io.agentsync.cli.testing.TestSize;
+import io.agentsync.testing.TestSize;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;

@@ -3,10 +3,10 @@ package io.agentsync.cli.health;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.Phases;
-import io.agentsync.cli.testing.ShortPath;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.model.ManualTime;
 import io.agentsync.model.text.Scope;
+import io.agentsync.testing.ShortPath;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -2,7 +2,6 @@ package io.agentsync.cli.hooks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.agentsync.cli.testing.NeedsProc;
 import io.agentsync.cli.testing.Page;
 import io.agentsync.cli.testing.TestStore;
 import io.agentsync.cli.testing.Tool;
@@ -11,6 +10,7 @@ import io.agentsync.model.Proposal;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.text.ShellWord;
+import io.agentsync.testing.NeedsProc;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.SyncJob;
-import io.agentsync.cli.testing.NeedsProc;
 import io.agentsync.cli.testing.QuickStore;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.cli.testing.Tool.Ran;
+import io.agentsync.testing.NeedsProc;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.OutputStream;

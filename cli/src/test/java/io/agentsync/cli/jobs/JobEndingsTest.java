@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.admin.HealthCheck;
 import io.agentsync.admin.HealthReports;
-import io.agentsync.cli.testing.NeedsProc;
 import io.agentsync.cli.testing.Page;
-import io.agentsync.cli.testing.ShortPath;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.model.text.Scope;
+import io.agentsync.testing.NeedsProc;
+import io.agentsync.testing.ShortPath;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.agentsync.cli.testing.LocalPostgres;
-import io.agentsync.cli.testing.NeedsProc;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.cli.testing.Tool.Ran;
 import io.agentsync.internal.machine.ProcessProbe;
 import io.agentsync.model.text.ShellWord;
+import io.agentsync.testing.NeedsProc;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,12 +3,12 @@ package io.agentsync.cli.jobs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.SyncJob;
-import io.agentsync.cli.testing.NeedsProc;
-import io.agentsync.cli.testing.ShortPath;
-import io.agentsync.cli.testing.TestSize;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.model.report.JobOutcome;
 import io.agentsync.model.text.Scope;
+import io.agentsync.testing.NeedsProc;
+import io.agentsync.testing.ShortPath;
+import io.agentsync.testing.TestSize;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -2,9 +2,9 @@ package io.agentsync.cli.jobs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.agentsync.cli.testing.NeedsProc;
 import io.agentsync.cli.testing.SituationMaker;
 import io.agentsync.cli.testing.Tool;
+import io.agentsync.testing.NeedsProc;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

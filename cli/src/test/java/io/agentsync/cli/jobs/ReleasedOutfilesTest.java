@@ -3,7 +3,7 @@ package io.agentsync.cli.jobs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.cli.testing.RecordedStore;
-import io.agentsync.cli.testing.ShortPath;
+import io.agentsync.testing.ShortPath;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,8 +3,8 @@ package io.agentsync.cli.jobs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.cli.testing.RecordedStore;
-import io.agentsync.cli.testing.ShortPath;
-import io.agentsync.cli.testing.TestSize;
+import io.agentsync.testing.ShortPath;
+import io.agentsync.testing.TestSize;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.cli.jobs.DisturbedJob.Stage;
 import io.agentsync.cli.jobs.ReportProcesses.Language;
-import io.agentsync.cli.testing.Installed;
 import io.agentsync.cli.testing.LocalEnsemble;
 import io.agentsync.cli.testing.LocalPostgres;
-import io.agentsync.cli.testing.NeedsProc;
-import io.agentsync.cli.testing.ShortPath;
-import io.agentsync.cli.testing.TestSize;
+import io.agentsync.testing.Installed;
+import io.agentsync.testing.NeedsProc;
+import io.agentsync.testing.ShortPath;
+import io.agentsync.testing.TestSize;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

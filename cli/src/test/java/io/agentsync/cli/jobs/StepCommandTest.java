@@ -2,11 +2,11 @@ package io.agentsync.cli.jobs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.agentsync.cli.testing.NeedsProc;
 import io.agentsync.cli.testing.QuickStore;
-import io.agentsync.cli.testing.TestSize;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.cli.testing.Tool.Ran;
+import io.agentsync.testing.NeedsProc;
+import io.agentsync.testing.TestSize;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;

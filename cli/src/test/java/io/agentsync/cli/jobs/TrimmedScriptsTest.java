@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.cli.Main;
 import io.agentsync.cli.testing.Checkout;
-import io.agentsync.cli.testing.ShortPath;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.cli.testing.Tool.Ran;
+import io.agentsync.testing.ShortPath;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.agentsync.cli.manual;
 
-import static io.agentsync.cli.testing.Installed.assumeInstalled;
+import static io.agentsync.testing.Installed.assumeInstalled;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.cli.testing.Page;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.Agent;
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.cli.testing.Installed;
 import io.agentsync.cli.testing.Page;
 import io.agentsync.cli.testing.ReadersShell;
+import io.agentsync.testing.Installed;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.lang.reflect.Method;

@@ -1,6 +1,6 @@
 package io.agentsync.cli.manual;
 
-import static io.agentsync.cli.testing.Installed.assumeInstalled;
+import static io.agentsync.testing.Installed.assumeInstalled;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 

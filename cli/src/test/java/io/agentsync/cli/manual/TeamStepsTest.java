@@ -1,15 +1,15 @@
 package io.agentsync.cli.manual;
 
-import static io.agentsync.cli.testing.Installed.assumeInstalled;
+import static io.agentsync.testing.Installed.assumeInstalled;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.SyncJob;
 import io.agentsync.cli.testing.Page;
 import io.agentsync.cli.testing.ReadersShell;
-import io.agentsync.cli.testing.TestSize;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.model.AgentActivity;
+import io.agentsync.testing.TestSize;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package io.agentsync.cli.platform;
 
+import static io.agentsync.testing.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.SynchronizedAgentRegistry;
@@ -14,9 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -41,7 +39,7 @@ class PortablePlatformTest {
   void sp13_aKilledExecAgentEndsAWait() throws Exception {
     List<ProcessHandle> agent = exec("b");
     Process wait = start("sync", "build", "--agent", "a", "--with", "a,b", "--timeout", "2m");
-    await(() -> Tool.on(directory).run("list").out().contains("build"));
+    until(() -> Tool.on(directory).run("list").out().contains("build"));
 
     // With exec killed first, nobody is left to record the end of the command.
     agent.get(0).destroyForcibly();
@@ -68,7 +66,7 @@ class PortablePlatformTest {
       assertThat(registry()).contains("ALIVE");
     }
 
-    await(() -> registry().contains("DEAD"));
+    until(() -> registry().contains("DEAD"));
   }
 
   @Test
@@ -90,7 +88,7 @@ class PortablePlatformTest {
     long pid = Long.parseLong(exec.inputReader().readLine());
     ProcessHandle command = ProcessHandle.of(pid).orElseThrow();
     started.add(command);
-    await(() -> processOf(agent).filter(it -> it.startsWith("pid " + pid + " ")).isPresent());
+    until(() -> processOf(agent).filter(it -> it.startsWith("pid " + pid + " ")).isPresent());
     return List.of(exec.toHandle(), command);
   }
 
@@ -123,13 +121,5 @@ class PortablePlatformTest {
   private static Ran ended(Process process) throws IOException {
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     return new Ran(process.onExit().join().exitValue(), output, "");
-  }
-
-  private static void await(BooleanSupplier fact) {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(90);
-    while (!fact.getAsBoolean()) {
-      assertThat(System.nanoTime()).isLessThan(end);
-      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100));
-    }
   }
 }

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.SyncJob;
-import io.agentsync.cli.testing.ShortPath;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.model.Durability;
+import io.agentsync.testing.ShortPath;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

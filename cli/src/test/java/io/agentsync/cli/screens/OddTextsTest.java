@@ -3,9 +3,9 @@ package io.agentsync.cli.screens;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.cli.testing.Modes;
-import io.agentsync.cli.testing.TestSize;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.cli.testing.Tool.Ran;
+import io.agentsync.testing.TestSize;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;

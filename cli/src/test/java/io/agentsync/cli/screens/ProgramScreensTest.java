@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.SyncJob;
-import io.agentsync.cli.testing.ShortPath;
 import io.agentsync.cli.testing.SituationMaker;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.model.GatherFailedException;
+import io.agentsync.testing.ShortPath;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

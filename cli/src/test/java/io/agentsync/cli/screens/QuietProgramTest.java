@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.SyncJob;
-import io.agentsync.cli.testing.ShortPath;
 import io.agentsync.cli.testing.Tool;
+import io.agentsync.testing.ShortPath;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;

@@ -96,6 +96,7 @@ class DatabaseUrlToolTest {
 
           List<String> child = new ArrayList<>(Tool.command(home, "list"));
           child.removeAll(List.of("--store", home.toString()));
+          child.addAll(0, List.of("sh", "-c", "\"$@\" >\"$0\"", home.resolve("list").toString()));
           child.addAll(0, List.of("--store", location, "exec", "d", "--"));
           assertClean(tool.run(child.toArray(String[]::new)), 0);
 

@@ -1,5 +1,6 @@
 package io.agentsync.cli.stores;
 
+import static io.agentsync.testing.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -37,7 +38,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -199,7 +199,7 @@ class RestartOnEnginesTest {
     }
 
     void awaitDeath(long pid) throws InterruptedException {
-      await(() -> livesOf(pid).stream().allMatch(it -> it == Life.DEAD));
+      until(() -> livesOf(pid).stream().allMatch(it -> it == Life.DEAD));
     }
 
     List<Life> livesOf(long pid) {
@@ -226,7 +226,7 @@ class RestartOnEnginesTest {
       Future<SyncResult> waiting = waitUntilExpired();
       AgentSynchronizer restarted = closeLater(register(location, "a", "b", "c"));
       link.heal();
-      await(() -> livesOf(OWN_PID).stream().filter(it -> it == Life.ALIVE).count() == 2);
+      until(() -> livesOf(OWN_PID).stream().filter(it -> it == Life.ALIVE).count() == 2);
 
       Future<SyncResult> other = arrive(restarted, "new", "b", "c");
 
@@ -265,12 +265,12 @@ class RestartOnEnginesTest {
       SyncOptions blocking = options("old").blocking(true).build();
       var unused = sync.joinOrCreateSyncPoint("p", "a", Set.of("a", "b"), blocking);
       unused = sync.joinOrCreateSyncPoint("q", "b", Set.of("a", "b"), blocking);
-      await(() -> sync.listActiveSyncPoints().size() == 2);
+      until(() -> sync.listActiveSyncPoints().size() == 2);
       link.cut();
       awaitDeath(OWN_PID);
       link.heal();
       Tool tool = Tool.in(Map.of("AGENT_SYNC_STORE", location));
-      await(() -> tool.run("registry", "--liveness", "alive", "-o", "plain").lines().size() == 2);
+      until(() -> tool.run("registry", "--liveness", "alive", "-o", "plain").lines().size() == 2);
 
       assertThat(tool.run("diagnose", "p").out()).contains("deadlock: ");
     }
@@ -406,13 +406,13 @@ class RestartOnEnginesTest {
       AgentSynchronizer old = closeLater(register(link.location(), "a", "b"));
       var unused =
           old.joinOrCreateSyncPoint("p", "a", TEAM, options("old").timeout(timeout).build());
-      await(() -> !old.listActiveSyncPoints().isEmpty());
+      until(() -> !old.listActiveSyncPoints().isEmpty());
       link.cut();
       // Closing fails without a connection.
       closeLater(
           () -> {
             link.heal();
-            await(() -> isConnected(old));
+            until(() -> isConnected(old));
           });
       deregister("a", "b");
     }
@@ -485,7 +485,7 @@ class RestartOnEnginesTest {
     List<Future<SyncResult>> waits = new ArrayList<>();
     for (String agent : agents) {
       Future<SyncResult> waiting = sync.joinOrCreateSyncPoint("p", agent, TEAM, options);
-      await(
+      until(
           () ->
               waiting.isDone()
                   || sync.listActiveSyncPoints().stream()
@@ -493,11 +493,5 @@ class RestartOnEnginesTest {
       waits.add(waiting);
     }
     return waits.get(0);
-  }
-
-  private static void await(BooleanSupplier condition) throws InterruptedException {
-    while (!condition.getAsBoolean()) {
-      Thread.sleep(50);
-    }
   }
 }

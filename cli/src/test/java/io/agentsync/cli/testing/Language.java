@@ -2,6 +2,7 @@ package io.agentsync.cli.testing;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.agentsync.testing.TestSize;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.agentsync.cli.testing.Container;
-import io.agentsync.cli.testing.ShortPath;
-import io.agentsync.cli.testing.TestSize;
 import io.agentsync.cli.upgrade.MixedTeam.Signal;
 import io.agentsync.cli.upgrade.MixedTeam.While;
+import io.agentsync.testing.ShortPath;
+import io.agentsync.testing.TestSize;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

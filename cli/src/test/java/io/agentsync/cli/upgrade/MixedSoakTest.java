@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.cli.testing.LocalEnsemble;
 import io.agentsync.cli.testing.LocalPostgres;
-import io.agentsync.cli.testing.ShortPath;
-import io.agentsync.cli.testing.TestSize;
 import io.agentsync.cli.testing.Tool;
+import io.agentsync.testing.ShortPath;
+import io.agentsync.testing.TestSize;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;

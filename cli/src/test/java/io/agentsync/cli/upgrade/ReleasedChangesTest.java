@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.agentsync.cli.testing.NeedsProc;
 import io.agentsync.cli.testing.RecordedStore;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.cli.testing.Tool.Ran;
+import io.agentsync.testing.NeedsProc;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

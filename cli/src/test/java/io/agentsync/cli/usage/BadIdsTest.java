@@ -2,10 +2,10 @@ package io.agentsync.cli.usage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.agentsync.cli.testing.TestSize;
 import io.agentsync.cli.testing.TestStore;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.cli.testing.Tool.Ran;
+import io.agentsync.testing.TestSize;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -2,8 +2,8 @@ package io.agentsync.cli.usage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.agentsync.cli.testing.TestSize;
 import io.agentsync.cli.testing.Tool;
+import io.agentsync.testing.TestSize;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package io.agentsync.cli.waits;
 
+import static io.agentsync.testing.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
@@ -15,7 +16,6 @@ import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -125,12 +125,6 @@ class GatherRepairsTest {
     SyncOptions options = SyncOptions.builder().timeout(LONG).lossGrace(LONG).build();
     Future<?> unused = threads.submit(() -> sync.meet(id, agent, Set.of(other), options));
     until(() -> waitingAgents().contains(agent));
-  }
-
-  private static void until(BooleanSupplier condition) throws InterruptedException {
-    while (!condition.getAsBoolean()) {
-      Thread.sleep(5);
-    }
   }
 
   private List<String> waitingAgents() {

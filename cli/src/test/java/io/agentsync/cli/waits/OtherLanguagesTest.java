@@ -1,12 +1,11 @@
 package io.agentsync.cli.waits;
 
-import static io.agentsync.cli.testing.Installed.assumeInstalled;
+import static io.agentsync.testing.Installed.assumeInstalled;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.testing.Container;
-import io.agentsync.cli.testing.NeedsProc;
 import io.agentsync.internal.directory.DirectoryEngine;
 import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.machine.SystemTime;
@@ -17,6 +16,7 @@ import io.agentsync.model.Durability;
 import io.agentsync.model.Moment;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncResult;
+import io.agentsync.testing.NeedsProc;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,5 +1,6 @@
 package io.agentsync.cli.waits;
 
+import static io.agentsync.testing.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -9,12 +10,9 @@ import io.agentsync.cli.testing.Tool.Ran;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -70,20 +68,12 @@ class ProcessesTest {
   }
 
   private void awaitArrivals(String point, int number) {
-    awaitThat(
+    until(
         () ->
             Tool.on(store())
                 .run("list", "-o", "plain")
                 .out()
                 .contains("%s\tSYNCING\t-\t1\t%d/3\t".formatted(point, number)));
-  }
-
-  private static void awaitThat(BooleanSupplier condition) {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(MAX_WAIT_SECONDS);
-    while (!condition.getAsBoolean()) {
-      assertThat(System.nanoTime()).as("time limit").isLessThan(end);
-      LockSupport.parkNanos(Duration.ofMillis(100).toNanos());
-    }
   }
 
   @Tag("needs-time")
@@ -197,7 +187,7 @@ class ProcessesTest {
     Path journal = store().resolve("syncpoints").resolve("p.jsonl");
     String before = Files.readString(journal);
     Running observer = start(withSignals(), "wait", "p#1");
-    awaitThat(() -> Tool.on(store()).run("doctor", "-o", "plain").out().contains("\t1 alive"));
+    until(() -> Tool.on(store()).run("doctor", "-o", "plain").out().contains("\t1 alive"));
 
     String pid = Long.toString(observer.process().pid());
     assertThat(new ProcessBuilder("kill", "-s", signal, pid).start().waitFor()).isZero();

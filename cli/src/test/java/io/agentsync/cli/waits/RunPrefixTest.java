@@ -2,9 +2,9 @@ package io.agentsync.cli.waits;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.agentsync.cli.testing.ShortPath;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.model.ManualTime;
+import io.agentsync.testing.ShortPath;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -1,5 +1,6 @@
 package io.agentsync.postgresql;
 
+import io.agentsync.testing.TestSize;
 import java.lang.reflect.Field;
 import java.util.List;
 import java.util.Locale;

@@ -10,6 +10,7 @@ import io.agentsync.journal.Journal;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Space;
+import io.agentsync.testing.TestSize;
 import io.agentsync.testkit.SlowLink;
 import java.time.Duration;
 import java.util.Arrays;

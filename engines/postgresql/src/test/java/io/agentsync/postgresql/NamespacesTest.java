@@ -11,6 +11,7 @@ import io.agentsync.model.Liveness;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncResult;
+import io.agentsync.testing.TestSize;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;

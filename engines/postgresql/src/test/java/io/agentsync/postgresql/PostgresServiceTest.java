@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.SyncJob;
 import io.agentsync.model.JobStatus.Outcome;
+import io.agentsync.testing.TestSize;
 import io.agentsync.testkit.ReplicatedService;
 import io.agentsync.testkit.ReplicatedService.Replica;
 import io.agentsync.testkit.ServiceContract;

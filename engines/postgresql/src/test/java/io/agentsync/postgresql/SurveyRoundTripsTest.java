@@ -12,6 +12,7 @@ import io.agentsync.model.SyncStatistics;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.text.Scope;
 import io.agentsync.postgresql.LargeStore.Layout;
+import io.agentsync.testing.TestSize;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.Map;

@@ -15,6 +15,8 @@ import io.agentsync.model.Moment;
 import io.agentsync.model.StoreUnreachableException;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncResult;
+import io.agentsync.testing.Eventually;
+import io.agentsync.testing.TestSize;
 import io.agentsync.testkit.AgentCall;
 import io.agentsync.testkit.HistoryChecker;
 import io.agentsync.testkit.ManualTime;

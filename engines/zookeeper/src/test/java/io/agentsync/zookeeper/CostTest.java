@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncResult;
+import io.agentsync.testing.Eventually;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

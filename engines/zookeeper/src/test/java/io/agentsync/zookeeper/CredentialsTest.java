@@ -11,6 +11,7 @@ import io.agentsync.journal.Space;
 import io.agentsync.model.Check;
 import io.agentsync.model.Durability;
 import io.agentsync.model.StoreException;
+import io.agentsync.testing.Eventually;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

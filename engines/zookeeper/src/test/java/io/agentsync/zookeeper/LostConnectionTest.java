@@ -18,6 +18,7 @@ import io.agentsync.model.Durability;
 import io.agentsync.model.Moment;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.StoreUnreachableException;
+import io.agentsync.testing.Eventually;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;

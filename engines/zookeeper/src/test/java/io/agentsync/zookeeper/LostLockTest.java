@@ -12,6 +12,7 @@ import io.agentsync.journal.JournalStore.StoreLock;
 import io.agentsync.journal.Space;
 import io.agentsync.model.Durability;
 import io.agentsync.model.StoreUnreachableException;
+import io.agentsync.testing.Eventually;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,6 +6,7 @@ import io.agentsync.model.Domain;
 import io.agentsync.model.Moment;
 import io.agentsync.model.StoreUnreachableException;
 import io.agentsync.model.SyncResult;
+import io.agentsync.testing.Eventually;
 import io.agentsync.testkit.AgentCall;
 import io.agentsync.testkit.AgentCall.Result;
 import java.io.IOException;

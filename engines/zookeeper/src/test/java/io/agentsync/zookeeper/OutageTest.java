@@ -10,6 +10,7 @@ import io.agentsync.model.Liveness;
 import io.agentsync.model.StoreUnreachableException;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncResult;
+import io.agentsync.testing.Eventually;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

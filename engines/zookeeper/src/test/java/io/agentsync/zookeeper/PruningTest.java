@@ -15,6 +15,7 @@ import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.Durability;
 import io.agentsync.model.ManualTime;
 import io.agentsync.model.SyncState;
+import io.agentsync.testing.Eventually;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

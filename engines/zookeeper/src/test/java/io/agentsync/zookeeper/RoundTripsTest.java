@@ -9,6 +9,7 @@ import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore.Session;
 import io.agentsync.journal.Space;
 import io.agentsync.model.Moment;
+import io.agentsync.testing.TestSize;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

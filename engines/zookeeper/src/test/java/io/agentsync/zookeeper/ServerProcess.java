@@ -1,5 +1,6 @@
 package io.agentsync.zookeeper;
 
+import io.agentsync.testing.Eventually;
 import io.agentsync.testkit.ServerPorts;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -12,6 +12,8 @@ import io.agentsync.model.StoreUnreachableException;
 import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncResult;
+import io.agentsync.testing.Eventually;
+import io.agentsync.testing.TestSize;
 import io.agentsync.testkit.SimulatedMachine;
 import io.agentsync.testkit.SlowLink;
 import java.time.Duration;

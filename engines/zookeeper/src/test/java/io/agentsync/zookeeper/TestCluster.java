@@ -2,6 +2,7 @@ package io.agentsync.zookeeper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.testing.Eventually;
 import io.agentsync.testkit.ServerPorts;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -11,6 +11,7 @@ import io.agentsync.model.Problem;
 import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.SyncState;
+import io.agentsync.testing.ShortPath;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

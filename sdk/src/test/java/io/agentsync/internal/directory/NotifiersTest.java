@@ -13,6 +13,7 @@ import io.agentsync.journal.Notifier;
 import io.agentsync.journal.Space;
 import io.agentsync.model.Durability;
 import io.agentsync.model.Moment;
+import io.agentsync.testing.ShortPath;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.ByteBuffer;

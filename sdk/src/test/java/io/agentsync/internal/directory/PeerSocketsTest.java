@@ -6,6 +6,7 @@ import io.agentsync.internal.directory.SocketNotifier.PeerSockets;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.Notifier;
 import io.agentsync.journal.Space;
+import io.agentsync.testing.ShortPath;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.channels.ServerSocketChannel;

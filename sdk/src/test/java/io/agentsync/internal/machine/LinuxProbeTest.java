@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.agentsync.SynchronizedAgentRegistry;
 import io.agentsync.internal.machine.ProcessUsage.Role;
 import io.agentsync.model.ProcessEvidence.Wait;
+import io.agentsync.testing.NeedsProc;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -6,6 +6,7 @@ import io.agentsync.internal.machine.LinuxProcesses.Entry;
 import io.agentsync.internal.registry.AgentProcess;
 import io.agentsync.internal.registry.SignsOfLife.ProcessLife;
 import io.agentsync.model.Domain;
+import io.agentsync.testing.NeedsProc;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;

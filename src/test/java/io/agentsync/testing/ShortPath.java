@@ -1,4 +1,4 @@
-package io.agentsync.internal.directory;
+package io.agentsync.testing;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,10 +14,16 @@ import org.junit.jupiter.api.io.TempDirFactory;
  */
 public final class ShortPath implements TempDirFactory {
 
+  /** Screens show the path, so a random length would move their line breaks from run to run. */
+  private static final int NAME_LENGTH = 21;
+
   @Override
   public Path createTempDirectory(AnnotatedElementContext element, ExtensionContext extension)
       throws IOException {
     String parent = OS.WINDOWS.isCurrentOs() ? System.getProperty("java.io.tmpdir") : "/tmp";
-    return Files.createTempDirectory(Path.of(parent).toRealPath(), "t");
+    Path created = Files.createTempDirectory(Path.of(parent).toRealPath(), "t");
+    String name = String.valueOf(created.getFileName());
+    return Files.move(
+        created, created.resolveSibling(name + "0".repeat(NAME_LENGTH - name.length())));
   }
 }

@@ -1,4 +1,4 @@
-package io.agentsync.internal.machine;
+package io.agentsync.testing;
 
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
