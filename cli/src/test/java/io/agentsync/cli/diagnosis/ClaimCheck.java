@@ -112,6 +112,9 @@ final class ClaimCheck {
         isTrue =
             played.stream().filter(it -> it.name.equals(agent) && it.hasRecordedFailure()).count()
                 >= loop.crashes();
+      } else if (reason instanceof DiedWaiting dead && has.test(it -> it.end == End.STOPPED)) {
+        // A successor withdraws only its own arrival.
+        isTrue = played.stream().anyMatch(it -> it.name.equals(agent) && wasKilledAt(dead, it));
       } else if (isFailure(reason) || reason instanceof DiedWaiting) {
         isTrue =
             has.test(it -> it.end == End.FAILED || it.wasKilled() || mayBeItsKilledPredecessor(it));
@@ -183,6 +186,13 @@ final class ClaimCheck {
         .filter(it -> it.name.equals(agent.name) && it.script.style().isRegistered())
         .filter(it -> script || it.script.style() == Style.EXEC)
         .anyMatch(it -> it.end == End.KILLED && lastArrival.isBefore(it.endedAt.plusSeconds(30)));
+  }
+
+  private static boolean wasKilledAt(DiedWaiting place, PlayedAgent agent) {
+    return agent.wasKilled()
+        && agent.entries.stream()
+            .filter(it -> it.hasArrived() && it.result == null)
+            .anyMatch(it -> place.syncIds().known().contains(it.barrier.syncId()));
   }
 
   private static boolean isFailure(Reason reason) {
