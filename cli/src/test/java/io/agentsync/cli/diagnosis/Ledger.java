@@ -151,7 +151,8 @@ final class Ledger {
 
   void readLogLine(String line) {
     if (line.contains("If you restarted the whole team")) {
-      warnings.add(line);
+      // This advice names the first sync point of the program, and not the one that it warns of.
+      warnings.add(line.replaceAll("If it begins again at [^,]*", ""));
     }
   }
 
