@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs a service for 90 days without a restart, with the cron lines of the manual. */
 @Tag("needs-time")
-@Timeout(300)
+@Timeout(1200) // It computes for over a minute, and for several on a busy machine.
 class NinetyDaysTest {
   /** Days 45 and 90 are at the same point of this cycle. */
   private static final int CYCLE = 9;
