@@ -6,16 +6,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.Agents;
 import io.agentsync.SynchronizedAgent;
-import io.agentsync.cli.testing.SituationMaker;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.model.ArrivalStatus;
 import io.agentsync.model.SyncOptions;
+import io.agentsync.testing.Eventually;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -153,19 +154,16 @@ class ExecuteAllAdviceTest {
   }
 
   private static SynchronizedAgent bobFailingWithAWaitAt(String syncId, AgentSynchronizer sync) {
-    return new SynchronizedAgent("bob", sync) {
-      @Override
-      protected boolean validateConfig() {
-        return true;
-      }
-
-      @Override
-      protected Map<String, Object> run() throws Exception {
-        var unused = syncWithAgents(syncId, Set.of("bob", "cy"));
-        SituationMaker.until("bob has arrived", () -> sync.listActiveSyncPoints().size() == 2);
-        throw new IllegalStateException("no quota");
-      }
-    };
+    AtomicReference<SynchronizedAgent> self = new AtomicReference<>();
+    self.set(
+        bob(
+            sync,
+            () -> {
+              var unused = self.get().syncWithAgents(syncId, Set.of("bob", "cy"));
+              Eventually.until(() -> sync.listActiveSyncPoints().size() == 2);
+              throw new IllegalStateException("no quota");
+            }));
+    return self.get();
   }
 
   private static SynchronizedAgent bob(AgentSynchronizer sync, Callable<?> work) {

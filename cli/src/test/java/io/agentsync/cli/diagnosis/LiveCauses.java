@@ -125,7 +125,7 @@ final class LiveCauses {
         before != null && before.plus(BETWEEN_CHECKS).isAfter(first) && !at(before, call).isEmpty();
     // If nothing else is missing, an agent that has given up elsewhere is all there is to say.
     List<Root> possible = causes.isEmpty() ? found : causes;
-    // After a stop at work, only the cause from before that stop counts (SP-21).
+    // If a working agent was just stopped, only the cause from before that counts (SP-21).
     boolean stopHides =
         worstOf(found).stream()
             .anyMatch(it -> !causes.contains(it) && it.cause().kind() == CauseKind.LEFT);

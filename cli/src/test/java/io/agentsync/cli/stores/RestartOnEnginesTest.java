@@ -352,7 +352,7 @@ class RestartOnEnginesTest {
           .isEmpty();
     }
 
-    /** The caller's session timeout is far shorter than that of the old session. */
+    /** The hold goes by the caller's timeout of 3 s, while the old session lasts for 30 s. */
     @Test
     void sp26_aHoldLastsOneSessionTimeout_overAllCallsThatGiveItUp() throws Exception {
       cutOffUnexpired(location, MINUTE);
@@ -371,7 +371,7 @@ class RestartOnEnginesTest {
       assertThat(arrived).containsExactly("a", "b");
     }
 
-    /** That arrival would keep the old one from being withdrawn anyway. */
+    /** Once c has arrived, a's old arrival can no longer be withdrawn, so waiting is pointless. */
     @Test
     void sp26_aLaterArrivalEndsTheHoldBeforeTheOldSessionExpires() throws Exception {
       cutOffUnexpired(location, MINUTE);

@@ -5,6 +5,7 @@
  * <ul>
  *   <li>{@code Diagnoser} assembles the facts from {@code Subject} (one sync point), {@code
  *       RelatedSyncPoints} (other sync points) and {@code AgentFacts} (the registry).
+ *   <li>{@code EndedWaits} explains the waits that have failed.
  *   <li>{@code Hindsight} and {@code EarlierRegistry} reconstruct a cause that was not stored.
  *   <li>{@code WaitEvidence} confirms an alarm before it is reported.
  *   <li>{@code WaitExplainer} does all of this in the background for a process that is waiting.

@@ -264,8 +264,8 @@ public sealed interface EndedAgent extends Reason {
   }
 
   /**
-   * Returns whether the error is the agent's own, or comes from its wait at a barrier. A script's
-   * standard error and a stored cause show the latter only by the name of the exception.
+   * Returns where the error comes from. In a script's standard error and in a stored cause, only
+   * the name of the exception shows that a wait has failed.
    */
   default FailureOrigin origin() {
     if (clue().gaveUp()) {
