@@ -29,6 +29,60 @@ class LatecomerTest extends BlameTestBase {
     sync.arrive("p", "c", team, options.after(1).build());
   }
 
+  private void arriveAtQ(String agent) {
+    sync.arrive(
+        "q",
+        agent,
+        Set.of("b", "c"),
+        SyncOptions.builder().timeout(TIMEOUT.plusMinutes(1)).build());
+  }
+
+  /** Either of the missing agents would do, so the stored cause follows neither to its own wait. */
+  private Cause bMissesAQuorumThatTimesOut(Runnable beforeItArrives) {
+    SyncOptions.Builder options = SyncOptions.builder().timeout(TIMEOUT).quorum(2);
+    Set<String> team = Set.of("a", "b", "c");
+    later(1);
+    sync.arrive("p", "a", team, options.build());
+    causeOfTimeout();
+    beforeItArrives.run();
+    later(3);
+    sync.arrive("p", "b", team, options.after(1).build());
+    return causeOfTimeout();
+  }
+
+  @Test
+  void anAgentThatWasInAWaitThatFailedLater_isNotToldToStartEarlier() {
+    arriveAtQ("b");
+
+    Cause cause = bMissesAQuorumThatTimesOut(() -> later(60));
+
+    assertThat(cause.kind()).isEqualTo(CauseKind.GONE_ON);
+    assertThat(advice(cause)).doesNotContain("start b earlier");
+  }
+
+  @Test
+  void anAgentThatWasInAWaitThatCompletedLater_isNotToldToStartEarlier() {
+    arriveAtQ("b");
+
+    Cause cause =
+        bMissesAQuorumThatTimesOut(
+            () -> {
+              later(1);
+              arriveAtQ("c");
+            });
+
+    assertThat(cause.kind()).isEqualTo(CauseKind.GONE_ON);
+    assertThat(advice(cause)).doesNotContain("start b earlier");
+  }
+
+  @Test
+  void anAgentWhoseOtherWaitHadEndedInTime_isToldToStartEarlier() {
+    arriveAtQ("b");
+    arriveAtQ("c");
+
+    assertThat(advice(bMissesAQuorumThatTimesOut(() -> {}))).contains("start b earlier");
+  }
+
   @Test
   void whileTheLatecomerWaits_theCauseSaysHowLateItWas() {
     bComesThreeSecondsLate("a", "b");

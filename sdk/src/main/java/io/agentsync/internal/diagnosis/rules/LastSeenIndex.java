@@ -106,6 +106,18 @@ public final class LastSeenIndex {
     return upTo(agent, horizon).filter(it -> !it.isWithdrawalOf(agent)).findFirst();
   }
 
+  /** Returns an agent's last arrival up to a time, if it was still waiting there at that time. */
+  Optional<LastSeen> waitAt(String agent, Instant time) {
+    return last(agent, time).filter(it -> it.isWaitOf(agent, time) || wasCompletedAfter(time, it));
+  }
+
+  /** A completed generation that is not at hand was open until its last arrival. */
+  private boolean wasCompletedAfter(Instant time, LastSeen seen) {
+    return seen.saved().keySet().stream()
+        .flatMap(it -> at(seen.syncId(), it, Instant.MAX).stream())
+        .anyMatch(it -> it.at().isAfter(time));
+  }
+
   /** Returns the arrival that an agent has withdrawn as its last act, without its generation. */
   Optional<LastSeen> withdrawnArrival(String agent, Instant horizon) {
     LastSeen last = last(agent, horizon).filter(it -> it.isWithdrawalOf(agent)).orElse(null);

@@ -87,6 +87,7 @@ public final class LatecomerRules {
         // The agents that were missing are not the reason for an abort.
         .filter(before -> before.end().orElseThrow().outcome() != SyncOutcome.ABORTED)
         .filter(before -> !wereHeldUp(agent.here().arrived(), before))
+        .filter(before -> !wereWaitingElsewhere(agent, before))
         .map(before -> new Absence(late(gone, agent, before), own.severity()));
   }
 
@@ -96,6 +97,22 @@ public final class LatecomerRules {
         .flatMap(it -> it.waits().stream())
         .flatMap(it -> it.arrived().stream())
         .anyMatch(late::contains);
+  }
+
+  /**
+   * Finds the waits that the stored cause omits. It follows only one chain of waits, and none from
+   * a barrier that can do without some agents.
+   */
+  private static boolean wereWaitingElsewhere(MissingAgent agent, Generation missed) {
+    Instant due = missed.end().orElseThrow().due();
+    return agent.here().arrived().stream()
+        .anyMatch(
+            late ->
+                agent
+                    .lastSeenIndex()
+                    .waitAt(late, due)
+                    .filter(agent.other(late).present()::includes)
+                    .isPresent());
   }
 
   /**
