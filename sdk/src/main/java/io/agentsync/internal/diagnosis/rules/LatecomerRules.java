@@ -105,14 +105,7 @@ public final class LatecomerRules {
    */
   private static boolean wereWaitingElsewhere(MissingAgent agent, Generation missed) {
     Instant due = missed.end().orElseThrow().due();
-    return agent.here().arrived().stream()
-        .anyMatch(
-            late ->
-                agent
-                    .lastSeenIndex()
-                    .waitAt(late, due)
-                    .filter(agent.other(late).present()::includes)
-                    .isPresent());
+    return agent.here().arrived().stream().anyMatch(late -> agent.other(late).wasWaitingAt(due));
   }
 
   /**

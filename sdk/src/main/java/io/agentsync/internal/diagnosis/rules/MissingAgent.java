@@ -156,6 +156,10 @@ record MissingAgent(
         .filter(seen -> present().includes(seen.generation().orElseThrow()));
   }
 
+  boolean wasWaitingAt(Instant time) {
+    return lastSeenIndex.waitAt(id, time).filter(present()::includes).isPresent();
+  }
+
   Optional<RootCause> causeOfEnd(LastSeen wait) {
     return lastSeenIndex.causeOfEnd(wait);
   }
