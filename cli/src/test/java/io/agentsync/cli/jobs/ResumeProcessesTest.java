@@ -132,7 +132,10 @@ class ResumeProcessesTest {
       strings = {
         "exit 130",
         "timeout --preserve-status 0.1 sleep 600",
-        "timeout --preserve-status 3 sync-diag step s -- sleep 600"
+        // SIGALRM makes the timeout expire, so the test does not depend on the speed of the start.
+        "timeout --preserve-status 600 sync-diag step s -- sh -c 'touch go; exec sleep 600' & "
+            + AWAIT_GO
+            + "; kill -ALRM $!; wait $!"
       })
   void aScriptThatEndsWithASignalsCodeByItselfHasFailed(String script) throws Exception {
     start(script).waitFor();
