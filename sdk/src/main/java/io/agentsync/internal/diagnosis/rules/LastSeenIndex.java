@@ -111,7 +111,7 @@ public final class LastSeenIndex {
     return last(agent, time).filter(it -> it.isWaitOf(agent, time) || wasCompletedAfter(time, it));
   }
 
-  /** A completed generation that is not at hand was open until its last arrival. */
+  /** The cache omits a completed generation, so its last arrival stands in for its end. */
   private boolean wasCompletedAfter(Instant time, LastSeen seen) {
     return seen.saved().keySet().stream()
         .flatMap(it -> at(seen.syncId(), it, Instant.MAX).stream())

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Of a completed sync point that comes from the cache, only the arrivals are known. */
+/** The cache keeps the arrivals at a completed sync point, but not its generation. */
 class LastSeenIndexTest {
 
   private final LastSeenIndex index =
