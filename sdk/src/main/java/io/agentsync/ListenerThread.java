@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /** Calls listeners with results, and with new causes, which it finds by polling the store. */
@@ -30,6 +31,7 @@ final class ListenerThread implements AutoCloseable, BiConsumer<String, SyncResu
   private static final long CLOSE_TIMEOUT_SECONDS = 2;
 
   private final List<SyncListener> listeners;
+  private final @Nullable ClassLoader loader = Thread.currentThread().getContextClassLoader();
   private final NewCauses causes = new NewCauses();
   private boolean failed;
   private long nextPoll = System.nanoTime();
@@ -91,7 +93,7 @@ final class ListenerThread implements AutoCloseable, BiConsumer<String, SyncResu
     for (SyncListener listener : listeners) {
       try {
         notifying = true;
-        call.accept(listener);
+        Threads.withLoader(loader, () -> call.accept(listener));
       } catch (RuntimeException | Error e) {
         LoggerFactory.getLogger(ListenerThread.class).warn("A listener threw an exception.", e);
       } finally {

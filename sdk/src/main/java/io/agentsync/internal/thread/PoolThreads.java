@@ -1,5 +1,6 @@
 package io.agentsync.internal.thread;
 
+import java.security.PrivilegedAction;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -52,7 +53,15 @@ final class PoolThreads implements ThreadFactory {
   @Override
   public Thread newThread(Runnable work) {
     stay(pool);
-    return ExitHook.outlivingProgram(new PoolThread(work));
+    return ExitHook.outlivingProgram(withoutCallers(() -> new PoolThread(work)));
+  }
+
+  /** Before Java 24, a new thread keeps the class loaders of all code on its creator's stack. */
+  @SuppressWarnings("removal")
+  private static Thread withoutCallers(PrivilegedAction<Thread> creation) {
+    return Runtime.version().feature() < 24
+        ? java.security.AccessController.doPrivileged(creation)
+        : creation.run();
   }
 
   private final class PoolThread extends Thread {
@@ -60,6 +69,8 @@ final class PoolThreads implements ThreadFactory {
     PoolThread(Runnable work) {
       super(Threads.outermostGroup(), work, name, 0, false);
       setDaemon(true);
+      // The thread may outlive the application that happens to start it.
+      setContextClassLoader(PoolThreads.class.getClassLoader());
     }
 
     @Override

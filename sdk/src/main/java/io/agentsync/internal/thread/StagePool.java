@@ -18,7 +18,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>So a task goes to an idle thread or into the queue, and a timer watches the queue. If a task
  * has stayed there for a whole tick in which few tasks have finished, the pool adds threads, and
- * twice as many in each further tick. This class is thread-safe.
+ * twice as many in each further tick. Each thread starts with a task of its own, so there are never
+ * more busy threads than tasks. This class is thread-safe.
  */
 public final class StagePool implements Executor {
   /** The manual states this limit. */
@@ -49,7 +50,6 @@ public final class StagePool implements Executor {
 
   private final int limit;
   private final Executor nextTick;
-  private final Runnable drain = this::drain;
   private final ThreadPoolExecutor threads =
       PoolThreads.install(
           NAME,
@@ -84,29 +84,54 @@ public final class StagePool implements Executor {
   @Override
   public synchronized void execute(Runnable task) {
     queue.add(task);
+    Runnable first = queue.element();
     // Only a thread that is waiting for work takes this offer.
-    if (busy < limit && threads.getQueue().offer(drain)) {
-      busy++;
+    if (busy < limit && threads.getQueue().offer(() -> drain(first))) {
+      handedOver(first);
     } else if (busy == 0) {
-      addThread();
-    } else {
-      watch();
+      addThread(first);
+    }
+    watch();
+  }
+
+  /**
+   * Starts a task now if it is still queued, because another thread is waiting for it to begin.
+   * Returns false if it has to stay in the queue.
+   */
+  public synchronized boolean hurry(Runnable task) {
+    if (!queue.contains(task)) {
+      return true;
+    }
+    if (busy >= limit) {
+      return false;
+    }
+    try {
+      addThread(task);
+      return true;
+    } catch (OutOfMemoryError noThread) {
+      return false;
     }
   }
 
-  private void addThread() {
-    threads.execute(drain);
+  private void addThread(Runnable first) {
+    threads.execute(() -> drain(first));
+    handedOver(first);
+  }
+
+  private void handedOver(Runnable task) {
+    queue.remove(task);
+    taken++;
     busy++;
   }
 
-  private void drain() {
-    for (Runnable task = next(false); task != null; task = next(true)) {
+  private void drain(Runnable first) {
+    for (Runnable task = first; task != null; task = next()) {
       run(task);
     }
   }
 
-  private synchronized @Nullable Runnable next(boolean afterTask) {
-    finished += afterTask ? 1 : 0;
+  private synchronized @Nullable Runnable next() {
+    finished++;
     if (queue.isEmpty()) {
       busy--;
       return null;
@@ -119,7 +144,8 @@ public final class StagePool implements Executor {
     Stage stage = new Stage();
     CURRENT.set(stage);
     try {
-      LimitedPool.run(task);
+      // A stage may change the loader, which an idle thread must not keep.
+      Threads.withLoader(StagePool.class.getClassLoader(), () -> LimitedPool.run(task));
     } finally {
       stage.thread = null;
       CURRENT.remove();
@@ -154,7 +180,7 @@ public final class StagePool implements Executor {
       return;
     }
     for (int more = Math.min(Math.min(growth, queue.size()), limit - busy); more > 0; more--) {
-      addThread();
+      addThread(queue.element());
     }
     growth = Math.min(2 * growth, limit);
   }

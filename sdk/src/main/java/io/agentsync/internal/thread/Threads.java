@@ -84,6 +84,28 @@ public final class Threads {
     return asDaemon(new Thread(work, name));
   }
 
+  /** Runs the application's code with its context class loader, and then restores the thread's. */
+  public static void withLoader(@Nullable ClassLoader loader, Runnable work) {
+    Thread thread = Thread.currentThread();
+    ClassLoader own = thread.getContextClassLoader();
+    setLoader(thread, loader);
+    try {
+      work.run();
+    } finally {
+      setLoader(thread, own);
+    }
+  }
+
+  private static void setLoader(Thread thread, @Nullable ClassLoader loader) {
+    try {
+      if (thread.getContextClassLoader() != loader) {
+        thread.setContextClassLoader(loader);
+      }
+    } catch (SecurityException e) {
+      // A few threads of the JDK refuse every loader, and the work has to run all the same.
+    }
+  }
+
   private static Thread asDaemon(Thread thread) {
     thread.setDaemon(true);
     return thread;

@@ -3,6 +3,7 @@ package io.agentsync.internal.thread;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.internal.session.PrintedWarnings;
+import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
@@ -39,6 +40,34 @@ class StagePoolTest {
     growBy(1, 2, 4, 8, 16, 32);
 
     assertThat(threads).hasSize(64);
+  }
+
+  @Test
+  void ticksThatComeBeforeTheNewThreadsHaveStartedAddNoMore() throws Exception {
+    long before = ManagementFactory.getThreadMXBean().getTotalStartedThreadCount();
+    // Holding the pool's lock keeps its threads back, as a busy machine does.
+    synchronized (pool) {
+      submitBlocking(10);
+      for (int tick = 0; tick < 20 && !checks.isEmpty(); tick++) {
+        checks.remove().run();
+      }
+    }
+    started.acquire(10);
+
+    // A few threads of other pools may have started meanwhile.
+    assertThat(ManagementFactory.getThreadMXBean().getTotalStartedThreadCount() - before)
+        .isLessThan(30);
+  }
+
+  @Test
+  void aTaskThatIsHurriedPassesTheQueue() throws Exception {
+    CountDownLatch ran = new CountDownLatch(1);
+    Runnable task = ran::countDown;
+    submitBlocking(3);
+    pool.execute(task);
+
+    assertThat(pool.hurry(task)).isTrue();
+    ran.await();
   }
 
   @Test
