@@ -4,6 +4,7 @@ import io.agentsync.admin.StoreAdmin;
 import io.agentsync.internal.agent.StartedCommands;
 import io.agentsync.internal.barrier.Barriers;
 import io.agentsync.internal.naming.ShortIds;
+import io.agentsync.internal.synchronizer.RememberedResults;
 import io.agentsync.internal.synchronizer.ScopeContext;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
@@ -77,10 +78,12 @@ import org.jspecify.annotations.Nullable;
  * instance.
  *
  * <p><b>Stages.</b> A stage of any future of this library may block, wait at another sync point or
- * close the synchronizer. Up to 2,000 such stages run at a time, on daemon threads that {@link
- * #close} neither waits for nor interrupts. As with any {@link CompletableFuture}, a stage that is
- * added after the wait has ended runs on the calling thread, unless you use an {@code Async}
- * method.
+ * close the synchronizer. All stages may overlap, in any order. Up to 2,000 run at a time, on
+ * daemon threads, which neither {@link #close} nor the JVM's exit waits for. They have the context
+ * class loader of the thread that made the call. As with any {@link CompletableFuture}, a thread
+ * may run stages itself when it adds one after the wait has ended, cancels or completes the future,
+ * or blocks on it without a timeout. On the future that a call returns, {@code isDone}, {@code
+ * getNow} and {@code get} with a timeout never run a stage.
  */
 public final class AgentSynchronizer implements AutoCloseable {
 
@@ -649,9 +652,15 @@ public final class AgentSynchronizer implements AutoCloseable {
     return repair(syncId, new SyncRepair.Extend(by, Optional.ofNullable(reason))).effective();
   }
 
+  /** A method, so that an agent can still be created with a mock of this class. */
+  void tellCleanupsTo(RememberedResults results) {
+    context.tellCleanupsTo(results);
+  }
+
   /**
    * Removes a sync point that has ended. If it is used again, its generation numbers continue where
-   * they left off.
+   * they left off. This also lets agents {@linkplain SynchronizedAgent#getSyncResult drop} their
+   * results for it.
    *
    * @return true if this call removed the sync point, or false if it is open, does not exist, or is
    *     a gather that no lead has collected or that belongs to a job

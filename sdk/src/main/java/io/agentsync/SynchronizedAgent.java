@@ -1,13 +1,13 @@
 package io.agentsync;
 
 import io.agentsync.internal.agent.AgentExecution;
-import io.agentsync.internal.agent.AgentExecution.RememberedResults;
 import io.agentsync.internal.agent.RegistrationRetries;
 import io.agentsync.internal.barrier.Barriers;
 import io.agentsync.internal.barrier.PhaseWaits;
 import io.agentsync.internal.lead.GatherLead;
 import io.agentsync.internal.session.SyncFuture;
 import io.agentsync.internal.session.context.AgentObjects;
+import io.agentsync.internal.synchronizer.RememberedResults;
 import io.agentsync.model.AgentConflictException;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Arguments;
@@ -84,7 +84,7 @@ public abstract class SynchronizedAgent {
 
   private final String name;
   private final AgentSynchronizer synchronizer;
-  private final RememberedResults results = new RememberedResults();
+  private final RememberedResults results;
   private final AtomicBoolean executing = new AtomicBoolean();
 
   /** If a subclass overrides it, {@link #meet} must call the override and wait for its future. */
@@ -107,6 +107,8 @@ public abstract class SynchronizedAgent {
   protected SynchronizedAgent(String name, AgentSynchronizer synchronizer) {
     this.name = Names.require("agent ID", name);
     this.synchronizer = Arguments.require("synchronizer", synchronizer);
+    this.results = new RememberedResults(name);
+    synchronizer.tellCleanupsTo(results);
     this.presence =
         synchronizer.run().isEmpty() ? AgentObjects.hold(synchronizer.location(), name) : null;
   }
@@ -236,10 +238,10 @@ public abstract class SynchronizedAgent {
    */
   public CompletableFuture<SyncResult> syncWithAgents(
       String syncId, Set<String> agents, SyncOptions options) {
-    try {
+    try (RememberedResults.Call remembered = results.begin(syncId)) {
       CompletableFuture<SyncResult> call =
           synchronizer.joinOrCreateSyncPoint(syncId, name, agents, options);
-      results.remember(syncId, call);
+      remembered.attach(call);
       return call;
     } finally {
       Reference.reachabilityFence(presence);
@@ -264,11 +266,12 @@ public abstract class SynchronizedAgent {
   public SyncResult meet(String syncId, Set<String> agents, SyncOptions options)
       throws InterruptedException {
     SyncOptions blocking = Arguments.require("options", options).whileBlocking();
-    try {
-      return overridesSyncWithAgents
-          ? SyncFuture.resultOf(syncWithAgents(syncId, agents, blocking), name, syncId)
-          : new Barriers(synchronizer.context)
-              .meet(syncId, name, agents, blocking, call -> results.remember(syncId, call));
+    if (overridesSyncWithAgents) {
+      return SyncFuture.resultOf(syncWithAgents(syncId, agents, blocking), name, syncId);
+    }
+    try (RememberedResults.Call remembered = results.begin(syncId)) {
+      return new Barriers(synchronizer.context)
+          .meet(syncId, name, agents, blocking, remembered::attach);
     } finally {
       Reference.reachabilityFence(presence);
     }
@@ -304,7 +307,7 @@ public abstract class SynchronizedAgent {
                 joined.joinsTeam(phase);
               }
             },
-            results::remember),
+            (phase, call) -> results.begin(phase).attach(call)),
         agents,
         phases);
   }
@@ -377,6 +380,12 @@ public abstract class SynchronizedAgent {
 
   /**
    * Returns the latest result that this agent received at a sync point, or empty if there is none.
+   * This never reads the store.
+   *
+   * <p>Results stay in memory, with their payloads. A result is dropped once two things have
+   * happened after its wait: this agent has used 1,000 other IDs, and its synchronizer has
+   * {@linkplain AgentSynchronizer#cleanupSyncPoint cleaned up} the sync point, or found it already
+   * removed. An agent that holds results for 10,000 IDs logs a warning.
    */
   public Optional<SyncResult> getSyncResult(String syncId) {
     return results.latest(Arguments.require("syncId", syncId));

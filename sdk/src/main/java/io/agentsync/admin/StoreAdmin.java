@@ -14,6 +14,7 @@ import io.agentsync.internal.inspect.SurveyFiles;
 import io.agentsync.internal.inspect.cleanup.StoreCleanup;
 import io.agentsync.internal.inspect.health.StoreSurveyor;
 import io.agentsync.internal.session.StoreHandle;
+import io.agentsync.internal.synchronizer.RememberedResults;
 import io.agentsync.internal.synchronizer.ScopeContext;
 import io.agentsync.internal.synchronizer.StoredGathers;
 import io.agentsync.internal.syncpoint.FanOutStages;
@@ -394,13 +395,22 @@ public final class StoreAdmin {
         && JobJournals.spaces(job().id()).stream().allMatch(it -> store.tombstones(it).isEmpty())) {
       job().requireKnown();
     }
+    long began = RememberedResults.now();
     List<Space> spaces = space.run().isPresent() ? List.of(space) : combined.spaces(space.kind());
     // A script may have written journals by hand, without a store around them.
-    return store.exists() || spaces.stream().anyMatch(any -> !combined.list(any).isEmpty())
-        ? new StoreCleanup(
-                store, scope(), spaces, options, uncollected, handle::session, time, progress)
-            .run()
-        : new CleanupReport(options.dryRun(), List.of(), List.of(), List.of(), List.of());
+    if (!store.exists() && spaces.stream().allMatch(it -> combined.list(it).isEmpty())) {
+      return new CleanupReport(options.dryRun(), List.of(), List.of(), List.of(), List.of());
+    }
+    StoreCleanup cleanup =
+        new StoreCleanup(
+            store, scope(), spaces, options, uncollected, handle::session, time, progress);
+    CleanupReport report = cleanup.run();
+    if (!options.dryRun()) {
+      context
+          .rememberedResults()
+          .forEach(it -> it.removed(cleanup::hasRemoved, cleanup::foundAbsent, began));
+    }
+    return report;
   }
 
   /**
@@ -486,12 +496,19 @@ public final class StoreAdmin {
         it ->
             !it.open()
                 && it.asGather().map(gather -> gather.collected() && !space.inJob()).orElse(true);
-    return inspector
-        .newest(point)
-        .filter(finished)
-        .map(newest -> newest instanceof Gather ? SyncSpaces.gather(point) : point)
-        .filter(name -> handle.session().remove(name, finished, REMOVAL_TIMEOUT))
-        .isPresent();
+    long began = RememberedResults.now();
+    Optional<Generation> newest = inspector.newest(point);
+    boolean removed = false;
+    if (newest.filter(finished).isPresent()) {
+      JournalName name = newest.get() instanceof Gather ? SyncSpaces.gather(point) : point;
+      removed = handle.session().remove(name, finished, REMOVAL_TIMEOUT);
+      // Another process may have been faster.
+      newest = removed ? Optional.empty() : inspector.newest(point);
+    }
+    if (newest.isEmpty()) {
+      context.rememberedResults().forEach(it -> it.removed(point, began));
+    }
+    return removed;
   }
 
   private List<Check> withStore(List<Check> checks) {

@@ -6,6 +6,7 @@ import io.agentsync.internal.command.CommandFailure;
 import io.agentsync.internal.registry.AgentFailure;
 import io.agentsync.internal.session.AgentLease;
 import io.agentsync.internal.session.StoreErrors;
+import io.agentsync.internal.synchronizer.RememberedResults;
 import io.agentsync.internal.synchronizer.ScopeContext;
 import io.agentsync.model.AgentConflictException;
 import io.agentsync.model.AgentStatus;
@@ -13,7 +14,6 @@ import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Delivery;
 import io.agentsync.model.Names;
 import io.agentsync.model.StoreException;
-import io.agentsync.model.SyncResult;
 import io.agentsync.model.text.FreeText;
 import java.time.Duration;
 import java.util.List;
@@ -21,11 +21,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the life cycle of a {@code SynchronizedAgent} once, and handles a failure at any stage. */
@@ -293,45 +290,6 @@ public final class AgentExecution {
       String action =
           "%s failed: %s".formatted(stage.label, Failures.ofBlock(failure, context.run()).error());
       held.fail(FreeText.toStore(action, Failures.LONGEST_TEXT), Failures.ofExecution(failure));
-    }
-  }
-
-  /** Tracks an agent's pending calls and its latest result at each sync point. */
-  public static final class RememberedResults {
-
-    /** By sync point, the newest call first. */
-    private final Map<String, List<CompletableFuture<SyncResult>>> calls =
-        new ConcurrentHashMap<>();
-
-    /** Remembers the result of a call as soon as it has one. */
-    public void remember(String syncId, CompletableFuture<SyncResult> call) {
-      calls.merge(syncId, List.of(call), (known, added) -> join(call, known));
-    }
-
-    /** Returns the result of the newest call that has one. */
-    public Optional<SyncResult> latest(String syncId) {
-      return calls.getOrDefault(syncId, List.of()).stream()
-          .filter(RememberedResults::hasResult)
-          .findFirst()
-          .map(CompletableFuture::join);
-    }
-
-    /** Withdraws all waiting calls. */
-    void withdrawAll() {
-      calls.values().forEach(all -> all.forEach(call -> call.cancel(false)));
-    }
-
-    private static List<CompletableFuture<SyncResult>> join(
-        CompletableFuture<SyncResult> call, List<CompletableFuture<SyncResult>> known) {
-      Stream<CompletableFuture<SyncResult>> newest =
-          known.stream().filter(RememberedResults::hasResult).limit(1);
-      Stream<CompletableFuture<SyncResult>> waiting =
-          known.stream().filter(other -> !other.isDone());
-      return Stream.of(Stream.of(call), waiting, newest).flatMap(some -> some).toList();
-    }
-
-    private static boolean hasResult(CompletableFuture<SyncResult> call) {
-      return call.isDone() && !call.isCompletedExceptionally();
     }
   }
 }

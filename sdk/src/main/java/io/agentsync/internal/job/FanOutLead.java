@@ -6,13 +6,12 @@ import io.agentsync.internal.delivery.FailureLog;
 import io.agentsync.internal.lead.GatherLead;
 import io.agentsync.internal.lead.GatherOwner;
 import io.agentsync.internal.naming.WorkerNames;
-import io.agentsync.internal.session.AwaitedFuture;
+import io.agentsync.internal.session.CallFuture;
 import io.agentsync.internal.session.context.Ticker;
 import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.internal.syncpoint.InputUpdate;
 import io.agentsync.internal.syncpoint.LeadOperation.Request;
 import io.agentsync.internal.thread.LogContext;
-import io.agentsync.internal.thread.StagePool;
 import io.agentsync.model.GatherFailedException;
 import io.agentsync.model.Gathered;
 import io.agentsync.model.ResultType;
@@ -201,7 +200,7 @@ final class FanOutLead<T> implements GatherOwner {
   @Override
   public void begun(CompletableFuture<?> wait) {
     FanOutTeam own = team.orElseThrow();
-    AwaitedFuture.beforeStages(wait).whenComplete((value, failure) -> own.end());
+    CallFuture.beforeStages(wait).whenComplete((value, failure) -> own.end());
     job.context.handle().workers().afterDrain(wait, () -> stop(wait));
     try {
       own.launch(this::ranInline);
@@ -220,7 +219,7 @@ final class FanOutLead<T> implements GatherOwner {
     if (blocking) {
       wait.completeExceptionally(gatherLead.stopped());
     } else {
-      AwaitedFuture.failInBackground(wait, gatherLead.stopped());
+      CallFuture.failInBackground(wait, gatherLead.stopped());
     }
   }
 
@@ -238,14 +237,12 @@ final class FanOutLead<T> implements GatherOwner {
 
   /** The future of a caller that blocks has no stages. */
   @Override
-  public Executor completion() {
-    return task -> {
-      if (blocking) {
-        task.run();
-      } else {
-        StagePool.SHARED.execute(logging.around(task));
-      }
-    };
+  public void publish(CallFuture<?> wait) {
+    if (blocking) {
+      wait.publish();
+    } else {
+      wait.publishInPool(logging::around);
+    }
   }
 
   @Override

@@ -332,7 +332,7 @@ public final class GatherLead<T> {
         // The owner may just have changed this option.
         options.build().lossGrace(),
         owner.steps(stream.isPresent()),
-        owner.completion(),
+        owner::publish,
         owner::begun,
         success -> stream.orElseThrow().pass(readable(success)));
   }

@@ -1,5 +1,6 @@
 package io.agentsync.internal.lead;
 
+import io.agentsync.internal.session.CallFuture;
 import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.internal.syncpoint.InputUpdate;
 import io.agentsync.internal.syncpoint.LeadOperation.Request;
@@ -9,6 +10,7 @@ import io.agentsync.model.SyncResult;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.UnaryOperator;
 
 /** The agent or fan-out on whose behalf a {@code Gathering} waits. */
 public interface GatherOwner {
@@ -48,9 +50,9 @@ public interface GatherOwner {
     return withCallback ? StagePool.SHARED : CHORES;
   }
 
-  /** Returns the executor that completes the future of such a wait. */
-  default Executor completion() {
-    return StagePool.SHARED;
+  /** Has the stages of such a wait run, once it is settled. */
+  default void publish(CallFuture<?> wait) {
+    wait.publishInPool(UnaryOperator.identity());
   }
 
   /** Explains a mismatch in the owner's terms, if it has its own. */

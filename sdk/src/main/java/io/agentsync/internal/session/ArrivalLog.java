@@ -121,13 +121,12 @@ public final class ArrivalLog {
   public CompletableFuture<SyncResult> join(
       String syncId, String agent, Supplier<CompletableFuture<SyncResult>> call) {
     CompletableFuture<SyncResult> arrival = attempt(syncId, agent, call::get);
-    // Only isDone completes a future whose failure is still on its way to the pool for stages.
-    if (arrival.isDone() && arrival.isCompletedExceptionally()) {
+    if (arrival.isCompletedExceptionally()) {
       var unused = arrival.whenComplete((none, failure) -> rejectIfInvalid(syncId, agent, failure));
     } else if (isWanted(agent)) {
       arrived(agent);
       if (!arrival.isDone()) {
-        AwaitedFuture.beforeStages(arrival).thenRunAsync(() -> arrived(agent), Timer.THREAD);
+        CallFuture.beforeStages(arrival).thenRunAsync(() -> arrived(agent), Timer.THREAD);
       }
     }
     return arrival;

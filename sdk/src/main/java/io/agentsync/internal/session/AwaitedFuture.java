@@ -2,7 +2,6 @@ package io.agentsync.internal.session;
 
 import io.agentsync.internal.sampling.DerivedWaits;
 import io.agentsync.internal.sampling.FutureWait.Use;
-import io.agentsync.internal.thread.StagePool;
 import io.agentsync.internal.thread.Threads;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -23,6 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +31,11 @@ import org.jspecify.annotations.Nullable;
  */
 public class AwaitedFuture<T> extends PooledFuture<T> implements Threads.Wait {
 
-  private final @Nullable AwaitedFuture<?> source;
+  /** The nanoseconds of a wait without a timeout. */
+  static final long FOREVER = Long.MAX_VALUE;
+
+  /** The future that this one is derived from. Cleared at the end, so that a chain can shrink. */
+  private volatile @Nullable AwaitedFuture<?> source;
 
   /** The future that holds this one up: its source, or the second future of a composition. */
   private volatile @Nullable AwaitedFuture<?> awaited;
@@ -48,86 +52,68 @@ public class AwaitedFuture<T> extends PooledFuture<T> implements Threads.Wait {
   /** Null until the first is derived: most callers only block. */
   private volatile @Nullable Set<AwaitedFuture<?>> derived;
 
-  /** Null until the library asks for it. See {@link #beforeStages}. */
-  private volatile @Nullable CompletableFuture<T> outcome;
-
-  /**
-   * @param source the future that this one is derived from; null if none
-   */
-  AwaitedFuture(@Nullable AwaitedFuture<?> source) {
-    this.source = source;
-  }
-
-  /**
-   * Returns a stage for the library's own reactions to the end of a future, such as withdrawing an
-   * arrival. They come before the application's stages, which may block, and do not count as
-   * waiting for the future.
-   */
-  public static <T> CompletionStage<T> beforeStages(CompletableFuture<T> future) {
-    return future instanceof AwaitedFuture<T> ours
-        ? ours.outcome()
-        : future.minimalCompletionStage();
-  }
-
-  /** Fails a future without running the application's stages on the calling thread. */
-  public static void failInBackground(CompletableFuture<?> future, Throwable failure) {
-    if (future instanceof AwaitedFuture<?> ours && !ours.isDone()) {
-      ours.outcome().completeExceptionally(failure);
-    }
-    StagePool.SHARED.execute(() -> future.completeExceptionally(failure));
-  }
-
-  private CompletableFuture<T> outcome() {
-    CompletableFuture<T> own;
-    synchronized (threads) {
-      if (outcome != null) {
-        return outcome;
-      }
-      own = new CompletableFuture<>();
-      outcome = own;
-    }
-    relayTo(own);
-    return own;
-  }
-
-  /** A future runs its newest stage first, so this is repeated just before it is completed. */
-  private void relayFirst() {
-    CompletableFuture<T> own = outcome;
-    if (own != null && !own.isDone()) {
-      relayTo(own);
-    }
-  }
-
-  /** Lets the library react to a value with which another thread is going to complete this. */
-  final void announce(T value) {
-    CompletableFuture<T> own = outcome;
-    if (own != null) {
-      own.complete(value);
-    }
-  }
-
-  /** Returns whether this is done, or is about to be completed in the background. */
-  final boolean isDecided() {
-    CompletableFuture<T> own = outcome;
-    return isDone() || (own != null && own.isDone());
+  AwaitedFuture(@Nullable ClassLoader loader) {
+    super(loader);
   }
 
   @Override
   public boolean complete(T value) {
-    relayFirst();
+    releaseFirst();
     return super.complete(value);
   }
 
   @Override
   public boolean completeExceptionally(Throwable cause) {
-    relayFirst();
+    releaseFirst();
     return super.completeExceptionally(cause);
   }
 
   @Override
   public boolean cancel(boolean mayInterruptIfRunning) {
-    relayFirst();
+    releaseFirst();
     return super.cancel(mayInterruptIfRunning);
+  }
+
+  /**
+   * Has an arrival withdrawn before this future's stages, because the JDK runs the newest stage
+   * first. It cannot be withdrawn before this future is complete, since its end would complete it.
+   */
+  private void releaseFirst() {
+    if (awaited != null) {
+      releaseAtEnd();
+    }
+  }
+
+  private void releaseAtEnd() {
+    minimalCompletionStage().whenComplete((value, failure) -> release());
+  }
+
+  /** Cancels the futures that only this one was waiting for, however long their chain is. */
+  private void release() {
+    for (AwaitedFuture<?> next = detach(); next != null; ) {
+      AwaitedFuture<?> unwanted = next;
+      // Before the cancel, which would otherwise continue the chain by recursion.
+      next = unwanted.detach();
+      unwanted.cancel(false);
+    }
+  }
+
+  /** Stops waiting, and returns the future that was holding this one up, if it is now unwanted. */
+  private @Nullable AwaitedFuture<?> detach() {
+    AwaitedFuture<?> earlier = awaited;
+    source = null;
+    awaited = null;
+    if (earlier == null) {
+      return null;
+    }
+    Set<AwaitedFuture<?>> others = earlier.derivedFutures();
+    others.remove(this);
+    return others.isEmpty() && earlier.threads.isEmpty() && !earlier.isDone() ? earlier : null;
+  }
+
+  /** Returns a future that answers for this one, if this one has ended without being complete. */
+  @Nullable CompletableFuture<T> standIn() {
+    return null;
   }
 
   /** Says what this future is waiting for, if it stands for a wait that is not over. */
@@ -153,9 +139,7 @@ public class AwaitedFuture<T> extends PooledFuture<T> implements Threads.Wait {
 
   /** Blocks for at most the given number of nanoseconds; returns whether the future is done. */
   boolean block(long nanos) throws InterruptedException {
-    if (source != null) {
-      DerivedWaits.begin(() -> pendingWait().isEmpty());
-    }
+    DerivedWaits.begin(() -> pendingWait().isEmpty());
     try {
       super.get(nanos, TimeUnit.NANOSECONDS);
     } catch (ExecutionException | CancellationException e) {
@@ -175,8 +159,8 @@ public class AwaitedFuture<T> extends PooledFuture<T> implements Threads.Wait {
   @Override
   public final T get() throws InterruptedException, ExecutionException {
     timed.remove(Thread.currentThread());
-    blockOrCancel(Long.MAX_VALUE);
-    return super.get();
+    blockOrCancel(FOREVER);
+    return outcomeNow();
   }
 
   /** As {@link #get()}. A timeout does not cancel the future: the caller may ask again. */
@@ -184,11 +168,16 @@ public class AwaitedFuture<T> extends PooledFuture<T> implements Threads.Wait {
   public final T get(long timeout, TimeUnit unit)
       throws InterruptedException, ExecutionException, TimeoutException {
     timed.putIfAbsent(Thread.currentThread(), Use.TIMED);
-    if (!blockOrCancel(unit.toNanos(timeout))) {
+    if (!blockOrCancel(Math.min(unit.toNanos(timeout), FOREVER - 1))) {
       timed.put(Thread.currentThread(), Use.POLLING);
       throw timedOut();
     }
-    return super.get();
+    return outcomeNow();
+  }
+
+  private T outcomeNow() throws InterruptedException, ExecutionException {
+    CompletableFuture<T> standIn = standIn();
+    return standIn == null ? super.get() : standIn.get();
   }
 
   /** Waits for the result, even if the thread is interrupted. */
@@ -201,13 +190,18 @@ public class AwaitedFuture<T> extends PooledFuture<T> implements Threads.Wait {
     } finally {
       threads.remove(Thread.currentThread());
     }
-    return super.join();
+    CompletableFuture<T> standIn = standIn();
+    return standIn == null ? super.join() : standIn.join();
   }
 
   @Override
   public final <U> CompletableFuture<U> newIncompleteFuture() {
-    AwaitedFuture<U> next = new AwaitedFuture<>(this);
-    awaitedBy(next);
+    beforeNewStage();
+    AwaitedFuture<U> next = new AwaitedFuture<>(loader);
+    if (!super.isDone()) {
+      next.source = this;
+      awaitedBy(next);
+    }
     return next;
   }
 
@@ -227,6 +221,24 @@ public class AwaitedFuture<T> extends PooledFuture<T> implements Threads.Wait {
   public final <U> CompletableFuture<U> thenComposeAsync(
       Function<? super T, ? extends CompletionStage<U>> next, Executor executor) {
     return composed(next, noted -> super.thenComposeAsync(noted, executor));
+  }
+
+  @Override
+  public final CompletableFuture<T> exceptionallyCompose(
+      Function<Throwable, ? extends CompletionStage<T>> next) {
+    return composed(next, super::exceptionallyCompose);
+  }
+
+  @Override
+  public final CompletableFuture<T> exceptionallyComposeAsync(
+      Function<Throwable, ? extends CompletionStage<T>> next) {
+    return composed(next, super::exceptionallyComposeAsync);
+  }
+
+  @Override
+  public final CompletableFuture<T> exceptionallyComposeAsync(
+      Function<Throwable, ? extends CompletionStage<T>> next, Executor executor) {
+    return composed(next, noted -> super.exceptionallyComposeAsync(noted, executor));
   }
 
   @Override
@@ -291,21 +303,24 @@ public class AwaitedFuture<T> extends PooledFuture<T> implements Threads.Wait {
 
   /** Returns how a thread is using this future, or a derived future that needs its result. */
   final Use useWithDerived(Thread thread) {
-    Use use = Use.NONE;
-    Set<AwaitedFuture<?>> seen = new HashSet<>();
+    return withDerived(future -> !future.hasAlternative).stream()
+        .map(future -> future.ownUse(thread))
+        .reduce(Use.NONE, Use::or);
+  }
+
+  /** Returns this future and those derived from it, as far as they meet a condition. */
+  private Set<AwaitedFuture<?>> withDerived(Predicate<AwaitedFuture<?>> counts) {
+    Set<AwaitedFuture<?>> found = new HashSet<>();
     // A chain of derived futures can be too long for a recursion.
     Deque<AwaitedFuture<?>> open = new ArrayDeque<>(List.of(this));
     while (!open.isEmpty()) {
       AwaitedFuture<?> future = open.remove();
-      if (!future.hasAlternative && seen.add(future)) {
-        use = use.or(future.ownUse(thread));
-        Set<AwaitedFuture<?>> next = future.derived;
-        if (next != null) {
-          open.addAll(next);
-        }
+      Set<AwaitedFuture<?>> next = future.derived;
+      if (counts.test(future) && found.add(future) && next != null) {
+        open.addAll(next);
       }
     }
-    return use;
+    return found;
   }
 
   private Use ownUse(Thread thread) {
@@ -316,9 +331,9 @@ public class AwaitedFuture<T> extends PooledFuture<T> implements Threads.Wait {
   }
 
   /** Lets the composed future wait for the second one, too, as soon as that exists. */
-  private <U> CompletableFuture<U> composed(
-      Function<? super T, ? extends CompletionStage<U>> next,
-      Function<Function<T, CompletionStage<U>>, CompletableFuture<U>> composition) {
+  private static <A, U> CompletableFuture<U> composed(
+      Function<? super A, ? extends CompletionStage<U>> next,
+      Function<Function<A, CompletionStage<U>>, CompletableFuture<U>> composition) {
     CompletableFuture<CompletionStage<U>> second = new CompletableFuture<>();
     CompletableFuture<U> composed =
         composition.apply(
@@ -333,6 +348,8 @@ public class AwaitedFuture<T> extends PooledFuture<T> implements Threads.Wait {
             stage -> {
               if (stage instanceof AwaitedFuture<?> later
                   && composed instanceof AwaitedFuture<?> waiting) {
+                // The source is complete by now, and a loop must not keep it.
+                waiting.release();
                 later.awaitedBy(waiting);
               }
             });
@@ -342,16 +359,7 @@ public class AwaitedFuture<T> extends PooledFuture<T> implements Threads.Wait {
   private void awaitedBy(AwaitedFuture<?> next) {
     next.awaited = this;
     derivedFutures().add(next);
-    beforeStages(next).whenComplete((value, failure) -> stoppedWaiting(next));
-  }
-
-  private void stoppedWaiting(AwaitedFuture<?> next) {
-    next.awaited = null;
-    Set<AwaitedFuture<?>> futures = derivedFutures();
-    futures.remove(next);
-    if (futures.isEmpty() && threads.isEmpty()) {
-      cancelUnlessDone();
-    }
+    next.releaseAtEnd();
   }
 
   private Set<AwaitedFuture<?>> derivedFutures() {
@@ -377,7 +385,7 @@ public class AwaitedFuture<T> extends PooledFuture<T> implements Threads.Wait {
     } finally {
       threads.remove(Thread.currentThread());
     }
-    interrupted();
+    interrupted(nanos);
     if (!isDone() || isCancelled()) {
       throw interrupt;
     }
@@ -385,31 +393,35 @@ public class AwaitedFuture<T> extends PooledFuture<T> implements Threads.Wait {
     return true;
   }
 
-  /** Cancels unless another thread waits; derived futures without a thread do not count. */
-  private void interrupted() {
-    if (!threadWaits()) {
-      cancelUnlessDone();
+  /**
+   * Cancels this future and its sources, up to the first for which another thread is waiting.
+   * Derived futures without a thread do not count.
+   */
+  private void interrupted(long nanos) {
+    // Collected first, because a canceled future forgets its source.
+    List<AwaitedFuture<?>> chain = new ArrayList<>();
+    for (AwaitedFuture<?> next = this; next != null; next = next.source) {
+      chain.add(next);
     }
-    if (source != null) {
-      source.interrupted();
+    Set<AwaitedFuture<?>> checked = new HashSet<>();
+    for (AwaitedFuture<?> future : chain) {
+      if (future.withDerived(checked::add).stream().anyMatch(it -> !it.threads.isEmpty())) {
+        return;
+      }
+      if (!future.isDone()) {
+        future.giveUp(nanos == FOREVER);
+      }
     }
   }
 
-  private boolean threadWaits() {
-    Set<AwaitedFuture<?>> futures = derived;
-    return !threads.isEmpty()
-        || (futures != null && futures.stream().anyMatch(AwaitedFuture::threadWaits));
-  }
-
-  private void cancelUnlessDone() {
-    if (!isDone()) {
-      cancel(false);
-    }
+  /** Cancels after an interrupt. Only the future of a call can leave its stages to the pool. */
+  void giveUp(boolean mayRunStages) {
+    cancel(false);
   }
 
   /** Blocks until the future is done, and keeps an interrupt for later. */
   final void blockUninterruptibly() {
-    Threads.uninterruptibly(Long.MAX_VALUE, this);
+    Threads.uninterruptibly(FOREVER, this);
   }
 
   /** No lambda, so that a wait needs no heap. */

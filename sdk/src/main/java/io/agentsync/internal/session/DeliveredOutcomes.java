@@ -8,6 +8,7 @@ import io.agentsync.internal.syncpoint.SinceAgentBegan;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.UnlessRestarted;
 import io.agentsync.internal.syncpoint.UnlessRestarted.Received;
+import io.agentsync.internal.view.RecentlyUsed;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.Space;
@@ -34,10 +35,10 @@ import org.jspecify.annotations.Nullable;
 final class DeliveredOutcomes {
 
   /** Lets a job make a new view for each step in a busy service, for about 1 KB for each run. */
-  static final int RECENT_RUNS = 10_000;
+  static final int RECENT_RUNS = RecentlyUsed.limit(10_000);
 
   /** A job that has only used gathers has no outcomes here, so few such jobs are remembered. */
-  private static final int RECENT_JOBS_WITHOUT_OUTCOMES = 64;
+  private static final int RECENT_JOBS_WITHOUT_OUTCOMES = RecentlyUsed.limit(64);
 
   // Each arrival looks up the next two keys. A record's own methods are slow in a cold JVM.
 

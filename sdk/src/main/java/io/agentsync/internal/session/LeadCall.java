@@ -1,10 +1,12 @@
 package io.agentsync.internal.session;
 
+import io.agentsync.internal.session.CallFuture.Outcome;
 import io.agentsync.internal.session.context.Ticker;
 import io.agentsync.internal.session.worker.SyncPointWorker;
 import io.agentsync.internal.syncpoint.LeadOperation;
 import io.agentsync.internal.syncpoint.LeadOperation.Answer;
 import io.agentsync.internal.syncpoint.Success;
+import io.agentsync.internal.thread.Threads;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +23,7 @@ import java.util.function.Function;
  *
  * @param lossGrace how long a worker has to be gone before it is lost; empty to wait for it anyway
  * @param executor runs the steps of a wait with a future
- * @param completion completes that future, and so runs its stages
+ * @param publication publishes that future once it is settled, and so runs its stages
  * @param begun receives a future once the wait has begun. Canceling it makes the lead give up.
  * @param onResult receives results before the end, one at a time, if the request asks for them. If
  *     it throws an exception, the lead gives up.
@@ -30,7 +32,7 @@ public record LeadCall(
     LeadOperation.Request request,
     Optional<Duration> lossGrace,
     Executor executor,
-    Executor completion,
+    Consumer<CallFuture<?>> publication,
     Consumer<CompletableFuture<?>> begun,
     Consumer<Success> onResult) {
 
@@ -83,11 +85,11 @@ public record LeadCall(
       SyncPointWorker worker,
       StoreHandle owner,
       Function<Optional<Answer>, T> finish) {
-    AwaitedFuture<T> future =
-        new AwaitedFuture<>(null) {
+    CallFuture<T> future =
+        new CallFuture<>() {
           @Override
           Optional<String> stillWaiting() {
-            return isDone() || !worker.isAwaited()
+            return isSettled() || !worker.isAwaited()
                 ? Optional.empty()
                 : Optional.of(worker.stillWaiting());
           }
@@ -101,8 +103,8 @@ public record LeadCall(
             lossGrace,
             news ->
                 steps.add(
-                    () -> news.stream().takeWhile(any -> !future.isDecided()).forEach(onResult)));
-    wait.whenOver(() -> steps.add(() -> steps.complete(finish.apply(wait.answer()))));
+                    () -> news.stream().takeWhile(any -> steps.areWanted()).forEach(onResult)));
+    wait.whenOver(() -> steps.add(() -> steps.end(Outcome.of(finish.apply(wait.answer())))));
     wait.begin(owner);
     wait.endWith(future);
     begun.accept(future);
@@ -112,32 +114,38 @@ public record LeadCall(
 
   /** Runs the steps toward a future in order, until its outcome is known. */
   private static final class Steps<T> {
-    private final AwaitedFuture<T> future;
+    private final CallFuture<T> future;
     private final LeadCall call;
     private CompletableFuture<?> last = CompletableFuture.completedFuture(true);
-    private volatile boolean failed;
 
-    Steps(AwaitedFuture<T> future, LeadCall call) {
+    Steps(CallFuture<T> future, LeadCall call) {
       this.future = future;
       this.call = call;
     }
 
     synchronized void add(Runnable step) {
-      last = last.thenRunAsync(() -> run(step), call.executor);
+      last =
+          last.thenRunAsync(
+              () -> Threads.withLoader(future.loader, () -> run(step)), call.executor);
     }
 
-    void complete(T value) {
-      call.completion.execute(() -> future.complete(value));
+    boolean areWanted() {
+      return future.outcome() == null;
+    }
+
+    void end(Outcome<T> outcome) {
+      if (future.endWith(outcome)) {
+        call.publication.accept(future);
+      }
     }
 
     private void run(Runnable step) {
       try {
-        if (!failed && !future.isDecided()) {
+        if (areWanted()) {
           step.run();
         }
       } catch (Throwable failure) {
-        failed = true;
-        call.completion.execute(() -> future.completeExceptionally(failure));
+        end(Outcome.failure(failure));
       }
     }
   }

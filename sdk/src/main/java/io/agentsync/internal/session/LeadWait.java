@@ -89,7 +89,7 @@ final class LeadWait implements Withdrawable, PendingOperation.Sink<Optional<Ans
 
   /** Withdraws if a future is completed or canceled before the wait is over. */
   void endWith(CompletableFuture<?> future) {
-    AwaitedFuture.beforeStages(future).whenComplete((value, failure) -> withdraw());
+    CallFuture.beforeStages(future).whenComplete((value, failure) -> withdraw());
   }
 
   boolean isOver() {

@@ -1,10 +1,13 @@
 package io.agentsync.internal.session;
 
 import io.agentsync.internal.thread.StagePool;
+import io.agentsync.internal.thread.Threads;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A future whose asynchronous stages and timeouts use the {@link StagePool}. The common pool has
@@ -12,35 +15,46 @@ import java.util.concurrent.TimeoutException;
  */
 class PooledFuture<T> extends CompletableFuture<T> {
 
+  /** The context class loader of the thread that made the call, which the stages get. */
+  final @Nullable ClassLoader loader;
+
+  PooledFuture(@Nullable ClassLoader loader) {
+    this.loader = loader;
+  }
+
   @Override
   public final Executor defaultExecutor() {
-    return StagePool.SHARED;
+    return task -> StagePool.SHARED.execute(() -> Threads.withLoader(loader, task));
+  }
+
+  /** Called before a stage is added by a method of this future. */
+  void beforeNewStage() {}
+
+  @Override
+  public final CompletionStage<T> minimalCompletionStage() {
+    beforeNewStage();
+    return super.minimalCompletionStage();
   }
 
   @Override
   public <U> CompletableFuture<U> newIncompleteFuture() {
-    return new PooledFuture<>();
+    return new PooledFuture<>(loader);
   }
 
   /** Returns an independent future: cancelling it does not cancel this one. */
   @Override
   public final CompletableFuture<T> copy() {
-    CompletableFuture<T> copy = new PooledFuture<>();
-    relayTo(copy);
-    return copy;
-  }
-
-  /** Passes the outcome on, without deriving a future that would count as waiting for this one. */
-  final void relayTo(CompletableFuture<T> other) {
+    CompletableFuture<T> copy = new PooledFuture<>(loader);
     minimalCompletionStage()
         .whenComplete(
             (value, failure) -> {
               if (failure == null) {
-                other.complete(value);
+                copy.complete(value);
               } else {
-                other.completeExceptionally(failure);
+                copy.completeExceptionally(failure);
               }
             });
+    return copy;
   }
 
   @Override
@@ -70,7 +84,7 @@ class PooledFuture<T> extends CompletableFuture<T> {
               }
               return null;
             },
-            StagePool.SHARED);
+            defaultExecutor());
     return this;
   }
 }

@@ -88,7 +88,7 @@ public final class RunningWorkers {
       missed = draining && running.isEmpty();
       afterDrain.add(action);
     }
-    AwaitedFuture.beforeStages(unless).whenComplete((value, failure) -> forget(action));
+    CallFuture.beforeStages(unless).whenComplete((value, failure) -> forget(action));
     if (missed) {
       action.run();
     }

@@ -11,7 +11,6 @@ import io.agentsync.internal.syncpoint.JoinOperation.FindGeneration;
 import io.agentsync.internal.syncpoint.JoinRequest;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.WithdrawalReason;
-import io.agentsync.internal.thread.StagePool;
 import io.agentsync.internal.thread.Threads;
 import io.agentsync.journal.JournalName;
 import io.agentsync.model.AgentSyncException;
@@ -26,18 +25,9 @@ import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executor;
-import java.util.concurrent.ForkJoinPool;
-import java.util.concurrent.ForkJoinWorkerThread;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BooleanSupplier;
 import java.util.function.LongFunction;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -46,10 +36,10 @@ import org.jspecify.annotations.Nullable;
  * The future result of one arrival at a sync point. Canceling or completing the future before the
  * generation ends withdraws the arrival (SP-6).
  *
- * <p>A thread that is blocked on the future is woken directly. Stages run on the thread of a caller
- * that asks for the result, or else in the {@link StagePool}.
+ * <p>A thread that is blocked on the future is woken directly, and takes the place of the pool
+ * unless its wait has a timeout and there are stages.
  */
-public final class SyncFuture extends AwaitedFuture<SyncResult>
+public final class SyncFuture extends CallFuture<SyncResult>
     implements PendingOperation.Sink<SyncResult>,
         Notifications.BlockedCall,
         Withdrawable,
@@ -69,10 +59,8 @@ public final class SyncFuture extends AwaitedFuture<SyncResult>
   private final Moment start;
   private final SyncPointWorker worker;
   private final PendingOperation<SyncResult> operation;
-  private final CountDownLatch settled = new CountDownLatch(1);
   private final AtomicInteger blocked = new AtomicInteger();
-  private volatile @Nullable Runnable completion;
-  private volatile @Nullable Runnable instead;
+  private volatile @Nullable Outcome<SyncResult> instead;
   private volatile @Nullable UnaryOperator<SyncResult> abandoned;
   private volatile @Nullable LongFunction<Optional<WithdrawalReason>> reasons;
 
@@ -95,7 +83,6 @@ public final class SyncFuture extends AwaitedFuture<SyncResult>
       DeliveredOutcomes.Told told,
       SyncOptions options,
       @Nullable Thread caller) {
-    super(null);
     this.context = context;
     this.worker = worker;
     this.owner = owner;
@@ -191,14 +178,8 @@ public final class SyncFuture extends AwaitedFuture<SyncResult>
   @Override
   public void withdraw() {
     beginWithdrawal();
-    if (caller != null) {
-      blockUninterruptibly();
-      return;
-    }
-    Threads.uninterruptibly(Long.MAX_VALUE, settled::await);
-    if (completion instanceof Completion outcome) {
-      announce(outcome.result);
-    }
+    awaitSettledUninterruptibly();
+    react();
   }
 
   public JournalName point() {
@@ -278,22 +259,17 @@ public final class SyncFuture extends AwaitedFuture<SyncResult>
     if (outcome.outcome() == SyncOutcome.WITHDRAWN && owner.isExiting()) {
       outcome = withReason(outcome, agent + " gave up because its process is shutting down");
     }
-    Runnable otherwise = outcome.outcome() == SyncOutcome.WITHDRAWN ? instead : null;
+    Outcome<SyncResult> otherwise = outcome.outcome() == SyncOutcome.WITHDRAWN ? instead : null;
     UnaryOperator<SyncResult> failure = abandoned;
     if (failure != null && otherwise == null && outcome.outcome() == SyncOutcome.WITHDRAWN) {
       outcome = failure.apply(outcome);
       if (request.membership().isPresent()) {
         // The member of a team would repeat a wait that has only returned a failure (SP-23).
-        SyncFailedException thrown = new SyncFailedException(outcome, "");
-        otherwise = () -> super.completeExceptionally(thrown);
+        otherwise = Outcome.failure(new SyncFailedException(outcome, ""));
       }
     }
     owner.tell(agent, outcome);
-    if (otherwise != null) {
-      settle(otherwise);
-    } else {
-      settle(new Completion(outcome));
-    }
+    settle(otherwise == null ? Outcome.of(outcome) : otherwise);
   }
 
   private static SyncResult withReason(SyncResult of, String reason) {
@@ -316,72 +292,40 @@ public final class SyncFuture extends AwaitedFuture<SyncResult>
   @Override
   public void failed(AgentSyncException failure) {
     context.withdrawals().after(failure, worker.point(), operation);
-    settle(() -> super.completeExceptionally(failure));
+    settle(Outcome.failure(failure));
   }
 
-  /**
-   * Withdraws the arrival. If the end was faster, the outcome stands and this returns false.
-   *
-   * @param mayInterruptIfRunning has no effect
-   */
+  /** Withdraws the arrival first. If the end was faster, its outcome stands. */
   @Override
-  public boolean cancel(boolean mayInterruptIfRunning) {
-    withdrawThen(() -> super.cancel(false));
-    return isCancelled();
+  boolean endWith(Outcome<SyncResult> given) {
+    // As if blocked, so that the pool does not run the stages in place of the calling thread.
+    blocked.incrementAndGet();
+    try {
+      instead = given;
+      beginWithdrawal();
+      awaitSettledUninterruptibly();
+    } finally {
+      blocked.decrementAndGet();
+    }
+    if (outcome() != given) {
+      publishWithoutStages();
+    }
+    return outcome() == given;
   }
 
-  @Override
-  public boolean complete(SyncResult value) {
-    return withdrawThen(() -> super.complete(value));
-  }
-
-  @Override
-  public boolean completeExceptionally(Throwable cause) {
-    return withdrawThen(() -> super.completeExceptionally(cause));
-  }
-
-  @Override
-  public CompletableFuture<SyncResult> completeAsync(
-      Supplier<? extends SyncResult> supplier, Executor executor) {
-    executor.execute(
-        () -> {
-          SyncResult value;
-          try {
-            value = supplier.get();
-          } catch (Throwable failure) {
-            completeExceptionally(failure);
-            return;
-          }
-          complete(value);
-        });
-    return this;
-  }
-
-  @Override
-  public boolean isDone() {
-    completeIfSettled();
-    return super.isDone();
-  }
-
-  @Override
-  public SyncResult getNow(SyncResult absent) {
-    completeIfSettled();
-    return super.getNow(absent);
-  }
-
-  private void settle(Runnable how) {
-    completion = how;
+  private void settle(Outcome<SyncResult> outcome) {
+    decide(outcome);
     try {
       stopWaiting();
     } finally {
-      settled.countDown();
+      wakeBlocked();
       if (caller != null && caller != Thread.currentThread()) {
         context.notifications().wake(caller);
       }
     }
-    // A thread that is blocked here completes the future when it wakes.
+    // A thread that is blocked here sees to the future when it wakes.
     if (blocked.get() == 0 && caller == null) {
-      StagePool.SHARED.execute(how);
+      publishInPool(UnaryOperator.identity());
     }
   }
 
@@ -401,100 +345,31 @@ public final class SyncFuture extends AwaitedFuture<SyncResult>
   }
 
   @Override
-  public boolean isSettled() {
-    return settled.getCount() == 0;
-  }
-
-  private void completeIfSettled() {
-    Runnable how = completion;
-    if (how != null) {
-      how.run();
-    }
-  }
-
-  @Override
   boolean block(long nanos) throws InterruptedException {
     blocked.incrementAndGet();
     try {
-      // Notifications.await has no timeout, so only an untimed wait may use it.
-      // A thread that closes the synchronizer also waits here, for the calls of other threads.
-      if (Thread.currentThread() == caller
-          && nanos == Long.MAX_VALUE
-          && context.notifications().await(this)) {
-        return true;
-      }
-      return Thread.currentThread() instanceof ForkJoinWorkerThread
-          ? blockInPool(nanos)
-          : settled.await(nanos, TimeUnit.NANOSECONDS);
+      return awaitSettled(nanos);
     } finally {
       blocked.decrementAndGet();
-      completeIfSettled();
+      if (isSettled() && nanos == FOREVER) {
+        publish();
+      } else if (isSettled()) {
+        publishWithoutStages();
+      }
     }
   }
 
-  /** Lets the pool run other agents meanwhile, for which this one may be waiting. */
-  private boolean blockInPool(long nanos) throws InterruptedException {
-    try {
-      Blocker blocker = new Blocker(nanos);
-      ForkJoinPool.managedBlock(blocker);
-      return blocker.released;
-    } catch (RejectedExecutionException e) {
-      // The pool has no thread left that could take the place of this one.
-      return settled.await(nanos, TimeUnit.NANOSECONDS);
-    }
+  private void awaitSettledUninterruptibly() {
+    Threads.uninterruptibly(FOREVER, (nanos, unit) -> awaitSettled(nanos));
   }
 
-  /** Withdraws, and then completes otherwise; if the end was faster, the outcome stands. */
-  private boolean withdrawThen(BooleanSupplier otherwise) {
-    if (isDone()) {
-      return false;
-    }
-    AtomicBoolean completed = new AtomicBoolean();
-    instead =
-        () -> {
-          if (otherwise.getAsBoolean()) {
-            completed.set(true);
-          }
-        };
-    beginWithdrawal();
-    blockUninterruptibly();
-    completeIfSettled();
-    return completed.get();
-  }
-
-  private final class Completion implements Runnable {
-
-    private final SyncResult result;
-
-    Completion(SyncResult result) {
-      this.result = result;
-    }
-
-    @Override
-    public void run() {
-      SyncFuture.super.complete(result);
-    }
-  }
-
-  private final class Blocker implements ForkJoinPool.ManagedBlocker {
-
-    private final long nanos;
-    private boolean released;
-
-    Blocker(long nanos) {
-      this.nanos = nanos;
-    }
-
-    @Override
-    public boolean isReleasable() {
-      released = settled.getCount() == 0;
-      return released;
-    }
-
-    @Override
-    public boolean block() throws InterruptedException {
-      released = settled.await(nanos, TimeUnit.NANOSECONDS);
-      return true;
-    }
+  @Override
+  boolean awaitSettled(long nanos) throws InterruptedException {
+    // Notifications.await has no timeout, so only an untimed wait may use it.
+    // A thread that closes the synchronizer also waits here, for the calls of other threads.
+    return (Thread.currentThread() == caller
+            && nanos == FOREVER
+            && context.notifications().await(this))
+        || super.awaitSettled(nanos);
   }
 }

@@ -3,7 +3,7 @@ package io.agentsync.internal.synchronizer;
 import io.agentsync.WaitObserver;
 import io.agentsync.WaitObserver.Ending;
 import io.agentsync.internal.session.ArrivalLog.Call;
-import io.agentsync.internal.session.AwaitedFuture;
+import io.agentsync.internal.session.CallFuture;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.model.Gathered;
 import io.agentsync.model.SyncResult;
@@ -72,7 +72,7 @@ public final class ObservedWaits {
     CompletableFuture<SyncResult> future =
         observers.isEmpty() ? wait.get() : async(syncId, agent, wait, Function.identity());
     if (shared.programs.containsKey(scope)) {
-      AwaitedFuture.beforeStages(future).thenAccept(this::tellProgram);
+      CallFuture.beforeStages(future).thenAccept(this::tellProgram);
     }
     return future;
   }
@@ -92,7 +92,7 @@ public final class ObservedWaits {
       ending.end(null, e);
       throw e;
     }
-    AwaitedFuture.beforeStages(future)
+    CallFuture.beforeStages(future)
         .whenComplete(
             (value, failure) ->
                 ending.end(

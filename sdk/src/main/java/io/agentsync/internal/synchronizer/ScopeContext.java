@@ -21,6 +21,7 @@ import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.Text;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -169,6 +170,17 @@ public final class ScopeContext {
 
   public void programEnded(ProgramRun run) {
     shared.programs.remove(scope(), run);
+  }
+
+  /** Lets the cleanups of this synchronizer drop the results of an agent in this scope. */
+  public void tellCleanupsTo(RememberedResults agent) {
+    agent.belongTo(scope());
+    shared.remembered.add(agent);
+  }
+
+  /** Returns the results of the agents that use this synchronizer, or any view of it. */
+  public List<RememberedResults> rememberedResults() {
+    return new ArrayList<>(shared.remembered);
   }
 
   public boolean keepsPartial() {

@@ -17,8 +17,11 @@ import io.agentsync.model.TimeSource;
 import io.agentsync.model.report.Audience;
 import io.agentsync.model.text.Scope;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +46,10 @@ final class SharedParts {
 
   /** The waits of a read-only client, which has no session that could end them, by their stop. */
   private final Map<CountDownLatch, StoreHandle> readOnlyWaits = new ConcurrentHashMap<>();
+
+  /** The agents whose results a cleanup may drop, for as long as the application keeps them. */
+  final Set<RememberedResults> remembered =
+      Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
   // Found lazily, because most agents never need it.
   private @Nullable Audience audience;

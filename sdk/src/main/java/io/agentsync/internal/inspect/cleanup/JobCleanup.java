@@ -55,6 +55,8 @@ final class JobCleanup {
   private final Moment now;
   private final CleanupLog log;
   private final CleanupProgress progress;
+  private final Set<String> archived = new HashSet<>();
+  private Predicate<String> gone = job -> false;
 
   /**
    * Prepares the cleanup.
@@ -94,6 +96,11 @@ final class JobCleanup {
     job.sessions().forEach(log.sessionsInUse::add);
   }
 
+  /** Returns whether {@link #run} has covered a job, and removed it or not found it. */
+  boolean isGone(String job) {
+    return gone.test(job);
+  }
+
   /** Cleans up one job, or all. */
   void run(Optional<String> only, Duration historyAge) {
     Predicate<String> selected = job -> only.map(job::equals).orElse(true);
@@ -130,6 +137,7 @@ final class JobCleanup {
     if (!options.dryRun()) {
       past.save(only.isEmpty());
     }
+    gone = selected.and(job -> !current.contains(job) || archived.contains(job));
   }
 
   private Set<String> current(Optional<String> only) {
@@ -212,6 +220,7 @@ final class JobCleanup {
     jobs.stream()
         .filter(job -> !historyAge.isZero() || !reasons.containsKey(job.id()))
         .forEach(job -> log.attempt(() -> trimming.trim(job, lives)));
+    archived.addAll(reasons.keySet());
     reasons.forEach((job, reason) -> log.removedJob(Kind.SYNC_POINT, job, reason));
   }
 

@@ -78,6 +78,8 @@ public final class StoreCleanup {
   private final Moment now;
   private final Map<JournalName, Generation> ended = new LinkedHashMap<>();
   private final Map<Space, Set<String>> phases = new HashMap<>();
+  private final Set<JournalName> found = new HashSet<>();
+  private final Set<JournalName> deleted = new HashSet<>();
   private final Set<String> prunedHistory = new HashSet<>();
   private final CleanupLog log = new CleanupLog();
   private final CleanupProgress progress;
@@ -154,6 +156,20 @@ public final class StoreCleanup {
         log.skipped,
         log.problems.stream().distinct().toList(),
         List.copyOf(log.warnings));
+  }
+
+  /** Returns whether this cleanup has removed a sync point outside jobs. */
+  public boolean hasRemoved(JournalName point) {
+    return deleted.contains(point);
+  }
+
+  /** Returns whether this cleanup covered a sync point, and neither it nor its job is left. */
+  public boolean foundAbsent(JournalName point) {
+    Scope place = SyncSpaces.scopeOf(point.space());
+    if (place.isJob()) {
+      return jobs.isGone(place.id());
+    }
+    return (scope.run().isEmpty() || scope.equals(place)) && !found.contains(point);
   }
 
   private void cleanAll() {
@@ -249,6 +265,7 @@ public final class StoreCleanup {
     for (List<Space> runs : current.groups(spaces, Math.max(1, spaces.size()))) {
       SyncPointReader lister = new SyncPointReader(view);
       List<JournalName> names = runs.stream().flatMap(run -> lister.list(run).stream()).toList();
+      found.addAll(names);
       SyncPointReader reader = new SyncPointReader(view.prefetch(names));
       progress.begin("Checking sync points", names.size());
       for (JournalName name : names) {
@@ -384,6 +401,9 @@ public final class StoreCleanup {
 
   private void report(JournalName name, Generation newest, boolean removed) {
     String run = SyncSpaces.inRun(name);
+    if (removed) {
+      deleted.add(name);
+    }
     if (!removed) {
       log.skipped(Kind.SYNC_POINT, name.id(), "it is in use again" + run);
     } else if (newest instanceof Gather gather && !gather.collected()) {

@@ -233,6 +233,10 @@ final class ArchivedGenerations {
     }
   }
 
+  int journals() {
+    return byHead.size();
+  }
+
   /** Returns how many bytes of archived journals have been read. */
   long bytesRead() {
     return bytesRead.get();

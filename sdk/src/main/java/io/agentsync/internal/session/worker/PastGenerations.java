@@ -7,6 +7,7 @@ import io.agentsync.internal.syncpoint.Operation;
 import io.agentsync.internal.syncpoint.Operation.Step;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord.Head;
+import io.agentsync.internal.view.RecentlyUsed;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.Moment;
@@ -33,6 +34,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class PastGenerations {
 
+  private static final int FEW_JOURNALS = RecentlyUsed.limit(16);
+
   private final JournalStore store;
   private final JournalName name;
   private final Executor reader;
@@ -40,6 +43,7 @@ final class PastGenerations {
   private final Map<String, CompletableFuture<Generation>> again = new HashMap<>();
   private volatile @Nullable ArchivedGenerations archive;
   private volatile boolean reading;
+  private int newJournals;
 
   /** The oldest head that the current state has been given. */
   private @Nullable Head given;
@@ -155,9 +159,21 @@ final class PastGenerations {
     return known == null ? 0 : known.bytesRead();
   }
 
+  /**
+   * Notes that the sync point has a new journal. Once half of the known journals are that new, this
+   * forgets them all, or a busy sync point would keep the ones that cleanups have deleted.
+   */
+  void journalChanged() {
+    ArchivedGenerations known = archive;
+    if (known != null && ++newJournals > Math.max(FEW_JOURNALS, known.journals() / 2)) {
+      forget();
+    }
+  }
+
   /** Frees the memory; the next call reads the journals again. */
   void forget() {
     archive = null;
+    newJournals = 0;
     given = null;
     older.clear();
     again.clear();

@@ -531,6 +531,7 @@ public final class SyncPointWorker {
       openings = journal.openings();
       outcomes.reset();
       rotation.reset();
+      past.journalChanged();
       operations.restart();
     }
   }

@@ -5,6 +5,7 @@ import io.agentsync.internal.session.context.Ticker;
 import io.agentsync.internal.session.watch.Monitors;
 import io.agentsync.internal.session.watch.SessionJobs;
 import io.agentsync.internal.session.worker.SyncPointWorker.Release;
+import io.agentsync.internal.view.RecentlyUsed;
 import io.agentsync.journal.JournalName;
 import io.agentsync.model.Moment;
 import io.agentsync.model.StoreException;
@@ -32,7 +33,7 @@ import org.slf4j.LoggerFactory;
 public final class SyncPointWorkers {
 
   /** Bounds the file descriptors and memory that idle journals hold. */
-  public static final int MANY = 256;
+  public static final int MANY = RecentlyUsed.limit(256);
 
   /** Bounds how long closing a session waits for turns in progress. */
   private static final long LAST_TURN_NANOS = 200_000_000;

@@ -1,0 +1,331 @@
+package io.agentsync.internal.session;
+
+import io.agentsync.internal.session.context.Ticker;
+import io.agentsync.internal.thread.StagePool;
+import io.agentsync.internal.thread.Threads;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.ForkJoinWorkerThread;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The future that a call returns. Whichever thread completes a {@link CompletableFuture} also runs
+ * its stages, which may block. So this future ends in two steps:
+ *
+ * <ol>
+ *   <li>It is <em>settled</em>: its outcome is fixed, and blocked threads wake up.
+ *   <li>It is <em>published</em>: the library {@linkplain #beforeStages reacts}, the future is
+ *       completed, and its stages run. That usually happens in the {@link StagePool}.
+ * </ol>
+ *
+ * <p>A thread that only asks for a settled outcome never runs a stage. If there are none, it
+ * publishes the future itself. Otherwise it has the pool do that immediately, so that {@code allOf}
+ * and the JDK's other final methods see the same state. If the pool is full, the thread still gets
+ * the outcome.
+ */
+public class CallFuture<T> extends AwaitedFuture<T> {
+
+  /** Bounds how long a thread that asks waits for another thread to publish. */
+  private static final Duration TO_PUBLISH = Duration.ofMillis(500);
+
+  private static final long POLL_NANOS = 20_000;
+
+  /** A value, unless there is a failure. Compared by identity, to tell whose outcome counts. */
+  static final class Outcome<T> {
+    private final @Nullable T value;
+    private final @Nullable Throwable failure;
+
+    private Outcome(@Nullable T value, @Nullable Throwable failure) {
+      this.value = value;
+      this.failure = failure;
+    }
+
+    static <T> Outcome<T> of(T value) {
+      return new Outcome<>(value, null);
+    }
+
+    static <T> Outcome<T> failure(Throwable failure) {
+      return new Outcome<>(null, Objects.requireNonNull(failure));
+    }
+  }
+
+  private final AtomicReference<@Nullable Outcome<T>> outcome = new AtomicReference<>();
+  private final CountDownLatch settled = new CountDownLatch(1);
+
+  /** Has the outcome before this future does, and only the library's own stages. */
+  private final CompletableFuture<T> early = new CompletableFuture<>();
+
+  private final AtomicReference<@Nullable Runnable> inPool = new AtomicReference<>();
+
+  /** Decides the race between the first stage and a thread that has found no stages. */
+  private final AtomicReference<@Nullable Boolean> hasStages = new AtomicReference<>();
+
+  CallFuture() {
+    super(Thread.currentThread().getContextClassLoader());
+  }
+
+  /**
+   * Returns a stage for the library's own reactions to the end of a call, such as withdrawing an
+   * arrival. They come before the application's stages, and do not count as waiting for the future.
+   */
+  public static <T> CompletionStage<T> beforeStages(CompletableFuture<T> future) {
+    return future instanceof CallFuture<T> call ? call.early : future.minimalCompletionStage();
+  }
+
+  /** Fails a future without running the application's stages on the calling thread. */
+  public static void failInBackground(CompletableFuture<?> future, Throwable failure) {
+    if (future instanceof CallFuture<?> call) {
+      call.endWith(Outcome.failure(failure));
+      call.publishInPool(UnaryOperator.identity());
+    } else {
+      future.completeExceptionally(failure);
+    }
+  }
+
+  /** Settles this future after the library has reacted, and returns whether the outcome counts. */
+  boolean endWith(Outcome<T> given) {
+    if (!decide(given)) {
+      return false;
+    }
+    react();
+    wakeBlocked();
+    return true;
+  }
+
+  /** Fixes the outcome, unless there already is one. */
+  final boolean decide(Outcome<T> given) {
+    return outcome.compareAndSet(null, given);
+  }
+
+  final @Nullable Outcome<T> outcome() {
+    return outcome.get();
+  }
+
+  final void wakeBlocked() {
+    settled.countDown();
+  }
+
+  public final boolean isSettled() {
+    return settled.getCount() == 0;
+  }
+
+  /** Runs the library's reactions to the outcome, unless another thread has. */
+  final void react() {
+    Outcome<T> known = Objects.requireNonNull(outcome());
+    if (known.failure == null) {
+      early.complete(known.value);
+    } else {
+      early.completeExceptionally(known.failure);
+    }
+  }
+
+  /** Completes this settled future, and runs its stages on the calling thread. */
+  public final void publish() {
+    if (Thread.currentThread().getContextClassLoader() == loader) {
+      // No lambda, so that a blocking call needs no heap.
+      reactAndComplete();
+    } else {
+      Threads.withLoader(loader, this::reactAndComplete);
+    }
+  }
+
+  private void reactAndComplete() {
+    react();
+    Outcome<T> known = Objects.requireNonNull(outcome());
+    if (known.failure == null) {
+      super.complete(known.value);
+    } else {
+      super.completeExceptionally(known.failure);
+    }
+  }
+
+  /**
+   * Has the pool publish this settled future.
+   *
+   * @param context wraps the task that runs the stages
+   */
+  public final void publishInPool(UnaryOperator<Runnable> context) {
+    Runnable task = context.apply(this::publish);
+    if (inPool.compareAndSet(null, task)) {
+      StagePool.SHARED.execute(task);
+    }
+  }
+
+  /** Publishes this settled future on the calling thread only if that runs no stage. */
+  final void publishWithoutStages() {
+    if (!super.isDone() && !publishIfNoStages()) {
+      publishInPool(UnaryOperator.identity());
+    }
+  }
+
+  private boolean publishIfNoStages() {
+    // The count includes what allOf and anyOf have added without asking this class.
+    if (getNumberOfDependents() > 0 || agreeOnStages(false)) {
+      return false;
+    }
+    publish();
+    return true;
+  }
+
+  private boolean agreeOnStages(boolean proposal) {
+    return Objects.requireNonNullElse(hasStages.compareAndExchange(null, proposal), proposal);
+  }
+
+  @Override
+  final void beforeNewStage() {
+    if (!agreeOnStages(true)) {
+      // Otherwise, the thread that has found no stages could run this one.
+      publish();
+    }
+  }
+
+  /** Returns whether only {@link #early} has the outcome, after trying to get this published. */
+  private boolean isUnpublished() {
+    if (super.isDone() || outcome() == null || publishIfNoStages()) {
+      return false;
+    }
+    react();
+    long start = Ticker.SYSTEM.nanos();
+    while (!super.isDone()) {
+      Runnable task = inPool.get();
+      if ((task != null && !StagePool.SHARED.hurry(task))
+          || Ticker.SYSTEM.nanos() - start > TO_PUBLISH.toNanos()) {
+        return true;
+      }
+      LockSupport.parkNanos(POLL_NANOS);
+    }
+    return false;
+  }
+
+  @Override
+  final @Nullable CompletableFuture<T> standIn() {
+    return isUnpublished() ? early : null;
+  }
+
+  @Override
+  public final boolean isDone() {
+    return isUnpublished() || super.isDone();
+  }
+
+  @Override
+  public final boolean isCancelled() {
+    return isUnpublished() ? early.isCancelled() : super.isCancelled();
+  }
+
+  @Override
+  public final boolean isCompletedExceptionally() {
+    return isUnpublished() ? early.isCompletedExceptionally() : super.isCompletedExceptionally();
+  }
+
+  @Override
+  public final T getNow(T absent) {
+    return isUnpublished() ? early.getNow(absent) : super.getNow(absent);
+  }
+
+  /** Overrides the method of Java 19, which would not see the outcome while the pool is full. */
+  @SuppressWarnings("MissingOverride")
+  public final T resultNow() {
+    if (!isDone() || isCompletedExceptionally()) {
+      throw new IllegalStateException("The future has no result.");
+    }
+    return getNow(null);
+  }
+
+  @Override
+  public final boolean complete(T value) {
+    return endAndPublish(Outcome.of(value));
+  }
+
+  @Override
+  public final boolean completeExceptionally(Throwable cause) {
+    return endAndPublish(Outcome.failure(cause));
+  }
+
+  @Override
+  public final boolean cancel(boolean mayInterruptIfRunning) {
+    return (!isDone() && completeExceptionally(new CancellationException())) || isCancelled();
+  }
+
+  @Override
+  final void giveUp(boolean mayRunStages) {
+    if (mayRunStages) {
+      cancel(false);
+    } else if (endWith(Outcome.failure(new CancellationException()))) {
+      publishWithoutStages();
+    }
+  }
+
+  private boolean endAndPublish(Outcome<T> given) {
+    boolean counts = !isDone() && endWith(given);
+    if (counts) {
+      publish();
+    }
+    return counts;
+  }
+
+  @Override
+  public final CompletableFuture<T> completeAsync(
+      Supplier<? extends T> supplier, Executor executor) {
+    executor.execute(
+        () -> {
+          T value;
+          try {
+            value = supplier.get();
+          } catch (Throwable failure) {
+            completeExceptionally(failure);
+            return;
+          }
+          complete(value);
+        });
+    return this;
+  }
+
+  @Override
+  boolean block(long nanos) throws InterruptedException {
+    return super.isDone() || awaitSettled(nanos);
+  }
+
+  boolean awaitSettled(long nanos) throws InterruptedException {
+    if (Thread.currentThread() instanceof ForkJoinWorkerThread) {
+      try {
+        // Lets the pool run other agents meanwhile, for which this one may be waiting.
+        ForkJoinPool.managedBlock(new Blocker(nanos));
+        return isSettled();
+      } catch (RejectedExecutionException e) {
+        // The pool has no thread left that could take the place of this one.
+      }
+    }
+    return settled.await(nanos, TimeUnit.NANOSECONDS);
+  }
+
+  private final class Blocker implements ForkJoinPool.ManagedBlocker {
+    private final long nanos;
+
+    Blocker(long nanos) {
+      this.nanos = nanos;
+    }
+
+    @Override
+    public boolean isReleasable() {
+      return isSettled();
+    }
+
+    @Override
+    public boolean block() throws InterruptedException {
+      boolean unused = settled.await(nanos, TimeUnit.NANOSECONDS);
+      return true;
+    }
+  }
+}
