@@ -56,6 +56,6 @@ public record KnownCause(RootCause cause, Severity severity, Instant foundAt) {
                 && (left.how() == Left.How.INTERRUPTED || left.how() == Left.How.STOPPED))
             || (reason instanceof EndedAgent ended && ended.clue().gaveUp())
             || (reason instanceof Exited exit && ExitCodes.isRequestToStop(exit.code()));
-    return reason.sign().at().filter(any -> stopped);
+    return stopped ? reason.sign().at() : Optional.empty();
   }
 }

@@ -25,6 +25,7 @@ import io.agentsync.model.Severity;
 import io.agentsync.model.report.Action;
 import io.agentsync.model.report.Advice;
 import io.agentsync.model.report.CauseWords;
+import io.agentsync.model.text.FreeText;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.Text;
@@ -32,6 +33,7 @@ import io.agentsync.model.text.WaitKind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -495,6 +497,14 @@ public record CauseText(
         .run()
         .map(name -> "in " + where.noun() + " " + name)
         .orElse("outside any " + other.noun());
+  }
+
+  /** Tells a caller whom it is waiting for, and why. */
+  public static String stillWaiting(
+      String place, Collection<String> awaited, Optional<Text> cause) {
+    String whom = awaited.isEmpty() ? "" : " for " + Phrases.some(awaited);
+    String why = cause.map(it -> " Cause: " + FreeText.inOneLine(it + ".")).orElse("");
+    return "Still waiting at " + place + whom + "." + why;
   }
 
   /** Returns {@code a, b and c}, shortened if the list is long. */

@@ -2,6 +2,7 @@ package io.agentsync.internal.session.watch;
 
 import io.agentsync.internal.diagnosis.Desertions;
 import io.agentsync.internal.diagnosis.KnownCause;
+import io.agentsync.internal.diagnosis.text.CauseText;
 import io.agentsync.internal.evidence.WaitExplainer.Answer;
 import io.agentsync.internal.syncpoint.Barrier;
 import io.agentsync.internal.syncpoint.Generation;
@@ -11,8 +12,8 @@ import io.agentsync.internal.syncpoint.WithdrawalReason.GaveUp;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.model.Moment;
-import io.agentsync.model.text.FreeText;
-import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Scope;
+import io.agentsync.model.text.Text;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -36,6 +37,9 @@ public final class LastLook {
 
   /** Agents that are stopped within this time of each other are stopped together. */
   private static final Duration TOGETHER = Duration.ofSeconds(10);
+
+  /** Stands for the stop of a caller that keeps waiting or polling. */
+  private static final Instant NEVER = Instant.MAX;
 
   /** A caller that has given up before, and does so again within this time, is polling. */
   private static final Duration SHORT_WAIT = Duration.ofSeconds(10);
@@ -132,10 +136,10 @@ public final class LastLook {
    */
   public Optional<GaveUp> toStore(Barrier open, Arrive leaving, Moment now, Duration stoppingFor) {
     Optional<GaveUp> stored = open.givenUp().flatMap(GivenUpWaits::cause);
-    return known(open, now, stoppingFor)
-        .filter(
-            found ->
-                stored.isEmpty() || addsTo(stored.get(), found, isPolling(open, leaving, now)));
+    boolean polling = isPolling(open, leaving, now);
+    Instant ownStop = polling && stoppingFor.isZero() ? NEVER : now.wall().minus(stoppingFor);
+    return known(open, now, ownStop)
+        .filter(found -> stored.isEmpty() || addsTo(stored.get(), found, polling));
   }
 
   /** A polling caller may find something new in every look, and would fill the journal. */
@@ -153,21 +157,20 @@ public final class LastLook {
   }
 
   /** Returns the cause that this process knows of a generation, if it still holds. */
-  Optional<GaveUp> known(Generation wait, Moment now, Duration stoppingFor) {
+  Optional<GaveUp> known(Generation wait, Moment now, Instant ownStop) {
     if (looks == null) {
       return Optional.empty();
     }
     State current = stateOf(wait);
-    return lookAt(current, now.wall(), stoppingFor).flatMap(it -> stillTrue(it, current));
+    return lookAt(current, now.wall(), ownStop).flatMap(it -> stillTrue(it, current));
   }
 
   /** One signal may have stopped the missing agent too, and then that stop is not the cause. */
-  private Optional<Look> lookAt(State wait, Instant now, Duration stoppingFor) {
+  private Optional<Look> lookAt(State wait, Instant now, Instant ownStop) {
     Looks all = looks;
     if (all == null || !all.nonce.equals(wait.nonce)) {
       return Optional.empty();
     }
-    Instant ownStop = now.minus(stoppingFor);
     Instant stop = all.latest.cause.stoppedAt().orElse(Instant.MIN);
     return stop.isAfter(wait.began) && stop.isAfter(ownStop.minus(TOGETHER))
         ? all.beforeStop.filter(it -> it.confirmed.plus(FRESH).isAfter(stop))
@@ -188,9 +191,9 @@ public final class LastLook {
   public String stillWaiting(Instant now) {
     State wait = state;
     if (wait == null) {
-      return place() + ".";
+      return CauseText.stillWaiting(place(), List.of(), Optional.empty());
     }
-    Optional<Look> look = lookAt(wait, now, Duration.ZERO);
+    Optional<Look> look = lookAt(wait, now, NEVER);
     Message last = message;
     if (last == null || !last.state.equals(wait) || !last.look.equals(look)) {
       last = new Message(wait, look, words(wait, look));
@@ -203,15 +206,13 @@ public final class LastLook {
     List<String> neverArrived =
         wait.missing.stream().filter(it -> !wait.left.containsKey(it)).toList();
     Collection<String> awaited = neverArrived.isEmpty() ? wait.missing : neverArrived;
-    String cause =
-        look.flatMap(it -> stillTrue(it, wait))
-            .map(it -> Desertions.inWords(it, SyncSpaces.scopeOf(point.space())))
-            .map(it -> " Cause: " + FreeText.inOneLine(it + "."))
-            .orElse("");
-    return place() + (awaited.isEmpty() ? "" : " for " + Phrases.some(awaited)) + "." + cause;
+    Scope scope = SyncSpaces.scopeOf(point.space());
+    Optional<Text> cause =
+        look.flatMap(it -> stillTrue(it, wait)).map(it -> Desertions.inWords(it, scope));
+    return CauseText.stillWaiting(place(), awaited, cause);
   }
 
   private String place() {
-    return "Still waiting at " + SyncSpaces.scopeOf(point.space()).inLog(point.id());
+    return SyncSpaces.scopeOf(point.space()).inLog(point.id());
   }
 }

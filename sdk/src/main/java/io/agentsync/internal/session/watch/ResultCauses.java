@@ -149,9 +149,7 @@ public final class ResultCauses {
       return result;
     }
     Optional<GaveUp> cause =
-        left.givenUp()
-            .flatMap(GivenUpWaits::cause)
-            .or(() -> lastLook.known(left, now, Duration.ZERO));
+        left.givenUp().flatMap(GivenUpWaits::cause).or(() -> lastLook.known(left, now, now.wall()));
     Desertion wait =
         Desertions.soFar(point.id(), SyncSpaces.scopeOf(point.space()), left, cause)
             .to(causes.audience());

@@ -165,6 +165,33 @@ class LastLookTest {
   }
 
   @Test
+  void sp21_aCallerThatKeepsWaitingIsToldOfAStopImmediately() {
+    look.observe(open(), at(4));
+    find(4, busy("asking"));
+    find(8, stoppedAt(7));
+    assertThat(look.stillWaiting(at(9).wall())).contains("editor was stopped");
+  }
+
+  @Test
+  void sp21_aLoopThatKeepsGivingUpStoresAStopImmediately() throws Exception {
+    pollUntilTheEditorStops();
+    assertThat(giveUp("ann", 9).map(it -> it.cause().kind())).contains(CauseKind.LEFT);
+  }
+
+  @Test
+  void sp21_aLoopThatIsStoppedByTheSameSignalKeepsItsCause() throws Exception {
+    pollUntilTheEditorStops();
+    assertThat(look.toStore(open(), arrivalOf("ann"), at(9), Duration.ofSeconds(2))).isEmpty();
+  }
+
+  private void pollUntilTheEditorStops() throws Exception {
+    find(4, busy("asking"));
+    assertThat(giveUp("ann", 5)).isPresent();
+    arrive("ann", 5);
+    find(8, stoppedAt(7), Severity.WARNING);
+  }
+
+  @Test
   void aPollingLoopGetsTheSameWordsWithoutBuildingThemAgain() {
     look.observe(open(), at(4));
     find(4, busy("asking"));
@@ -189,8 +216,12 @@ class LastLookTest {
   }
 
   private void find(int second, RootCause cause) {
+    find(second, cause, Severity.INFO);
+  }
+
+  private void find(int second, RootCause cause, Severity severity) {
     Moment now = at(second);
-    KnownCause known = new KnownCause(cause, Severity.INFO, now.wall());
+    KnownCause known = new KnownCause(cause, severity, now.wall());
     look.note(
         new Answer(
             Wait.of(POINT, open()),
